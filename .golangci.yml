@@ -7,6 +7,7 @@ linters:
     - bidichk         # no text that reads in another direction than it compiles
     - bodyclose
     - copyloopvar
+    - depguard        # the import rules in DESIGN.md
     - durationcheck   # a duration times a duration
     - errorlint       # errors.Is and As, never ==
     - gosec           # what a hostile log could use
@@ -19,6 +20,22 @@ linters:
     - usestdlibvars
     - usetesting
   settings:
+    depguard:
+      rules:
+        only-main-imports-cmd:
+          files: ["**/internal/**", "**/parser/**", "**/rules/**", "**/tui/**"]
+          deny:
+            - {pkg: zlog/cmd, desc: only main and the end-to-end tests import cmd}
+        parsing-knows-no-rules:
+          files: ["**/parser/**"]
+          deny:
+            - {pkg: zlog/rules, desc: parsing does not depend on rules}
+            - {pkg: zlog/internal/analysis, desc: parsing does not depend on analysis}
+        analysis-knows-no-rendering:
+          files: ["**/parser/**", "**/rules/**", "**/internal/analysis/**", "**/internal/cluster/**", "**/internal/dial/**"]
+          deny:
+            - {pkg: zlog/internal/report, desc: analysis does not depend on rendering}
+            - {pkg: zlog/tui, desc: analysis does not depend on rendering}
     gosec:
       excludes:
         - G104 # errcheck's

@@ -31,7 +31,7 @@ archives:
       - CHANGELOG.md
       - DESIGN.md
       - docs/**
-      - pack/{attempts,reasons,dial}.yaml # the examples that docs/rules.md links to
+      - pack/shared/{attempts,recipes}.yaml # the examples that docs/rules.md links to
       - {src: .release/completions/*, dst: completions, strip_parent: true}
       - {src: .release/man/*, dst: man, strip_parent: true}
 
@@ -63,7 +63,7 @@ nfpms:
       - {src: LICENSE, dst: /usr/share/doc/ziti-zlog/LICENSE, packager: rpm}
       - {src: LICENSE, dst: /usr/share/doc/ziti-zlog/LICENSE, packager: apk}
       - {src: "{README,DESIGN,CHANGELOG}.md", dst: /usr/share/doc/ziti-zlog/}
-      - {src: "pack/{attempts,reasons,dial}.yaml", dst: /usr/share/doc/ziti-zlog/pack/}
+      - {src: "pack/shared/{attempts,recipes}.yaml", dst: /usr/share/doc/ziti-zlog/pack/shared/}
       - {src: docs, dst: /usr/share/doc/ziti-zlog/docs, type: tree}
 
 checksum:

@@ -6,7 +6,7 @@
 help: ## this list
 	@awk -F ':.*## ' '/^[a-z -]+:.*## / { printf "%-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-build: ## the program, ./zlog: one file that needs no other
+build: pack ## the program, ./zlog: one file that needs no other
 	CGO_ENABLED=0 go build -trimpath -o zlog .
 
 PREFIX = /usr/local
@@ -34,8 +34,8 @@ test lint race: ## one part of it
 fuzz: ## every fuzz target; make fuzz FUZZTIME=60s for longer than 5 s each
 	./check.sh fuzz
 
-pack: ## make pack/compiled anew after an edit of rules.yaml or pack/*.yaml; until then zlog starts slower
-	go test ./cmd -run ThePackIsCompiled -count=1 -update
+pack: ## compile the rule pack; without this, zlog parses the YAML at startup
+	go generate ./...
 
 pictures: parts ## those of README and docs/tui.md, from the program as it is; needs a Chromium
 	go test ./cmd -run Picture -update
@@ -46,7 +46,7 @@ golden: ## rewrite the files that tests compare with, then look at what changed
 	go test $$(grep -rl --include='*_test.go' 'flag.Bool("update"' . | xargs -n 1 dirname | sort -u) -count=1 -update
 	git diff --stat
 
-bench: ## measure the whole job beside other tools, and the parts; ZLOG_BENCH=big.log adds a log of yours
+bench: pack ## measure the whole job beside other tools, and the parts; ZLOG_BENCH=big.log adds a log of yours
 	go test -run '^$$' -bench . -benchmem $(BENCHFLAGS) ./...
 
 mutate: ## change every text of every signature, and see that a sample notices
@@ -58,7 +58,7 @@ cover: ## which lines the tests run: cover.html
 	go tool cover -func=cover.prof | tail -n 1
 
 goreleaser = go run github.com/goreleaser/goreleaser/v2@v2.15.1
-release: ## dist/, from a tag: archives, packages, sums, install.sh; RELEASE=--snapshot without a tag
+release: pack ## dist/, from a tag: archives, packages, sums, install.sh; RELEASE=--snapshot without a tag
 	set -a && . ./public.env && $(goreleaser) release --clean $(RELEASE) $$(command -v syft >/dev/null || echo --skip=sbom)
 	. ./public.env && sed "s|^ADDRESS=.*|ADDRESS=$$ADDRESS|" install.sh >dist/install.sh
 

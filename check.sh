@@ -34,6 +34,7 @@ skip() { # why: ends a step that cannot be run here
 }
 
 do_build() {
+  go generate ./...
   go build ./...
   go vet ./...
 }
@@ -71,7 +72,7 @@ do_page() { # the HTML report in a Chromium, and before axe-core
   npm install --prefix "$scratch/npm" --no-save --ignore-scripts --no-fund --no-audit "$axe" >"$scratch/npm.log" 2>&1 ||
     skip "accessibility: axe-core cannot be fetched"
   ZLOG_AXE=$scratch/npm/node_modules/axe-core/axe.min.js \
-    go test -v -run 'TestPage|TestThePage|TestThePolicyStops|TestNothingIsCutOff' ./report >"$scratch/page" 2>&1 || { cut -c -2000 "$scratch/page"; exit 1; }
+    go test -v -run 'TestPage|TestThePage|TestThePolicyStops|TestNothingIsCutOff' ./internal/report >"$scratch/page" 2>&1 || { cut -c -2000 "$scratch/page"; exit 1; }
   ! grep -q 'NOT RUN' "$scratch/page" || skip "the page: $(grep -m1 -o 'NOT RUN.*' "$scratch/page")"
   grep -e '^ *--- ' "$scratch/page"
 }

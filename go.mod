@@ -21,7 +21,7 @@ require (
 )
 
 require (
-	a.zlog/quiet v0.0.0
+	a.zlog/terminit v0.0.0
 	github.com/atotto/clipboard v0.1.4 // indirect
 	github.com/aymanbagabas/go-osc52/v2 v2.0.1
 	github.com/bmatcuk/doublestar/v4 v4.10.4
@@ -62,4 +62,4 @@ require (
 	golang.org/x/tools v0.38.0 // indirect
 )
 
-replace a.zlog/quiet => ./quiet
+replace a.zlog/terminit => ./tui/terminit

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // ignoreFile lists, in the current directory, what an operator has accepted.

@@ -12,11 +12,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/analysis"
-	"zlog/answer"
-	"zlog/diagnosis"
-	"zlog/event"
-	"zlog/report"
+	"zlog/internal/analysis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/internal/report"
+	"zlog/internal/report/summary"
 	"zlog/rules"
 )
 
@@ -101,13 +101,13 @@ func followUp(set *rules.Set, old *diagnosis.Result, now *analysis.Outcome) *dia
 	}
 	f := &diagnosis.FollowUp{Schema: diagnosis.FollowUpSchema, Earlier: diagnosis.Time{Time: c.ends}, Until: diagnosis.Time{Time: c.until},
 		Findings: []diagnosis.Outcome{}, New: []diagnosis.Outcome{}}
-	for _, d := range answer.Findings(old) {
+	for _, d := range summary.Findings(old) {
 		f.Findings = append(f.Findings, c.fate(d))
 	}
-	for _, d := range answer.Findings(now.Result) {
+	for _, d := range summary.Findings(now.Result) {
 		known := slices.ContainsFunc(old.Diagnoses, func(o diagnosis.Diagnosis) bool { return c.showsAgain(&o, d) })
 		if !known && d.Last.After(c.ends) && d.Status != diagnosis.Over {
-			f.New = append(f.New, diagnosis.Outcome{ID: d.ID, Title: answer.Title(d), Nodes: d.Nodes, Fate: diagnosis.IsNew, Line: lastShown(d)})
+			f.New = append(f.New, diagnosis.Outcome{ID: d.ID, Title: summary.Title(d), Nodes: d.Nodes, Fate: diagnosis.IsNew, Line: lastShown(d)})
 		}
 	}
 	return f
@@ -134,7 +134,7 @@ func (c *comparison) today(n *diagnosis.Node) string {
 
 // fate says what became of a finding.
 func (c *comparison) fate(d *diagnosis.Diagnosis) diagnosis.Outcome {
-	out := diagnosis.Outcome{ID: d.ID, Title: answer.Title(d), Nodes: d.Nodes}
+	out := diagnosis.Outcome{ID: d.ID, Title: summary.Title(d), Nodes: d.Nodes}
 	var nodes []string
 	for _, n := range d.Nodes {
 		if now := c.nodes[n]; now != "" {

@@ -7,8 +7,8 @@ import (
 	"os"
 	"slices"
 
+	"zlog/internal/report"
 	"zlog/parser"
-	"zlog/report"
 )
 
 // target is something that a command will write.

@@ -18,11 +18,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/analysis"
-	"zlog/diagnosis"
+	"zlog/internal/analysis"
+	"zlog/internal/builtin"
+	"zlog/internal/diagnosis"
+	"zlog/internal/redact"
+	"zlog/internal/report"
 	"zlog/parser"
-	"zlog/redact"
-	"zlog/report"
 )
 
 func bundleCommand(e *env) *cobra.Command {
@@ -182,7 +183,7 @@ func (t *ticket) archive(keep keepSet, why string) (*io.SectionReader, error) {
 		return nil, err
 	}
 	r := t.h.page.Result
-	r.Redaction = summary(t.h.redactor)
+	r.Redaction = redactionSummary(t.h.redactor)
 	m := diagnosis.Manifest{Schema: diagnosis.TicketSchema, Zlog: r.Zlog, Verdict: r.Verdict, Diagnoses: []string{}, Redaction: r.Redaction, Logs: "excerpts",
 		Why: why, Asked: report.Checklist(r), Made: diagnosis.Time{Time: t.made}}
 	if keep == nil {
@@ -333,7 +334,7 @@ func (t *ticket) nodeOf(source string) string {
 
 // rules gives the hashes of the rule files that were used.
 func (t *ticket) rules() ([]diagnosis.TicketFile, error) {
-	files, err := packFiles(t.e.pack)
+	files, err := builtin.Files(t.e.pack)
 	if err != nil {
 		return nil, err
 	}

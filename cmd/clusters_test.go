@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // told gives what is said of the logs, without the names of nodes.

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"sort"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/redact"
 	"zlog/parser"
-	"zlog/redact"
 )
 
 // cited gives the lines that a result's evidence stands on, by source.

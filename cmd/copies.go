@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/follow"
+	"zlog/internal/follow"
+	"zlog/internal/report"
 	"zlog/parser"
-	"zlog/report"
 )
 
 // copiesFile lists, in a folder of redacted copies, which files these are: they may be renewed, and nothing else.

@@ -12,7 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"zlog/diagnosis"
+	"zlog/internal/builtin"
+	"zlog/internal/diagnosis"
 	"zlog/rules"
 )
 
@@ -27,7 +28,7 @@ type rightAnswer struct {
 
 // packRules are the built-in rules, read once.
 var packRules = sync.OnceValue(func() *rules.Set {
-	set, err := loadPack(os.DirFS(".."), nil)
+	set, err := builtin.Load(os.DirFS(".."), nil)
 	if err != nil {
 		panic(err)
 	}

@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zlog/internal/report"
 	"zlog/parser"
-	"zlog/report"
 )
 
 // demoLogs is the folder within the program that has the logs of the incident: what real controllers wrote when two clusters were

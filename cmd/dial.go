@@ -8,9 +8,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/analysis"
-	"zlog/diagnosis"
-	"zlog/report"
+	"zlog/internal/analysis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/report"
 )
 
 // dialCommand says why a service cannot be dialled, from the logs of everybody on the way.

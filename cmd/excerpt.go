@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"zlog/analysis"
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/analysis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 	"zlog/parser"
 )
 

@@ -12,9 +12,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/diagnosis"
-	"zlog/event"
-	"zlog/report"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/internal/report"
 	"zlog/rules"
 )
 

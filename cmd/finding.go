@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/answer"
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
 )
 
 // pickFinding keeps of a result the finding of a number, as the report lists them, and what follows from it; 0 keeps all.
@@ -14,9 +14,9 @@ func pickFinding(r *diagnosis.Result, n int) error {
 	if n == 0 {
 		return nil
 	}
-	found := answer.Findings(r)
+	found := summary.Findings(r)
 	if n < 0 || n > len(found) {
-		return fmt.Errorf("--finding %d: the report has %s", n, answer.Count(len(found), "finding", "findings"))
+		return fmt.Errorf("--finding %d: the report has %s", n, summary.Count(len(found), "finding", "findings"))
 	}
 	one := found[n-1].ID
 	nodes := found[n-1].Nodes

@@ -3,7 +3,7 @@ package cmd
 import (
 	"testing"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 func TestOneFindingIsPickedWithWhatFollowsFromIt(t *testing.T) {

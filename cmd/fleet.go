@@ -15,11 +15,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/analysis"
-	"zlog/answer"
-	"zlog/diagnosis"
-	"zlog/report"
-	"zlog/store"
+	"zlog/internal/analysis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/logstore"
+	"zlog/internal/report"
+	"zlog/internal/report/summary"
 )
 
 // fleetWorkers is how many clusters are diagnosed at a time; the lines of each are in memory only a chunk at a time.
@@ -103,7 +103,7 @@ type clusterRow struct {
 	Aside     string             `json:"aside"`            // where and since when
 	Silent    *diagnosis.Time    `json:"silent,omitempty"` // its last line, if it has fallen silent
 	New       bool               `json:"new"`              // something of it was not said by an earlier run; see --resume
-	mark      answer.Mark
+	mark      summary.Mark
 	findings  []string // ids
 	worst     diagnosis.Severity
 }
@@ -139,12 +139,12 @@ func (e *env) fleet(ctx context.Context, in *input, label string, mine func(stri
 	}
 	span := spanOf(a, time.Now())
 	if in.store.explain {
-		return nil, e.explain(s.Explain(store.Selection{Query: s.Within(in.store.query, label, "CLUSTER"), Label: in.store.label, Span: span}))
+		return nil, e.explain(s.Explain(logstore.Selection{Query: s.Within(in.store.query, label, "CLUSTER"), Label: in.store.label, Span: span}))
 	}
-	before := store.Span{From: span.From.Add(-max(span.To.Sub(span.From), mostHabit)), To: span.To}
+	before := logstore.Span{From: span.From.Add(-max(span.To.Sub(span.From), mostHabit)), To: span.To}
 	var clusters []string
-	var sel store.Selection
-	err = e.labelled(ctx, s, &in.store, before, func(asked store.Selection) (int, error) {
+	var sel logstore.Selection
+	err = e.labelled(ctx, s, &in.store, before, func(asked logstore.Selection) (int, error) {
 		var err error
 		sel = asked
 		clusters, err = s.Values(ctx, sel, label)
@@ -173,7 +173,7 @@ func (e *env) fleet(ctx context.Context, in *input, label string, mine func(stri
 		h := habits[name]
 		silent := h != nil && h.silent(span.To)
 		if silent && h.last.Before(span.From) {
-			rows[i] = clusterRow{Cluster: name, Verdict: diagnosis.NotAssessable, Nodes: []string{}, Limits: []string{}, Silent: &diagnosis.Time{Time: h.last}, mark: answer.Unclear}
+			rows[i] = clusterRow{Cluster: name, Verdict: diagnosis.NotAssessable, Nodes: []string{}, Limits: []string{}, Silent: &diagnosis.Time{Time: h.last}, mark: summary.Unclear}
 			continue
 		}
 		wg.Go(func() {
@@ -195,7 +195,7 @@ func (e *env) fleet(ctx context.Context, in *input, label string, mine func(stri
 
 // cluster diagnoses one cluster.
 func (e *env) cluster(ctx context.Context, name string, a *analysis.Run, in *input) clusterRow {
-	row := clusterRow{Cluster: name, Verdict: diagnosis.NotAssessable, Nodes: []string{}, Limits: []string{}, mark: answer.Unclear}
+	row := clusterRow{Cluster: name, Verdict: diagnosis.NotAssessable, Nodes: []string{}, Limits: []string{}, mark: summary.Unclear}
 	var said bytes.Buffer // is part of the row
 	own := *e
 	own.spools, own.err = nil, &said
@@ -212,12 +212,12 @@ func (e *env) cluster(ctx context.Context, name string, a *analysis.Run, in *inp
 		return row
 	}
 	row.Verdict = o.Result.Verdict
-	first := answer.Of(o.Result)
+	first := summary.Of(o.Result)
 	row.mark = first.Mark
-	found := answer.Findings(o.Result)
+	found := summary.Findings(o.Result)
 	row.findings = each(found, func(d *diagnosis.Diagnosis) string { return d.ID })
 	if len(found) > 1 { // the head of several only counts them
-		first = answer.About(o.Result, found[0])
+		first = summary.About(o.Result, found[0])
 		first.Aside += fmt.Sprintf(" · %d more", len(found)-1)
 	}
 	row.Says, row.Aside = first.Head, first.Aside

@@ -9,7 +9,7 @@ import (
 	"os"
 	"slices"
 
-	"zlog/answer"
+	"zlog/internal/report/summary"
 )
 
 // seen is what the runs before have said of the fleet: of each cluster the ids of its findings, and that it was silent or could not be
@@ -43,13 +43,13 @@ func readSeen(name string) (*seen, error) {
 // news gives what there is to say of a cluster.
 func (r *clusterRow) news() []string {
 	out := []string{}
-	if r.mark == answer.Wrong || r.mark == answer.Over {
+	if r.mark == summary.Wrong || r.mark == summary.Over {
 		out = append(out, r.findings...)
 	}
 	switch {
 	case r.Silent != nil:
 		out = append(out, "silent")
-	case r.Error != "", r.mark == answer.Unclear:
+	case r.Error != "", r.mark == summary.Unclear:
 		out = append(out, "not-assessable")
 	}
 	return out

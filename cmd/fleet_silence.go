@@ -3,7 +3,7 @@ package cmd
 import (
 	"time"
 
-	"zlog/store"
+	"zlog/internal/logstore"
 )
 
 // habit is how a cluster writes: a cluster is silent if it has written nothing for much longer than it ever paused before. A quiet
@@ -20,7 +20,7 @@ const (
 )
 
 // habitsOf gives the habits of the clusters that buckets are of, which are in the order of time.
-func habitsOf(buckets []store.Bucket) map[string]*habit {
+func habitsOf(buckets []logstore.Bucket) map[string]*habit {
 	out := map[string]*habit{}
 	for _, b := range buckets {
 		h := out[b.Node]
@@ -33,7 +33,7 @@ func habitsOf(buckets []store.Bucket) map[string]*habit {
 	return out
 }
 
-func (h *habit) add(b store.Bucket) {
+func (h *habit) add(b logstore.Bucket) {
 	h.pause = max(h.pause, b.First.Sub(h.last))
 	if b.Last.After(h.last) {
 		h.last = b.Last
@@ -44,7 +44,7 @@ func (h *habit) add(b store.Bucket) {
 const habitOfSome = 20
 
 // silentSince gives when the last line was written if none has come up to now, for much longer than ever before; else the zero time.
-func silentSince(written []store.Bucket, now time.Time) time.Time {
+func silentSince(written []logstore.Bucket, now time.Time) time.Time {
 	if len(written) < habitOfSome {
 		return time.Time{}
 	}

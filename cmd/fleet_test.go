@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"zlog/answer"
-	"zlog/diagnosis"
-	"zlog/store"
+	"zlog/internal/diagnosis"
+	"zlog/internal/logstore"
+	"zlog/internal/report/summary"
 )
 
 var fleetNow = time.Date(2026, 11, 22, 19, 36, 11, 0, time.UTC)
@@ -18,12 +18,12 @@ var fleetNow = time.Date(2026, 11, 22, 19, 36, 11, 0, time.UTC)
 // fleetOf gives a cluster of each kind, in the order in which they are told.
 func fleetOf() []clusterRow {
 	return []clusterRow{
-		{Cluster: "c\x1b[2J", Verdict: diagnosis.Problem, Says: "The disk is full", Aside: "ctrl1 · goes on", mark: answer.Wrong, findings: []string{"disk-full"}, worst: diagnosis.Critical},
-		{Cluster: "dark", Verdict: diagnosis.NotAssessable, Error: "no answer", mark: answer.Unclear},
-		{Cluster: "mute", Verdict: diagnosis.Healthy, Says: "Nothing is wrong", Silent: &diagnosis.Time{Time: fleetNow}, mark: answer.Well},
-		{Cluster: "past", Verdict: diagnosis.Healthy, Says: "Quorum was lost", mark: answer.Over, findings: []string{"quorum-loss"}, worst: diagnosis.Warning},
-		{Cluster: "a", Verdict: diagnosis.Healthy, mark: answer.Well},
-		{Cluster: "b", Verdict: diagnosis.Healthy, mark: answer.Well},
+		{Cluster: "c\x1b[2J", Verdict: diagnosis.Problem, Says: "The disk is full", Aside: "ctrl1 · goes on", mark: summary.Wrong, findings: []string{"disk-full"}, worst: diagnosis.Critical},
+		{Cluster: "dark", Verdict: diagnosis.NotAssessable, Error: "no answer", mark: summary.Unclear},
+		{Cluster: "mute", Verdict: diagnosis.Healthy, Says: "Nothing is wrong", Silent: &diagnosis.Time{Time: fleetNow}, mark: summary.Well},
+		{Cluster: "past", Verdict: diagnosis.Healthy, Says: "Quorum was lost", mark: summary.Over, findings: []string{"quorum-loss"}, worst: diagnosis.Warning},
+		{Cluster: "a", Verdict: diagnosis.Healthy, mark: summary.Well},
+		{Cluster: "b", Verdict: diagnosis.Healthy, mark: summary.Well},
 	}
 }
 
@@ -82,9 +82,9 @@ func TestAFaultOfTheFleetIsSaidOnce(t *testing.T) {
 		}
 		return strings.Join(said, " ")
 	}
-	full := clusterRow{Cluster: "a", mark: answer.Wrong, findings: []string{"disk-full"}}
-	two := clusterRow{Cluster: "a", mark: answer.Wrong, findings: []string{"disk-full", "quorum-loss"}}
-	well, dark := clusterRow{Cluster: "a", mark: answer.Well}, clusterRow{Cluster: "a", mark: answer.Unclear, Error: "no answer"}
+	full := clusterRow{Cluster: "a", mark: summary.Wrong, findings: []string{"disk-full"}}
+	two := clusterRow{Cluster: "a", mark: summary.Wrong, findings: []string{"disk-full", "quorum-loss"}}
+	well, dark := clusterRow{Cluster: "a", mark: summary.Well}, clusterRow{Cluster: "a", mark: summary.Unclear, Error: "no answer"}
 	for i, c := range []struct {
 		row  clusterRow
 		want string
@@ -103,14 +103,14 @@ func TestAFaultOfTheFleetIsSaidOnce(t *testing.T) {
 
 // TestAClusterIsSilentByItsOwnHabit: one that writes once an hour is not silent after half of it.
 func TestAClusterIsSilentByItsOwnHabit(t *testing.T) {
-	var buckets []store.Bucket
+	var buckets []logstore.Bucket
 	for i := range 360 {
 		at := fleetNow.Add(time.Duration(i-360) * time.Minute)
 		if i < 300 {
-			buckets = append(buckets, store.Bucket{Node: "busy", First: at, Last: at.Add(50 * time.Second)})
+			buckets = append(buckets, logstore.Bucket{Node: "busy", First: at, Last: at.Add(50 * time.Second)})
 		}
 		if i%60 == 30 {
-			buckets = append(buckets, store.Bucket{Node: "quiet", First: at, Last: at})
+			buckets = append(buckets, logstore.Bucket{Node: "quiet", First: at, Last: at})
 		}
 	}
 	h := habitsOf(buckets)
@@ -121,15 +121,15 @@ func TestAClusterIsSilentByItsOwnHabit(t *testing.T) {
 
 // TestALogFallsSilent if no line comes for much longer than ever before: not one that seldom has a line, and not one that has had few.
 func TestALogFallsSilent(t *testing.T) {
-	every := func(d time.Duration, n int) (out []store.Bucket) {
+	every := func(d time.Duration, n int) (out []logstore.Bucket) {
 		for i := range n {
 			at := fleetNow.Add(time.Duration(i) * d)
-			out = append(out, store.Bucket{Node: "ctrl1", Count: 1, First: at, Last: at})
+			out = append(out, logstore.Bucket{Node: "ctrl1", Count: 1, First: at, Last: at})
 		}
 		return out
 	}
 	for name, c := range map[string]struct {
-		written []store.Bucket
+		written []logstore.Bucket
 		after   time.Duration // the last line
 		silent  bool
 	}{

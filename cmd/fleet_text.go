@@ -6,25 +6,25 @@ import (
 	"io"
 	"strings"
 
-	"zlog/answer"
-	"zlog/report"
+	"zlog/internal/report"
+	"zlog/internal/report/summary"
 )
 
 // rank orders clusters: what is wrong now, what nobody can say, what is over, what is well.
 func (r *clusterRow) rank() int {
 	switch {
-	case r.mark == answer.Wrong:
+	case r.mark == summary.Wrong:
 		return 3 - r.worst.Rank()
-	case r.Silent != nil, r.Error != "", r.mark == answer.Unclear:
+	case r.Silent != nil, r.Error != "", r.mark == summary.Unclear:
 		return 4
-	case r.mark == answer.Over:
+	case r.mark == summary.Over:
 		return 5
 	}
 	return 6
 }
 
 // fleetMarks are those of the first screen.
-var fleetMarks = map[answer.Mark]string{answer.Wrong: "✘", answer.Over: "●", answer.Unclear: "?", answer.Well: "✔"}
+var fleetMarks = map[summary.Mark]string{summary.Wrong: "✘", summary.Over: "●", summary.Unclear: "?", summary.Well: "✔"}
 
 // printFleet writes what is wrong first, in the words of each cluster's own report, and the healthy clusters in one line. Of no news nothing is
 // said if only news are asked for.
@@ -64,7 +64,7 @@ func printFleet(w io.Writer, rows []clusterRow, news bool) error {
 			fmt.Fprintln(&b, strings.TrimRight(fmt.Sprintf("%s %s%*s  %s", mark, name, wide-report.Width(name), "", report.Safe(text)), " "))
 			name = ""
 		}
-		if r.Says != "" && r.mark != answer.Well {
+		if r.Says != "" && r.mark != summary.Well {
 			line(fleetMarks[r.mark], r.Says)
 			if r.Aside != "" {
 				line(" ", r.Aside)

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"zlog/analysis"
-	"zlog/diagnosis"
-	"zlog/report"
+	"zlog/internal/analysis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/report"
 	"zlog/rules"
 )
 

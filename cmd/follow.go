@@ -10,12 +10,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/analysis"
-	"zlog/diagnosis"
-	"zlog/event"
-	"zlog/follow"
+	"zlog/internal/analysis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/internal/follow"
+	"zlog/internal/report"
 	"zlog/parser"
-	"zlog/report"
 )
 
 // followFlags are what only diagnose --follow takes.

@@ -13,8 +13,8 @@ import (
 	"sync"
 	"time"
 
-	"zlog/follow"
-	"zlog/report"
+	"zlog/internal/follow"
+	"zlog/internal/report"
 )
 
 // Bounds of --on-finding.

@@ -13,10 +13,10 @@ import (
 	"strings"
 	"time"
 
-	"zlog/diagnosis"
-	"zlog/follow"
+	"zlog/internal/diagnosis"
+	"zlog/internal/follow"
+	"zlog/internal/report"
 	"zlog/parser"
-	"zlog/report"
 )
 
 // inputs is what the command line named: files, folders and patterns that are looked at again and again, and pipes.

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
-	"zlog/analysis"
-	"zlog/diagnosis"
-	"zlog/follow"
-	"zlog/report"
+	"zlog/internal/analysis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/follow"
+	"zlog/internal/report"
 )
 
 // look makes the answer anew and says what has changed. The next look waits for twice as long as this one took, so that

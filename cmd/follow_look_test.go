@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // TestAnIncidentIsOverAsItsStatusSays: whoever follows is told what the report says, once a recovery has held for a while.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // plainLine is a line that means nothing; n makes it another one.

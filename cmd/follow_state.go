@@ -12,11 +12,11 @@ import (
 	"slices"
 	"time"
 
-	"zlog/cluster"
-	"zlog/diagnosis"
-	"zlog/follow"
+	"zlog/internal/cluster"
+	"zlog/internal/diagnosis"
+	"zlog/internal/follow"
+	"zlog/internal/report"
 	"zlog/parser"
-	"zlog/report"
 )
 
 // stateSchema names the version of a state file; one of another version is refused.

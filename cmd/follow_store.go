@@ -7,10 +7,10 @@ import (
 	"sync/atomic"
 	"time"
 
-	"zlog/analysis"
-	"zlog/follow"
-	"zlog/report"
-	"zlog/store"
+	"zlog/internal/analysis"
+	"zlog/internal/follow"
+	"zlog/internal/logstore"
+	"zlog/internal/report"
 )
 
 // How a store is followed.
@@ -22,7 +22,7 @@ const (
 
 // storeTail is what feeds the lines of a store into --follow: a pipe for each node that has lines when it begins.
 //
-//	store.Tail ─► pipe of each node ─► follow.Follower, as for any other pipe
+//	logstore.Tail ─► pipe of each node ─► follow.Follower, as for any other pipe
 type storeTail struct {
 	pipes   []follow.Pipe
 	writers map[string]*io.PipeWriter
@@ -40,11 +40,11 @@ func (e *env) tail(ctx context.Context, in *input, a *analysis.Run) (*storeTail,
 	}
 	span := spanOf(a, time.Now())
 	if in.store.explain {
-		return nil, e.explain(s.Explain(store.Selection{Query: in.store.query, Label: in.store.label, Span: span}))
+		return nil, e.explain(s.Explain(logstore.Selection{Query: in.store.query, Label: in.store.label, Span: span}))
 	}
-	var sel store.Selection
-	var nodes []store.Bucket
-	err = e.labelled(ctx, s, &in.store, span, func(asked store.Selection) (int, error) {
+	var sel logstore.Selection
+	var nodes []logstore.Bucket
+	err = e.labelled(ctx, s, &in.store, span, func(asked logstore.Selection) (int, error) {
 		var err error
 		sel = asked
 		nodes, err = s.Presence(ctx, sel, max(2*time.Second, span.To.Sub(span.From)))
@@ -66,8 +66,8 @@ func (e *env) tail(ctx context.Context, in *input, a *analysis.Run) (*storeTail,
 	if len(t.pipes) == 0 || len(t.pipes) > mostNodes {
 		return nil, fmt.Errorf("%s has %d nodes with the label %q%s; --follow needs one to %d", in.store.from, len(t.pipes), in.store.label, ofQuery(in.store.query), mostNodes)
 	}
-	lines := &store.Tail{Store: s, Sel: sel, Every: followEvery, Late: followLate, Ahead: followAhead, Now: time.Now, Sleep: store.Sleep,
-		Emit:    func(l store.Line) error { return t.emit(e.err, l) },
+	lines := &logstore.Tail{Store: s, Sel: sel, Every: followEvery, Late: followLate, Ahead: followAhead, Now: time.Now, Sleep: logstore.Sleep,
+		Emit:    func(l logstore.Line) error { return t.emit(e.err, l) },
 		Trouble: t.trouble(e.err),
 		Past:    func() { t.past.Store(true) },
 		Twice: func(node string) {
@@ -95,7 +95,7 @@ func (t *storeTail) trouble(errs io.Writer) func(error, bool) {
 }
 
 // emit hands a line to its node's pipe.
-func (t *storeTail) emit(errs io.Writer, l store.Line) error {
+func (t *storeTail) emit(errs io.Writer, l logstore.Line) error {
 	w := t.writers[l.Node]
 	if w == nil {
 		if !t.unknown[l.Node] && len(t.unknown) < mostNodes {

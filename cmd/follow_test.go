@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"zlog/diagnosis"
-	"zlog/follow"
+	"zlog/internal/diagnosis"
+	"zlog/internal/follow"
 )
 
 // safetyNet is how long a test waits for what must happen; nothing is asserted about how long it takes.

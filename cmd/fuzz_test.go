@@ -8,10 +8,11 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/analysis"
+	"zlog/internal/analysis"
+	"zlog/internal/builtin"
+	"zlog/internal/fuzzseed"
+	"zlog/internal/report"
 	"zlog/parser"
-	"zlog/report"
-	"zlog/seeds"
 )
 
 // FuzzDiagnose: whatever a log holds, a file and a pipe, with the prefilter and without, read at once and followed, give
@@ -19,11 +20,11 @@ import (
 func FuzzDiagnose(f *testing.F) {
 	for _, name := range []string{"quorum-loss", "two-bootstrapped-join", "healthy-text", "config-malformed", "never-initialized", "disk-full"} {
 		all := lines(f, name, "ctrl1.log")
-		seeds.Add(f, []byte(strings.Join(all[:min(len(all), 40)], "")))
-		seeds.Add(f, []byte(strings.Join(all[len(all)*2/3:min(len(all), len(all)*2/3+40)], "")))
+		fuzzseed.Add(f, []byte(strings.Join(all[:min(len(all), 40)], "")))
+		fuzzseed.Add(f, []byte(strings.Join(all[len(all)*2/3:min(len(all), len(all)*2/3+40)], "")))
 	}
-	seeds.Add(f, []byte(full+taken+"\x1b[2J\x00\xff\xfe"+strings.Repeat("[", 10_000)))
-	set, err := loadPack(os.DirFS(".."), nil)
+	fuzzseed.Add(f, []byte(full+taken+"\x1b[2J\x00\xff\xfe"+strings.Repeat("[", 10_000)))
+	set, err := builtin.Load(os.DirFS(".."), nil)
 	if err != nil {
 		f.Fatal(err)
 	}

@@ -16,9 +16,9 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/redact"
 	"zlog/parser"
-	"zlog/redact"
 )
 
 // zlog runs a command line as a user would, and gives what it wrote and its exit code.

@@ -10,10 +10,11 @@ import (
 	"testing"
 	"time"
 
-	"zlog/analysis"
-	"zlog/cluster"
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/analysis"
+	"zlog/internal/builtin"
+	"zlog/internal/cluster"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 	"zlog/parser"
 )
 
@@ -30,7 +31,7 @@ func logs(t *testing.T, name string) []string {
 // analyseFiles runs the whole job over files.
 func analyseFiles(t *testing.T, files []string) *analysis.Outcome {
 	t.Helper()
-	set, err := loadPack(os.DirFS(".."), nil)
+	set, err := builtin.Load(os.DirFS(".."), nil)
 	if err != nil {
 		t.Fatal(err)
 	}

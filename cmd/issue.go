@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"zlog/report"
+	"zlog/internal/report"
 )
 
 // mostAttached is what GitHub takes as a file of a comment: 25 MB.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/redact"
+	"zlog/internal/redact"
 )
 
 // longLine is a line of evidence that is longer than what is redacted, with a secret that only its end gives away.

@@ -46,7 +46,7 @@ type env struct {
 // errTrouble ends a command with exit code 2; what went wrong has been said.
 var errTrouble = errors.New("trouble")
 
-// Main runs zlog with arguments and streams, and gives the exit code. pack holds rules.yaml and pack/*.yaml.
+// Main runs zlog with arguments and streams, and gives the exit code. pack holds rules.yaml and pack/*/*.yaml.
 func Main(args []string, in io.Reader, out, errOut io.Writer, pack fs.FS) int {
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(200) // the pack alone would make the collector run twice before the first line is read

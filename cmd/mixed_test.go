@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // TestMixedLinesOfSeveralNodesAreSaidToBe: put into one file by their times, they show processes that end without a word, and did not.

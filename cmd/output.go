@@ -12,8 +12,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/diagnosis"
-	"zlog/report"
+	"zlog/internal/diagnosis"
+	"zlog/internal/report"
 )
 
 // kinds are the reports that -o knows. A new kind is one line here.

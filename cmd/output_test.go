@@ -14,8 +14,8 @@ import (
 	"testing/fstest"
 	"time"
 
-	"zlog/diagnosis"
-	"zlog/report"
+	"zlog/internal/diagnosis"
+	"zlog/internal/report"
 )
 
 func TestParseOutputs(t *testing.T) {

@@ -3,8 +3,8 @@ package cmd
 import (
 	"github.com/spf13/cobra"
 
-	"zlog/analysis"
-	"zlog/report"
+	"zlog/internal/analysis"
+	"zlog/internal/report"
 )
 
 // preflightCommand answers whether a node may be joined to a cluster.

@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
+	"zlog/internal/report"
 	"zlog/parser"
-	"zlog/report"
 )
 
 // meter says on a terminal how far the reading is, once it takes more than a second. The nil meter says nothing.

@@ -13,9 +13,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zlog/internal/redact"
+	"zlog/internal/report"
 	"zlog/parser"
-	"zlog/redact"
-	"zlog/report"
 )
 
 func redactCommand(e *env) *cobra.Command {

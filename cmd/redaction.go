@@ -14,10 +14,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/redact"
+	"zlog/internal/report"
 	"zlog/parser"
-	"zlog/redact"
-	"zlog/report"
 )
 
 // redaction is what every command that hands something over takes: how much to take out, and own patterns.
@@ -40,7 +40,7 @@ func (x *redaction) flags(c *cobra.Command) {
 }
 
 // statements is the file of the pack with the texts of OpenZiti's statements.
-const statements = "pack/statements.txt"
+const statements = "pack/redaction/statements.txt"
 
 // redactor makes the run's redactor. Names of nodes, as far as file names tell them, stay.
 func (x *redaction) redactor(pack fs.FS, sources []*parser.Source) (*redact.Redactor, error) {
@@ -56,7 +56,7 @@ func (x *redaction) redactor(pack fs.FS, sources []*parser.Source) (*redact.Reda
 	if err != nil {
 		return nil, err
 	}
-	files, _ := fs.Glob(pack, "pack/*.yaml") // reports say which rules were used
+	files, _ := fs.Glob(pack, "pack/*/*.yaml") // reports say which rules were used
 	for _, f := range files {
 		known.Common = append(known.Common, strings.FieldsFunc(f, func(c rune) bool { return c < 'a' || c > 'z' })...)
 	}
@@ -326,8 +326,8 @@ func (r *replay) sources() ([]*parser.Source, []error) {
 	return slices.DeleteFunc(sources, func(s *parser.Source) bool { return r.left[s.Name] }), errs
 }
 
-// summary says what was taken out, for the report.
-func summary(r *redact.Redactor) *diagnosis.Redaction {
+// redactionSummary says what was taken out, for the report.
+func redactionSummary(r *redact.Redactor) *diagnosis.Redaction {
 	s := r.Summary()
 	out := &diagnosis.Redaction{Mode: s.Mode, Classes: counts(s.Classes), Sources: []diagnosis.RedactedSource{}}
 	for _, src := range s.Sources {

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // logAt gives lines of a log, some a second, whose milliseconds are a node's own.

@@ -8,12 +8,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/analysis"
-	"zlog/answer"
-	"zlog/diagnosis"
+	"zlog/internal/analysis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/redact"
+	"zlog/internal/report"
+	"zlog/internal/report/summary"
 	"zlog/parser"
-	"zlog/redact"
-	"zlog/report"
 )
 
 // around is how many lines a report shows before and after a line of evidence.
@@ -152,7 +152,7 @@ func (e *env) handOver(cc *cobra.Command, in *input, x *redaction, rep *replay, 
 	contexts := h.contexts(sources, lines)
 	renameSources(res, func(name string) string { return strings.TrimPrefix(name, h.prefix) })
 	r.Result(res)
-	res.Redaction = summary(r)
+	res.Redaction = redactionSummary(r)
 	for _, s := range res.Sources {
 		if s.Error != "" {
 			fmt.Fprintf(e.err, "zlog: %s\n", s.Error)
@@ -164,5 +164,5 @@ func (e *env) handOver(cc *cobra.Command, in *input, x *redaction, rep *replay, 
 
 // folder gives the folder that all sources are in, with the slash, "" for none.
 func folder(sources []*parser.Source) string {
-	return answer.Folder(&diagnosis.Result{Sources: each(sources, func(s *parser.Source) diagnosis.Source { return diagnosis.Source{Name: s.Name} })})
+	return summary.Folder(&diagnosis.Result{Sources: each(sources, func(s *parser.Source) diagnosis.Source { return diagnosis.Source{Name: s.Name} })})
 }

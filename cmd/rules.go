@@ -11,9 +11,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/event"
+	"zlog/internal/builtin"
+	"zlog/internal/event"
+	"zlog/internal/report"
 	"zlog/parser"
-	"zlog/report"
 	"zlog/rules"
 )
 
@@ -54,7 +55,7 @@ func (e *env) packAnd(paths []string) (*rules.Set, []string, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	set, err := loadPack(e.pack, own)
+	set, err := builtin.Load(e.pack, own)
 	return set, names, err
 }
 

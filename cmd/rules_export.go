@@ -8,9 +8,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/diagnosis"
-	"zlog/export"
+	"zlog/internal/diagnosis"
 	"zlog/rules"
+	"zlog/rules/export"
 )
 
 func rulesExportCommand(e *env) *cobra.Command {

@@ -10,7 +10,7 @@ import (
 	"github.com/sahilm/fuzzy"
 	"github.com/spf13/cobra"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 	"zlog/rules"
 )
 

@@ -13,7 +13,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/event"
+	"zlog/internal/builtin"
+	"zlog/internal/event"
 	"zlog/parser"
 	"zlog/rules"
 )
@@ -131,7 +132,7 @@ func (e *env) draft(c *cobra.Command, file string, line int) (draft []byte, know
 
 // tried loads a draft by itself and runs its samples.
 func (e *env) tried(c *cobra.Command, draft []byte) error {
-	set, err := rules.Load([]rules.File{{Name: "draft", Text: string(draft)}}, facts)
+	set, err := rules.Load([]rules.File{{Name: "draft", Text: string(draft)}}, builtin.Facts)
 	if err != nil {
 		return err
 	}

@@ -10,10 +10,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/analysis"
-	"zlog/diagnosis"
+	"zlog/internal/analysis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/report"
 	"zlog/parser"
-	"zlog/report"
 	"zlog/rules"
 )
 

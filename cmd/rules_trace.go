@@ -7,11 +7,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/analysis"
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/analysis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/internal/report"
 	"zlog/parser"
-	"zlog/report"
 	"zlog/rules"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // renameSources gives the sources of a result other names, wherever they stand.

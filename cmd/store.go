@@ -8,21 +8,21 @@ import (
 	"sync/atomic"
 	"time"
 
-	"zlog/analysis"
-	"zlog/diagnosis"
+	"zlog/internal/analysis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/logstore"
+	"zlog/internal/report"
 	"zlog/parser"
-	"zlog/report"
-	"zlog/store"
 )
 
 // fetched is what was read from a log store: a source for each node, whose lines lie in a spool.
 //
 //	rules ─► texts ─┐
-//	flags ─► span ──┴► store.Fetch ─► spool of each node ─► parser.Source ─► the same engine as for files
+//	flags ─► span ──┴► logstore.Fetch ─► spool of each node ─► parser.Source ─► the same engine as for files
 type fetched struct {
 	sources []*parser.Source
 	parts   map[string]*part
-	missing []store.Missing
+	missing []logstore.Missing
 	until   time.Time // that was asked for
 	silent  time.Time // no line has come since then; zero if they come
 	refused bool      // the store may have refused lines when they came
@@ -31,7 +31,7 @@ type fetched struct {
 // part is one node's lines.
 type part struct {
 	*spool
-	node   store.Node
+	node   logstore.Node
 	times  []int64 // of each line, by the store
 	drifts []drift
 }
@@ -96,8 +96,8 @@ func readsFrom(a *analysis.Run, f *fetched) {
 }
 
 // spanOf is the time that a store is asked about: --since is a time or a span before --until, which is now unless it is said.
-func spanOf(a *analysis.Run, now time.Time) store.Span {
-	s := store.Span{To: a.Until.On(time.Time{}, now)}
+func spanOf(a *analysis.Run, now time.Time) logstore.Span {
+	s := logstore.Span{To: a.Until.On(time.Time{}, now)}
 	if s.To.IsZero() {
 		s.To = now
 	}
@@ -125,16 +125,16 @@ func (e *env) fetch(ctx context.Context, in *input, a *analysis.Run) (*fetched, 
 }
 
 // fetchFrom reads from an open store; wire counts what came of it.
-func (e *env) fetchFrom(ctx context.Context, s store.Store, in *input, a *analysis.Run, wire *atomic.Int64) (*fetched, error) {
+func (e *env) fetchFrom(ctx context.Context, s logstore.Store, in *input, a *analysis.Run, wire *atomic.Int64) (*fetched, error) {
 	sf := &in.store
 	span := spanOf(a, time.Now())
 	if sf.explain {
-		return nil, e.explain(s.Explain(store.Selection{Query: sf.query, Label: sf.label, Span: span}))
+		return nil, e.explain(s.Explain(logstore.Selection{Query: sf.query, Label: sf.label, Span: span}))
 	}
 	f := &fetched{parts: map[string]*part{}, until: span.To}
-	var nodes []store.Node
-	err := e.labelled(ctx, s, sf, span, func(sel store.Selection) (int, error) {
-		run := &store.Fetch{Store: s, Sel: sel, Emit: func(l store.Line) error {
+	var nodes []logstore.Node
+	err := e.labelled(ctx, s, sf, span, func(sel logstore.Selection) (int, error) {
+		run := &logstore.Fetch{Store: s, Sel: sel, Emit: func(l logstore.Line) error {
 			p, err := e.partOf(f, l.Node)
 			if err != nil {
 				return err
@@ -142,7 +142,7 @@ func (e *env) fetchFrom(ctx context.Context, s store.Store, in *input, a *analys
 			return p.add(l)
 		}}
 		if sf.keep != "" {
-			run.Keep = &store.Keep{Dir: sf.keep, Of: strings.Join([]string{sf.from, sf.tenant, sf.index}, " ")}
+			run.Keep = &logstore.Keep{Dir: sf.keep, Of: strings.Join([]string{sf.from, sf.tenant, sf.index}, " ")}
 		}
 		m := newMeter(e.err, nil, nil)
 		if m != nil {
@@ -190,15 +190,15 @@ func (e *env) fetchFrom(ctx context.Context, s store.Store, in *input, a *analys
 		}
 		fmt.Fprintf(e.err, "zlog: not fetched: %s to %s: %s\n", m.Span.From.UTC().Format(time.RFC3339), m.Span.To.UTC().Format(time.RFC3339), report.Safe(m.Why.Error()))
 	}
-	f.refused = store.Refuses(s)
+	f.refused = logstore.Refuses(s)
 	in.fetched = f
 	return f, nil
 }
 
 // labelled asks about the lines that have the node's label, and once more with the one that otherLabel finds, if there are
 // none. ask gives how much it found.
-func (e *env) labelled(ctx context.Context, s store.Store, sf *storeFlags, span store.Span, ask func(store.Selection) (int, error)) error {
-	sel := store.Selection{Query: sf.query, Label: sf.label, Span: span}
+func (e *env) labelled(ctx context.Context, s logstore.Store, sf *storeFlags, span logstore.Span, ask func(logstore.Selection) (int, error)) error {
+	sel := logstore.Selection{Query: sf.query, Label: sf.label, Span: span}
 	if found, err := ask(sel); err != nil || found > 0 {
 		return err
 	}
@@ -212,15 +212,15 @@ func (e *env) labelled(ctx context.Context, s store.Store, sf *storeFlags, span 
 
 // otherLabel looks for a label that the usual shippers name the node by, where no line has the one that is usual here. It
 // is taken, and said on standard error.
-func (e *env) otherLabel(ctx context.Context, s store.Store, sf *storeFlags, sel store.Selection) (bool, error) {
-	if sf.label != store.DefaultLabel {
+func (e *env) otherLabel(ctx context.Context, s logstore.Store, sf *storeFlags, sel logstore.Selection) (bool, error) {
+	if sf.label != logstore.DefaultLabel {
 		return false, nil
 	}
-	label, values, err := store.NodeLabel(ctx, s, sel)
+	label, values, err := logstore.NodeLabel(ctx, s, sel)
 	if err != nil || label == "" {
 		return false, err
 	}
-	fmt.Fprintf(e.err, "zlog: no line has the label %q; nodes are told apart by %s (%s)\n", sf.label, label, report.Safe(store.Some(values, 5)))
+	fmt.Fprintf(e.err, "zlog: no line has the label %q; nodes are told apart by %s (%s)\n", sf.label, label, report.Safe(logstore.Some(values, 5)))
 	sf.label = label
 	return true, nil
 }
@@ -237,20 +237,20 @@ func (e *env) partOf(f *fetched, node string) (*part, error) {
 	if p := f.parts[node]; p != nil {
 		return p, nil
 	}
-	p, err := e.newPart(store.Node{Name: node})
+	p, err := e.newPart(logstore.Node{Name: node})
 	if err == nil {
 		f.parts[node] = p
 	}
 	return p, err
 }
 
-func (e *env) newPart(node store.Node) (*part, error) {
+func (e *env) newPart(node logstore.Node) (*part, error) {
 	s, err := e.spool()
 	return &part{spool: s, node: node}, err
 }
 
 // add spools a line, or the lines of a record that a shipper has put together.
-func (p *part) add(l store.Line) error {
+func (p *part) add(l logstore.Line) error {
 	if p.size+int64(len(l.Text)) > mostSpool {
 		return fmt.Errorf("spool: more than %d GB of %s; take a shorter span", mostSpool>>30, p.node.Name)
 	}

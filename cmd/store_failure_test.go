@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"zlog/diagnosis"
-	"zlog/store"
+	"zlog/internal/diagnosis"
+	"zlog/internal/logstore"
 )
 
 // failing is a store that is too slow for questions about lines of some time on.
@@ -18,8 +18,8 @@ type failing struct {
 	from time.Time
 }
 
-// Lines implements store.Store.
-func (f *failing) Lines(ctx context.Context, sel store.Selection) ([]store.Line, error) {
+// Lines implements logstore.Store.
+func (f *failing) Lines(ctx context.Context, sel logstore.Selection) ([]logstore.Line, error) {
 	if sel.Span.To.After(f.from) {
 		return nil, fmt.Errorf("logs.example: %w", context.DeadlineExceeded)
 	}

@@ -13,7 +13,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"zlog/store"
+	"zlog/internal/logstore"
 )
 
 // storeFlags say from which log store lines are read, instead of from files.
@@ -36,7 +36,7 @@ func (sf *storeFlags) flags(c *cobra.Command) {
 	f := c.Flags()
 	f.StringVar(&sf.from, "from", "", "`URL` read from this store, as loki+https://HOST")
 	f.StringVar(&sf.query, "query", "", "`QUERY` the cluster's lines, in the store's language")
-	f.StringVar(&sf.label, "node-label", store.DefaultLabel, "`LABEL` that names the node")
+	f.StringVar(&sf.label, "node-label", logstore.DefaultLabel, "`LABEL` that names the node")
 	f.BoolVar(&sf.explain, "explain-query", false, "print what would be asked, and ask nothing")
 	f.StringVar(&sf.tenant, "tenant", "", "`ID` Loki's tenant, or AccountID:ProjectID of VictoriaLogs")
 	f.StringVar(&sf.index, "index", "", "`PATTERN` of Elasticsearch's indices, such as logs-*")
@@ -69,19 +69,19 @@ func (sf *storeFlags) check(c *cobra.Command, paths []string) error {
 }
 
 // open gives the store that the flags name.
-func (sf *storeFlags) open(ctx context.Context, errs io.Writer, read func(int64)) (store.Store, error) {
-	u, _, err := store.ParseURL(sf.from)
+func (sf *storeFlags) open(ctx context.Context, errs io.Writer, read func(int64)) (logstore.Store, error) {
+	u, _, err := logstore.ParseURL(sf.from)
 	if err != nil {
 		return nil, fmt.Errorf("--from: %w", err)
 	}
-	opt := store.Options{Agent: "zlog/" + version(), Tenant: sf.tenant, Index: sf.index, CA: sf.ca, Cert: sf.cert, Key: sf.key, Rate: sf.rate, Patience: sf.patience, Read: read}
+	opt := logstore.Options{Agent: "zlog/" + version(), Tenant: sf.tenant, Index: sf.index, CA: sf.ca, Cert: sf.cert, Key: sf.key, Rate: sf.rate, Patience: sf.patience, Read: read}
 	if opt.Credential, err = sf.credential(ctx, errs, u.Hostname()); err != nil {
 		return nil, err
 	}
 	if opt.Credential.Given() && u.Scheme == "http" && !loopback(u.Hostname()) {
 		fmt.Fprintf(errs, "zlog: credentials go to %s without TLS\n", u.Host)
 	}
-	s, err := store.Open(sf.from, opt)
+	s, err := logstore.Open(sf.from, opt)
 	if err != nil {
 		return nil, fmt.Errorf("--from: %w", err)
 	}
@@ -93,13 +93,13 @@ func loopback(host string) bool {
 }
 
 // credential reads what the server is to be shown: from a command, a file, or the environment, the first that there is.
-func (sf *storeFlags) credential(ctx context.Context, errs io.Writer, host string) (store.Credential, error) {
+func (sf *storeFlags) credential(ctx context.Context, errs io.Writer, host string) (logstore.Credential, error) {
 	token, key, user := os.Getenv("ZLOG_STORE_TOKEN"), os.Getenv("ZLOG_STORE_API_KEY"), os.Getenv("ZLOG_STORE_USER")
 	switch {
 	case sf.shows != "":
 		argv, err := words(sf.shows)
 		if err != nil {
-			return store.Credential{}, fmt.Errorf("--store-command: %w", err)
+			return logstore.Credential{}, fmt.Errorf("--store-command: %w", err)
 		}
 		ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
 		defer cancel()
@@ -107,27 +107,27 @@ func (sf *storeFlags) credential(ctx context.Context, errs io.Writer, host strin
 		cmd.Stderr = errs
 		out, err := cmd.Output()
 		if err != nil {
-			return store.Credential{}, fmt.Errorf("--store-command: %s: %w", argv[0], err)
+			return logstore.Credential{}, fmt.Errorf("--store-command: %s: %w", argv[0], err)
 		}
-		c, err := store.ParseCredential(string(out))
+		c, err := logstore.ParseCredential(string(out))
 		if err != nil {
 			return c, fmt.Errorf("--store-command: %s: %w", argv[0], err)
 		}
 		return c, nil
 	case sf.netrc != "":
-		c, err := store.Netrc(sf.netrc, host)
+		c, err := logstore.Netrc(sf.netrc, host)
 		if err != nil {
 			return c, fmt.Errorf("--store-netrc: %w", err)
 		}
 		return c, nil
 	case token != "":
-		return store.Bearer(token), nil
+		return logstore.Bearer(token), nil
 	case key != "":
-		return store.APIKey(key), nil
+		return logstore.APIKey(key), nil
 	case user != "":
-		return store.Basic(user, os.Getenv("ZLOG_STORE_PASSWORD")), nil
+		return logstore.Basic(user, os.Getenv("ZLOG_STORE_PASSWORD")), nil
 	}
-	return store.Credential{}, nil
+	return logstore.Credential{}, nil
 }
 
 // usualStore takes the store that the environment names, where nothing else is there to be read.

@@ -17,14 +17,14 @@ import (
 	"testing"
 	"time"
 
-	"zlog/analysis"
-	"zlog/diagnosis"
-	"zlog/store"
+	"zlog/internal/analysis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/logstore"
 )
 
 // heap is a store of lines in memory that gives just what is wanted.
 type heap struct {
-	lines []store.Line
+	lines []logstore.Line
 	label string // that names the node; "" for any
 }
 
@@ -50,17 +50,17 @@ func heapOf(t *testing.T, files []string) *heap {
 				at++
 			}
 			if l != "" {
-				h.lines = append(h.lines, store.Line{Node: node, Time: at, Text: l})
+				h.lines = append(h.lines, logstore.Line{Node: node, Time: at, Text: l})
 			}
 		}
 	}
-	slices.SortStableFunc(h.lines, func(a, b store.Line) int { return cmp.Compare(a.Time, b.Time) })
+	slices.SortStableFunc(h.lines, func(a, b logstore.Line) int { return cmp.Compare(a.Time, b.Time) })
 	return h
 }
 
 var recordTime = regexp.MustCompile(`^\{".*"time":"([^"]+)"`)
 
-func (h *heap) of(sel store.Selection) (out []store.Line) {
+func (h *heap) of(sel logstore.Selection) (out []logstore.Line) {
 	if h.label != "" && sel.Label != h.label {
 		return nil
 	}
@@ -72,14 +72,14 @@ func (h *heap) of(sel store.Selection) (out []store.Line) {
 	return out
 }
 
-// Presence implements store.Store.
-func (h *heap) Presence(_ context.Context, sel store.Selection, width time.Duration) ([]store.Bucket, error) {
-	var out []store.Bucket
+// Presence implements logstore.Store.
+func (h *heap) Presence(_ context.Context, sel logstore.Selection, width time.Duration) ([]logstore.Bucket, error) {
+	var out []logstore.Bucket
 	open := map[string]int{}
 	for _, l := range h.of(sel) {
 		at := time.Unix(0, l.Time)
 		if i := open[l.Node]; i == 0 || !at.Truncate(width).Equal(out[i-1].First.Truncate(width)) {
-			out = append(out, store.Bucket{Node: l.Node, First: at})
+			out = append(out, logstore.Bucket{Node: l.Node, First: at})
 			open[l.Node] = len(out)
 		}
 		b := &out[open[l.Node]-1]
@@ -88,13 +88,13 @@ func (h *heap) Presence(_ context.Context, sel store.Selection, width time.Durat
 	return out, nil
 }
 
-// Lines implements store.Store.
-func (h *heap) Lines(_ context.Context, sel store.Selection) ([]store.Line, error) {
+// Lines implements logstore.Store.
+func (h *heap) Lines(_ context.Context, sel logstore.Selection) ([]logstore.Line, error) {
 	return h.of(sel), nil
 }
 
-// Values implements store.Store.
-func (h *heap) Values(_ context.Context, sel store.Selection, label string) ([]string, error) {
+// Values implements logstore.Store.
+func (h *heap) Values(_ context.Context, sel logstore.Selection, label string) ([]string, error) {
 	nodes := map[string]bool{}
 	for _, l := range h.of(sel) {
 		nodes[l.Node] = true
@@ -105,11 +105,11 @@ func (h *heap) Values(_ context.Context, sel store.Selection, label string) ([]s
 	return slices.Sorted(maps.Keys(nodes)), nil
 }
 
-// Within implements store.Store.
+// Within implements logstore.Store.
 func (h *heap) Within(query, _, _ string) string { return query }
 
-// Explain implements store.Store.
-func (h *heap) Explain(store.Selection) string { return "" }
+// Explain implements logstore.Store.
+func (h *heap) Explain(logstore.Selection) string { return "" }
 
 // readHeap fetches what can matter of logs in a store, and gives the analysis that reads it.
 func readHeap(t *testing.T, files []string) (*env, *input, *analysis.Run, *fetched) {
@@ -117,7 +117,7 @@ func readHeap(t *testing.T, files []string) (*env, *input, *analysis.Run, *fetch
 	return fetchHeap(t, heapOf(t, files))
 }
 
-func fetchHeap(t *testing.T, h store.Store) (*env, *input, *analysis.Run, *fetched) {
+func fetchHeap(t *testing.T, h logstore.Store) (*env, *input, *analysis.Run, *fetched) {
 	t.Helper()
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	e := &env{pack: os.DirFS(".."), out: io.Discard, err: io.Discard}
@@ -159,7 +159,7 @@ func TestNodesAreToldApartByWhatTheShipperCallsThem(t *testing.T) {
 		var said bytes.Buffer
 		e.err = &said
 		in = &input{since: "2001-01-01", until: "2040-01-01"}
-		in.store.from, in.store.label = "victorialogs+http://logs.example:1", store.DefaultLabel
+		in.store.from, in.store.label = "victorialogs+http://logs.example:1", logstore.DefaultLabel
 		if a, err = e.prepare(in); err != nil {
 			t.Fatal(err)
 		}
@@ -181,7 +181,7 @@ func TestNodesAreToldApartByWhatTheShipperCallsThem(t *testing.T) {
 func TestAskingAgainByAnotherLabel(t *testing.T) {
 	h := heapOf(t, []string{"../testdata/logs/two-bootstrapped-join/ctrl1.log"})
 	h.label = "host"
-	ever := store.Span{From: time.Date(2001, 1, 1, 0, 0, 0, 0, time.UTC), To: time.Date(2040, 1, 1, 0, 0, 0, 0, time.UTC)}
+	ever := logstore.Span{From: time.Date(2001, 1, 1, 0, 0, 0, 0, time.UTC), To: time.Date(2040, 1, 1, 0, 0, 0, 0, time.UTC)}
 	broken := errors.New("broken")
 	for _, c := range []struct {
 		label string
@@ -189,13 +189,13 @@ func TestAskingAgainByAnotherLabel(t *testing.T) {
 		err   error
 		want  string
 	}{
-		{store.DefaultLabel, 0, nil, "node host"},
-		{store.DefaultLabel, 1, nil, "node"},
-		{store.DefaultLabel, 0, broken, "node"},
+		{logstore.DefaultLabel, 0, nil, "node host"},
+		{logstore.DefaultLabel, 1, nil, "node"},
+		{logstore.DefaultLabel, 0, broken, "node"},
 		{"site", 0, nil, "site"},
 	} {
 		e, sf, asked := &env{err: io.Discard}, &storeFlags{label: c.label}, []string{}
-		err := e.labelled(t.Context(), h, sf, ever, func(sel store.Selection) (int, error) {
+		err := e.labelled(t.Context(), h, sf, ever, func(sel logstore.Selection) (int, error) {
 			asked = append(asked, sel.Label)
 			return c.found, c.err
 		})
@@ -299,7 +299,7 @@ func TestAStoreThatHasEveryLineTwiceMakesNoOtherFault(t *testing.T) {
 			for _, l := range h.lines {
 				of[l.Node]++
 			}
-			var lines []store.Line
+			var lines []logstore.Line
 			for _, l := range h.lines {
 				lines = append(lines, l)
 				if twice(seen[l.Node], of[l.Node]) {

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"zlog/store"
+	"zlog/internal/logstore"
 )
 
 // A collector that guesses a line's time may take another that stands in it, such as the build's in a start line, and the store then has
@@ -40,7 +40,7 @@ func ownTime(text string) (time.Time, bool) {
 }
 
 // drifted notes how a line's own time differs from the store's.
-func (p *part) drifted(l store.Line) {
+func (p *part) drifted(l logstore.Line) {
 	own, ok := ownTime(l.Text)
 	if !ok {
 		return
@@ -84,7 +84,7 @@ func (e *env) ordered(p *part) (*part, error) {
 	if wrong == 0 || wrong > mostMisplaced || 2*wrong > len(p.times) {
 		return p, nil
 	}
-	all := make([]store.Line, len(p.times))
+	all := make([]logstore.Line, len(p.times))
 	lines, by := bufio.NewReaderSize(p.since(0), 64<<10), usual
 	for i, at := range p.times {
 		text, err := lines.ReadString('\n')
@@ -101,9 +101,9 @@ func (e *env) ordered(p *part) (*part, error) {
 				at = all[i-1].Time
 			}
 		}
-		all[i] = store.Line{Node: p.node.Name, Time: at, Text: strings.TrimSuffix(text, "\n")}
+		all[i] = logstore.Line{Node: p.node.Name, Time: at, Text: strings.TrimSuffix(text, "\n")}
 	}
-	slices.SortStableFunc(all, func(a, b store.Line) int { return cmp.Compare(a.Time, b.Time) })
+	slices.SortStableFunc(all, func(a, b logstore.Line) int { return cmp.Compare(a.Time, b.Time) })
 	out, err := e.newPart(p.node)
 	if err != nil {
 		return nil, err

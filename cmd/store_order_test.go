@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"zlog/store"
+	"zlog/internal/logstore"
 )
 
 // TestALineOfAWrongTimeIsReadInItsPlace: a collector takes the build's date in a start line for its time. The start, and each restart, is told
@@ -25,7 +25,7 @@ func TestALineOfAWrongTimeIsReadInItsPlace(t *testing.T) {
 				moved++
 			}
 		}
-		slices.SortStableFunc(h.lines, func(a, b store.Line) int { return cmp.Compare(a.Time, b.Time) })
+		slices.SortStableFunc(h.lines, func(a, b logstore.Line) int { return cmp.Compare(a.Time, b.Time) })
 		got, _ := fromHeap(t, h)
 		if x, y := fmt.Sprint(want.Verdict, loud(want)), fmt.Sprint(got.Verdict, loud(got)); x != y {
 			t.Errorf("%s: said %s, and with the right times %s", name, y, x)

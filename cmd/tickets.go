@@ -13,8 +13,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/diagnosis"
-	"zlog/report"
+	"zlog/internal/diagnosis"
+	"zlog/internal/report"
 )
 
 // ticketsOf gives the tickets among paths if there are several and nothing else, but the texts that bundle --issue wrote beside them. They

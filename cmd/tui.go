@@ -15,9 +15,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/analysis"
-	"zlog/diagnosis"
-	"zlog/report"
+	"zlog/internal/analysis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/report"
 	"zlog/tui"
 )
 

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"sync"
 
-	"zlog/analysis"
-	"zlog/answer"
-	"zlog/diagnosis"
+	"zlog/internal/analysis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
 )
 
 // acceptances are the patterns that were accepted on the screen: in .zlogignore for other commands and other days, and
@@ -103,7 +103,7 @@ func (s *acceptances) hide(r *diagnosis.Result) *diagnosis.Result {
 		failed = failed || left.Sources[i].Error != ""
 	}
 	left.Verdict = analysis.Verdict(left.Diagnoses, events, failed)
-	if left.Verdict == diagnosis.Healthy && (left.Unexplained() > 0 || answer.OutOfReach(&left) != "") {
+	if left.Verdict == diagnosis.Healthy && (left.Unexplained() > 0 || summary.OutOfReach(&left) != "") {
 		left.Verdict = diagnosis.NotAssessable
 	}
 	return &left

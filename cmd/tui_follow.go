@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/diagnosis"
-	"zlog/follow"
+	"zlog/internal/diagnosis"
+	"zlog/internal/follow"
 	"zlog/parser"
 )
 

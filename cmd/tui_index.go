@@ -4,11 +4,11 @@ import (
 	"context"
 	"time"
 
-	"zlog/diagnosis"
-	"zlog/event"
-	"zlog/index"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 	"zlog/parser"
 	"zlog/tui"
+	"zlog/tui/index"
 )
 
 // fill reads every record of every source into the index. Static sources first, one after the other; then what

@@ -12,12 +12,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/analysis"
-	"zlog/diagnosis"
-	"zlog/event"
-	"zlog/index"
+	"zlog/internal/analysis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 	"zlog/parser"
 	"zlog/tui"
+	"zlog/tui/index"
 )
 
 // loader reads for the screen: one goroutine makes the answer exactly as diagnose does, another fills the index of

@@ -14,7 +14,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"github.com/spf13/cobra"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 	"zlog/tui"
 )
 

@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"zlog/cluster"
-	"zlog/event"
+	"zlog/internal/cluster"
+	"zlog/internal/event"
 	"zlog/parser"
 	"zlog/rules"
 	"zlog/tui"

@@ -16,7 +16,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // What a bundle may be: logs do not become a thousandth by compression, and what says what is in it is held in memory.

@@ -15,10 +15,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/internal/redact"
 	"zlog/parser"
-	"zlog/redact"
 )
 
 func verifyCommand(e *env) *cobra.Command {

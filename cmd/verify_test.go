@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // aBundle makes a bundle and gives its files.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // answers asks zlog about logs, given by the names of their files, and gives the findings of warnings and above that are no consequences,

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // TestACaseHasItsAnswerHoweverItIsBrought: each log behind a prefix that nobody has listed, with other programs' lines between, and cut where

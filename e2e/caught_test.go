@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"testing"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // A panic that a controller caught is told in one line, and its stack follows in others: both are one finding, proved by the line that says

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // TestACaseHasItsAnswerFromEveryConsole: as consoles export the logs of all nodes, and as mail, tickets and chats change them.

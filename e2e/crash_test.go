@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // TestACrashThatNobodyKnowsSaysWhatItWasDoing: the functions on the stack tell it, but for those of whoever caught the panic.

@@ -9,10 +9,10 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/cluster"
-	"zlog/diagnosis"
-	"zlog/export"
-	"zlog/network"
+	"zlog/internal/cluster"
+	"zlog/internal/diagnosis"
+	"zlog/internal/dial"
+	"zlog/rules/export"
 )
 
 func rulesDoc(t *testing.T) string {
@@ -60,7 +60,7 @@ func TestTheRulesPageNamesEveryFactAndEffect(t *testing.T) {
 	for _, m := range regexp.MustCompile("(?m)^\\| `([a-z-]+)` \\| ").FindAllStringSubmatch(doc, -1) {
 		rows[m[1]] = true
 	}
-	for _, f := range slices.Concat(cluster.Facts, network.Facts) {
+	for _, f := range slices.Concat(cluster.Facts, dial.Facts) {
 		if !rows[f] {
 			t.Errorf("no row for fact %s", f)
 		}

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 	"time"
-	"zlog/export"
+	"zlog/rules/export"
 )
 
 // A store's answer to an exported signature must be the lines that zlog itself matches. Every sample of the pack is

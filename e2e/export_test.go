@@ -14,9 +14,9 @@ import (
 	"github.com/tidwall/gjson"
 	"go.yaml.in/yaml/v3"
 
-	"zlog/event"
-	"zlog/export"
+	"zlog/internal/event"
 	"zlog/rules"
+	"zlog/rules/export"
 )
 
 // What a signature becomes in another language must say of every sample of the pack what zlog says. Sigma rules and

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/answer"
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
 )
 
 // TestTheFirstPageIsTheAnswer holds for every case that a terminal of 80 columns and 24 lines shows the cause, its proof and
@@ -35,7 +35,7 @@ func TestTheFirstPageIsTheAnswer(t *testing.T) {
 			if word := jargon.FindString(out); word != "" {
 				t.Errorf("%q needs a second reading:\n%s", word, out)
 			}
-			a := answer.Of(r)
+			a := summary.Of(r)
 			if a.Finding == nil {
 				return
 			}

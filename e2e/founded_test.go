@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // Who founded a cluster and waits for its administrator is told so only as long as nobody else takes part: a cluster that has

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"zlog/cmd"
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // expectation is a case's expect.json: what a right answer says, may say, and must show.

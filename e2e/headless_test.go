@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // TestALogWithoutItsBeginningIsOfItsWriterOrOfNobody takes the first third from the logs of each case, and with it the lines that say who

@@ -13,7 +13,7 @@ import (
 	"unicode/utf8"
 
 	"zlog/cmd"
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // zlogs runs zlog within the test.

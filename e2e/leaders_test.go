@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // loudIDs gives the ids of the diagnoses of one log that are alarms.

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // healthyLogs gives the lines of every log of the healthy cases, file by file.

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 // The texts that OpenZiti's page on monitoring and troubleshooting HA tells operators to grep for, with the text that

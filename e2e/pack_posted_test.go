@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"testing"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // TestAFewPostedLinesNameTheCause: what people post is seldom a whole log. want is the first finding, "" for none.

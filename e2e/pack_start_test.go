@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"testing"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // TestAStartThatFailsNamesWhatIsWrong: a certificate is not called a broken configuration file.

@@ -10,10 +10,10 @@ import (
 	"sync"
 	"testing"
 
-	"zlog/cluster"
 	"zlog/cmd"
-	"zlog/event"
-	"zlog/network"
+	"zlog/internal/cluster"
+	"zlog/internal/dial"
+	"zlog/internal/event"
 	"zlog/parser"
 	"zlog/rules"
 )
@@ -29,7 +29,7 @@ func builtInPack(t *testing.T) *rules.Set {
 		}
 		files = append(files, rules.File{Name: path.Base(n), Text: string(data), Builtin: true})
 	}
-	set, err := rules.Load(files, slices.Concat(cluster.Facts, network.Facts))
+	set, err := rules.Load(files, slices.Concat(cluster.Facts, dial.Facts))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -50,7 +50,7 @@ func builtInPackOnce(t *testing.T) *rules.Set {
 
 func packNames(t *testing.T) []string {
 	t.Helper()
-	names, err := fs.Glob(defaultRules, "pack/*.yaml")
+	names, err := fs.Glob(defaultRules, "pack/*/*.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,12 +7,12 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"zlog/redact"
+	"zlog/internal/redact"
 )
 
 // TestStrictRedactionKeepsTheTextsOfThePack: a text that a rule knows says the same when all unknown words are gone.
 func TestStrictRedactionKeepsTheTextsOfThePack(t *testing.T) {
-	data, err := fs.ReadFile(defaultRules, "pack/statements.txt")
+	data, err := fs.ReadFile(defaultRules, "pack/redaction/statements.txt")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -24,7 +24,7 @@ func TestStrictRedactionKeepsTheTextsOfThePack(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	files, err := fs.Glob(defaultRules, "pack/*.yaml")
+	files, err := fs.Glob(defaultRules, "pack/*/*.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}

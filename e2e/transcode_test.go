@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"zlog/cmd"
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // transcoded are the cases that are written in other shapes: the first three in every format times every wrapper, the

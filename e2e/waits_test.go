@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // A controller that a member dialed was being added: what went wrong is told by the log of who dialed, if it is here.

@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"time"
 
-	"zlog/diagnosis"
-	"zlog/event"
-	"zlog/format"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/parser/format"
 )
 
 // meta is a record's place in the file.

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"testing/iotest"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // TestReadingAheadIsTheSame: with reading on another goroutine, the events, in order, and the account are the same; also

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/event"
-	"zlog/format"
-	"zlog/sieve"
+	"zlog/internal/event"
+	"zlog/internal/multimatch"
+	"zlog/parser/format"
 )
 
 // alarmTexts gives byte strings, at least one of which is in every raw line whose record has the level warning or above, in every text
@@ -77,7 +77,7 @@ func alarming(raw []byte) bool {
 	if letterAlarm(raw) {
 		return true
 	}
-	for i, at := range sieve.Through(alarmSieve, raw) {
+	for i, at := range multimatch.Through(alarmSieve, raw) {
 		if l := &alarmLiterals[i]; at >= l.before && bytes.HasPrefix(raw[at-l.before:], l.text) {
 			return true
 		}
@@ -122,7 +122,7 @@ var alarmLetters []byte
 
 // alarmLiterals are those of alarmTexts that are long enough for the sieve, and letterAlarms the others. The sieve is of them without the
 // blanks and brackets before a word, which other lines have, too.
-var alarmLiterals, letterAlarms, alarmSieve = func() (all []alarmLiteral, letters [][]byte, s *sieve.Sieve) {
+var alarmLiterals, letterAlarms, alarmSieve = func() (all []alarmLiteral, letters [][]byte, s *multimatch.Sieve) {
 	var words []string
 	for _, text := range alarmTexts() {
 		if len(text) < shortestAlarm {
@@ -133,7 +133,7 @@ var alarmLiterals, letterAlarms, alarmSieve = func() (all []alarmLiteral, letter
 		words = append(words, word)
 		all = append(all, alarmLiteral{[]byte(text), len(text) - len(word)})
 	}
-	return all, letters, sieve.New(words)
+	return all, letters, multimatch.New(words)
 }()
 
 type alarmLiteral struct {

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/event"
-	"zlog/format"
-	"zlog/seeds"
+	"zlog/internal/event"
+	"zlog/internal/fuzzseed"
+	"zlog/parser/format"
 )
 
 // FuzzAlarmingTellsAlarms: no line is passed over whose record, read as a line of its own, has the level warning or above; and of lines
@@ -19,7 +19,7 @@ func FuzzAlarmingTellsAlarms(f *testing.F) {
 		`2026-11-22T19:22:42.208Z [WARN]  raft: m`, `2026/11/22 19:47:19 WARN m`, `2026/11/22 19:47:19 ERROR+2 m`, "panic: m", `[signal SIGSEGV: m]`, `[1.5]    INFO f: an ERROR inside`, "[",
 		`11-22 19:32:10.476  7181  7205 W ziti-sdk:ziti.c:17 f(): m`, `a.log:11-22 19:32:10.476 E/ziti-sdk( 7181): m`, `a.log:[       10.220] W ziti-sdk:ziti.c:17: m`,
 	} {
-		seeds.Add(f, s)
+		fuzzseed.Add(f, s)
 	}
 	f.Fuzz(func(t *testing.T, line string) {
 		if strings.ContainsAny(line, "\n\x00") || len(line) > 2000 {

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 
 	"github.com/klauspost/compress/gzip"
 	"github.com/klauspost/compress/zstd"

@@ -8,7 +8,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // What Docker and Kubernetes say about a program is mostly given in a file of its own, beside the program's log. Each of their lines is taken

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // TestWhatDockerAndKubernetesSay: whom each line is about, and what it says, without the columns around.

@@ -3,7 +3,7 @@ package parser
 import (
 	"bytes"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // beats are how the seconds of a log began: when the first record of each was written, and what it says. Of two copies of a log they are the

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // generated gives n lines such as a controller writes, a millisecond apart, one in a hundred a warning.

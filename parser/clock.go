@@ -3,7 +3,7 @@ package parser
 import (
 	"time"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // timeline is what one stream knows of time: that of the last record, and how seconds are to be read that count from something.

@@ -8,7 +8,7 @@ import (
 	"reflect"
 	"testing"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // corpus gives real logs: the folder that ZLOG_CORPUS names, or the cases of this repository.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // Dates says how times are read that leave something open.

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // TestDatesAsPeopleWriteThem: what a console's export says of a line's time is read where it is certain.

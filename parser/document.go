@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"zlog/event"
-	"zlog/format"
+	"zlog/internal/event"
+	"zlog/parser/format"
 
 	"github.com/tidwall/gjson"
 )

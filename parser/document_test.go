@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // TestAnObjectThatIsNoRecordIsNotRead: another program's lines may end in a time like logrus's; they say nothing of a

@@ -3,7 +3,7 @@ package parser
 import (
 	"bytes"
 
-	"zlog/format"
+	"zlog/parser/format"
 )
 
 // count counts a record of a format; a dump has none.

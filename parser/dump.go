@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"strings"
 
-	"zlog/event"
-	"zlog/format"
+	"zlog/internal/event"
+	"zlog/parser/format"
 )
 
 // Sizes of what is kept of a dump; a SIGQUIT dump of a controller has 1,200 lines and 90 KB.

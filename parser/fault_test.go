@@ -14,7 +14,7 @@ import (
 
 	"github.com/klauspost/compress/gzip"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 const tick = `{"level":"info","msg":"tick","time":"2026-11-22T19:22:42.391Z"}` + "\n"

@@ -5,7 +5,7 @@ import (
 	"bytes"
 	"io"
 	"unicode/utf8"
-	"zlog/format"
+	"zlog/parser/format"
 )
 
 // folded is text that was copied from a terminal, which broke its lines where the window ended. They are put together again:

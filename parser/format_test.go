@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"zlog/event"
-	"zlog/format"
+	"zlog/internal/event"
+	"zlog/parser/format"
 )
 
 const testFormat = "2006-01-02T15:04:05.999999999Z"

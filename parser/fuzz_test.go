@@ -8,13 +8,13 @@ import (
 	"testing/iotest"
 	"time"
 	"unicode/utf8"
-	"zlog/seeds"
+	"zlog/internal/fuzzseed"
 )
 
 // FuzzRecord: every record, in whatever format, is counted, keeps its text and has a message that can be printed.
 func FuzzRecord(f *testing.F) {
 	for _, c := range formatCases {
-		seeds.Add(f, c.text)
+		fuzzseed.Add(f, c.text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
 		events, acc := readAll(t, strings.NewReader(text), Options{})
@@ -35,7 +35,7 @@ func FuzzRecord(f *testing.F) {
 // FuzzStamp: the fast reader of times agrees with the time package, which also takes hours of one digit.
 func FuzzStamp(f *testing.F) {
 	for _, s := range []string{"2026-11-22T19:22:42.208486814Z", "2024-02-29T23:59:59+05:30", "0000-03-01T00:00:00Z", "9999-12-31T23:59:59.999-23:59"} {
-		seeds.Add(f, s)
+		fuzzseed.Add(f, s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {
 		want, err := time.Parse(time.RFC3339Nano, s)
@@ -51,7 +51,7 @@ func FuzzStamp(f *testing.F) {
 func FuzzUnwrap(f *testing.F) {
 	for _, w := range wrappings {
 		for line := range strings.SplitSeq(strings.TrimSpace(w.wrap(oneRecord[:len(oneRecord)-1])), "\n") {
-			seeds.Add(f, []byte(line))
+			fuzzseed.Add(f, []byte(line))
 		}
 	}
 	f.Fuzz(func(t *testing.T, line []byte) {
@@ -81,15 +81,15 @@ func FuzzRead(f *testing.F) {
 		for _, c := range formatCases {
 			text.WriteString(wrapAll(w, c.text))
 		}
-		seeds.Add(f, []byte(text.String()), []byte("warn"), 1000)
+		fuzzseed.Add(f, []byte(text.String()), []byte("warn"), 1000)
 	}
 	var text strings.Builder // a second's lines, with a step back, another second, and keys behind the time
 	for i, stamp := range []string{"42.391", "42.391", "42.400", "42.399", "42.400", "45.100", "45.101", "40.000", "40.001", "45.102", "45.103"} {
 		key := []string{"", `,"type":"x"`, `,"type":"\"time\":\"y"`, `,"time":"2026-11-22T19:23:00.000Z"`}[i%4]
 		text.WriteString(`{"level":"info","msg":"m","time":"2026-11-22T19:22:` + stamp + `Z"` + key + "}\n")
 	}
-	seeds.Add(f, []byte(text.String()), []byte("45.1"), 1000)
-	seeds.Add(f, []byte("__CURSOR=\nMESSAGE\n\n\x00\x00\x00\x00\x00\x00\x00panic: x\n\n\n"), []byte("p"), 8)
+	fuzzseed.Add(f, []byte(text.String()), []byte("45.1"), 1000)
+	fuzzseed.Add(f, []byte("__CURSOR=\nMESSAGE\n\n\x00\x00\x00\x00\x00\x00\x00panic: x\n\n\n"), []byte("p"), 8)
 	f.Fuzz(func(t *testing.T, text, word []byte, limit int) {
 		if len(text) > 1<<16 || magicOf(text) != magicPlain {
 			return

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 // What makes a gap: times that go back. Silence makes none: controllers at rest write nothing for a quarter of an hour, routers for

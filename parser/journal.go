@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"zlog/event"
+	"zlog/internal/event"
 
 	"github.com/tidwall/gjson"
 )

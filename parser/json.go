@@ -3,7 +3,7 @@ package parser
 import (
 	"strings"
 
-	"zlog/event"
+	"zlog/internal/event"
 
 	"github.com/tidwall/gjson"
 )

@@ -8,7 +8,7 @@ import (
 	"io"
 	"slices"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // blockSize is how much is read at a time. It fits the second-level cache of any machine that runs a controller.

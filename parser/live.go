@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 // Live reads the plain text of a source that grows: it is given the bytes as they come, in whatever pieces, and hands

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/diagnosis"
-	"zlog/event"
-	"zlog/seeds"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/internal/fuzzseed"
 )
 
 // lastRecord ends a text so that Source.Read has no torn last line to treat apart.
@@ -40,9 +40,9 @@ func FuzzLive(f *testing.F) {
 		for _, c := range formatCases {
 			text.WriteString(wrapAll(w, c.text))
 		}
-		seeds.Add(f, text.String(), []byte{1, 7, 100, 3, 250, 0, 9}, 1000)
+		fuzzseed.Add(f, text.String(), []byte{1, 7, 100, 3, 250, 0, 9}, 1000)
 	}
-	seeds.Add(f, strings.Repeat("x", 300)+"\n{}", []byte{100, 100}, 99)
+	fuzzseed.Add(f, strings.Repeat("x", 300)+"\n{}", []byte{100, 100}, 99)
 	f.Fuzz(func(t *testing.T, text string, cuts []byte, limit int) {
 		text += lastRecord
 		head := []byte(text)[:min(len(text), 2*headBytes)]

@@ -3,7 +3,7 @@ package parser
 import (
 	"strings"
 	"testing"
-	"zlog/format"
+	"zlog/parser/format"
 )
 
 func TestLogcatOfAWholePhone(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"time"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 // mostLoose is how many lines of a source that are no records are handed on, whatever they say; later ones only if they speak of OpenZiti's

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // TestMarksAreWhatStandsInTheRecord: in every format and wrapper, the marks of a record are those of its own line: all

@@ -3,7 +3,7 @@ package parser
 import (
 	"bytes"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // hardBlank is the blank that web pages put where a line must not break, and that copying from them keeps.

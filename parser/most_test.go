@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // endless gives one byte for ever, as a sparse file or a device does.

@@ -7,7 +7,7 @@ import (
 	"io"
 	"time"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // mostTurned is how long an input may be that has its newest line first: it is read whole, and from its end.

@@ -5,7 +5,7 @@ import (
 	"time"
 	"unsafe"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // plainObject is the fast path: an object of one line that ends in logrus's time, in no wrapper.

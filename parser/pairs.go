@@ -3,7 +3,7 @@ package parser
 import (
 	"github.com/tidwall/gjson"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // keyValue is a key of an object and its value.

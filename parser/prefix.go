@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/event"
-	"zlog/format"
+	"zlog/internal/event"
+	"zlog/parser/format"
 )
 
 // prefixes are what a source's lines have before their records, in whatever form: no list of them is complete. A record is found in the

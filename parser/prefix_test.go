@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // TestWhatStandsAroundRecordsDoesNotMatter: behind prefixes that nobody has listed, with other programs' lines between, each format and a

@@ -8,8 +8,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 //go:embed programs.yaml

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 // TestLinesAndLogsAreToldByProgram: a line by its place in the source, a log by the program that has the others built in.

@@ -3,7 +3,7 @@ package parser
 import (
 	"bytes"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // properties are lines that tell one thing each of the record that follows, as journalctl -o verbose and Windows' tools print them. They are

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // TestRawSaysWhatIsCut: a line beyond the limit is one line nevertheless, and its end is counted.

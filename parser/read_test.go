@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 // keep copies an event out of its callback, with the texts that are only lent, without what the filter found.

@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"encoding/binary"
 
-	"zlog/event"
-	"zlog/format"
+	"zlog/internal/event"
+	"zlog/parser/format"
 
 	"github.com/tidwall/gjson"
 )

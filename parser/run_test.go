@@ -10,7 +10,7 @@ import (
 	"testing"
 	"testing/iotest"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // restless gives a log with lines that follow closely, silences, jumps back, and among its quiet lines all that ends a run.

@@ -5,7 +5,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // value is one value of a JSON object.

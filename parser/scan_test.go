@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/event"
-	"zlog/seeds"
+	"zlog/internal/event"
+	"zlog/internal/fuzzseed"
 )
 
 // both parses a text quickly and slowly.
@@ -40,7 +40,7 @@ func FuzzOnePassReadsWhatGjsonReads(f *testing.F) {
 		`{"a":"\x"}`, `{"a":"\u12"}`, `{"\u0061":"b"}`, "{\"a\":\"\x01\"}", "{\"a\":\"\xff\"}", `{"a":tru}`, `{"a":"b"`, `{"a":"b}`, `{"a":0}`, `{"msg":-0}`,
 		`{"a":"\ud83d\ude00 \ud83d \ud83dx \ud83d\u0041 \b\f\n\r\t\/\\\u00e9\u003E","b":{"c":[1,"}"]},"d":[{},"\"]"]}`,
 	} {
-		seeds.Add(f, s)
+		fuzzseed.Add(f, s)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
 		if quick, slow := both(text); !reflect.DeepEqual(quick, slow) {

@@ -3,7 +3,7 @@ package parser
 import (
 	"time"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // stamp is a time as the fast path handles it: no pointers, and the years 0 to 9999 fit.

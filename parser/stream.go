@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"time"
 
-	"zlog/event"
-	"zlog/format"
+	"zlog/internal/event"
+	"zlog/parser/format"
 )
 
 // Bounds of what is kept between lines. A stream is one host, container or pod; sources with more than 256 of them

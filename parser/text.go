@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"strings"
 
-	"zlog/event"
-	"zlog/format"
+	"zlog/internal/event"
+	"zlog/parser/format"
 )
 
 // lookText gives the shape of a line in one of the text formats.

@@ -3,7 +3,7 @@ package parser
 import (
 	"strings"
 	"testing"
-	"zlog/seeds"
+	"zlog/internal/fuzzseed"
 
 	"github.com/tidwall/gjson"
 )
@@ -14,7 +14,7 @@ func FuzzDecodeReadsWhatGjsonReads(f *testing.F) {
 		"", "plain", `a \"quoted\" text`, `\\`, `\\\\\"`, `1234567\n`, `12345678\t9`, `\u00e9\u003C`, `\ud83d\ude00`, `\ud83d`, `\ud83dx`, `\ud83d\u0041`, `\ud83d\ud83d\ude00`,
 		`\ude00\ud83d`, `\b\f\n\r\t\/`, "ä\xff", strings.Repeat(`\"`, 40), strings.Repeat("x", 63) + `\u00e9`, `{\"level\":\"info\",\"msg\":\"a \\\"b\\\" \\u003c\"}`,
 	} {
-		seeds.Add(f, s)
+		fuzzseed.Add(f, s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {
 		quoted := `"` + s + `"`
@@ -54,7 +54,7 @@ func FuzzPairsAreWhatGjsonReads(f *testing.F) {
 		`{"a":-1}`, `{"a":01}`, `{"a":1e5}`, `{"a":"b",}`, `{"a" :1}`, `{"\u0061":1}`, `{"_msg":"{\"level\":\"info\",\"msg\":\"x\"}","node":"ctrl1"}`, "{\"a\":\"\x01\"}", `{"a":"\x"}`,
 		`{"` + strings.Repeat("k", 70) + `":"` + strings.Repeat(`\\\"`, 40) + `","b":` + strings.Repeat("[", 20) + strings.Repeat("]", 20) + `}`,
 	} {
-		seeds.Add(f, s)
+		fuzzseed.Add(f, s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {
 		var r objectReader
@@ -88,7 +88,7 @@ func FuzzPairsAreWhatGjsonReads(f *testing.F) {
 // FuzzNumbersAreWhatGjsonReads: journald writes a message that cannot be printed as a list of its bytes.
 func FuzzNumbersAreWhatGjsonReads(f *testing.F) {
 	for _, s := range []string{"[]", "[27,91,51,52,109]", "[0]", "[256,1000]", "[1, 2]", "[ 1]", "[-1,1.5,null,\"x\",[3]]", "[99999999999999999999]", "[1]"} {
-		seeds.Add(f, s)
+		fuzzseed.Add(f, s)
 	}
 	f.Fuzz(func(t *testing.T, list string) {
 		if !gjson.Valid(list) || !gjson.Parse(list).IsArray() || list[0] != '[' || list[len(list)-1] != ']' || len(list) > 1000 {

@@ -3,7 +3,7 @@ package parser
 import (
 	"bytes"
 
-	"zlog/format"
+	"zlog/parser/format"
 )
 
 // wrapper is what a collector put around a line.

@@ -11,7 +11,7 @@ import (
 	"testing/iotest"
 	"unicode/utf16"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // wideText is a text as PowerShell's > writes it.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // wrapping gives each wrapper as a function from lines to wrapped lines, and what it is called.

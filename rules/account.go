@@ -3,8 +3,8 @@ package rules
 import (
 	"slices"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 // account is what diagnoses account for: the lines that they rest on, and lines alike at the time that they tell of.

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 // assemble makes one diagnosis of all the ways in which it shows.

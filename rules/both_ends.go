@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 // Of what a client or a router attempts a controller knows more, and says so in its own log:

@@ -6,7 +6,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // Extract is one way to take a value out of an event.

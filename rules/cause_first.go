@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 // burst is findings that began at one moment: one thing went wrong, and the others are its echo.

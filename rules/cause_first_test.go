@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // TestBothEndsOfARefusedLoginAreOneFinding: the client sees only that it is refused, and the controller writes why.

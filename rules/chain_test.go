@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"slices"
 	"testing"
-	"zlog/seeds"
+	"zlog/internal/fuzzseed"
 )
 
 // chainPatterns are simple enough for a chain.
@@ -48,9 +48,9 @@ func FuzzChainMatchesWhatRegexpMatches(f *testing.F) {
 		"unable to dial tls:a: i/o timeout", "unable to dial tls:a:\ndeadline exceeded", "abc", "cba\nab\nc", "ab\xffb", "abba", "aab bc", "a\nabd", "\xc3\xc3\xa9 x", "", "ziti/router/ ziti/v2/router/", "abdegh",
 		"dial tcp a: connect: i/o timeout", "connection timed out", "write a: no space", "{Voter a tls:b}", "abbcabc\nd", "tcp:a",
 	} {
-		seeds.Add(f, chainPatterns[i%len(chainPatterns)], text)
-		seeds.Add(f, notChains[i%len(notChains)], text)
-		seeds.Add(f, needing[i%len(needing)], text)
+		fuzzseed.Add(f, chainPatterns[i%len(chainPatterns)], text)
+		fuzzseed.Add(f, notChains[i%len(notChains)], text)
+		fuzzseed.Add(f, needing[i%len(needing)], text)
 	}
 	f.Fuzz(func(t *testing.T, pattern, text string) {
 		for _, p := range slices.Concat([]string{pattern}, chainPatterns, needing) {

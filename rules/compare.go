@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // asked is what a step asks of a captured value: an optional comparison, then a constant or what references stand for.

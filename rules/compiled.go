@@ -10,7 +10,7 @@ import (
 
 // The built-in pack is YAML, which takes a tenth of a second to read. So it is also kept as data that loads in a few milliseconds:
 //
-//	rules.yaml, pack/*.yaml ─► Load ─► Set.Compile ─► pack/compiled ─► LoadOnto ─► Set
+//	rules.yaml, pack/*/*.yaml ─► Load ─► Set.Compile ─► pack/compiled ─► LoadOnto ─► Set
 //
 // The data carries the sum of the files that it was made from. Where that is no longer theirs, who loads it reads the files.
 

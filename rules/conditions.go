@@ -6,7 +6,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // Test is one alternative of a signature: every field test must hold.

@@ -3,7 +3,7 @@ package rules
 import (
 	"sort"
 	"strings"
-	"zlog/effect"
+	"zlog/internal/event/effect"
 )
 
 // Coverage says how well each rule is proved and used.

@@ -3,7 +3,7 @@ package rules
 import (
 	"strings"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // What is copied from the pager of journalctl ends where the window did, with a mark:

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 // sure says whether nothing but the defect leaves its trace.

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // TestAReleaseWithoutTheDefectHasAnotherReason: unless nothing but the defect leaves that trace.

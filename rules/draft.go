@@ -8,7 +8,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // Draft writes a signature for a line: its stable texts as tests, its data keys as captures, the line itself as the

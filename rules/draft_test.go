@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/event"
-	"zlog/seeds"
+	"zlog/internal/event"
+	"zlog/internal/fuzzseed"
 )
 
 func TestADraftLoadsAndMatchesItsLine(t *testing.T) {
@@ -60,8 +60,8 @@ func TestALineOfNumbersAloneMakesNoDraft(t *testing.T) {
 }
 
 func FuzzDraft(f *testing.F) {
-	seeds.Add(f, "link to tls:10.0.0.7:6262 was dropped", "disk quota of 500 MB", "peerId", "ctrl2")
-	seeds.Add(f, "a: b #c", "- x", "key: y", "\x00")
+	fuzzseed.Add(f, "link to tls:10.0.0.7:6262 was dropped", "disk quota of 500 MB", "peerId", "ctrl2")
+	fuzzseed.Add(f, "a: b #c", "- x", "key: y", "\x00")
 	f.Fuzz(func(t *testing.T, msg, err, key, value string) {
 		e := &event.Event{Msg: msg, Fields: []event.Field{{Key: "error", Value: err}, {Key: key, Value: value}}}
 		draft, fail := Draft(e, msg, "another line")

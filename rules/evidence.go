@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 // underlying gives the matches that a match rests on: itself, or for a fact those that made it.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // Explanation says of one diagnosis, way by way, what was found and what was not.

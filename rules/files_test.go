@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // load loads the base pack and more files, named a.yaml, b.yaml and so on.

@@ -3,8 +3,8 @@ package rules
 import (
 	"slices"
 	"testing"
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 // values are what a log may say, and what strangers may make it say.

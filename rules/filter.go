@@ -4,8 +4,8 @@ import (
 	"slices"
 	"sync"
 
-	"zlog/effect"
-	"zlog/event"
+	"zlog/internal/event"
+	"zlog/internal/event/effect"
 )
 
 // Filter gives the prefilter: it adds every literal of a signature in a block of raw lines to marks, with the way's

@@ -7,7 +7,7 @@ import (
 	"sort"
 	"strings"
 	"testing"
-	"zlog/seeds"
+	"zlog/internal/fuzzseed"
 )
 
 // slowFind is the slow twin of finder.find: every place of every literal, sorted.
@@ -56,11 +56,11 @@ func literalsOf(words string) []literal {
 }
 
 func FuzzFinderFindsWhatContainsFinds(f *testing.F) {
-	seeds.Add(f, "peer\nlog not found\nnot found", []byte("error=log not found peerpeer"))
-	seeds.Add(f, "aaaa\naaaaa\naaaaaaaaaaaaaaaa", []byte(strings.Repeat("a", 40)))
-	seeds.Add(f, "abcd", []byte("abc"))
-	seeds.Add(f, "", []byte("aaaa"))
-	seeds.Add(f, strings.Repeat("x", 300), []byte(strings.Repeat("x", 301)))
+	fuzzseed.Add(f, "peer\nlog not found\nnot found", []byte("error=log not found peerpeer"))
+	fuzzseed.Add(f, "aaaa\naaaaa\naaaaaaaaaaaaaaaa", []byte(strings.Repeat("a", 40)))
+	fuzzseed.Add(f, "abcd", []byte("abc"))
+	fuzzseed.Add(f, "", []byte("aaaa"))
+	fuzzseed.Add(f, strings.Repeat("x", 300), []byte(strings.Repeat("x", 301)))
 	f.Fuzz(func(t *testing.T, words string, block []byte) {
 		if len(words) > 2000 || len(block) > 4000 {
 			return

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 // A line can be the answer. What no diagnosis accounts for is a finding of its own, unless its harmless circumstances were seen:

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // Circumstance is when a line means no trouble. All that it says must hold.

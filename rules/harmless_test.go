@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 // TestOfALineWithoutATimeNobodySaysThatItPassed: a pasted line beside the long log of its machine is as bad as alone.

@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 // TestNobodyHidesTheFaultOfAnother: what a diagnosis hides is hidden on the nodes that it is on or speaks of, and on a second process of theirs.

@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // Steps are written for the packages of Debian and RPM, which most run. installed says how logs show that a program runs elsewhere, and

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // Join makes one finding of those of several clusters, in the order of the report contract.

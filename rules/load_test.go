@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"zlog/seeds"
+	"zlog/internal/fuzzseed"
 )
 
 var update = flag.Bool("update", false, "rewrite golden files")
@@ -139,12 +139,12 @@ func TestExplainsThatLeadBackAreRefused(t *testing.T) {
 }
 
 func FuzzLoad(f *testing.F) {
-	seeds.Add(f, []byte(basePack))
-	for _, pattern := range []string{"testdata/bad/*.yaml", "../pack/events.yaml", "../pack/model.yaml"} {
+	fuzzseed.Add(f, []byte(basePack))
+	for _, pattern := range []string{"testdata/bad/*.yaml", "../pack/controller/events.yaml", "../pack/controller/load.yaml"} {
 		files, _ := filepath.Glob(pattern)
 		for _, file := range files {
 			if data, err := os.ReadFile(file); err == nil {
-				seeds.Add(f, data)
+				fuzzseed.Add(f, data)
 			}
 		}
 	}

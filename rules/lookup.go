@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"strings"
 
-	"zlog/sieve"
+	"zlog/internal/multimatch"
 )
 
 // lookup finds any of thousands of texts in one record, where a finder's windows could hardly move: each text has one block of letters
@@ -24,7 +24,7 @@ type lookup struct {
 // handful finds some texts of at least shortestLiteral bytes.
 type handful struct {
 	texts []literal
-	sieve *sieve.Sieve // nil if there is none
+	sieve *multimatch.Sieve // nil if there is none
 }
 
 func newHandful(ls []literal) handful {
@@ -32,7 +32,7 @@ func newHandful(ls []literal) handful {
 	for i, l := range ls {
 		texts[i] = l.text
 	}
-	return handful{ls, sieve.New(texts)}
+	return handful{ls, multimatch.New(texts)}
 }
 
 // find adds the places where the texts stand in another to out.
@@ -40,7 +40,7 @@ func (f handful) find(text string, out []hit) []hit {
 	if f.sieve == nil {
 		return out
 	}
-	for i, at := range sieve.Through(f.sieve, text) {
+	for i, at := range multimatch.Through(f.sieve, text) {
 		if l := &f.texts[i]; strings.HasPrefix(text[at:], l.text) {
 			out = append(out, hit{at, l.owner})
 		}

@@ -3,7 +3,7 @@ package rules
 import (
 	"strings"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // What a shell, a package or systemd wrote between the records of a log, or instead of a log, often names the cause; see event.Event.Loose.

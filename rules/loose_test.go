@@ -3,7 +3,7 @@ package rules
 import (
 	"testing"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // TestTextThatIsNoLogRecordIsExplained: what packages, systemd, shells and terminals say names a cause, if it stands there as somebody's

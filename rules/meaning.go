@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 // Meaning says what a line means: a signature's words, and those of the reason for which an attempt failed.

@@ -5,7 +5,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // Trial is a test of rules that a rule file brings along: logs, and what must and must not be diagnosed from them.

@@ -10,7 +10,7 @@ import (
 // loadPack loads the rules that zlog ships.
 func loadPack(t *testing.T) *Set {
 	t.Helper()
-	names, err := filepath.Glob("../pack/*.yaml")
+	names, err := filepath.Glob("../pack/*/*.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // recall knows what matched records that came before. In a storm many come again and again, and differ in their time alone:

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // Earlier is what an earlier report tells of a finding, so that later logs can be asked whether it is over.

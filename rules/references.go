@@ -4,7 +4,7 @@ import (
 	"maps"
 	"strings"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // names are what a step may refer to: what the steps before it bound.

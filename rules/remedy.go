@@ -3,7 +3,7 @@ package rules
 import (
 	"strings"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // Todo is one thing to do, or a recipe whose steps stand in its place.

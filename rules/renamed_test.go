@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // What a rule file of an earlier release says of a signature holds for those that took its place.

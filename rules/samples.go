@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // Reader turns raw log text into events, as real input is read: formats recognised, wrappers taken off, filtered.

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/diagnosis"
-	"zlog/effect"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/internal/event/effect"
 )
 
 // plainLines reads every line as the message of an event; "-" is no record.

@@ -15,7 +15,7 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 	"go.yaml.in/yaml/v3"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // schemaFile lets editors complete and check rule files.
@@ -250,7 +250,7 @@ func compiledSchema(t *testing.T) *jsonschema.Schema {
 }
 
 func TestTheSchemaAcceptsThePack(t *testing.T) {
-	files, err := filepath.Glob("../pack/*.yaml")
+	files, err := filepath.Glob("../pack/*/*.yaml")
 	if err != nil || len(files) == 0 {
 		t.Fatal("no pack", err)
 	}

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // Match gives every signature that the event matches, in rule order. The matches are the caller's, if the event's

@@ -3,7 +3,7 @@ package rules
 import (
 	"slices"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // solution is one choice of nodes and matches for which all steps hold.

@@ -5,8 +5,8 @@ import (
 	"sort"
 	"time"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 // Case is what diagnoses are made from: the matches and facts of one story, on one clock and in order, the nodes, and

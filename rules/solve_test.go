@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // TestARunBehindShorterOnesIsSeen: of two folded runs the one that begins first may end last.

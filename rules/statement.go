@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // A signature can say by `texts` which statements it explains. Of all that fit a record one is taken, the one that says most:

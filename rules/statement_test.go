@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 var varies = regexp.MustCompile(`%[+#]?[0-9.]*[a-zA-Z]`)

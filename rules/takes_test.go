@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 // TestAStepSaysFromWhomItTakes: without a member it is from those that the diagnosis is about; of one that no line names nothing is said.

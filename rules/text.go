@@ -5,7 +5,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // Text is what a program writes, as its source has it: constant words, and %s, %d, %v and their like for what varies.

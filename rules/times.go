@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 // subject is whom a diagnosis is about, or between whom: solutions for which the same lines show that all is well again.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"sync"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // toldValues says how the words of a line tell what a step asks for, {.host} or {routerId}, where no signature captures it: by the names of

@@ -6,7 +6,7 @@ import (
 	"github.com/charmbracelet/bubbles/key"
 	tea "github.com/charmbracelet/bubbletea"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // action is one thing that a key can do. The footer, the help and the palette are made from the table of actions, so

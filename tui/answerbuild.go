@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"zlog/answer"
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
 )
 
 // mostShown is how many of several incidents stand above the answer at once.
@@ -30,7 +30,7 @@ func (p *answerPage) build(m *Model, w int) {
 	if i >= 0 {
 		p.chosen, p.d = all[i].key, all[i].d
 		if len(found) == 1 && len(a.List) > 1 || i >= len(found) { // else its row above is marked
-			b.title(answer.Title(p.d))
+			b.title(summary.Title(p.d))
 		}
 		b.finding(p.d)
 	} else {
@@ -117,7 +117,7 @@ func began(d *diagnosis.Diagnosis) diagnosis.Time {
 
 // finding tells why, proves it, and says what to do.
 func (b *builder) finding(d *diagnosis.Diagnosis) {
-	a := answer.About(b.m.result, d)
+	a := summary.About(b.m.result, d)
 	if head := bare(b.m.headline()); strings.HasSuffix(head, "…") || width(head) > b.m.w {
 		b.text(b.m.st.bold.Render, a.Head)
 	}
@@ -133,7 +133,7 @@ func (b *builder) finding(d *diagnosis.Diagnosis) {
 	b.rest(d, a)
 }
 
-func (b *builder) proof(d *diagnosis.Diagnosis, a *answer.Answer) {
+func (b *builder) proof(d *diagnosis.Diagnosis, a *summary.Answer) {
 	rows := a.Proof
 	if b.m.h < 30 && len(rows) > 4 { // the first step is to be in sight, too
 		least := 0
@@ -151,14 +151,14 @@ func (b *builder) proof(d *diagnosis.Diagnosis, a *answer.Answer) {
 	if b.p.all {
 		rows, right = nil, plural(len(d.Evidence), "line")+", Space: fewer"
 		for _, e := range d.Evidence {
-			rows = append(rows, answer.Line{Evidence: e, Says: e.Says})
+			rows = append(rows, summary.Line{Evidence: e, Says: e.Says})
 		}
 	}
 	if len(rows) == 0 {
 		return
 	}
 	clock := a.Clock
-	if one := day(rows[0].Time.Time); clock.Days && !slices.ContainsFunc(rows, func(l answer.Line) bool { return day(l.Time.Time) != one }) {
+	if one := day(rows[0].Time.Time); clock.Days && !slices.ContainsFunc(rows, func(l summary.Line) bool { return day(l.Time.Time) != one }) {
 		clock.Days = false
 		right = strings.TrimSuffix(one+" "+b.m.g.dot+" "+right, " "+b.m.g.dot+" ")
 	}
@@ -175,7 +175,7 @@ func (b *builder) proof(d *diagnosis.Diagnosis, a *answer.Answer) {
 }
 
 // row is a line of proof: when, what it shows, and where it stands if there is room for that beside the whole of it.
-func (b *builder) row(clock answer.Clock, l *answer.Line) string {
+func (b *builder) row(clock summary.Clock, l *summary.Line) string {
 	says := l.Says
 	if says == "" {
 		says = b.m.evidenceText(&l.Evidence)
@@ -253,7 +253,7 @@ func (b *builder) command(u *unit, text string) {
 }
 
 // rest is what a second look wants: the cause in full, what else it could be, how to prevent it.
-func (b *builder) rest(d *diagnosis.Diagnosis, a *answer.Answer) {
+func (b *builder) rest(d *diagnosis.Diagnosis, a *summary.Answer) {
 	b.heading("More about it", "")
 	add := func(key, label, text string) {
 		if text != "" {
@@ -282,11 +282,11 @@ func (b *builder) rest(d *diagnosis.Diagnosis, a *answer.Answer) {
 }
 
 // nothing says that nothing is wrong, or why that cannot be said.
-func (b *builder) nothing(a *answer.Answer) {
+func (b *builder) nothing(a *summary.Answer) {
 	if a.Why != "" {
 		b.text(b.m.st.plain.Render, a.Why)
 	}
-	if a.Mark == answer.Well {
+	if a.Mark == summary.Well {
 		says := "No rule found trouble in what was read."
 		if b.m.now.Live || b.m.now.Share < 1 {
 			says = "No trouble so far. What is found stays at the top of every page until you open it."
@@ -309,7 +309,7 @@ func (b *builder) doubts() {
 }
 
 // also lists what else the logs hold: what healed by itself or follows, and what nobody explained.
-func (b *builder) also(a *answer.Answer, others []one) {
+func (b *builder) also(a *summary.Answer, others []one) {
 	b.blank()
 	notes := slices.Concat(a.Hidden, a.Notes)
 	b.heading("Also in these logs", "")

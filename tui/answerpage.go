@@ -6,8 +6,8 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"zlog/answer"
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
 )
 
 // answerPage is the first page: what is wrong, the lines that prove it, what to do, and what else the logs hold. Its cursor
@@ -56,8 +56,8 @@ type incidentKey struct{ finding, from string }
 type one struct {
 	key  incidentKey
 	d    *diagnosis.Diagnosis // with the times of this one
-	row  answer.Row
-	mark answer.Mark
+	row  summary.Row
+	mark summary.Mark
 }
 
 func keyOf(d *diagnosis.Diagnosis) string { return d.ID + " " + strings.Join(d.Nodes, " ") }
@@ -70,7 +70,7 @@ func (m *Model) incidents() (found, others []one) {
 	a := m.whole()
 	rows := a.List
 	if len(rows) == 0 && a.Finding != nil {
-		rows = []answer.Row{{Finding: a.Finding, Mark: a.Mark, Says: a.Head}}
+		rows = []summary.Row{{Finding: a.Finding, Mark: a.Mark, Says: a.Head}}
 	}
 	for _, r := range rows {
 		times := r.Finding.Occurrences
@@ -87,9 +87,9 @@ func (m *Model) incidents() (found, others []one) {
 			if len(o.Nodes) > 0 {
 				d.Nodes = o.Nodes
 			}
-			row := answer.Row{Finding: &d, Mark: answer.Wrong, Says: answer.Title(&d), When: "now"}
+			row := summary.Row{Finding: &d, Mark: summary.Wrong, Says: summary.Title(&d), When: "now"}
 			if o.Status == diagnosis.Over {
-				row.Mark = answer.Over
+				row.Mark = summary.Over
 			}
 			if o.Status != diagnosis.Ongoing {
 				row.When = a.Clock.Date(o.From) + " " + o.From.UTC().Format("15:04")
@@ -98,35 +98,35 @@ func (m *Model) incidents() (found, others []one) {
 				row.Says += " (" + strings.Join(d.Nodes, ", ") + ")"
 			}
 			if !o.Until.IsZero() {
-				row.Says += ", for " + answer.Duration(o.Until.Sub(o.From.Time))
+				row.Says += ", for " + summary.Duration(o.Until.Sub(o.From.Time))
 			}
 			found = append(found, one{incidentKey{keyOf(r.Finding), o.From.String()}, &d, row, row.Mark})
 		}
 	}
 	slices.SortStableFunc(found, func(x, y one) int { // what is over stands below what is not, the last first
 		switch {
-		case x.mark != answer.Over && y.mark != answer.Over:
+		case x.mark != summary.Over && y.mark != summary.Over:
 			return 0
-		case x.mark != answer.Over:
+		case x.mark != summary.Over:
 			return -1
-		case y.mark != answer.Over:
+		case y.mark != summary.Over:
 			return 1
 		}
 		return began(y.d).Compare(began(x.d).Time)
 	})
 	for i := range m.result.Diagnoses {
 		d := &m.result.Diagnoses[i]
-		if !slices.ContainsFunc(rows, func(r answer.Row) bool { return r.Finding == d }) {
-			others = append(others, one{key: incidentKey{keyOf(d), ""}, d: d, row: answer.Row{Finding: d, Says: answer.Title(d)}})
+		if !slices.ContainsFunc(rows, func(r summary.Row) bool { return r.Finding == d }) {
+			others = append(others, one{key: incidentKey{keyOf(d), ""}, d: d, row: summary.Row{Finding: d, Says: summary.Title(d)}})
 		}
 	}
 	return found, others
 }
 
 // whole is the answer to all that was read.
-func (m *Model) whole() *answer.Answer {
+func (m *Model) whole() *summary.Answer {
 	if m.head == nil {
-		m.head = answer.Of(m.result)
+		m.head = summary.Of(m.result)
 	}
 	return m.head
 }

@@ -9,7 +9,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // beside is a page over the others: two incidents beside each other, from a moment that both share. The other may be a good case.

@@ -6,7 +6,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // filesPage is the fourth page: what was read, and what was not.

@@ -8,8 +8,8 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/ansi"
 
-	"zlog/answer"
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
 )
 
 // clickable is a span of the screen that answers a click.
@@ -91,9 +91,9 @@ func (m *Model) headline() string {
 	head, aside := a.Head, a.Aside
 	mark := a.Mark
 	if d := m.fresh(); d != nil {
-		about := answer.About(m.result, d)
+		about := summary.About(m.result, d)
 		head, aside, mark = "NEW: "+about.Head, about.Aside+" "+m.g.dot+" 1 opens it", about.Mark
-	} else if a.Mark == answer.Well && (m.now.Live || m.now.Share < 1) {
+	} else if a.Mark == summary.Well && (m.now.Live || m.now.Share < 1) {
 		head += " so far"
 	}
 	sign, style := m.mark(mark)

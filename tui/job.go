@@ -7,7 +7,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // jobKind says whose answer a jobMsg is.

@@ -5,7 +5,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // jump shows a record, whatever the filter: one that hides it is taken off, and said so.

@@ -8,7 +8,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // keyTests has a test for each action; TestEveryKeyHasATest fails when a bound key has none. before brings the

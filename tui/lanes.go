@@ -4,7 +4,7 @@ import (
 	"strings"
 	"time"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // state gives the sign of a lane's state or of a node's role.

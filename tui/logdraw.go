@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 // status says where the cursor is, and what the filter keeps.

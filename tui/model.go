@@ -6,8 +6,8 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"zlog/answer"
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
 )
 
 // The smallest screen that can be drawn. Below, keys are ignored and a message says why.
@@ -25,7 +25,7 @@ type Model struct {
 
 	now     Update
 	result  *diagnosis.Result // now.Result or an empty one
-	head    *answer.Answer    // to all of it; nil until it is asked for
+	head    *summary.Answer   // to all of it; nil until it is asked for
 	changes int               // results so far
 	news    string            // key of a finding that came while the log was followed and was not opened yet
 

@@ -14,8 +14,8 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/ansi"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 // memory is a Log of events held in memory, as they stand.

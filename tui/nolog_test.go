@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // noLog is the Log of a result without lines.

@@ -1,6 +1,6 @@
 package tui
 
-import "zlog/diagnosis"
+import "zlog/internal/diagnosis"
 
 // offer is a command that can be copied.
 type offer struct {

@@ -10,7 +10,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // plain is the screen line by line, for screen readers and terminals that cannot draw: a command is read, lines are

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 func (p *plain) overview() {

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // query is what is typed into a filter or a search, and what it means. All terms must hold.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // keyed reads the terms that have a name: level, node, rule, source, since, until.

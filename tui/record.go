@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 func itoa(n int) string { return strconv.Itoa(n) }

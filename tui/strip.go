@@ -8,9 +8,9 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"zlog/answer"
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/internal/report/summary"
 )
 
 // strip is what stands above every page: a lane a node, the spread of warnings and errors, and the moment of the cursor. It
@@ -277,7 +277,7 @@ func (s *strip) axis(m *Model, nw, w int) string {
 	if s.to.Sub(s.from) > 36*time.Hour {
 		layout = "2 Jan 15:04"
 	}
-	if !answer.Dated(diagnosis.Time{Time: s.from}) {
+	if !summary.Dated(diagnosis.Time{Time: s.from}) {
 		layout = "15:04:05"
 	}
 	at := ""

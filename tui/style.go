@@ -8,9 +8,9 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"github.com/muesli/termenv"
 
-	"zlog/answer"
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/internal/report/summary"
 )
 
 // styles use the terminal's own 16 colours, so that light and dark backgrounds both work. Nothing is said by colour
@@ -107,16 +107,16 @@ func (m *Model) levelSign(level string) (string, func(...string) string) {
 }
 
 // mark gives the sign of how things stand.
-func (m *Model) mark(a answer.Mark) (string, func(...string) string) {
+func (m *Model) mark(a summary.Mark) (string, func(...string) string) {
 	switch a {
-	case answer.Wrong:
+	case summary.Wrong:
 		return m.g.critical, m.st.critical.Render
-	case answer.Over:
+	case summary.Over:
 		if m.opt.ASCII {
 			return "o", m.st.warning.Bold(true).Render
 		}
 		return m.g.failure, m.st.warning.Bold(true).Render
-	case answer.Well:
+	case summary.Well:
 		return m.g.good, m.st.good.Render
 	}
 	return m.g.unclear, m.st.warning.Bold(true).Render

@@ -11,7 +11,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"github.com/charmbracelet/x/vt"
 
-	"zlog/event"
+	"zlog/internal/event"
 )
 
 // views shows what it is sent.

@@ -7,8 +7,8 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"zlog/answer"
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
 )
 
 // bare takes the styles off.
@@ -85,10 +85,10 @@ func wrap(s string, w int) []string {
 	return out
 }
 
-func count(n int) string { return answer.Thousands(int64(n)) }
+func count(n int) string { return summary.Thousands(int64(n)) }
 
 // plural gives "1 node", "3 nodes".
-func plural(n int, one string) string { return answer.Count(n, one, one+"s") }
+func plural(n int, one string) string { return summary.Count(n, one, one+"s") }
 
 func bytesText(n int64) string {
 	switch {
@@ -112,7 +112,7 @@ func clock(t time.Time) string {
 
 // day writes the date of a time, "" for times that have none: such logs count from midnight.
 func day(t time.Time) string {
-	if !answer.Dated(diagnosis.Time{Time: t}) {
+	if !summary.Dated(diagnosis.Time{Time: t}) {
 		return ""
 	}
 	return t.UTC().Format("2 Jan")

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 	"unicode/utf8"
-	"zlog/seeds"
+	"zlog/internal/fuzzseed"
 )
 
 func TestClean(t *testing.T) {
@@ -31,7 +31,7 @@ func TestClean(t *testing.T) {
 
 func FuzzClean(f *testing.F) {
 	for _, s := range []string{"", "\x1b]52;c;aGk=\a", "a\u202eb", "\xff", "日本"} {
-		seeds.Add(f, s)
+		fuzzseed.Add(f, s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {
 		got := clean(s)

@@ -7,7 +7,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"zlog/diagnosis"
+	"zlog/internal/diagnosis"
 )
 
 // timePage is the third page: the strip with all its lanes, what happened beneath it, and how the nodes stood at the moment.

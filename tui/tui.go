@@ -15,11 +15,11 @@ import (
 	"os"
 	"time"
 
-	_ "a.zlog/quiet" // before bubbletea, see there
+	_ "a.zlog/terminit" // before bubbletea, see there
 	tea "github.com/charmbracelet/bubbletea"
 
-	"zlog/diagnosis"
-	"zlog/event"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 )
 
 // Log gives the records of all sources in one order. Records are named by ids that stay the same while the log

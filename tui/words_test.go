@@ -7,8 +7,8 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"zlog/diagnosis"
-	"zlog/seeds"
+	"zlog/internal/diagnosis"
+	"zlog/internal/fuzzseed"
 )
 
 // typed types a text key by key.
@@ -432,7 +432,7 @@ func TestSelectedLinesAreCopiedFilteredAndZoomedInto(t *testing.T) {
 // FuzzQuery: whatever is typed is a filter or a mistake, and a search; what a filter needs is in each line that it keeps.
 func FuzzQuery(f *testing.F) {
 	for _, s := range []string{"level>=warn node=x", `a="b c" d!=e*`, "\xff=\xfe", `"`, "!", "=", "a=*", "since:", "a.b=[(", "\\", "rule:[", "x=\"", "(?i"} {
-		seeds.Add(f, s, `{"level":"warn","a":"b c","msg":"x"}`)
+		fuzzseed.Add(f, s, `{"level":"warn","a":"b c","msg":"x"}`)
 	}
 	f.Fuzz(func(t *testing.T, s, line string) {
 		q, err := parseQuery(s, names{})

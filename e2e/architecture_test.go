@@ -1,0 +1,214 @@
+package e2e
+
+import (
+	"bytes"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"sort"
+	"strconv"
+	"strings"
+	"testing"
+	"unicode/utf8"
+
+	"go.yaml.in/yaml/v3"
+)
+
+// notOpenZiti are texts that rules test for and that others than OpenZiti write.
+var notOpenZiti = map[string]string{
+	"connection refused":       "the operating system's",
+	"runtime: out of memory":   "the Go runtime's, in a dump",
+	"unexpected fault address": "the Go runtime's, at the head of a dump",
+	"ziti-controller":          "the usual name of the service",
+}
+
+// TestTextsOfOpenZitiAreInRulesOnly looks for the texts that signatures test for in the code.
+func TestTextsOfOpenZitiAreInRulesOnly(t *testing.T) {
+	texts := signatureTexts(t)
+	if len(texts) < 100 {
+		t.Fatalf("only %d texts in the rules", len(texts))
+	}
+	for _, file := range goFiles(t) {
+		if strings.HasSuffix(file, "_test.go") {
+			continue
+		}
+		set := token.NewFileSet()
+		f, err := parser.ParseFile(set, file, nil, parser.SkipObjectResolution)
+		if err != nil {
+			t.Fatal(err)
+		}
+		ast.Inspect(f, func(n ast.Node) bool {
+			lit, ok := n.(*ast.BasicLit)
+			if !ok || lit.Kind != token.STRING {
+				return true
+			}
+			for _, text := range texts {
+				if strings.Contains(unquote(t, lit.Value), text) {
+					t.Errorf("%s: %q is a text that a rule knows; code gets it by signature or effect", set.Position(lit.Pos()), text)
+				}
+			}
+			return true
+		})
+	}
+}
+
+// TestEffectsAreNamed: a bare text beside an effect would compile, misspelt or not.
+func TestEffectsAreNamed(t *testing.T) {
+	seen := 0
+	effects := func(e ast.Expr) bool {
+		sel, ok := e.(*ast.SelectorExpr)
+		return ok && sel.Sel.Name == "Effect"
+	}
+	for _, file := range goFiles(t) {
+		set := token.NewFileSet()
+		f, err := parser.ParseFile(set, file, nil, parser.SkipObjectResolution)
+		if err != nil {
+			t.Fatal(err)
+		}
+		look := func(e ast.Expr) {
+			seen++
+			if lit, ok := e.(*ast.BasicLit); ok && lit.Value != `""` {
+				t.Errorf("%s: %s is an effect without its name", set.Position(lit.Pos()), lit.Value)
+			}
+		}
+		ast.Inspect(f, func(n ast.Node) bool {
+			switch n := n.(type) {
+			case *ast.BinaryExpr:
+				if effects(n.X) {
+					look(n.Y)
+				}
+			case *ast.SwitchStmt:
+				for _, c := range n.Body.List {
+					if n.Tag != nil && effects(n.Tag) {
+						for _, e := range c.(*ast.CaseClause).List {
+							look(e)
+						}
+					}
+				}
+			}
+			return true
+		})
+	}
+	if seen < 50 {
+		t.Errorf("only %d comparisons of effects were found", seen)
+	}
+}
+
+// signatureTexts gives the texts of at least 15 bytes that the built-in signatures test messages for.
+func signatureTexts(t *testing.T) []string {
+	files, err := fs.Glob(defaultRules, "pack/*/*.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	seen := map[string]bool{}
+	for _, name := range append(files, "rules.yaml") {
+		data, err := fs.ReadFile(defaultRules, name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var doc struct {
+			Signatures []struct {
+				When []map[string]any `yaml:"when"`
+			} `yaml:"signatures"`
+		}
+		if err := yaml.Unmarshal(data, &doc); err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
+		for _, sig := range doc.Signatures {
+			for _, test := range sig.When {
+				for _, want := range test {
+					collect(want, seen)
+				}
+			}
+		}
+	}
+	var out []string
+	for text := range seen {
+		out = append(out, text)
+	}
+	sort.Strings(out)
+	return out
+}
+
+// collect finds the texts of a field test: itself, or the operand of a comparison other than a pattern.
+func collect(want any, into map[string]bool) {
+	switch w := want.(type) {
+	case string:
+		if len(w) >= 15 && notOpenZiti[w] == "" {
+			into[w] = true
+		}
+	case []any:
+		for _, x := range w {
+			collect(x, into)
+		}
+	case map[string]any:
+		for op, x := range w {
+			if op != "regex" {
+				collect(x, into)
+			}
+		}
+	}
+}
+
+// TestNoPathOfAMachine keeps the places where somebody happened to work out of what everybody gets.
+func TestNoPathOfAMachine(t *testing.T) {
+	place := regexp.MustCompile(`(^|[^A-Za-z0-9_])/(tmp|root|work|farm)/[A-Za-z0-9_]`)
+	walk(t, func(name string) {
+		data, err := os.ReadFile(name)
+		if err != nil || name == ".git" || !utf8.Valid(data) || bytes.IndexByte(data, 0) >= 0 {
+			return // not a text, or a worktree's way to its repository
+		}
+		for i, line := range strings.Split(string(data), "\n") {
+			if place.MatchString(line) {
+				t.Errorf("%s:%d: %s", name, i+1, strings.TrimSpace(line))
+			}
+		}
+	})
+}
+
+// goFiles gives every Go file of the module, tests among them.
+func goFiles(t *testing.T) []string {
+	t.Helper()
+	var out []string
+	walk(t, func(name string) {
+		if strings.HasSuffix(name, ".go") {
+			out = append(out, filepath.ToSlash(name))
+		}
+	})
+	if len(out) < 10 {
+		t.Fatalf("only %d Go files found", len(out))
+	}
+	return out
+}
+
+// walk goes through the project's own files: no testdata, and nothing that tools leave behind.
+func walk(t *testing.T, visit func(name string)) {
+	t.Helper()
+	err := filepath.WalkDir(".", func(name string, d fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			return err
+		case d.IsDir() && (d.Name() == "testdata" || d.Name() == ".git" || name == "dist"):
+			return filepath.SkipDir
+		case d.Type().IsRegular() && d.Name() != "go.sum" && name != "zlog":
+			visit(name)
+		}
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func unquote(t *testing.T, lit string) string {
+	t.Helper()
+	s, err := strconv.Unquote(lit)
+	if err != nil {
+		t.Fatalf("%s: %v", lit, err)
+	}
+	return s
+}

@@ -1,0 +1,57 @@
+package analysis
+
+import (
+	"path"
+	"slices"
+	"zlog/internal/diagnosis"
+)
+
+// choose keeps what --only, --skip, --node and --ongoing ask for.
+func (a *Run) choose(r *diagnosis.Result) {
+	kept := []diagnosis.Diagnosis{}
+	for _, d := range r.Diagnoses {
+		if wanted(d.ID, a.Only, a.Skip) && onNode(d.Nodes, a.Node) && !(a.Ongoing && d.Status == diagnosis.Over) {
+			kept = append(kept, d)
+		}
+	}
+	r.Asked = diagnosis.Question{Node: a.Node, Only: slices.Clone(a.Only), Skip: slices.Clone(a.Skip), Ongoing: a.Ongoing, LeftOut: len(r.Diagnoses) - len(kept)}
+	r.Diagnoses = kept
+	r.Hidden.Files = []string{}
+	if a.Accepted != nil {
+		a.Accepted.Hide(r)
+	}
+}
+
+// Knows says whether an id or a pattern of --only or --skip stands for a diagnosis.
+func (a *Run) Knows(pattern string) bool {
+	for _, d := range a.Rules.Diagnoses {
+		if wanted(d.ID, []string{pattern}, nil) {
+			return true
+		}
+	}
+	return a.Rules.Diagnosis(pattern) != nil
+}
+
+func wanted(id string, only, skip []string) bool {
+	match := func(list []string) bool {
+		for _, p := range list {
+			if ok, _ := path.Match(p, id); ok {
+				return true
+			}
+		}
+		return false
+	}
+	return (len(only) == 0 || match(only)) && !match(skip)
+}
+
+func onNode(nodes []string, node string) bool {
+	if node == "" {
+		return true
+	}
+	for _, n := range nodes {
+		if n == node {
+			return true
+		}
+	}
+	return false
+}

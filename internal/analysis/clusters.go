@@ -1,0 +1,70 @@
+package analysis
+
+import (
+	"zlog/internal/cluster"
+	"zlog/internal/diagnosis"
+	"zlog/internal/dial"
+	"zlog/internal/event"
+	"zlog/rules"
+)
+
+// judge diagnoses each cluster by itself, as if its logs had been given alone.
+func (x *Reading) judge(story *cluster.Story) rules.Finding {
+	var all []rules.Finding
+	a, dials := x.run, x.dials(story)
+	for _, p := range story.Parts() {
+		c := p.Case()
+		f := a.Rules.Diagnose(&rules.Case{Matches: c.Matches, Facts: append(c.Facts, dials...), Nodes: c.Nodes, Missing: p.Missing, End: p.EndOf, Whose: p.Called, Loud: x.loud})
+		dials = nil // the first has them
+		p.Weigh(f.Diagnoses)
+		for i := range f.Diagnoses {
+			f.Diagnoses[i].Cluster = p.Name
+		}
+		all = append(all, f)
+	}
+	if facts := story.Beside(); len(facts) > 0 {
+		all = append(all, a.Rules.Diagnose(&rules.Case{Facts: facts, Nodes: story.Case().Nodes, Missing: story.Missing, End: story.EndOf, Whose: story.Called}))
+	}
+	return rules.Join(all)
+}
+
+// clustersOf gives the verdict on each of several clusters, nil for a single one. Of a part of their logs none is healthy.
+func clustersOf(story *cluster.Story, r *diagnosis.Result, part bool) []diagnosis.Cluster {
+	parts := story.Parts()
+	found := map[string][]diagnosis.Diagnosis{}
+	for _, d := range r.Diagnoses {
+		found[d.Cluster] = append(found[d.Cluster], d)
+	}
+	var out []diagnosis.Cluster
+	for _, p := range parts {
+		if p.Name == "" { // the only one, or what belongs to none
+			continue
+		}
+		c := diagnosis.Cluster{Name: p.Name, ClusterID: p.ID, Nodes: []string{}}
+		for _, n := range p.Nodes {
+			c.Nodes = append(c.Nodes, n.Name)
+		}
+		events, failed := 0, false
+		for _, s := range p.Sources {
+			events += s.Known()
+			failed = failed || s.Error != ""
+		}
+		if c.Verdict = Verdict(found[p.Name], events, failed); c.Verdict == diagnosis.Healthy && (part || len(p.Unreached()) > 0) {
+			c.Verdict = diagnosis.NotAssessable
+		}
+		out = append(out, c)
+	}
+	return out
+}
+
+// dials gives what fails about dials: of the service that was asked for, or else of all whose dials go on failing.
+func (x *Reading) dials(story *cluster.Story) []*event.Match {
+	logs := dial.Logs{Node: story.NodeOf, End: story.EndOf}
+	if x.run.Service == "" {
+		return x.network.Facts(logs)
+	}
+	if f := x.network.Fact(x.network.Dial(x.run.Service), logs); f != nil {
+		return append(x.network.LostLinks(logs), f)
+	}
+	return nil
+}

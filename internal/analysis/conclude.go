@@ -1,0 +1,137 @@
+package analysis
+
+import (
+	"slices"
+	"sync"
+	"time"
+
+	"zlog/internal/cluster"
+	"zlog/internal/diagnosis"
+)
+
+// conclude makes the answer from what was added so far. all are the accounts of what was read.
+func (x *Reading) conclude(all []diagnosis.Source) *Outcome {
+	a, story := x.run, x.Story.Tell()
+	out := &Outcome{Story: story, Network: x.network}
+	c := story.Case()
+	r := &diagnosis.Result{Schema: diagnosis.Schema, Sources: all, Nodes: c.Nodes}
+	var limits []diagnosis.Unassessed
+	var beside sync.WaitGroup // what rests on the story alone is told while the diagnoses are made
+	beside.Go(func() {
+		r.Unrecognised, r.Wanted, r.Timeline, limits = x.unknown.Groups(story.NodeOf), story.Wanted(), story.Lanes(), story.Limits()
+	})
+	part := x.part(all)
+	f := x.judge(story)
+	beside.Wait()
+	for i := range r.Unrecognised {
+		if why := a.Rules.Reason(r.Unrecognised[i].Text); why != nil {
+			r.Unrecognised[i].Because = why.Because
+		}
+	}
+	r.Diagnoses, r.Signatures, r.NotAssessable = f.Diagnoses, f.Signatures, f.NotAssessable
+	a.fit(r, story)
+	r.Story, r.Untold = brief(story, f.Diagnoses)
+	r.Zlog = diagnosis.Tool{Version: a.Version, Rules: diagnosis.Rules{Files: a.Rules.Files, Signatures: len(a.Rules.Signatures), Diagnoses: len(a.Rules.Diagnoses)}}
+	a.choose(r)
+	events := 0
+	for i := range r.Sources {
+		events += r.Sources[i].Known()
+		if r.Sources[i].Error != "" {
+			out.Failed = true
+		}
+		if r.Sources[i].Node == "" {
+			r.Sources[i].Node = story.NodeOf(r.Sources[i].Name, "")
+		}
+	}
+	r.Asked.Since, r.Asked.Until, r.Asked.Empty = diagnosis.Time{Time: x.from}, diagnosis.Time{Time: x.to}, x.missed(r.Sources)
+	if r.Asked.Empty {
+		events = 0
+	}
+	r.Verdict, r.Clusters = Verdict(r.Diagnoses, events, out.Failed || hardlyRead(r.Sources)), clustersOf(story, r, len(part) > 0)
+	if r.Verdict == diagnosis.Healthy && r.Unexplained() > 0 {
+		r.Verdict, out.Unexplained = diagnosis.NotAssessable, true
+	}
+	var stored []diagnosis.Unassessed
+	if a.Stored != nil {
+		stored = a.Stored.Limits(r.Sources)
+	}
+	r.NotAssessable = append(append(r.NotAssessable, limits...), slices.Concat(part, stored, a.repeats.limits(), lostLines(r.Sources), newer(r.Nodes))...)
+	if lost := append(story.Mixed(), story.Unreached()...); r.Verdict != diagnosis.Problem && len(lost)+len(part) > 0 {
+		r.Verdict, r.NotAssessable, out.Unexplained = diagnosis.NotAssessable, append(r.NotAssessable, lost...), false
+	}
+	r.TurnLines()
+	fill(r)
+	out.Result = r
+	return out
+}
+
+// mostTold is how many moments of the story a report has.
+const mostTold = 12
+
+// brief tells the story in a dozen lines, above all the times at which something was wrong, and how many it leaves out.
+func brief(s *cluster.Story, ds []diagnosis.Diagnosis) ([]diagnosis.Moment, int) {
+	var wrong []diagnosis.Occurrence
+	for i := range ds {
+		if ds[i].Role == diagnosis.RootCause || i == 0 {
+			wrong = append(wrong, ds[i].Occurrences...)
+		}
+	}
+	return s.Brief(mostTold, wrong)
+}
+
+// Verdict is healthy only if all that was given was read and something of it was understood.
+func Verdict(ds []diagnosis.Diagnosis, events int, failed bool) diagnosis.Verdict {
+	for _, d := range ds {
+		if d.Severity.Rank() >= diagnosis.Warning.Rank() {
+			return diagnosis.Problem
+		}
+	}
+	if events == 0 || failed {
+		return diagnosis.NotAssessable
+	}
+	return diagnosis.Healthy
+}
+
+// missed says whether --since and --until leave nothing of what was read.
+func (x *Reading) missed(sources []diagnosis.Source) bool {
+	var first, last time.Time
+	for _, s := range sources {
+		if first.IsZero() || !s.First.IsZero() && s.First.Before(first) {
+			first = s.First.Time
+		}
+		if s.Last.After(last) {
+			last = s.Last.Time
+		}
+	}
+	return !first.IsZero() && (last.Before(x.from) || !x.to.IsZero() && x.to.Before(first))
+}
+
+// fill makes sure that no list of the report is null.
+func fill(r *diagnosis.Result) {
+	for i := range r.Sources {
+		if r.Sources[i].Gaps == nil {
+			r.Sources[i].Gaps = []diagnosis.Gap{}
+		}
+	}
+	if r.Sources == nil {
+		r.Sources = []diagnosis.Source{}
+	}
+	if r.Nodes == nil {
+		r.Nodes = []diagnosis.Node{}
+	}
+	if r.Diagnoses == nil {
+		r.Diagnoses = []diagnosis.Diagnosis{}
+	}
+	if r.Asked.Only == nil {
+		r.Asked.Only = []string{}
+	}
+	if r.Asked.Skip == nil {
+		r.Asked.Skip = []string{}
+	}
+	if r.NotAssessable == nil {
+		r.NotAssessable = []diagnosis.Unassessed{}
+	}
+	if r.Wanted == nil {
+		r.Wanted = []diagnosis.Wanted{}
+	}
+}

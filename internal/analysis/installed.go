@@ -1,0 +1,138 @@
+package analysis
+
+import (
+	"slices"
+	"strings"
+
+	"zlog/internal/cluster"
+	"zlog/internal/diagnosis"
+	"zlog/rules"
+)
+
+// fitter says how steps are done where the programs are installed that they are for, as far as the logs show that.
+type fitter struct {
+	known *rules.Homes
+	homes map[string]rules.Home // by node
+	nodes []diagnosis.Node
+}
+
+// fit makes the steps of all diagnoses fit to the installations.
+func (a *Run) fit(r *diagnosis.Result, story *cluster.Story) {
+	if !slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return len(d.Remediation) > 0 }) {
+		return
+	}
+	f := &fitter{a.Rules.Homes(), map[string]rules.Home{}, r.Nodes}
+	f.byWrapper(r, story)
+	f.byText(r, story)
+	for i := range r.Nodes {
+		r.Nodes[i].Installation = f.homes[r.Nodes[i].Name].ID()
+	}
+	for i := range r.Diagnoses {
+		d := &r.Diagnoses[i]
+		d.Remediation = f.steps(d.Remediation, d.Nodes)
+		for k := range d.Confirm {
+			c := &d.Confirm[k]
+			c.Command, _, _ = f.command(c.Command, "", d.Nodes)
+		}
+		d.Confirm = slices.DeleteFunc(d.Confirm, func(c diagnosis.Confirm) bool { return c.Command == "" })
+	}
+}
+
+// steps leaves out what other installations need, and what two steps would come to be alike.
+func (f *fitter) steps(all []diagnosis.Step, about []string) []diagnosis.Step {
+	out := all[:0:0]
+	for _, st := range all {
+		was, needed := st.Command, false
+		st.Command, st.Machine, needed = f.command(st.Command, st.Machine, about)
+		again := was != st.Command && slices.ContainsFunc(all, func(o diagnosis.Step) bool { return o.Command == st.Command && st.Command != "" })
+		if needed && !again {
+			out = append(out, st)
+		}
+	}
+	return out
+}
+
+func (f *fitter) byWrapper(r *diagnosis.Result, story *cluster.Story) {
+	for i := range r.Sources {
+		s := &r.Sources[i]
+		for called := range s.Kinds {
+			f.homes[story.NodeOf(s.Name, called)] = f.known.ByWrapper(s.Wrapper, called)
+		}
+	}
+}
+
+// mostRead is how many lines of a node are looked at for where it is installed. Those of its start come first.
+const mostRead = 200
+
+func (f *fitter) byText(r *diagnosis.Result, story *cluster.Story) {
+	read := map[string]int{}
+	look := func(node, text string) {
+		if read[node]++; read[node] <= mostRead && f.homes[node].ID() == "" {
+			f.homes[node] = f.known.ByText(text)
+		}
+	}
+	for i := range r.Diagnoses {
+		for _, e := range r.Diagnoses[i].Evidence {
+			look(e.Node, e.Text)
+		}
+	}
+	for _, m := range story.Case().Matches {
+		look(m.Node, m.Text)
+	}
+}
+
+// command gives a command as it is run where its program is installed, with words for the machine. If needed is false, it has no use there.
+func (f *fitter) command(command, machine string, about []string) (fitted, on string, needed bool) {
+	home, version := f.home(command, machine, about)
+	if command == "" || home.ID() == "" {
+		return command, machine, true
+	}
+	if home.Excludes(machine) {
+		return "", "", false
+	}
+	fitted, needed = home.Fit(command, version)
+	if fitted != command && fitted != "" {
+		machine = home.Machine(machine)
+	}
+	return fitted, machine, needed
+}
+
+// home gives the installation that a command is for, and the release there: that of the node whom the words for the machine name or mean,
+// or else that of all nodes of a kind. Those that have no log here are taken to be installed like the others, if these are all alike.
+func (f *fitter) home(command, machine string, about []string) (rules.Home, string) {
+	kind, one := f.known.For(command, machine)
+	var same, meant []diagnosis.Node
+	for _, n := range f.nodes {
+		if isOf(machine, n.Name) {
+			return f.homes[n.Name], n.Version
+		}
+		if n.Kind == kind && (len(same) == 0 || f.homes[n.Name].ID() == f.homes[same[0].Name].ID()) {
+			same = append(same, n)
+		}
+		if one && (n.Kind == kind || kind == "") && slices.Contains(about, n.Name) {
+			meant = append(meant, n)
+		}
+	}
+	switch {
+	case len(meant) == 1:
+		return f.homes[meant[0].Name], meant[0].Version
+	case kind != "" && len(same) > 0 && len(same) == f.count(kind):
+		return f.homes[same[0].Name].Unnamed(), same[0].Version
+	}
+	return rules.Home{}, ""
+}
+
+func (f *fitter) count(kind diagnosis.Kind) (n int) {
+	for i := range f.nodes {
+		if f.nodes[i].Kind == kind {
+			n++
+		}
+	}
+	return n
+}
+
+// isOf says whether words for a machine begin with a node's name.
+func isOf(machine, node string) bool {
+	rest, begins := strings.CutPrefix(strings.TrimPrefix(machine, "on "), node)
+	return begins && (rest == "" || strings.IndexByte(" ,", rest[0]) >= 0)
+}

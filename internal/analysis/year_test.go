@@ -1,0 +1,47 @@
+package analysis
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"zlog/internal/event"
+	"zlog/parser"
+)
+
+// TestLogsWithoutAYearAreOfTheYearOfTheOthers: syslog and journalctl leave it out, and nobody sorts logs by that before giving them. A pipe
+// can be read but once, so it is not looked into.
+func TestLogsWithoutAYearAreOfTheYearOfTheOthers(t *testing.T) {
+	const client = `Dec 31 23:59:58 laptop systemd[1]: Started ziti-edge-tunnel.service - Ziti Edge Tunnel.
+Dec 31 23:59:59 laptop ziti-edge-tunnel[71]: (71)[        0.000]    INFO ziti-sdk:utils.c:200 ziti_log_set_level() set log level: root=3/INFO
+Jan  1 00:00:01 laptop ziti-edge-tunnel[71]: (71)[        2.000]    INFO ziti-sdk:utils.c:200 ziti_log_set_level() set log level: root=3/INFO
+`
+	file, other := filepath.Join(t.TempDir(), "client.log"), filepath.Join(t.TempDir(), "ctrl1.log")
+	for name, text := range map[string]string{
+		file: client, other: `{"file":"a.go:1","func":"a","level":"info","msg":"starting ziti-controller","time":"2026-01-01T00:00:03.000Z"}` + "\n",
+	} {
+		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, first := range []string{file, "-"} {
+		sources, errs := parser.Expand([]string{first, other}, strings.NewReader(client), parser.DefaultLimits())
+		if len(errs) > 0 || len(sources) != 2 {
+			t.Fatal(errs, len(sources))
+		}
+		near := func() time.Time { return firstDate(context.Background(), sources, parser.DefaultLimits()) }
+		var got []string
+		for _, src := range sources {
+			src.Read(context.Background(), parser.Options{Near: near, Loose: true}, func(e *event.Event) {
+				got = append(got, e.Time.Format(time.DateTime))
+			})
+		}
+		if want := []string{"2025-12-31 23:59:58", "2025-12-31 23:59:59", "2026-01-01 00:00:01", "2026-01-01 00:00:03"}; !slices.Equal(got, want) {
+			t.Errorf("%s: %q, want %q", first, got, want)
+		}
+	}
+}

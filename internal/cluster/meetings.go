@@ -1,0 +1,166 @@
+package cluster
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/event"
+	"zlog/internal/event/effect"
+)
+
+// parted takes a group apart that shows several clusters.
+func (g *group) parted() []*group {
+	s := newSets(len(g.logs))
+	s.joinByName(g.logs, (*log).proofs)
+	g.joinByMeetings(s)
+	g.joinByRefusal(s)
+	g.joinByPairs(s)
+	parts := groupsOf(g.logs, s)
+	parts = merged(parts, func(p *group) []string { return p.dirs() })
+	parts = merged(parts, func(p *group) []string { return p.own() })
+	return merged(parts, func(p *group) []string { return p.named() })
+}
+
+// joinByRefusal joins a controller with those of the cluster that it refused: they did meet.
+func (g *group) joinByRefusal(s sets) {
+	for i, l := range g.logs {
+		for k, o := range g.logs {
+			if len(l.refused) > 0 && inBoth(l.refused, o.clusters) {
+				s.join(i, k)
+			}
+		}
+	}
+}
+
+// joinByPairs joins two controllers that write of the same events, however far their clocks are apart. It is asked only of those whose id
+// no other log has: the logs of many clusters with controllers of the same names would be held against each other.
+func (g *group) joinByPairs(s sets) {
+	by := map[string][]int{}
+	for i, l := range g.logs {
+		for _, id := range l.ids {
+			by[id] = append(by[id], i)
+		}
+	}
+	var single []*Node
+	var at []int
+	for _, id := range keys(by) {
+		if len(by[id]) == 1 && len(single) < mostWriters {
+			single, at = append(single, &Node{ID: id, streams: g.logs[by[id][0]].streams}), append(at, by[id][0])
+		}
+	}
+	for i, a := range single {
+		for k, b := range single[:i] {
+			if s.of(at[i]) != s.of(at[k]) {
+				if off, votes := offset(a, b); votes >= leastPairs && (likely(off) || g.logs[at[i]].dir == g.logs[at[k]].dir) {
+					s.join(at[i], at[k])
+				}
+			}
+		}
+	}
+}
+
+// likely says whether two clocks may be so far apart: some minutes, or a time zone.
+func likely(offset time.Duration) bool {
+	rest := offset.Abs() % (15 * time.Minute)
+	return offset.Abs() <= 5*time.Minute || offset.Abs() <= 26*time.Hour && min(rest, 15*time.Minute-rest) <= 2*time.Second
+}
+
+// proofs are names that only logs of one cluster share, whatever its controllers are called: its founding, and for a log
+// that was saved twice its lines.
+func (l *log) proofs() []string {
+	var out []string
+	for _, n := range l.names {
+		if strings.HasPrefix(n, "founded ") {
+			out = append(out, n)
+		}
+	}
+	for _, st := range l.streams {
+		for i, m := range st.matches {
+			if i < 3 || i >= len(st.matches)-3 {
+				out = append(out, m.Signature+m.Time.UTC().Format(time.RFC3339Nano)+m.Text)
+			}
+		}
+	}
+	return out
+}
+
+// joinByMeetings joins the two ends of connections. Controllers of one name meet in many clusters, so who met whom must agree in the address,
+// if the other end's log tells it, and in the time: the two write of it a moment apart.
+func (g *group) joinByMeetings(s sets) {
+	type meeting struct {
+		from, to, at string
+		step         int64
+	}
+	said, heard := map[meeting][]int{}, map[meeting][]int{}
+	for i, l := range g.logs {
+		for _, m := range l.met() {
+			peer, step := m.Capture("peer"), m.Time.UnixNano()/int64(atOnce)
+			for _, id := range l.ids {
+				for _, at := range []string{m.Capture("address"), ""} {
+					k := meeting{id, peer, at, step}
+					said[k] = append(said[k], i)
+				}
+				own := l.at
+				if len(own) == 0 {
+					own = []string{""}
+				}
+				for _, at := range own {
+					for around := int64(-1); around <= 1; around++ {
+						k := meeting{peer, id, at, step + around}
+						heard[k] = append(heard[k], i)
+					}
+				}
+			}
+		}
+	}
+	for k, ends := range heard {
+		for _, i := range said[k] {
+			for _, o := range ends {
+				s.join(i, o)
+			}
+		}
+	}
+}
+
+// met gives the first connections of which a log tells.
+func (l *log) met() []*event.Match {
+	var out []*event.Match
+	for _, st := range l.streams {
+		for _, m := range st.matches {
+			if m.Effect == effect.PeerConnected && m.Capture("peer") != "" && len(out) < mostMet {
+				out = append(out, m)
+			}
+		}
+	}
+	return out
+}
+
+// merged joins groups that have a key in common and that nothing tells apart, the nearest in time first.
+func merged(parts []*group, keys func(*group) []string) []*group {
+	by := map[string][]*group{}
+	var out []*group
+	for _, p := range parts {
+		var best *group
+		for _, k := range keys(p) {
+			for _, o := range by[k] {
+				if o != best && !o.apartFrom(p) && (best == nil || o.distance(p) < best.distance(p)) {
+					best = o
+				}
+			}
+		}
+		if best == nil {
+			best = &group{}
+			out = append(out, best)
+		}
+		for _, l := range p.logs {
+			best.take(l)
+		}
+		for _, k := range keys(p) {
+			if !slices.Contains(by[k], best) {
+				by[k] = append(by[k], best)
+			}
+		}
+	}
+	return out
+}

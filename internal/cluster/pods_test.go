@@ -1,0 +1,48 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"zlog/internal/event"
+	"zlog/internal/event/effect"
+)
+
+// TestAPodThatTookAnothersPlaceIsTheSameNode: replicas run beside each other, and each is a node of its own.
+func TestAPodThatTookAnothersPlaceIsTheSameNode(t *testing.T) {
+	for _, x := range []struct{ name, lines, want string }{
+		{"one after the other", "r-6c9f7d5b8-4xk2p 0 connected|r-6c9f7d5b8-4xk2p 100 stopped|r-6c9f7d5b8-t7wqz 120 connected|r-6c9f7d5b8-t7wqz 900 connected", "r"},
+		{"with other settings, which both ran for a moment", "r-6c9f7d5b8-4xk2p 0 connected|r-6c9f7d5b8-4xk2p 1000 stopped|r-7d8b9c6f4-t7wqz 990 connected|r-7d8b9c6f4-t7wqz 2900 connected", "r"},
+		{"replicas", "r-6c9f7d5b8-4xk2p 0 connected|r-6c9f7d5b8-4xk2p 100 stopped|r-6c9f7d5b8-t7wqz 20 connected|r-6c9f7d5b8-t7wqz 90 connected", "r-6c9f7d5b8-4xk2p r-6c9f7d5b8-t7wqz"},
+		{"words are no sums", "r-customer-alpha 0 connected|r-customer-omega 120 connected", "r-customer-alpha r-customer-omega"},
+	} {
+		var names []string
+		for _, n := range story(strings.Split(x.lines, "|")...).Nodes {
+			names = append(names, n.Name)
+		}
+		if slices.Sort(names); strings.Join(names, " ") != x.want {
+			t.Errorf("%s: %q, want %q", x.name, names, x.want)
+		}
+	}
+}
+
+// TestOneNameInSeveralLogsIsNobodys: a compose project has a container of one name on each host. A log that does not say who wrote it is then of
+// neither of the others.
+func TestOneNameInSeveralLogsIsNobodys(t *testing.T) {
+	b := NewBuilder()
+	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
+	for i, id := range []string{"", "ctrl1", "ctrl2"} {
+		m := &event.Match{Signature: "started", Effect: effect.Started, Source: fmt.Sprintf("host%d.log", i), Stream: "ziti-1", Line: 1, Time: at.Add(time.Duration(i) * time.Hour), Count: 1}
+		m.Last = m.Time
+		if id != "" {
+			m.Captures = []event.Field{{Key: "id", Value: id}}
+		}
+		b.Add(m)
+	}
+	if n := len(b.Tell().Nodes); n != 3 {
+		t.Errorf("%d nodes", n)
+	}
+}

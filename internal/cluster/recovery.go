@@ -1,0 +1,41 @@
+package cluster
+
+import (
+	"time"
+
+	"zlog/internal/event"
+	"zlog/internal/event/effect"
+)
+
+// The effects of trouble that goes on: a node without a leader, until it leads or follows somebody; and a connection that is cut, until it is
+// there again.
+var (
+	seeking = map[effect.Effect]bool{effect.SteppedDown: true, effect.LostLeader: true, effect.BecameCandidate: true, effect.Leaderless: true,
+		effect.VoteRefused: true, effect.WriteFailed: true, effect.Waiting: true}
+	cut = map[effect.Effect]bool{effect.Unreachable: true, effect.ContactMissed: true, effect.PeerDisconnected: true, effect.ConnectionBroke: true}
+)
+
+// first gives a node's first match after a time that is as wanted.
+func (s *Story) first(node string, after time.Time, wanted func(*event.Match) bool) *event.Match {
+	n := s.node(node)
+	if n == nil {
+		return nil
+	}
+	for _, m := range n.matches {
+		if m.At.After(after) && wanted(m) {
+			return m
+		}
+	}
+	return nil
+}
+
+// met gives the first line after a lost connection that says that it is there again.
+func (s *Story) met(lost *event.Match) *event.Match {
+	return s.first(lost.Node, lost.LastAt, func(m *event.Match) bool {
+		if m.Effect != effect.PeerConnected && m.Effect != effect.Replicating {
+			return false
+		}
+		peer, address := lost.Capture("peer"), lost.Capture("address")
+		return peer != "" && m.Capture("peer") == peer || address != "" && m.Capture("address") == address
+	})
+}

@@ -1,0 +1,331 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event/effect"
+)
+
+// Weigh adds to the danger of each step that stops, removes or empties a member what would remain of the cluster, by the last that the
+// logs tell. Steps are taken in their order: who was taken out before has no vote to lose.
+func (s *Story) Weigh(ds []diagnosis.Diagnosis) {
+	for i := range ds {
+		d := &ds[i]
+		var now *standing
+		steps := d.Remediation
+		for k := range steps {
+			if steps[k].Takes == "" {
+				continue
+			}
+			if now == nil {
+				now = s.standing(taken(d))
+			}
+			if says := now.take(steps[k].Takes, membersOf(d, &steps[k])); says != "" {
+				steps[k].Danger = sentences(steps[k].Danger, says)
+			}
+		}
+	}
+}
+
+// membersOf gives those from whom a step takes something.
+func membersOf(d *diagnosis.Diagnosis, st *diagnosis.Step) []string {
+	if st.Member == "" {
+		return d.Nodes
+	}
+	return []string{st.Member}
+}
+
+// taken gives all from whom a remedy takes something.
+func taken(d *diagnosis.Diagnosis) []string {
+	var out []string
+	for i := range d.Remediation {
+		if d.Remediation[i].Takes != "" {
+			out = append(out, membersOf(d, &d.Remediation[i])...)
+		}
+	}
+	return out
+}
+
+// sentences puts a sentence behind a danger, which may be a part of one.
+func sentences(danger, more string) string {
+	danger = strings.TrimSpace(danger)
+	if danger != "" && !strings.ContainsAny(danger[len(danger)-1:], ".!?") {
+		danger += "."
+	}
+	return strings.TrimSpace(danger + " " + more)
+}
+
+// standing is how a cluster's voters were when its logs ended, or were shut down all together.
+type standing struct {
+	story  *Story
+	at     time.Time
+	voters []voter
+	gone   []string // ids and names of those that a step took out
+}
+
+// voter is a member with a vote.
+type voter struct {
+	id, name, address string
+	state             voting
+}
+
+type voting int
+
+const (
+	unseen voting = iota // no line tells
+	runs
+	down
+)
+
+// standing tells how the cluster stands for those who stay when some members are taken from it.
+func (s *Story) standing(taken []string) *standing {
+	st := &standing{story: s, at: s.lastStanding()}
+	for _, sv := range s.lastVoters(st.at, taken) {
+		v := voter{id: sv.id, name: sv.id, address: sv.address, state: s.votes(sv, st.at)}
+		if n := s.whose(sv.id, sv.address); n != nil {
+			v.name = n.Name
+		}
+		st.voters = append(st.voters, v)
+	}
+	return st
+}
+
+// lastStanding gives the last moment of the logs, or the one before those that still ran were all stopped, as people do who then take the
+// logs.
+func (s *Story) lastStanding() time.Time {
+	end, first := s.End(), time.Time{}
+	for _, n := range s.Nodes {
+		last := lastRun(n)
+		if !isController(n) || last == nil || last.To.Before(end.Add(-time.Minute)) {
+			continue
+		}
+		if last.How == LogEnd {
+			return end
+		}
+		for _, m := range n.telling {
+			if (m.Effect == effect.Stopping || m.Effect == effect.Stopped) && !m.At.Before(last.From) {
+				if first.IsZero() || m.At.Before(first) {
+					first = m.At
+				}
+				break
+			}
+		}
+	}
+	if first.IsZero() {
+		return end
+	}
+	return first.Add(-time.Millisecond)
+}
+
+// lastVoters gives the voters of the last configuration that one of those knows who stay, of the last leader among them if its log has
+// one: who was taken out knows only what was before, and who founded a cluster of its own has another.
+func (s *Story) lastVoters(at time.Time, taken []string) []server {
+	leader := ""
+	for _, r := range s.reigns {
+		if !r.from.After(at) && !slices.Contains(taken, r.node) {
+			leader = r.node
+		}
+	}
+	var found []server
+	best := -1
+	for _, m := range s.members {
+		rank := 1
+		switch {
+		case m.at.After(at):
+			continue
+		case m.node == leader:
+			rank = 2
+		case slices.Contains(taken, m.node):
+			rank = 0
+		}
+		if rank >= best {
+			best, found = rank, m.servers
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(found), func(sv server) bool { return !sv.voter })
+}
+
+// votes tells whether a member took part at a time, by its own log and by those that were in touch with it.
+func (s *Story) votes(sv server, at time.Time) voting {
+	for _, n := range s.Nodes {
+		for _, o := range s.outages(n) {
+			if o.id == sv.id && !o.from.After(at) && (o.shut == nil || o.to.After(at)) && !s.heardOf(o) {
+				return down
+			}
+		}
+	}
+	if n := s.whose(sv.id, sv.address); n != nil {
+		run := n.runAt(at)
+		switch {
+		case run == nil:
+			return unseen
+		case run.To.Before(at) && (run != lastRun(n) || run.How != LogEnd) || s.dead()[n.Name]:
+			return down
+		}
+		return runs
+	}
+	for _, m := range s.telling {
+		if !m.At.After(at) && (m.Effect == effect.PeerConnected && m.Capture("peer") == sv.id || m.Effect == effect.BecameFollower && m.Capture("leader") == sv.id) {
+			return runs
+		}
+	}
+	return unseen
+}
+
+// take takes something from members, and says what remains.
+func (st *standing) take(what diagnosis.Taking, members []string) string {
+	if what == diagnosis.TakesData {
+		return st.takeData(members)
+	}
+	if len(st.voters) == 0 {
+		if what == diagnosis.TakesProcess && len(st.story.absent()) == 0 && len(st.story.Nodes) < 2 {
+			return "" // a controller that stands alone
+		}
+		return "These logs do not tell who votes: see `ziti agent cluster list` first."
+	}
+	at := slices.IndexFunc(st.voters, func(v voter) bool {
+		return slices.Contains(members, v.name) || slices.Contains(members, v.id) || slices.Contains(members, v.address)
+	})
+	all := len(st.voters)
+	if at < 0 && !st.known(members) {
+		return "These logs do not tell whether it votes: see `ziti agent cluster list` first."
+	}
+	if at < 0 {
+		return fmt.Sprintf("Safe as %s: it has no vote.", st.when())
+	}
+	if what == diagnosis.TakesProcess && (all == 1 || st.voters[at].state == down) {
+		return "" // nothing is taken that was there, or that anybody else needs
+	}
+	stay, away, dark := st.without(at)
+	need, before := all/2+1, len(stay)+len(dark)
+	if st.voters[at].state != down {
+		before++
+	}
+	if what == diagnosis.TakesProcess && before < need { // who waits for a majority would wait for ever
+		return fmt.Sprintf("There was no majority as %s, so a restart costs the cluster nothing.", st.when())
+	}
+	if what == diagnosis.TakesVote {
+		if all == 1 {
+			return "It is the only voter, and cannot be taken out."
+		}
+		if before < need {
+			if st.voters[at].state == down {
+				away = append(away, st.voters[at].name)
+			}
+			return fmt.Sprintf("Not now: as %s, %s away, and without a majority nobody can be taken out; %s.", st.when(), subject(away, "is", "are"), look)
+		}
+		need = (all-1)/2 + 1
+		st.gone = append(st.gone, st.voters[at].id, st.voters[at].name)
+		st.voters = slices.Delete(st.voters, at, at+1)
+	} else {
+		st.voters[at].state = down
+	}
+	left := fmt.Sprintf("%d of %d voters stay", len(stay), all)
+	if len(stay) == 1 {
+		left = fmt.Sprintf("1 of %d voters stays", all)
+	}
+	switch {
+	case len(stay) >= need && len(members) > 1:
+		return fmt.Sprintf("Safe for one at a time as %s: %s. Before each, %s.", st.when(), left, look)
+	case len(stay) >= need:
+		return fmt.Sprintf("Safe as %s: %s. First %s.", st.when(), left, look)
+	case len(stay)+len(dark) >= need:
+		return fmt.Sprintf("Not before it is known that %s: without, %s, which is no majority. See `ziti agent cluster list`.", subject(dark, "runs", "run"), left)
+	case len(away) > 0:
+		return fmt.Sprintf("Not now: as %s, %s away, and only %s, which is no majority; %s.", st.when(), subject(away, "is", "are"), left, look)
+	}
+	return fmt.Sprintf("Only %s, which is no majority: nothing can be changed until it is back.", left)
+}
+
+// known says whether all of these are controllers whose logs are here, or who had a vote.
+func (st *standing) known(members []string) bool {
+	return !slices.ContainsFunc(members, func(m string) bool {
+		n := st.story.node(m)
+		if n == nil {
+			n = st.story.whose(m, m)
+		}
+		return !slices.Contains(st.gone, m) && (n == nil || !isController(n))
+	})
+}
+
+// look is the command that checks what the logs tell.
+const look = "see whether `ziti agent cluster list` still says so"
+
+// when says until when the logs tell.
+func (st *standing) when() string { return "of " + clock(st.at) + " UTC" }
+
+// without gives the voters but one: those that took part, those that did not, and those of which no line tells.
+func (st *standing) without(at int) (stay, away, dark []string) {
+	for i, o := range st.voters {
+		switch {
+		case i == at:
+		case o.state == runs:
+			stay = append(stay, o.name)
+		case o.state == down:
+			away = append(away, o.name)
+		default:
+			dark = append(dark, o.name)
+		}
+	}
+	return stay, away, dark
+}
+
+// takeData says who else has what members hold.
+func (st *standing) takeData(members []string) string {
+	for _, m := range members {
+		n := st.story.node(m)
+		if n == nil {
+			n = st.story.whose(m, "")
+		}
+		if n == nil {
+			continue
+		}
+		var have []string
+		for _, v := range st.voters {
+			if o := st.story.node(v.name); o != nil && o != n && v.state == runs && o.hasAllOf(n) {
+				have = append(have, v.name)
+			}
+		}
+		if len(have) == 0 {
+			return "No log shows that another member has all of its changes: this may be the only copy."
+		}
+		return fmt.Sprintf("Safe as %s: %s all of its changes, too.", st.when(), subject(have, "has", "have"))
+	}
+	return ""
+}
+
+// subject gives names with the verb for one or for several.
+func subject(names []string, one, several string) string {
+	if len(names) > 1 {
+		return both(names) + " " + several
+	}
+	return both(names) + " " + one
+}
+
+// both gives "a", "a and b", "a, b and c".
+func both(names []string) string {
+	if n := len(names) - 1; n > 0 {
+		return strings.Join(names[:n], ", ") + " and " + names[n]
+	}
+	return strings.Join(names, "")
+}
+
+// hasAllOf says whether a node applied the same entries as another, and as many.
+func (n *Node) hasAllOf(o *Node) bool {
+	last, known := n.lastIndex(n.Last)
+	want, wanted := o.lastIndex(o.Last)
+	if !known || !wanted || last < want {
+		return false
+	}
+	entries := map[uint64]int32{}
+	for _, st := range n.streams {
+		for _, a := range st.applied {
+			entries[a.index] = a.kind
+		}
+	}
+	return !(&log{streams: o.streams}).disagrees(entries)
+}

@@ -1,0 +1,55 @@
+package cluster
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"zlog/internal/diagnosis"
+)
+
+// TestWhatWouldRemain: three voters, of whom some are away, and what a step takes from them.
+func TestWhatWouldRemain(t *testing.T) {
+	const list = "servers={Suffrage:Voter~ID:ctrl1~Address:a:1}{Suffrage:Voter~ID:ctrl2~Address:b:1}{Suffrage:Voter~ID:ctrl3~Address:c:1}"
+	const two = "servers={Suffrage:Voter~ID:ctrl1~Address:a:1}{Suffrage:Voter~ID:ctrl2~Address:b:1}"
+	three := []string{"a 0 started id=ctrl1", "b 0 started id=ctrl2", "c 0 started id=ctrl3", "a 2 became-leader", "a 3 configured " + list,
+		"a 4 applied index=20 type=Create", "b 4 applied index=20 type=Create", "c 4 applied index=20 type=Create", "a 90 working", "b 90 working", "c 90 working"}
+	pair := []string{"a 0 started id=ctrl1", "b 0 started id=ctrl2", "a 2 became-leader", "a 3 configured " + two, "a 90 working", "b 90 working"}
+	away := []string{"a 50 unreachable peer=ctrl3 address=c:1 why=refused", "a 89 unreachable peer=ctrl3 address=c:1 why=refused"}
+	one := []string{"a 0 started id=ctrl1", "a 2 became-leader", "a 3 configured servers={Suffrage:Voter~ID:ctrl1~Address:a:1}", "a 4 applied index=20 type=Create", "a 90 working"}
+	stop, remove, empty := diagnosis.TakesProcess, diagnosis.TakesVote, diagnosis.TakesData
+	for _, x := range []struct {
+		name  string
+		lines []string
+		steps []diagnosis.Step
+		want  []string // what the danger of each says, "" for nothing
+	}{
+		{"all run", three, []diagnosis.Step{{Takes: stop, Member: "ctrl2"}}, []string{"Safe as of 2026-11-22 19:01:30 UTC: 2 of 3 voters stay."}},
+		{"one is away", append(away, three...), []diagnosis.Step{{Takes: stop, Member: "ctrl2"}}, []string{"Not now: as of 2026-11-22 19:01:30 UTC, ctrl3 is away, and only 1 of 3 voters stays, which is no majority"}},
+		{"the one that is away is taken out", append(away, three...), []diagnosis.Step{{Takes: remove, Member: "ctrl3"}}, []string{"Safe as of 2026-11-22 19:01:30 UTC: 2 of 3 voters stay."}},
+		{"the one that is away is stopped", append(away, three...), []diagnosis.Step{{Takes: stop, Member: "ctrl3"}}, []string{""}},
+		{"two are away", append(append(away, "a 50 unreachable peer=ctrl2 address=b:1 why=refused", "a 89 unreachable peer=ctrl2 address=b:1 why=refused"), three...),
+			[]diagnosis.Step{{Takes: remove, Member: "ctrl3"}}, []string{"Not now: as of 2026-11-22 19:01:30 UTC, ctrl2 and ctrl3 are away, and without a majority nobody can be taken out"}},
+		{"one after the other", three, []diagnosis.Step{{Takes: remove, Member: "ctrl2"}, {Takes: stop, Member: "ctrl2"}, {Takes: empty, Member: "ctrl2"}, {Takes: stop, Member: "ctrl3"}},
+			[]string{"2 of 3 voters stay", "it has no vote", "ctrl1 and ctrl3 have all of its changes", "Only 1 of 2 voters stays, which is no majority: nothing can be changed until it is back."}},
+		{"a pair", pair, []diagnosis.Step{{Takes: stop, Member: "ctrl2"}}, []string{"Only 1 of 2 voters stays, which is no majority"}},
+		{"one of a pair is taken out", pair, []diagnosis.Step{{Takes: remove, Member: "ctrl2"}}, []string{"Safe as of 2026-11-22 19:01:30 UTC: 1 of 2 voters stays."}},
+		{"the other of a pair is down", append([]string{"a 50 unreachable peer=ctrl2 address=b:1 why=refused", "a 89 unreachable peer=ctrl2 address=b:1 why=refused"}, pair[:5]...),
+			[]diagnosis.Step{{Takes: remove, Member: "ctrl2"}, {Takes: stop, Member: "ctrl1"}}, []string{"ctrl2 is away, and without a majority nobody can be taken out", "There was no majority"}},
+		{"the only one", one, []diagnosis.Step{{Takes: stop, Member: "ctrl1"}, {Takes: remove, Member: "ctrl1"}, {Takes: empty, Member: "ctrl1"}}, []string{"", "It is the only voter, and cannot be taken out.", "this may be the only copy"}},
+		{"one that no log knows", three, []diagnosis.Step{{Takes: stop, Member: "ctrl9"}, {Takes: stop, Member: "x:1"}}, []string{"do not tell whether it votes", "do not tell whether it votes"}},
+		{"one that is known by its address", three, []diagnosis.Step{{Takes: stop, Member: "b:1"}}, []string{"2 of 3 voters stay"}},
+		{"the only copy", append([]string{"b 5 applied index=21 type=Update"}, three...), []diagnosis.Step{{Takes: empty, Member: "ctrl2"}}, []string{"this may be the only copy"}},
+		{"a member without a log", append([]string{"a 5 peer-connected peer=ctrl3 address=c:1"}, three[:2]...), []diagnosis.Step{{Takes: stop, Member: "ctrl2"}}, []string{"do not tell who votes"}},
+		{"all were stopped before the logs were taken", slices.Concat(three, []string{"a 95 stopping", "b 96 stopping", "c 97 stopping"}), []diagnosis.Step{{Takes: stop, Member: "ctrl2"}}, []string{"Safe as of 2026-11-22 19:01:34 UTC: 2 of 3 voters stay."}},
+		{"each that it is about", three, []diagnosis.Step{{Takes: stop}}, []string{"Safe for one at a time as of 2026-11-22 19:01:30 UTC: 2 of 3 voters stay."}},
+	} {
+		ds := []diagnosis.Diagnosis{{Nodes: []string{"ctrl1", "ctrl2"}, Remediation: x.steps}}
+		story(x.lines...).Weigh(ds)
+		for i, want := range x.want {
+			if got := ds[0].Remediation[i].Danger; !strings.Contains(got, want) || want == "" && got != "" {
+				t.Errorf("%s, step %d: %q, want %q", x.name, i+1, got, want)
+			}
+		}
+	}
+}

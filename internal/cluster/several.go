@@ -1,0 +1,216 @@
+package cluster
+
+import (
+	"fmt"
+	"maps"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+)
+
+// Part is the story of one of several clusters, told as if its logs had been given alone. The logs that belong to none of them are a part
+// without a name.
+type Part struct {
+	Name string
+	ID   string // of the cluster, "" if no line tells it
+	*Story
+}
+
+// Parts gives the stories of all clusters whose logs were given; a single one has no name.
+func (s *Story) Parts() []Part {
+	if len(s.parts) == 0 {
+		return []Part{{Story: s}}
+	}
+	return s.parts
+}
+
+// tellSeveral tells each cluster's story, and makes one of them for those who look at all nodes at once.
+func (b *Builder) tellSeveral(clusters [][]*stream, loose []*stream, stubs map[*stream]bool) *Story {
+	names := []string{""} // of one cluster there is nothing to tell apart
+	if len(clusters) > 1 {
+		names = nameClusters(clusters)
+	}
+	if len(loose) > 0 {
+		clusters, names = append(clusters, loose), append(names, "")
+	}
+	all := &Story{Sources: b.sources, kinds: b.names, growing: b.growing}
+	ns := make([][]*Node, len(clusters))
+	called := map[string][]*Node{}
+	for i, streams := range clusters {
+		ns[i] = nodes(streams, stubs)
+		for _, n := range ns[i] {
+			called[n.Name] = append(called[n.Name], n)
+		}
+	}
+	of, spoken, speakers := b.sourcesOf(clusters), map[*Node][]*event.Match{}, map[*Node][]*Node{}
+	for i, name := range names {
+		for _, n := range ns[i] {
+			n.called = n.Name
+			switch alike := called[n.called]; {
+			case len(alike) < 2:
+			case name != "":
+				n.Name += " (" + name + ")"
+			default:
+				n.Name += " (" + apartFrom(n, alike) + ")"
+			}
+		}
+		p := Part{Name: name, Story: b.tell(ns[i], of[i], stubs)}
+		for _, n := range p.Nodes {
+			if p.ID == "" {
+				p.ID = n.ClusterID
+			}
+		}
+		all.parts = append(all.parts, p)
+		all.Nodes = append(all.Nodes, p.Nodes...)
+		all.Matches = append(all.Matches, p.Matches...)
+		all.Facts = append(all.Facts, p.Facts...)
+		all.members = append(all.members, p.members...)
+		all.reigns = append(all.reigns, p.reigns...)
+		all.kept = all.kept || p.kept
+		maps.Copy(spoken, p.by.spoken)
+		maps.Copy(speakers, p.by.speakers)
+	}
+	all.enter()
+	all.by.spoken, all.by.speakers = spoken, speakers
+	sortMatches(all.Matches)
+	sortMatches(all.Facts)
+	all.telling = telling(all.Matches)
+	slices.SortStableFunc(all.members, func(a, b membership) int { return a.at.Compare(b.at) })
+	slices.SortStableFunc(all.reigns, func(a, b *reign) int { return a.from.Compare(b.from) })
+	all.beside = all.neverMet()
+	return all
+}
+
+// Beside gives the facts about several clusters, which belong to none of their stories.
+func (s *Story) Beside() []*event.Match { return s.beside }
+
+// sourcesOf gives the accounts of the sources of each part.
+func (b *Builder) sourcesOf(parts [][]*stream) [][]diagnosis.Source {
+	holds, many := map[string][]int{}, make([]int, len(parts))
+	for i, streams := range parts {
+		for _, st := range streams {
+			if h := holds[st.key.source]; !slices.Contains(h, i) {
+				holds[st.key.source] = append(h, i)
+				many[i]++
+			}
+		}
+	}
+	out := make([][]diagnosis.Source, len(parts))
+	for i, n := range many {
+		out[i] = make([]diagnosis.Source, 0, n)
+	}
+	for _, src := range b.sources {
+		for _, i := range holds[src.Name] {
+			out[i] = append(out[i], src)
+		}
+	}
+	return out
+}
+
+// nameClusters calls each cluster by the folder or archive that only its controllers' logs are in; else by its controllers.
+func nameClusters(all [][]*stream) []string {
+	clusters := make([][]*stream, len(all))
+	for i, streams := range all {
+		for _, st := range streams {
+			if ownID(st) != "" {
+				clusters[i] = append(clusters[i], st)
+			}
+		}
+		if clusters[i] == nil {
+			clusters[i] = streams
+		}
+	}
+	names := nameByFolder(clusters)
+	for i, streams := range clusters {
+		if names[i] == "" {
+			names[i] = controllersOf(streams)
+		}
+	}
+	seen := map[string]int{}
+	for i, n := range names {
+		if seen[n]++; seen[n] > 1 {
+			names[i] = fmt.Sprintf("%s, %d", n, seen[n])
+		}
+	}
+	return names
+}
+
+// archive is what the names of archives end in.
+var archive = regexp.MustCompile(`(?i)\.(?:tar(?:\.[a-z0-9]{1,4})?|tgz|tzst|tbz2?|txz|zip)$`)
+
+// nameByFolder names each cluster by the parts of its path that tell it from the others, "" if its folder holds another's:
+// "kappa" of tickets/kappa.tar.gz/logs, beside tickets/lambda.tar.gz/logs.
+func nameByFolder(clusters [][]*stream) []string {
+	dirs, order := make([][]string, len(clusters)), make([]int, len(clusters))
+	for i, streams := range clusters {
+		dirs[i], order[i] = folderOf(streams), i
+	}
+	slices.SortFunc(order, func(a, b int) int { return slices.Compare(dirs[a], dirs[b]) })
+	from := common(dirs[order[0]], dirs[order[len(order)-1]])
+	names := make([]string, len(clusters))
+	for k, i := range order {
+		to := from
+		for _, o := range []int{k - 1, k + 1} { // of all others those share the most with it
+			if o >= 0 && o < len(order) {
+				to = max(to, common(dirs[i], dirs[order[o]]))
+			}
+		}
+		if to >= len(dirs[i]) {
+			continue
+		}
+		parts := slices.Clone(dirs[i][from : to+1])
+		for n := range parts {
+			parts[n] = archive.ReplaceAllString(parts[n], "")
+		}
+		switch names[i] = strings.Join(parts, "/"); names[i] {
+		case ".":
+			names[i] = "this folder"
+		case "..":
+			names[i] = "the folder above"
+		}
+	}
+	return names
+}
+
+// common gives how many parts two paths begin with alike.
+func common(a, b []string) int {
+	n := 0
+	for n < min(len(a), len(b)) && a[n] == b[n] {
+		n++
+	}
+	return n
+}
+
+// folderOf gives the parts of the path that all of some streams' sources lie in.
+func folderOf(streams []*stream) []string {
+	var all []string
+	for i, st := range streams {
+		dir := strings.Split(path.Dir(strings.ReplaceAll(st.key.source, `\`, "/")), "/")
+		if i == 0 {
+			all = dir
+		}
+		all = all[:common(all, dir)]
+	}
+	return all
+}
+
+// controllersOf names a cluster by the controllers whose logs are here.
+func controllersOf(streams []*stream) string {
+	var ids []string
+	for _, st := range streams {
+		id := ownID(st)
+		if id == "" {
+			id = withoutEnding(path.Base(strings.ReplaceAll(st.key.source, `\`, "/")))
+		}
+		add(&ids, id)
+	}
+	slices.Sort(ids)
+	if most := 3; len(ids) > most {
+		return fmt.Sprintf("%s and %d more", strings.Join(ids[:most-1], ", "), len(ids)-most+1)
+	}
+	return strings.Join(ids, ", ")
+}

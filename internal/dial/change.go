@@ -1,0 +1,118 @@
+package dial
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/event"
+)
+
+// change is a line that says that something on the way went, came or changed.
+type change struct {
+	in      *log
+	match   *event.Match
+	touches string // the steps that it can break, or the reasons for which one can fail after it
+	router  string // whom it is about, by id
+	service string // the only one that it is about
+	makes   string // a reason, and the more exact one that it becomes beside this line
+	says    string // what changed, if the line alone does not tell
+}
+
+const (
+	mostChanges = 2_000            // that are kept: the last ones
+	before      = 15 * time.Minute // the first failure, where no dial worked before it
+	noticed     = 2 * time.Minute  // after a change a dial may still have worked, on some router
+)
+
+func (n *Network) addChange(l *log, m *event.Match) {
+	n.addLink(l, m)
+	if m.Capture("touches") == "" {
+		return
+	}
+	if len(n.changes) >= 2*mostChanges {
+		n.changes = slices.Clone(n.changes[mostChanges:])
+	}
+	kept := n.keeper.Keep(m)
+	c := &change{in: l, match: kept, touches: kept.Capture("touches"), router: kept.Capture("router"), service: kept.Capture("service"), makes: kept.Capture("makes")}
+	if is := kept.Capture("version"); is != "" {
+		if was := l.release; was != "" && was != is {
+			c.says = "Another release started: " + is + ", until then " + was
+		}
+		l.release = is
+	}
+	if kind := kept.Capture("kind"); kind != "" {
+		c.says = strings.TrimSuffix(kind+" "+cmp.Or(kept.Capture("name"), c.service), " ") + " was " + kept.Capture("did")
+		if strings.HasSuffix(c.says, " from") {
+			c.says += " " + cmp.Or(l.name(), "a program")
+		}
+		if by := kept.Capture("by"); by != "" {
+			c.says += " by " + by
+		}
+	}
+	n.changes = append(n.changes, c)
+}
+
+func (c *change) when(n *Network) time.Time { return n.at(c.in, c.match.Time) }
+
+// canCause says whether a change can be why the dials of a service fail at the step where they do.
+func (c *change) canCause(n *Network, d *Dial) bool {
+	about := strings.Fields(c.touches)
+	return (slices.Contains(about, d.Step) || slices.Contains(about, d.Why)) && (c.service == "" || n.names.services.name(c.service) == d.Service)
+}
+
+// changed finds what changed between the last dial that worked and the first that failed, and touches the step that fails.
+func (n *Network) changed(d *Dial) {
+	since := d.Since()
+	if since.IsZero() {
+		return
+	}
+	from := since.Add(-before)
+	var well time.Time
+	for _, k := range d.works {
+		if t := k.when(); t.Before(since) && t.After(well) && (k.by == d.failing[0].by || d.failing[0].by == "") {
+			well = t
+		}
+	}
+	if !well.IsZero() {
+		from = well.Add(-noticed)
+	}
+	ends := map[string]bool{}
+	for _, k := range d.tells {
+		for _, key := range []string{"from", "to", "router", "egress"} {
+			ends[k.match.Capture(key)] = true
+		}
+		ends[k.in.router] = true
+	}
+	delete(ends, "")
+	if d.Why == "router-gone" { // no line says which
+		clear(ends)
+	}
+	for _, c := range n.changes {
+		t := c.when(n)
+		concerns := c.router == "" || len(ends) == 0 || ends[c.router]
+		if t.After(from) && !t.After(since) && concerns && c.canCause(n, d) {
+			d.changes = append(d.changes, c)
+		}
+	}
+	slices.SortStableFunc(d.changes, func(a, b *change) int { return a.when(n).Compare(b.when(n)) })
+	n.blame(d)
+}
+
+// blame takes out of what changed what says more of the failure.
+func (n *Network) blame(d *Dial) {
+	lost := slices.ContainsFunc(d.changes, func(c *change) bool { return c.match.Capture("link") != "" })
+	for _, c := range d.changes {
+		if was, is, _ := strings.Cut(c.makes, " "); was != "" && was == d.Why && !lost {
+			d.Why, d.proof = is, append(d.proof, c.match)
+			d.known["router"] = c.router
+		}
+		if d.Why == "router-gone" && c.router != "" {
+			d.known["egress"], d.proof = c.router, append(d.proof, c.match)
+		}
+		if c.match.Capture("kind") != "" {
+			d.known["changed"] = "At " + c.when(n).UTC().Format("15:04") + " " + strings.ToLower(c.says[:1]) + c.says[1:] + "."
+		}
+	}
+}

@@ -1,0 +1,89 @@
+package dial
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"zlog/internal/event"
+)
+
+func TestWhoIsConcerned(t *testing.T) {
+	const path = "path no-path"
+	others := func(from, to int, more ...string) (out []*event.Match) {
+		for i := from; i < to; i++ {
+			out = append(out, works("host", i, at("08:00:00").Add(time.Duration(i)*time.Minute), "host", append([]string{"service billing", fmt.Sprint("client c", i)}, more...)...))
+		}
+		return out
+	}
+	refused := func(line int, clock, client, server string) *event.Match {
+		return fails("host", line, at(clock), "host", "server refused", "service billing", "client "+client, "server "+server)
+	}
+	for name, c := range map[string]struct {
+		lines []*event.Match
+		want  string
+	}{
+		"all": {[]*event.Match{refused(1, "08:00:00", "anna", "db:1"), refused(2, "08:05:00", "ben", "db:1")}, ""},
+		"one of many": {append(others(1, 30), refused(90, "08:00:00", "anna", "db:1"), refused(91, "08:10:00", "anna", "db:1")),
+			"Only anna, of 30 clients, is concerned: 29 others get through."},
+		"one address": {append(others(1, 9, "server db2:1"), refused(90, "08:00:00", "anna", "db:1"), refused(91, "08:05:00", "ben", "db:1")),
+			"Only its address db:1 fails; others of the service work."},
+		"nobody knows whose they were": {append(others(1, 9), fails("ctrl", 1, at("08:00:00"), "controller", path, "service billing")), ""},
+	} {
+		if got := joined(c.lines...).Dial("billing").whom; got != c.want {
+			t.Errorf("%s: %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestAnotherReleaseIsAChange(t *testing.T) {
+	start := func(line int, clock, version string) *event.Match {
+		return changes("router", line, at(clock), "touches path", "version "+version)
+	}
+	n := joined(start(1, "06:00:00", "v2.0.2"), works("client", 1, at("07:00:00"), "client", "service billing"), start(2, "07:30:00", "v2.0.3"),
+		fails("client", 2, at("07:31:00"), "client", "path no-path", "service billing"))
+	d := n.Dial("billing")
+	if len(d.changes) != 1 || d.changes[0].says != "Another release started: v2.0.3, until then v2.0.2" {
+		t.Errorf("%d changes: %+v", len(d.changes), d.changes)
+	}
+}
+
+// TestAChangeIsNamedIfItCanBeTheCause: a policy can be why a policy refuses, a renewed certificate or another service's cannot.
+func TestAChangeIsNamedIfItCanBeTheCause(t *testing.T) {
+	logs := Logs{Node: func(source, _ string) string { return source }}
+	for name, c := range map[string]struct {
+		captures []string
+		want     string
+	}{
+		"its policy":           {[]string{"touches no-policy", "kind The service policy", "name sales", "did updated", "by anna"}, "At 07:30 the service policy sales was updated by anna."},
+		"a certificate":        {[]string{"touches no-router", "kind The certificate of a router", "did renewed"}, " "},
+		"another service":      {[]string{"touches no-policy", "kind The service", "service wiki", "did taken"}, " "},
+		"something on the way": {[]string{"touches ingress-router"}, " "},
+	} {
+		n := joined(works("client", 1, at("07:29:00"), "client", "service billing"), changes("ctrl", 1, at("07:30:00"), c.captures...),
+			fails("client", 2, at("07:31:00"), "client", "ingress-router no-policy", "service billing"))
+		if got := n.Fact(n.Dial("billing"), logs).Capture("whom"); got != c.want {
+			t.Errorf("%s: %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func changes(source string, number int, t time.Time, captures ...string) *event.Match {
+	return line(source, number, t, EffectChange, captures...)
+}
+
+func TestAClientThatLacksWhatOthersUseIsTold(t *testing.T) {
+	client := func(source string) []*event.Match {
+		return []*event.Match{line(source, 1, at("07:00:00"), EffectName, "starts yes"),
+			line(source, 2, at("07:00:01"), EffectName, "role client", "sees yes", "service wiki", "self client", "client "+source)}
+	}
+	used := works("host", 1, at("08:05:00"), "host", "service billing", "client ben")
+	logs := Logs{Node: func(source, _ string) string { return source }, End: func(string) time.Time { return at("09:00:00") }}
+	got := joined(append(client("anna"), used)...).Facts(logs)
+	if len(got) != 1 || got[0].Capture("service") != "billing" || got[0].Capture("client") != "anna" || got[0].Capture("gets") != "wiki" {
+		t.Errorf("%d facts: %+v", len(got), got)
+	}
+	if got := joined(append(append(client("anna"), client("carl")...), used)...).Facts(logs); len(got) != 0 {
+		t.Errorf("of two clients nobody can say who lacks something: %d facts", len(got))
+	}
+}

@@ -1,0 +1,156 @@
+package dial
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+)
+
+// join finds out which service each line is about, on which clock, and who dialled.
+func (n *Network) join() {
+	if n.joined {
+		return
+	}
+	n.joined = true
+	circuits := map[string]string{}
+	for _, l := range n.order {
+		for _, k := range l.marks {
+			if k.service = n.names.services.name(k.service); k.service != "" && k.circuit != "" {
+				circuits[k.circuit] = k.service
+			}
+		}
+	}
+	for _, l := range n.order {
+		for _, k := range l.marks {
+			if k.service == "" && k.circuit != "" {
+				k.service = circuits[k.circuit]
+			}
+		}
+	}
+	n.align()
+	for range 2 { // what the client's router learns from the client the controller learns from the router
+		n.lend()
+	}
+	n.meet()
+	n.about = map[string][]*mark{}
+	for _, l := range n.order {
+		for _, k := range l.marks {
+			if k.service != "" {
+				n.about[k.service] = append(n.about[k.service], k)
+			}
+		}
+	}
+	for _, ks := range n.about {
+		inOrder(ks)
+	}
+}
+
+// lend tells the failures that name no service of which they are: a line of another log, at the same time, about the same dial.
+func (n *Network) lend() {
+	var known, open []*mark
+	for _, l := range n.order {
+		for _, k := range l.marks {
+			switch {
+			case k.ok || k.when().IsZero():
+			case k.service != "":
+				known = append(known, k)
+			default:
+				open = append(open, k)
+			}
+		}
+	}
+	byTime := func(a, b *mark) int { return a.when().Compare(b.when()) }
+	slices.SortStableFunc(known, byTime)
+	for _, k := range open {
+		from, _ := slices.BinarySearchFunc(known, k.when().Add(-patience), func(x *mark, t time.Time) int { return x.when().Compare(t) })
+		var best *mark
+		for _, x := range known[from:] {
+			if x.when().After(k.when().Add(sameTime)) {
+				break
+			}
+			if x.in != k.in && x.same(k) && (best == nil || x.near(k) < best.near(k)) {
+				best = x
+			}
+		}
+		if best != nil {
+			k.service = best.service
+			n.names.clients.join(best.who(), k.who())
+		}
+	}
+}
+
+// same says whether two failures may be of one dial.
+func (k *mark) same(other *mark) bool {
+	conn, its := k.capture("conn"), other.capture("conn")
+	if conn != "" && its != "" && conn != its {
+		return false
+	}
+	if k.why == "unanswered" { // the client gave up first
+		return conn == its && other.at == "ingress-router"
+	}
+	return k.near(other) <= sameTime && k.why == other.why
+}
+
+func (k *mark) near(other *mark) time.Duration { return k.when().Sub(other.when()).Abs() }
+
+// who says who dialled, as far as a line tells: one of the names of a client; see names.clients.
+func (k *mark) who() string {
+	switch {
+	case k.at == "client":
+		return k.in.self()
+	case k.client != "":
+		return "name " + k.client
+	case k.clientID != "":
+		return "id " + k.clientID
+	case k.peer != "":
+		return "machine " + strings.ToLower(k.peer)
+	}
+	return ""
+}
+
+// self is what a client is called by its own log.
+func (l *log) self() string { return "log " + l.source + " " + l.stream }
+
+// meet finds out which names of clients stand for one.
+func (n *Network) meet() {
+	circuits := map[string]string{}
+	for _, l := range n.order {
+		if l.client != "" {
+			n.names.clients.join(l.self(), "name "+l.client)
+			n.names.clients.join(l.self(), "machine "+strings.ToLower(l.client)) // most are named after it
+		}
+		for _, k := range l.marks {
+			if k.peer != "" && k.clientID != "" {
+				n.names.clients.join("machine "+strings.ToLower(k.peer), "id "+k.clientID)
+			}
+			if who := k.who(); who != "" && k.circuit != "" {
+				if other := circuits[k.circuit]; other != "" {
+					n.names.clients.join(who, other)
+				}
+				circuits[k.circuit] = who
+			}
+		}
+	}
+	for _, l := range n.order {
+		for _, k := range l.marks {
+			if k.by = n.names.clients.find(k.who()); k.by == "" && k.circuit != "" {
+				k.by = n.names.clients.find(circuits[k.circuit])
+			}
+		}
+	}
+}
+
+// inOrder sorts lines by the common clock; those without a time come last, by log and line.
+func inOrder(ks []*mark) {
+	slices.SortStableFunc(ks, func(a, b *mark) int {
+		x, y := a.when(), b.when()
+		switch {
+		case x.IsZero() && !y.IsZero():
+			return 1
+		case y.IsZero() && !x.IsZero():
+			return -1
+		}
+		return cmp.Or(x.Compare(y), cmp.Compare(a.in.order, b.in.order), cmp.Compare(a.line, b.line))
+	})
+}

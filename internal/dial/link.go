@@ -1,0 +1,163 @@
+package dial
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strconv"
+	"time"
+
+	"zlog/internal/event"
+)
+
+// link is a link between two routers over time.
+type link struct {
+	from, to string
+	downs    []*down
+}
+
+// down is a time at which a link was lost, as one log tells of it.
+type down struct {
+	at, until time.Time // zero if the log does not say that the routers are joined again
+	match     *event.Match
+	cut       int // connections that ended with it
+}
+
+// What of links is kept, and when one that comes back each time is trouble all the same.
+const (
+	mostLinks = 2_000
+	mostDowns = 50
+	oneDown   = 90 * time.Second // in which all who tell of one loss do so
+	unsteady  = 4                // losses within an hour
+	brief     = time.Minute      // a link that is back so soon was not missed
+)
+
+func (n *Network) addLink(l *log, m *event.Match) {
+	id := m.Capture("link")
+	if id == "" {
+		return
+	}
+	k := n.links[id]
+	if k == nil {
+		if len(n.links) >= mostLinks {
+			return
+		}
+		k = &link{}
+		n.links[n.keep(id)] = k
+	}
+	last := k.last(m.Source)
+	switch {
+	case m.Capture("up") != "":
+		if k.to == "" {
+			k.from, k.to = cmp.Or(n.keep(m.Capture("router")), l.router), cmp.Or(n.keep(m.Capture("to")), l.router)
+			n.pairs[k.pair()] = append(n.pairs[k.pair()], k)
+		}
+		for _, other := range n.pairs[k.pair()] { // another link between the two does as well
+			if d := other.last(m.Source); d != nil && d.until.IsZero() {
+				d.until = m.Time
+			}
+		}
+	case m.Capture("cut") != "":
+		if last != nil {
+			last.cut++
+		}
+	case last != nil && m.Time.Sub(last.at) <= oneDown:
+	default:
+		k.downs = append(k.downs, &down{at: m.Time, match: n.keeper.Keep(m)})
+		if len(k.downs) > 2*mostDowns {
+			k.downs = slices.Clone(k.downs[mostDowns:])
+		}
+	}
+}
+
+// last gives the last loss that a log tells of, nil if it tells of none.
+func (k *link) last(source string) *down {
+	for _, d := range slices.Backward(k.downs) {
+		if d.match.Source == source {
+			return d
+		}
+	}
+	return nil
+}
+
+// pair names the two routers that a link joins, whichever built it.
+func (k *link) pair() [2]string { return [2]string{min(k.from, k.to), max(k.from, k.to)} }
+
+// losses gives the times at which a link was lost, each once: those of the log that tells of most.
+func (k *link) losses() []*down {
+	by := map[string][]*down{}
+	var best []*down
+	for _, d := range k.downs {
+		of := append(by[d.match.Source], d)
+		if by[d.match.Source] = of; len(of) > len(best) {
+			best = of
+		}
+	}
+	return best
+}
+
+// LostLinks gives matches that say which links are lost again and again until the end of the logs, and which one was missed when.
+func (n *Network) LostLinks(logs Logs) []*event.Match {
+	var out []*event.Match
+	for _, id := range slices.Sorted(maps.Keys(n.links)) {
+		k := n.links[id]
+		all := k.losses()
+		if from := often(all); from >= 0 {
+			if f := n.lost("link-unsteady", logs, k, all[from:]); logs.End(f.Node).Sub(f.LastAt) <= longAgo {
+				out = append(out, f)
+				continue
+			}
+		}
+		for i, d := range all {
+			back := !d.until.IsZero()
+			if k.to == "" || back && d.until.Sub(d.at) <= brief || !back && i < len(all)-1 {
+				continue
+			}
+			if f := n.lost("link-lost", logs, k, all[i:i+1]); back || logs.End(f.Node).Sub(f.LastAt) >= aWhile {
+				out = append(out, f)
+			}
+		}
+	}
+	return out
+}
+
+// often gives the first of the losses with which a link became unsteady, -1 if it is not.
+func often(all []*down) int {
+	first := len(all) - unsteady
+	if first < 0 || all[len(all)-1].at.Sub(all[first].at) > time.Hour {
+		return -1
+	}
+	for first > 0 && all[first].at.Sub(all[first-1].at) <= time.Hour/2 {
+		first--
+	}
+	return first
+}
+
+// lost gives a match that tells of some losses of a link: which it was, when, who noticed, and what it cut off.
+func (n *Network) lost(name string, logs Logs, k *link, all []*down) *event.Match {
+	n.join()
+	first, last := all[0], all[len(all)-1]
+	from, to := n.at(n.logOf(first.match), first.at), n.at(n.logOf(last.match), last.at)
+	by, cut := map[string]int{}, 0
+	f := n.rest(name, logs, func(yield func(*event.Match)) {
+		yield(first.match)
+		for _, d := range k.downs {
+			if t := n.at(n.logOf(d.match), d.at); !t.Before(from.Add(-oneDown)) && !t.After(to.Add(oneDown)) {
+				yield(d.match)
+				by[d.match.Source] += d.cut
+				cut = max(cut, by[d.match.Source])
+			}
+		}
+	})
+	known := map[string]string{"from": n.names.routers.name(k.from), "to": n.names.routers.name(k.to), "times": strconv.Itoa(len(all)), "since": from.UTC().Format("15:04"), "now": "yes"}
+	if !last.until.IsZero() {
+		known["now"], known["until"], known["for"] = "no", n.at(n.logOf(last.match), last.until).UTC().Format("15:04"), last.until.Sub(last.at).Round(time.Second).String()
+	}
+	if cut > 0 {
+		known["cut"] = "It cut off " + plural(cut, "connection", "connections") + "."
+	}
+	f.Captures = fields(known)
+	return f
+}
+
+func (n *Network) logOf(m *event.Match) *log { return n.logs[logKey{m.Source, m.Stream}] }

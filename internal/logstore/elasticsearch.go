@@ -1,0 +1,327 @@
+package logstore
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"net/url"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/tidwall/gjson"
+
+	"zlog/internal/event"
+)
+
+// elastic asks Elasticsearch or OpenSearch in the query language that both have. Documents lie in indices whose fields have types, so
+// the first question is what types: they say how a node can be asked for. Times count in milliseconds, which is what
+// aggregations know of them; lines of one millisecond come by the offset in the file that Filebeat keeps, and the shard's own numbers.
+//
+//	_field_caps ─► page ─► page ─► …
+//
+// A page begins at the last time of the one before. So no point in time is kept on the server, of which it has few.
+type elastic struct {
+	c *client
+
+	mu     sync.Mutex
+	fields map[string]fieldTypes // that were asked for, by the first of them and the query
+}
+
+// fieldTypes gives of each field, by its type, the indices in which it has that type; of one type in all indices there is no list. Fields
+// that cannot be searched are left out.
+type fieldTypes map[string]map[string][]string
+
+// has says whether a field is there, or the keyword beside a text.
+func (t fieldTypes) has(field string) bool { return len(t[field])+len(t[field+".keyword"]) > 0 }
+
+// strict says whether each field of a record has a type, so that a record in which it is of another was refused: only a mapping that makes a
+// field of everything has one of these.
+func (t fieldTypes) strict() bool { return t.has("func") || t.has("json.func") }
+
+const (
+	elasticPage   = 5000   // documents of one answer
+	elasticMost   = 10_000 // index.max_result_window
+	elasticNodes  = 1000   // most nodes that are counted
+	elasticValues = 10_000 // most values of a label, such as clusters
+)
+
+type dict = map[string]any
+
+// lenient lets a pattern match no index.
+var lenient = url.Values{"ignore_unavailable": {"true"}, "allow_no_indices": {"true"}}
+
+// post asks with a JSON body and gives the answer, whole.
+func (k *elastic) post(ctx context.Context, path string, form url.Values, body any) (out gjson.Result, err error) {
+	data, err := json.Marshal(body)
+	if err != nil {
+		return out, err
+	}
+	err = k.c.json(ctx, question{path: "/" + cmp.Or(k.c.opt.Index, "_all") + path, form: form, json: data}, func(answer gjson.Result) error {
+		out = answer
+		if n := out.Get("_shards.failed").Int(); n > 0 || out.Get("timed_out").Bool() {
+			why := out.Get("_shards.failures.0.reason.reason").String()
+			return fmt.Errorf("%w: %d shards did not answer: %s", errTorn, n, oneLine(why))
+		}
+		if c := out.Get("_clusters"); c.Get("skipped").Int()+c.Get("partial").Int()+c.Get("failed").Int() > 0 {
+			return fmt.Errorf("%w: of %d clusters that are searched together, some did not answer", errTorn, c.Get("total").Int())
+		}
+		return nil
+	})
+	return out, err
+}
+
+// search asks for documents or what they sum up to.
+func (k *elastic) search(ctx context.Context, body dict) (gjson.Result, error) {
+	body["track_total_hits"] = false
+	return k.post(ctx, "/_search", lenient, body)
+}
+
+// millis gives a time in milliseconds, rounded up. Both ends of a span are: whole milliseconds then fall on the same side of them
+// as they would of the exact ends.
+func millis(t time.Time) int64 {
+	ns := t.UnixNano()
+	ms := ns / 1e6
+	if ns > ms*1e6 {
+		ms++
+	}
+	return ms
+}
+
+// span gives the query for a span of time.
+func (k *elastic) span(s Span) dict {
+	return dict{"range": dict{"@timestamp": dict{"gte": millis(s.From), "lt": millis(s.To), "format": "epoch_millis"}}}
+}
+
+// base says what a selection is.
+func (k *elastic) base(sel Selection, label string) []any {
+	filter := []any{k.span(sel.Span)}
+	if sel.Query != "" {
+		filter = append(filter, dict{"query_string": dict{"query": sel.Query}})
+	}
+	if sel.Node != "" {
+		return append(filter, dict{"term": dict{label: dict{"value": sel.Node}}})
+	}
+	return append(filter, dict{"exists": dict{"field": label}})
+}
+
+func filtered(filter []any) dict { return dict{"bool": dict{"filter": filter}} }
+
+// types gives the types of the fields that a selection may name its nodes by. Those of the usual shippers are asked for at once.
+func (k *elastic) types(ctx context.Context, sel Selection) (fieldTypes, error) {
+	names := event.ShipperNode
+	if !slices.Contains(names, sel.Label) {
+		names = []string{sel.Label}
+	}
+	key := names[0] + "\x00" + sel.Query
+	k.mu.Lock()
+	known := k.fields[key]
+	k.mu.Unlock()
+	if known != nil {
+		return known, nil
+	}
+	form := url.Values{"fields": {strings.Join(names, ",") + "," + strings.Join(names, ".keyword,") + ".keyword,func,json.func"}}
+	maps.Copy(form, lenient)
+	caps, err := k.post(ctx, "/_field_caps", form, dict{"index_filter": k.span(sel.Span)})
+	if err != nil {
+		return nil, err
+	}
+	out := fieldTypes{}
+	caps.Get("fields").ForEach(func(name, of gjson.Result) bool {
+		of.ForEach(func(kind, c gjson.Result) bool {
+			if !c.Get("searchable").Bool() || kind.Str == "unmapped" || kind.Str == "object" || kind.Str == "nested" {
+				return true
+			}
+			if out[name.Str] == nil {
+				out[name.Str] = map[string][]string{}
+			}
+			indices := []string{}
+			for _, i := range c.Get("indices").Array() {
+				indices = append(indices, i.Str)
+			}
+			out[name.Str][kind.Str] = indices
+			return true
+		})
+		return true
+	})
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	k.fields[key] = out
+	return out, nil
+}
+
+// counted gives the name by which a selection's label can be counted.
+func (k *elastic) counted(ctx context.Context, sel Selection) (string, error) {
+	types, err := k.types(ctx, sel)
+	if err != nil {
+		return "", err
+	}
+	label, err := countable(sel.Label, types)
+	if err != nil {
+		return "", fmt.Errorf("%s: %w", k.c.base.Host, err)
+	}
+	return label, nil
+}
+
+// errNoLabel says that nodes cannot be told apart by a field.
+var errNoLabel = errors.New("name another field with --node-label")
+
+// countable gives the name by which a field can be counted: its own, or that of the keyword that stands beside a text.
+func countable(label string, types fieldTypes) (string, error) {
+	text, ok := types[label]["text"]
+	switch {
+	case !ok:
+		return label, nil
+	case len(types[label]) > 1:
+		return "", fmt.Errorf("the field %q is a text in %s, and something else in other indices: name indices of one kind with --index", label, Some(text, 3))
+	case len(types[label+".keyword"]) == 0:
+		return "", fmt.Errorf("the field %q is a text without a keyword beside it, by which nothing can be counted: %w", label, errNoLabel)
+	}
+	return label + ".keyword", nil
+}
+
+// Some names the first of many.
+func Some(names []string, most int) string {
+	if len(names) > most {
+		return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
+	}
+	return strings.Join(names, ", ")
+}
+
+// Presence implements Store.
+func (k *elastic) Presence(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
+	label, err := k.counted(ctx, sel)
+	if err != nil {
+		return nil, err
+	}
+	ends := dict{"first": dict{"min": dict{"field": "@timestamp"}}, "last": dict{"max": dict{"field": "@timestamp"}}}
+	answer, err := k.search(ctx, dict{"size": 0, "query": filtered(k.base(sel, label)), "aggs": dict{"nodes": dict{
+		"terms": dict{"field": label, "size": elasticNodes}, "aggs": dict{"times": dict{
+			"date_histogram": dict{"field": "@timestamp", "fixed_interval": fmt.Sprintf("%ds", max(1, int64(width/time.Second))), "min_doc_count": 1}, "aggs": ends}}}}})
+	if err != nil {
+		return nil, err
+	}
+	if answer.Get("aggregations.nodes.sum_other_doc_count").Int() > 0 {
+		return nil, fmt.Errorf("more than %d nodes; name one cluster's with --query", elasticNodes)
+	}
+	var out []Bucket
+	answer.Get("aggregations.nodes.buckets").ForEach(func(_, node gjson.Result) bool {
+		node.Get("times.buckets").ForEach(func(_, b gjson.Result) bool {
+			out = append(out, Bucket{Node: node.Get("key").String(), Count: b.Get("doc_count").Int(),
+				First: time.UnixMilli(int64(b.Get("first.value").Float())), Last: time.UnixMilli(int64(b.Get("last.value").Float()))})
+			return true
+		})
+		return true
+	})
+	slices.SortFunc(out, func(a, b Bucket) int { return cmp.Or(a.First.Compare(b.First), cmp.Compare(a.Node, b.Node)) })
+	return out, nil
+}
+
+// Lines implements Store. Of a full page the last millisecond, which may go on, is left to the next.
+func (k *elastic) Lines(ctx context.Context, sel Selection) ([]Line, error) {
+	label, err := k.counted(ctx, sel)
+	if err != nil {
+		return nil, err
+	}
+	var out []Line
+	for size := elasticPage; ; {
+		answer, err := k.search(ctx, dict{"size": size, "query": filtered(k.base(sel, label)), "sort": asWritten})
+		if err != nil {
+			return out, err
+		}
+		page := len(out)
+		for _, h := range answer.Get("hits.hits").Array() {
+			l, err := k.line(sel, h)
+			if err != nil {
+				return out, err
+			}
+			out = append(out, l)
+		}
+		if len(out)-page < size {
+			return out, nil
+		}
+		last := out[len(out)-1].Time
+		from := page + slices.IndexFunc(out[page:], func(l Line) bool { return l.Time == last })
+		switch out = out[:from]; {
+		case from > page:
+			sel.Span.From, size = time.Unix(0, last), elasticPage
+		case size < elasticMost:
+			size = elasticMost
+		default:
+			return out, fmt.Errorf("%w: more than %d lines at %s", errCrowd, elasticMost, stamp(last))
+		}
+	}
+}
+
+// asWritten orders documents by time, and those of one time as they were written.
+var asWritten = []any{dict{"@timestamp": dict{"order": "asc", "numeric_type": "date_nanos", "unmapped_type": "date"}},
+	dict{"log.offset": dict{"order": "asc", "unmapped_type": "long"}}, dict{"_seq_no": dict{"order": "asc", "unmapped_type": "long"}}}
+
+// line reads a line from a hit.
+func (k *elastic) line(sel Selection, h gjson.Result) (Line, error) {
+	source := h.Get("_source")
+	at := h.Get("sort.0")
+	if !source.IsObject() || at.Type != gjson.Number {
+		return Line{}, torn(fmt.Errorf("a document without source or time: %s", oneLine(h.Raw)))
+	}
+	fields := flatten(source, "", nil)
+	node, stamp := "", ""
+	for _, f := range fields {
+		switch f.key {
+		case strings.TrimSuffix(sel.Label, ".keyword"):
+			node = f.value.String()
+		case "@timestamp":
+			stamp = f.value.String()
+		}
+	}
+	return Line{Node: node, Time: at.Int() / 1e6 * 1e6, Text: lineOf(fields, []string{sel.Label}, stamp)}, nil
+}
+
+// Values implements Store.
+func (k *elastic) Values(ctx context.Context, sel Selection, label string) ([]string, error) {
+	probe := sel
+	probe.Label = label
+	if types, err := k.types(ctx, probe); err != nil || !types.has(label) {
+		return nil, err
+	}
+	by, err := k.counted(ctx, probe)
+	if err != nil {
+		return nil, err
+	}
+	answer, err := k.search(ctx, dict{"size": 0, "query": filtered(k.base(sel, sel.Label)),
+		"aggs": dict{"values": dict{"terms": dict{"field": by, "size": elasticValues}}}})
+	if err != nil {
+		return nil, err
+	}
+	if answer.Get("aggregations.values.sum_other_doc_count").Int() > 0 {
+		return nil, fmt.Errorf("more than %d values of %q; name fewer with --query", elasticValues, label)
+	}
+	var out []string
+	for _, b := range answer.Get("aggregations.values.buckets").Array() {
+		out = append(out, b.Get("key").String())
+	}
+	slices.Sort(out)
+	return out, nil
+}
+
+// Within implements Store.
+func (k *elastic) Within(query, label, value string) string {
+	is := queryName.Replace(label) + `:"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`).Replace(value) + `"`
+	if query == "" {
+		return is
+	}
+	return "(" + query + ") AND " + is
+}
+
+// queryName escapes what would not be a field's name in a query string.
+var queryName = strings.NewReplacer(" ", `\ `, ":", `\:`, "(", `\(`, ")", `\)`, `"`, `\"`, "*", `\*`)
+
+// Explain implements Store.
+func (k *elastic) Explain(sel Selection) string {
+	text, _ := json.Marshal(filtered(k.base(sel, sel.Label))) // maps of texts
+	return string(text)
+}

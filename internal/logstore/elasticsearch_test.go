@@ -1,0 +1,304 @@
+package logstore
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/tidwall/gjson"
+)
+
+// elasticServer answers as Elasticsearch and OpenSearch document it: it holds documents, sorts and pages them, counts them, and
+// evaluates the queries that are asked.
+type elasticServer struct {
+	t    *testing.T
+	docs []elasticDoc
+
+	mu      sync.Mutex
+	asked   []string
+	queries []gjson.Result
+	fail    func(path string, n int) (status int, body string) // may be nil; n counts questions
+}
+
+type elasticDoc struct {
+	ns     int64
+	source map[string]any
+}
+
+func (s *elasticServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	data, _ := io.ReadAll(r.Body)
+	body := gjson.ParseBytes(data)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.asked = append(s.asked, r.Method+" "+r.URL.Path)
+	if s.fail != nil {
+		if status, text := s.fail(r.URL.Path, len(s.asked)); status != 0 {
+			w.Header().Set("Retry-After", "1")
+			w.WriteHeader(status)
+			fmt.Fprint(w, text)
+			return
+		}
+	}
+	if kind := r.Header.Get("Content-Type"); kind != "application/json" {
+		s.t.Errorf("%s: content type %q", r.URL.Path, kind)
+	}
+	switch {
+	case r.URL.Path == "/logs-*/_field_caps":
+		if !body.Get("index_filter.range").Exists() {
+			s.t.Error("fields of indices outside the span")
+		}
+		fmt.Fprintf(w, `{"fields":{"node":{"text":{"searchable":true,"aggregatable":false}},"node.keyword":{"keyword":{"searchable":true,"aggregatable":true}}}}`)
+	case strings.HasSuffix(r.URL.Path, "/_search"):
+		s.search(w, body)
+	default:
+		s.t.Errorf("asked %s %s", r.Method, r.URL)
+	}
+}
+
+func (s *elasticServer) search(w http.ResponseWriter, body gjson.Result) {
+	s.queries = append(s.queries, body)
+	var found []int
+	for i, d := range s.docs {
+		if s.holds(body.Get("query"), d) {
+			found = append(found, i)
+		}
+	}
+	slices.SortStableFunc(found, func(a, b int) int { return int(s.docs[a].ns/1e6 - s.docs[b].ns/1e6) })
+	if body.Get("aggs.nodes").Exists() {
+		s.count(w, body, found)
+		return
+	}
+	if body.Get("sort.0.@timestamp.order").String() == "desc" {
+		slices.Reverse(found)
+	}
+	var hits []any
+	for _, i := range found {
+		d := s.docs[i]
+		if len(hits) == int(body.Get("size").Int()) {
+			break
+		}
+		hits = append(hits, map[string]any{"_index": "logs-1", "_id": strconv.Itoa(i), "_source": d.source, "sort": []int64{d.ns, int64(i)}})
+	}
+	if err := json.NewEncoder(w).Encode(map[string]any{"timed_out": false, "_shards": map[string]int{"failed": 0}, "hits": map[string]any{"hits": hits}}); err != nil {
+		s.t.Error(err)
+	}
+}
+
+func (s *elasticServer) count(w http.ResponseWriter, body gjson.Result, found []int) {
+	if f := body.Get("aggs.nodes.terms.field").String(); f != "node.keyword" {
+		s.t.Errorf("counted by %s", f)
+	}
+	width, _ := time.ParseDuration(body.Get("aggs.nodes.aggs.times.date_histogram.fixed_interval").String())
+	nodes := map[string]map[int64][]int64{}
+	for _, i := range found {
+		d := s.docs[i]
+		n := d.source["node"].(string)
+		if nodes[n] == nil {
+			nodes[n] = map[int64][]int64{}
+		}
+		at := d.ns / int64(width)
+		nodes[n][at] = append(nodes[n][at], d.ns/1e6)
+	}
+	var list []any
+	for n, times := range nodes {
+		var buckets []any
+		for _, ms := range times {
+			buckets = append(buckets, map[string]any{"doc_count": len(ms), "first": map[string]any{"value": float64(slices.Min(ms))}, "last": map[string]any{"value": float64(slices.Max(ms))}})
+		}
+		list = append(list, map[string]any{"key": n, "times": map[string]any{"buckets": buckets}})
+	}
+	_ = json.NewEncoder(w).Encode(map[string]any{"aggregations": map[string]any{"nodes": map[string]any{"sum_other_doc_count": 0, "buckets": list}}})
+}
+
+// holds evaluates a query.
+func (s *elasticServer) holds(q gjson.Result, d elasticDoc) bool {
+	each := func(list gjson.Result, want bool) bool { // whether all, or none, hold
+		for _, x := range list.Array() {
+			if s.holds(x, d) != want {
+				return false
+			}
+		}
+		return true
+	}
+	if b := q.Get("bool"); b.Exists() {
+		return each(b.Get("filter"), true) && each(b.Get("must_not"), false) && (!b.Get("should").Exists() || !each(b.Get("should"), false))
+	}
+	value := func(name string) (string, bool) {
+		v, ok := d.source[strings.TrimSuffix(name, ".keyword")]
+		return fmt.Sprint(v), ok
+	}
+	if e := q.Get("exists.field"); e.Exists() {
+		_, ok := value(e.String())
+		return ok
+	}
+	if r := q.Get("range.@timestamp"); r.Exists() {
+		return d.ns/1e6 >= r.Get("gte").Int() && d.ns/1e6 < r.Get("lt").Int()
+	}
+	if q.Get("match_all").Exists() {
+		return true
+	}
+	is := false
+	for _, kind := range []string{"term", "query_string"} {
+		q.Get(kind).ForEach(func(name, arg gjson.Result) bool {
+			v, _ := value(name.String())
+			text := arg.Get("value").String()
+			switch kind {
+			case "term":
+				is = v == text
+			case "query_string":
+				is = true
+			}
+			return true
+		})
+		if q.Get(kind).Exists() {
+			return is
+		}
+	}
+	s.t.Errorf("query %s", q.Raw)
+	return false
+}
+
+// elasticCase starts a server with n records and one line of text, on two nodes, every third of one time with the one before.
+func elasticCase(t *testing.T, kind string, n int) (*elasticServer, Store, Selection) {
+	t.Helper()
+	s := &elasticServer{t: t}
+	start := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
+	for i := range n {
+		at := start.Add(time.Duration(i-i%3) * time.Millisecond)
+		msg := "quiet"
+		if i%10 == 0 {
+			msg = "raft was entering leader state"
+		}
+		text := fmt.Sprintf(`{"level":"info","msg":%q,"n":%d,"time":%q}`, msg, i, at.Format(time.RFC3339Nano))
+		s.docs = append(s.docs, elasticDoc{at.UnixNano(), map[string]any{"@timestamp": at.Format(time.RFC3339Nano), "node": "ctrl" + strconv.Itoa(1+i%2), "message": text, "level": "info"}})
+	}
+	at := start.Add(time.Duration(n) * time.Millisecond)
+	s.docs = append(s.docs, elasticDoc{at.UnixNano(), map[string]any{"@timestamp": at.Format(time.RFC3339Nano), "node": "ctrl1", "message": "panic: at the disco"}})
+	server := httptest.NewServer(s)
+	t.Cleanup(server.Close)
+	got, err := Open(kind+"+"+server.URL, Options{Index: "logs-*", Patience: time.Minute, Jitter: func() float64 { return 0 },
+		Sleep: func(context.Context, time.Duration) error { return nil }})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s, got, Selection{Label: "node", Span: Span{start, start.Add(time.Hour)}}
+}
+
+func elasticLines(t *testing.T, st Store, sel Selection) []Line {
+	t.Helper()
+	out, err := st.Lines(t.Context(), sel)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return out
+}
+
+func TestElasticsearchPagesThroughOneTimeAndMore(t *testing.T) {
+	for _, kind := range []string{"elasticsearch", "opensearch"} {
+		t.Run(kind, func(t *testing.T) {
+			n := 2*elasticPage + 7
+			s, st, sel := elasticCase(t, kind, n)
+			got := elasticLines(t, st, sel)
+			if len(got) != n+1 {
+				t.Fatalf("%d lines of %d", len(got), n+1)
+			}
+			for i, l := range got[:n] {
+				if gjson.Get(l.Text, "n").Int() != int64(i) || l.Node != "ctrl"+strconv.Itoa(1+i%2) || l.Time != s.docs[i].ns {
+					t.Fatalf("line %d is %+v", i, l)
+				}
+			}
+		})
+	}
+}
+
+func TestElasticsearchCountsAndLooksAround(t *testing.T) {
+	_, st, sel := elasticCase(t, "opensearch", 3000)
+	buckets, err := st.Presence(t.Context(), sel, 2*time.Second)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var n int64
+	for _, b := range buckets {
+		n += b.Count
+		if b.First.After(b.Last) || b.First.Before(sel.Span.From) {
+			t.Errorf("bucket %+v", b)
+		}
+	}
+	if n != 3001 || len(buckets) < 4 {
+		t.Errorf("%d lines in %d buckets", n, len(buckets))
+	}
+}
+
+func TestElasticsearchThatFailsIsAskedAgainAndNeverTakenForWhole(t *testing.T) {
+	t.Run("busy once", func(t *testing.T) {
+		s, st, sel := elasticCase(t, "elasticsearch", 10)
+		s.fail = func(_ string, n int) (int, string) {
+			if n%2 == 1 {
+				return http.StatusTooManyRequests, "busy"
+			}
+			return 0, ""
+		}
+		if got := elasticLines(t, st, sel); len(got) != 11 {
+			t.Errorf("%d lines", len(got))
+		}
+	})
+	for name, answer := range map[string]string{"a shard that failed": `{"_shards":{"failed":1,"failures":[{"reason":{"reason":"disk gone"}}]},"hits":{"hits":[]}}`, "timed out": `{"timed_out":true}`} {
+		t.Run(name, func(t *testing.T) {
+			s, st, sel := elasticCase(t, "elasticsearch", 10)
+			s.fail = func(path string, _ int) (int, string) {
+				if strings.HasSuffix(path, "/_search") {
+					return http.StatusOK, answer
+				}
+				return 0, ""
+			}
+			now := time.Unix(0, 0)
+			st.(*elastic).c.opt.Now = func() time.Time { now = now.Add(20 * time.Second); return now }
+			_, err := st.Lines(t.Context(), sel)
+			if err == nil || !strings.Contains(err.Error(), "shards did not answer") {
+				t.Errorf("said %v", err)
+			}
+		})
+	}
+	t.Run("a cluster that was left out", func(t *testing.T) {
+		s, st, sel := elasticCase(t, "elasticsearch", 10)
+		s.fail = func(string, int) (int, string) {
+			return http.StatusOK, `{"_clusters":{"total":2,"skipped":1},"hits":{"hits":[]}}`
+		}
+		if _, err := st.Lines(t.Context(), sel); err == nil || !strings.Contains(err.Error(), "of 2 clusters") {
+			t.Errorf("said %v", err)
+		}
+	})
+}
+
+// TestTheNodesFieldIsOneThatCanBeCounted: a text has a keyword beside it, if the store made the mapping itself. Indices that differ are
+// named, since half of the lines would be missing.
+func TestTheNodesFieldIsOneThatCanBeCounted(t *testing.T) {
+	text, keyword := map[string][]string{"text": {"a"}}, map[string][]string{"keyword": {}}
+	for _, c := range []struct {
+		types map[string]map[string][]string
+		want  string
+	}{
+		{map[string]map[string][]string{}, "node"},
+		{map[string]map[string][]string{"node": keyword}, "node"},
+		{map[string]map[string][]string{"node": text, "node.keyword": keyword}, "node.keyword"},
+		{map[string]map[string][]string{"node": text}, "name another field"},
+		{map[string]map[string][]string{"node": {"text": {"a"}, "keyword": {"b"}}, "node.keyword": keyword}, "is a text in a,"},
+	} {
+		got, err := countable("node", c.types)
+		if err != nil {
+			got = err.Error()
+		}
+		if !strings.Contains(got, c.want) {
+			t.Errorf("%v: %s, want %s", c.types, got, c.want)
+		}
+	}
+}

@@ -1,0 +1,193 @@
+package logstore
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/tidwall/gjson"
+)
+
+// loki asks Loki in LogQL, and was held against a real one (main of November 2026). A line that is the same in time and text as
+// another of its stream is stored once.
+//
+//	{"status":"success","data":{"resultType":"streams","result":[{"stream":{"node":"ctrl1"},"values":[["17639…","{…}"]]}]}}
+type loki struct {
+	c *client
+
+	mu   sync.Mutex
+	page int // lines of one answer at most; a server that allows fewer refuses
+
+	beside map[string]bool // labels that stand beside each line (structured metadata), not in its stream
+}
+
+// What Loki allows unless it is told otherwise.
+const (
+	lokiPage   = 5000            // max_entries_limit_per_query
+	lokiLength = 720 * time.Hour // max_query_length is 721 h
+	lokiPoints = 10_000          // of one answer to a metric query; 11,000
+	lokiBefore = "/loki/api/v1/" // of every question
+)
+
+// stream gives the stream selector and what comes behind it: the node's matcher is put into the braces.
+func (k *loki) stream(sel Selection) string {
+	q := cmp.Or(strings.TrimSpace(sel.Query), "{}")
+	m := sel.Label + `=~".+"`
+	if sel.Node != "" {
+		m = sel.Label + "=" + strconv.Quote(sel.Node)
+	}
+	k.mu.Lock()
+	beside := k.beside[sel.Label]
+	k.mu.Unlock()
+	if !beside {
+		return matching(q, m)
+	}
+	if q == "{}" {
+		q = `{service_name=~".+"}` // Loki wants a label of streams, and gives every stream this one
+	}
+	end := closing(q) + 1
+	return q[:end] + " | " + m + q[end:]
+}
+
+// matching puts a matcher into the braces of a query.
+func matching(q, m string) string {
+	end := closing(q)
+	if end < 0 {
+		return "{" + m + "} " + q // a pipeline alone
+	}
+	inner := strings.TrimSpace(q[1:end])
+	if inner != "" {
+		inner = strings.TrimSuffix(inner, ",") + ", "
+	}
+	return "{" + inner + m + "}" + q[end+1:]
+}
+
+// closing finds the brace that ends a stream selector, outside of strings.
+func closing(q string) int {
+	if !strings.HasPrefix(q, "{") {
+		return -1
+	}
+	var quote byte
+	for i := 1; i < len(q); i++ {
+		switch c := q[i]; {
+		case quote != 0 && c == '\\' && quote == '"':
+			i++
+		case c == quote:
+			quote = 0
+		case quote == 0 && (c == '"' || c == '`'):
+			quote = c
+		case quote == 0 && c == '}':
+			return i
+		}
+	}
+	return -1
+}
+
+// Explain implements Store.
+func (k *loki) Explain(sel Selection) string { return k.stream(sel) + apart(sel) }
+
+// Within implements Store.
+func (k *loki) Within(query, label, value string) string {
+	return matching(cmp.Or(strings.TrimSpace(query), "{}"), label+"="+strconv.Quote(value))
+}
+
+// Values implements Store.
+func (k *loki) Values(ctx context.Context, sel Selection, label string) ([]string, error) {
+	q := k.stream(sel)
+	if end := closing(q); end > 0 {
+		q = q[:end+1] // only the stream selector says which streams there are
+	}
+	seen := map[string]bool{}
+	for _, s := range pieces(sel.Span, lokiLength) {
+		form := url.Values{"query": {q}, "start": {strconv.FormatInt(s.From.UnixNano(), 10)}, "end": {strconv.FormatInt(s.To.UnixNano(), 10)}}
+		err := k.c.json(ctx, question{path: lokiBefore + "label/" + url.PathEscape(label) + "/values", form: form, get: true}, func(answer gjson.Result) error {
+			for _, v := range answer.Get("data").Array() {
+				seen[v.String()] = true
+			}
+			return nil
+		})
+		if err != nil {
+			return nil, err
+		}
+	}
+	if len(seen) == 0 && slices.Contains(openTelemetry, label) {
+		return k.besides(ctx, sel, label)
+	}
+	return slices.Sorted(maps.Keys(seen)), nil
+}
+
+// openTelemetry are names of nodes that Loki keeps beside each line when they come by Open Telemetry.
+var openTelemetry = []string{"k8s_pod_name", "host_name"}
+
+// besides gives the values of a label that stands beside lines, and remembers that it does.
+func (k *loki) besides(ctx context.Context, sel Selection, label string) ([]string, error) {
+	k.mu.Lock()
+	k.beside[label] = true
+	k.mu.Unlock()
+	sel.Label, sel.Node = label, ""
+	buckets, err := k.Presence(ctx, sel, min(sel.Span.To.Sub(sel.Span.From)/2, 12*time.Hour))
+	seen := map[string]bool{}
+	for _, b := range buckets {
+		seen[b.Node] = true
+	}
+	if len(seen) == 0 {
+		k.mu.Lock()
+		delete(k.beside, label)
+		k.mu.Unlock()
+	}
+	return slices.Sorted(maps.Keys(seen)), err
+}
+
+// Lines implements Store.
+func (k *loki) Lines(ctx context.Context, sel Selection) ([]Line, error) {
+	var out []Line
+	for _, s := range pieces(sel.Span, lokiLength) {
+		sel.Span = s
+		ls, err := k.pages(ctx, sel)
+		if out = append(out, ls...); err != nil {
+			return out, err
+		}
+	}
+	return out, nil
+}
+
+// pieces cuts a span into parts of at most a length.
+func pieces(s Span, most time.Duration) []Span {
+	var out []Span
+	for from := s.From; from.Before(s.To); from = from.Add(most) {
+		out = append(out, Span{from, earlier(from.Add(most), s.To)})
+	}
+	return out
+}
+
+// each asks for a stretch of time and hands over each pair of a time and a text with its node. It begins anew, after calling again, if an answer
+// broke off.
+func (k *loki) each(ctx context.Context, sel Selection, form url.Values, again func(), take func(node string, at gjson.Result, text string) error) error {
+	return k.c.json(ctx, question{path: lokiBefore + "query_range", form: form}, func(answer gjson.Result) error {
+		again()
+		if s := answer.Get("status").String(); s != "success" {
+			return fmt.Errorf("%w: status %s", errTorn, oneLine(s))
+		}
+		for _, s := range answer.Get("data.result").Array() {
+			label := pathOf(sel.Label)
+			node := nodeName(cmp.Or(s.Get("stream."+label).String(), s.Get("metric."+label).String()))
+			for _, v := range s.Get("values").Array() {
+				pair := v.Array()
+				if len(pair) < 2 {
+					return torn(fmt.Errorf("no time and text in %s", v.Raw))
+				}
+				if err := take(node, pair[0], pair[1].String()); err != nil {
+					return torn(err)
+				}
+			}
+		}
+		return nil
+	})
+}

@@ -1,0 +1,150 @@
+package logstore
+
+import (
+	"bufio"
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/tidwall/gjson"
+
+	"zlog/internal/event"
+)
+
+// victoriaLogs asks VictoriaLogs in LogsQL. Answers are lines of JSON, a value is always a string, and
+// time stands with as many digits of the second as it has.
+//
+//	{"_time":"2026-11-22T19:36:11.161Z","_msg":"{\"file\":…}","node":"ctrl1"}
+type victoriaLogs struct {
+	c *client
+}
+
+const vlQuery = "/select/logsql/query"
+
+// base says in LogsQL what a selection is.
+func (v *victoriaLogs) base(sel Selection) string {
+	q := "_time:[" + sel.Span.From.UTC().Format(time.RFC3339Nano) + ", " + sel.Span.To.UTC().Format(time.RFC3339Nano) + ")"
+	if sel.Query != "" {
+		q += " (" + sel.Query + ")"
+	}
+	if sel.Node != "" {
+		return q + " " + strconv.Quote(sel.Label) + ":=" + strconv.Quote(sel.Node)
+	}
+	return q + " " + strconv.Quote(sel.Label) + ":*"
+}
+
+// Presence implements Store.
+func (v *victoriaLogs) Presence(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
+	q := fmt.Sprintf("%s | stats by (_time:%ds, %s) count() n, sum_len(_msg) b, min(_time) lo, max(_time) hi", v.base(sel), max(1, int64(width/time.Second)), strconv.Quote(sel.Label))
+	var out []Bucket
+	err := v.rows(ctx, q, func() { out = nil }, func(row gjson.Result) error {
+		b := Bucket{Node: row.Get(pathOf(sel.Label)).String(), Count: row.Get("n").Int(), Bytes: row.Get("b").Int()}
+		var err1, err2 error
+		b.First, err1 = time.Parse(time.RFC3339Nano, row.Get("lo").String())
+		b.Last, err2 = time.Parse(time.RFC3339Nano, row.Get("hi").String())
+		out = append(out, b)
+		return torn(err1, err2)
+	})
+	slices.SortFunc(out, func(a, b Bucket) int { return cmp.Or(a.First.Compare(b.First), cmp.Compare(a.Node, b.Node)) })
+	return out, err
+}
+
+// Lines implements Store.
+func (v *victoriaLogs) Lines(ctx context.Context, sel Selection) ([]Line, error) {
+	var out []Line
+	err := v.rows(ctx, v.base(sel)+" | delete _stream, _stream_id", func() { out = nil }, func(row gjson.Result) error {
+		l, err := v.line(sel, row)
+		if err == nil {
+			out = append(out, l)
+		}
+		return err
+	})
+	return out, err
+}
+
+// line reads a line from a row.
+func (v *victoriaLogs) line(sel Selection, row gjson.Result) (Line, error) {
+	at := row.Get("_time").String()
+	t, err := time.Parse(time.RFC3339Nano, at)
+	if err != nil {
+		return Line{}, torn(err)
+	}
+	return Line{Node: nodeName(row.Get(pathOf(sel.Label)).String()), Time: t.UnixNano(), Text: lineOf(flatten(row, "", nil), []string{sel.Label}, at)}, nil
+}
+
+// Values implements Store.
+func (v *victoriaLogs) Values(ctx context.Context, sel Selection, label string) ([]string, error) {
+	var out []string
+	err := v.rows(ctx, v.base(sel)+" "+strconv.Quote(label)+":* | stats by ("+strconv.Quote(label)+") count() n", func() { out = nil }, func(row gjson.Result) error {
+		out = append(out, row.Get(pathOf(label)).String())
+		return nil
+	})
+	slices.Sort(out)
+	return out, err
+}
+
+// Within implements Store.
+func (v *victoriaLogs) Within(query, label, value string) string {
+	more := strconv.Quote(label) + ":=" + strconv.Quote(value)
+	if query == "" {
+		return more
+	}
+	return "(" + query + ") " + more
+}
+
+// Explain implements Store.
+func (v *victoriaLogs) Explain(sel Selection) string { return v.base(sel) }
+
+// rows asks a query and hands over each row of the answer.
+func (v *victoriaLogs) rows(ctx context.Context, q string, again func(), take func(gjson.Result) error) error {
+	return v.c.ask(ctx, question{path: vlQuery, form: url.Values{"query": {q}, "allow_partial_response": {"0"}}}, func(r io.Reader) error {
+		again()
+		return rows(r, take)
+	})
+}
+
+// mostRow is the longest row that is read: a line of 1 MiB, in which everything is escaped.
+const mostRow = 8 << 20
+
+// rows reads lines of JSON.
+func rows(r io.Reader, take func(gjson.Result) error) error {
+	s := bufio.NewScanner(r)
+	s.Buffer(make([]byte, 64<<10), mostRow)
+	for s.Scan() {
+		row := bytes.TrimSpace(s.Bytes())
+		if len(row) == 0 {
+			continue
+		}
+		if !event.IsJSONBytes(row) {
+			return fmt.Errorf("%w: no JSON in %q", errTorn, oneLine(string(row[:min(len(row), 60)])))
+		}
+		if err := take(gjson.Parse(string(row))); err != nil {
+			return err
+		}
+	}
+	if errors.Is(s.Err(), bufio.ErrTooLong) {
+		return fmt.Errorf("%w: a line of more than %d MiB", errTooMuch, mostRow>>20)
+	}
+	return s.Err()
+}
+
+// torn says that something in an answer is not what it should be.
+func torn(errs ...error) error {
+	if err := errors.Join(errs...); err != nil {
+		return fmt.Errorf("%w: %s", errTorn, oneLine(err.Error()))
+	}
+	return nil
+}
+
+// pathOf guards a field's name against being taken for a path.
+func pathOf(key string) string { return pathSigns.Replace(key) }
+
+var pathSigns = strings.NewReplacer(".", `\.`, "*", `\*`, "?", `\?`, "|", `\|`, "#", `\#`, "@", `\@`)

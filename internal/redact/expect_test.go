@@ -1,0 +1,100 @@
+package redact
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"zlog/internal/diagnosis"
+)
+
+// TestWhatIsExpectedIsLearned: a line that is handed over alone has the same replaced as when all names of the logs are known, and the book
+// holds little more than it.
+func TestWhatIsExpectedIsLearned(t *testing.T) {
+	lines := []string{
+		`{"level":"info","msg":"router already connected","routerId":"north-hall","name":"Petra's laptop","time":"2026-11-22T19:32:09.475Z"}`,
+		`{"level":"info","msg":"dialing","address":"tls:hera-2.acme.com:6262","service":"git","time":"2026-11-22T19:32:09.475Z"}`,
+		`{"level":"info","msg":"dialing","address":"tls:10.0.7.1:6262","identity":"violet lantern","time":"2026-11-22T19:32:09.475Z"}`,
+		`{"level":"info","msg":"router already connected id: 3waMmq7w7, name: kappa","time":"2026-11-22T19:32:09.475Z"}`,
+		`Nov 22 19:32:09 edge-box ziti[711]: [   0.512]    INFO ziti/router.run: {peer=[west]} connected to tls:hera.acme.com:6262`,
+		`the job of Petra's laptop in north-hall on hera-2 ended with 3`,
+		`could not reach 10.0.7.1, ask violet lantern or edge-box`,
+		`GET /edge/client?name=violet%20lantern&host=hera%2D2 by kappa`,
+		`{"level":"error","msg":"failed\nkappa: \u003cwest\u003e is gone","time":"2026-11-22T19:32:10.475Z"}`,
+		`body dmlvbGV0IGxhbnRlcm4gaXMgbm90IGF0IGhlcmEtMg==`,
+	}
+	for range 200 {
+		lines = append(lines, fmt.Sprintf(`{"level":"info","msg":"dialing","address":"tls:site-%d.example.com:6262","time":"2026-11-22T19:32:11.475Z"}`, len(lines)))
+	}
+	logs, _ := filepath.Glob("../../testdata/logs/two-bootstrapped-join/*.log")
+	for _, name := range logs {
+		data, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		lines = append(lines, strings.Split(strings.TrimSpace(string(data)), "\n")...)
+	}
+	shown := func(at int, expect bool) (string, int) {
+		r, err := New(Standard, statementsOf(t))
+		if err != nil {
+			t.Fatal(err)
+		}
+		var held *Held
+		for i, s := 0, r.Reader(); i <= at; i++ {
+			held = s.Hold([]byte(lines[i]))
+		}
+		title := "see kappa on 10.0.7.1"
+		if expect {
+			x := r.Expected(&diagnosis.Result{Diagnoses: []diagnosis.Diagnosis{{Title: title}}})
+			x.Line(held)
+			r.Expect(x)
+		}
+		s := r.Source("a")
+		for _, l := range lines {
+			s.Learn([]byte(l))
+		}
+		return r.Source("a").Redact(held) + "\n" + r.Known(title), len(r.book.values)
+	}
+	for at := 0; at < len(lines); at += 1 + at/10*at/8 {
+		want, all := shown(at, false)
+		got, some := shown(at, true)
+		if asClasses(got) != asClasses(want) || some > all/4 {
+			t.Errorf("line %d: %d of %d values, and\n%s\nwant\n%s", at, some, all, got, want)
+		}
+	}
+}
+
+// asClasses leaves out the numbers of stand-ins, which follow the order in which names are met.
+func asClasses(s string) string {
+	for class := range tokenWord {
+		parts := strings.Split(s, class+"-")
+		for i := range parts[1:] {
+			parts[i+1] = strings.TrimLeft(parts[i+1], "0123456789")
+		}
+		s = strings.Join(parts, class+"-")
+	}
+	return s
+}
+
+// TestOnlyTimesAreNoNews: a line that was learned from is known again by all but its times.
+func TestOnlyTimesAreNoNews(t *testing.T) {
+	for _, c := range []struct {
+		a, b string
+		same bool
+	}{
+		{`{"msg":"started","time":"2026-11-22T19:32:09.475Z"}`, `{"msg":"started","time":"2026-11-22T20:01:10.1Z"}`, true},
+		{`Nov 22 19:32:09 box ziti[1]: x`, `Nov 22 19:33:10 box ziti[1]: x`, true},
+		{`Nov 22 19:32:09 box ziti[1]: x`, `Nov 22 19:32:09 hera ziti[1]: x`, false},
+		{`19:32:09 west 19:32:10`, `19:32:09 east 19:32:10`, false},
+		{`device 02:42:10:11:00:02`, `device 02:42:10:11:00:03`, false},
+		{`peer fd00:10:20:30::1`, `peer fd00:10:20:31::1`, false},
+		{`19:32:09`, `19:32:10`, true},
+		{`a:`, `b:`, false},
+	} {
+		if got := untimed(c.a) == untimed(c.b); got != c.same {
+			t.Errorf("%s and %s: the same %v, want %v", c.a, c.b, got, c.same)
+		}
+	}
+}

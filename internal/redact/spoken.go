@@ -1,0 +1,225 @@
+package redact
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"zlog/parser/format"
+)
+
+// farthest is how far into a line a record begins at most.
+const farthest = 256
+
+// recordAt gives where in a line a record of OpenZiti's begins, behind what a collector put before it, and its head if it is text; -1 for
+// nowhere.
+func recordAt(s string) (int, format.Head) {
+	near := s[:min(len(s), farthest)]
+	object := strings.Index(near, `{"`)
+	if object >= 0 {
+		near = near[:object]
+	}
+	if at, h := format.In(near); at >= 0 { // an object behind it stands in a message: received cmd <{"Command":"AddIdentity"…
+		return at, h
+	}
+	if object >= 0 {
+		return object, format.Head{}
+	}
+	return strings.Index(near, "level="), format.Head{}
+}
+
+// spoken adds a record, s, the level of which ends at a place if it is text, and says whether it is one.
+func (r *Redactor) spoken(dst []byte, s string, at int) ([]byte, bool) {
+	if s[0] == '{' {
+		begin := len(r.members)
+		end := r.scan(s)
+		defer func() { r.members = r.members[:begin] }()
+		if end < 0 || strings.TrimSpace(s[end:]) != "" {
+			return dst, false
+		}
+		if !isRecord(r.members[begin:]) {
+			if f, _ := format.Of(s); f == nil {
+				return dst, false
+			}
+		}
+		return append(r.record(dst, s[:end], begin, len(r.members), 0), s[end:]...), true
+	}
+	if strings.HasPrefix(s, "time=") || strings.HasPrefix(s, "level=") {
+		return r.assignments(dst, s)
+	}
+	at += len(s[at:]) - len(strings.TrimLeft(s[at:], " "))
+	dst = append(dst, s[:at]...)
+	s = s[at:]
+	place := placeEnd(s)
+	dst = append(dst, s[:place]...)
+	s = s[place:]
+	if strings.HasPrefix(s, "[") { // the channel or listener that speaks
+		if end := strings.Index(s, "]: "); end > 0 {
+			dst = append(r.reason(append(dst, '['), s[1:end], 1), "]: "...)
+			s = s[end+3:]
+		}
+	}
+	dst, s = r.braces(dst, s)
+	blank := len(s) - len(strings.TrimLeft(s, " "))
+	dst, s = append(dst, s[:blank]...), s[blank:]
+	if out, ok := r.said(dst, s, 0); ok {
+		return out, true
+	}
+	if i := fieldsAt(s); i > 0 { // entering follower state: follower="Node at …" leader-id=ctrl1
+		if out, ok := r.assignments(append(r.reason(slices.Clip(dst), s[:i-2], 1), ": "...), s[i:]); ok {
+			return out, true
+		}
+	}
+	return r.reason(dst, s, 0), true
+}
+
+// placeEnd gives the end of what tells where in the source a record comes from.
+//
+//	ziti/controller/raft.(*BoltDbFsm).Apply: …    ziti-sdk:utils.c:170 ziti_log_init() …    raft: …
+func placeEnd(s string) int {
+	end := strings.IndexByte(s, ' ')
+	switch {
+	case end < 1:
+		return 0
+	case strings.HasPrefix(s[end:], " |"): // func |link, linkListener|: …
+		if close := strings.Index(s, "|: "); close > 0 && close < end+80 {
+			return close + 3
+		}
+	case s[end-1] == ':' || s[end+1:] != "" && s[end+1] == '[' && strings.ContainsAny(s[:end], "/."):
+		return end + 1
+	case strings.Contains(s[:end], ".c:") || strings.Contains(s[:end], ".swift:") || strings.Contains(s[:end], ".h:"):
+		if call := strings.Index(s, "() "); call > end && !strings.Contains(s[end+1:call], " ") {
+			return call + 3
+		}
+		return end + 1
+	}
+	return 0
+}
+
+// braces adds the fields that pfxlog puts before a message, and gives what is behind them.
+//
+//	{peerId=[ctrl1] peerAddr=[tls:10.0.0.1:6262]} peer connected
+func (r *Redactor) braces(dst []byte, s string) ([]byte, string) {
+	if !strings.HasPrefix(s, "{") {
+		return dst, s
+	}
+	from, at := len(dst), 1
+	dst = append(dst, '{')
+	for {
+		eq := strings.Index(s[at:], "=[")
+		if eq < 1 {
+			return dst[:from], s
+		}
+		value := at + eq + 2
+		end := value
+		for ; end < len(s); end++ { // until the next field, or the end of all
+			if s[end] == ']' && end+1 < len(s) && (s[end+1] == '}' && (end+2 == len(s) || s[end+2] == ' ') || s[end+1] == ' ' && assigned(s, end+2, "=[")) {
+				break
+			}
+		}
+		if end == len(s) {
+			return dst[:from], s
+		}
+		dst = append(dst, s[at:value]...)
+		dst = append(r.datum(dst, r.key(s[at:at+eq]), s[value:end], 1), ']')
+		if s[end+1] == '}' {
+			return append(dst, '}'), s[end+2:]
+		}
+		dst = append(dst, ' ')
+		at = end + 2
+	}
+}
+
+// assigned says whether a key begins at i, with a sign behind it.
+func assigned(s string, i int, sign string) bool {
+	end := i
+	for end < len(s) && (wordByte(s[end]) || s[end] == '-' || s[end] == '.' || s[end] == '_') {
+		end++
+	}
+	return end > i && strings.HasPrefix(s[end:], sign)
+}
+
+// fieldsAt gives where the fields begin that hclog puts behind a message and a colon, 0 if there are none.
+func fieldsAt(s string) int {
+	for i := strings.Index(s, ": "); i >= 0; {
+		if assigned(s, i+2, "=") {
+			return i + 2
+		}
+		next := strings.Index(s[i+2:], ": ")
+		if next < 0 {
+			break
+		}
+		i += 2 + next
+	}
+	return 0
+}
+
+// assignments adds a text that consists of fields, key=value or key="value", and says whether it does.
+func (r *Redactor) assignments(dst []byte, s string) ([]byte, bool) {
+	from := len(dst)
+	for i := 0; i < len(s); {
+		if s[i] == ' ' {
+			dst = append(dst, ' ')
+			i++
+			continue
+		}
+		if !assigned(s, i, "=") {
+			return dst[:from], false
+		}
+		value := i + strings.IndexByte(s[i:], '=') + 1
+		k := r.key(s[i : value-1])
+		dst = append(dst, s[i:value]...)
+		if value < len(s) && s[value] == '"' {
+			end := stringEnd(s, value)
+			text, err := "", error(nil)
+			if end > 0 {
+				text, err = strconv.Unquote(s[value:end])
+			}
+			if end < 0 || err != nil {
+				return dst[:from], false
+			}
+			if out := string(r.datum(nil, k, text, 1)); out != text {
+				dst = strconv.AppendQuote(dst, out)
+			} else {
+				dst = append(dst, s[value:end]...)
+			}
+			i = end
+			continue
+		}
+		end := value
+		for end < len(s) && s[end] != ' ' {
+			end++
+		}
+		dst = r.datum(dst, k, s[value:end], 1)
+		i = end
+	}
+	return dst, true
+}
+
+// front adds what a collector put before a record: times, hosts, pods, programs. Between two times it repeats itself.
+func (r *Redactor) front(dst []byte, s string) []byte {
+	const times = "0123456789-:.+TZ <>"
+	from := len(s) - len(strings.TrimLeft(s, times))
+	if month := strings.Index("JanFebMarAprMayJunJulAugSepOctNovDec", s[from:min(len(s), from+3)]); len(s) > from+3 && month >= 0 && month%3 == 0 {
+		from += 3
+		from += len(s[from:]) - len(strings.TrimLeft(s[from:], times))
+	}
+	to := from + len(strings.TrimRight(s[from:], times))
+	if from == to {
+		return append(dst, s...)
+	}
+	middle := s[from:to]
+	known, ok := r.fronts[middle]
+	if !ok {
+		out := r.settled(s, 1)
+		if !strings.HasPrefix(out, s[:from]) || !strings.HasSuffix(out, s[to:]) || len(out) < from+len(s)-to {
+			return append(dst, out...)
+		}
+		known = strings.Clone(out[from : len(out)-(len(s)-to)])
+		if len(r.fronts) >= mostFields {
+			clear(r.fronts)
+		}
+		r.fronts[strings.Clone(middle)] = known
+	}
+	return append(append(append(dst, s[:from]...), known...), s[to:]...)
+}

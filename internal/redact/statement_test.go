@@ -1,0 +1,77 @@
+package redact
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"sync"
+	"testing"
+
+	"go.yaml.in/yaml/v3"
+)
+
+var packStatements = sync.OnceValues(func() (*Config, error) {
+	name := filepath.Join("..", "..", "pack", "redaction", "statements.txt")
+	data, err := os.ReadFile(name)
+	if err != nil {
+		return nil, err
+	}
+	return Statements(name, data)
+})
+
+// statementsOf gives the statements of the pack.
+func statementsOf(t testing.TB) *Config {
+	t.Helper()
+	c, err := packStatements()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return c
+}
+
+// TestEveryGapOfThePackHasAStatement: what varies in a text that rules explain is a name or a number, and only statements.txt says which.
+func TestEveryGapOfThePackHasAStatement(t *testing.T) {
+	files, err := filepath.Glob(filepath.Join("..", "..", "pack", "*", "*.yaml"))
+	if err != nil || len(files) < 20 {
+		t.Fatal(files, err)
+	}
+	r, err := New(Standard, statementsOf(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	gap, n := regexp.MustCompile(`%[a-z]`), 0
+	for _, name := range files {
+		data, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var file struct {
+			Signatures []struct{ Texts []yaml.Node }
+		}
+		if err := yaml.Unmarshal(data, &file); err != nil {
+			t.Fatal(err)
+		}
+		for _, sig := range file.Signatures {
+			for _, text := range sig.Texts {
+				s := text.Value
+				for i := 0; i+1 < len(text.Content); i += 2 {
+					if text.Content[i].Value == "text" {
+						s = text.Content[i+1].Value
+					}
+				}
+				if !gap.MatchString(s) {
+					continue
+				}
+				s = strings.TrimSpace(gap.ReplaceAllString(s, "7"))
+				if _, ok := r.said(nil, s, 0); !ok && s != "7 error (7)" { // too few words to be told from another program's
+					t.Errorf("%s:%d: no statement in pack/redaction/statements.txt covers %q", name, text.Line, s)
+				}
+				n++
+			}
+		}
+	}
+	if n < 900 {
+		t.Errorf("only %d texts were looked at", n)
+	}
+}

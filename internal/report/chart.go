@@ -1,0 +1,252 @@
+package report
+
+import (
+	"fmt"
+	"time"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
+)
+
+// chart is the picture of all nodes over time, as shapes: a lane a node, what it was doing, and over all of them when
+// something was wrong.
+//
+//	            ①──────┐
+//	ctrl1
+//	▇ leads ▇▇▇▇│▇ no leader ▇│▇▇▇▇▇▇    its process, and over it leading and seeking
+//	            │▂▂▂▂  │                 links that are down
+type chart struct {
+	Name      string // of the size: the page shows the one that fits
+	W, H      int
+	Title     string // for a picture that stands alone
+	Ticks     []chartText
+	Folds     []chartText
+	Incidents []chartBar
+	Lanes     []chartLane
+	Texts     []chartText     // within bars; Anchor is the state
+	States    map[string]bool // what a legend must explain
+	Caps      []string
+}
+
+type chartLane struct {
+	Node, Label string
+	Top, LabelY int
+	Bars        []chartBar
+	Marks       []chartMark
+}
+
+// chartBar is a span of time. Text stands in it if there is room.
+type chartBar struct {
+	Class, Tip, Text string
+	X, Width         float64
+	Y, Height        int
+	Ref              string // what an incident leads to
+}
+
+type chartText struct {
+	Text, Anchor string
+	X            float64
+	Y            int
+}
+
+type chartMark struct {
+	Ref, Tip string
+	Severity diagnosis.Severity
+	X        float64
+	Y        int
+}
+
+// Measures of the chart, in pixels.
+const (
+	wideChart   = 1040
+	middleChart = 700
+	narrowChart = 340
+	chartTop    = 40
+	labelHeight = 19
+	barHeight   = 18
+	linkHeight  = 4
+	mostLinks   = 3 // rows of links in a lane
+	letter      = 6.4
+)
+
+// draw lays the picture out for so many pixels.
+func draw(r *diagnosis.Result, a *summary.Answer, width int) chart {
+	from, to := r.Timeline.From.Time, r.Timeline.To.Time
+	c := chart{Name: map[int]string{wideChart: "wide", middleChart: "middle", narrowChart: "narrow"}[width], W: width, States: map[string]bool{}}
+	lanes := r.Timeline.Lanes
+	if from.IsZero() || !to.After(from) || len(lanes) == 0 {
+		return c
+	}
+	found := summary.Findings(r)
+	x := newAxis(from, to, moments(r, found), 2, float64(width)-2)
+	if len(lanes) > mostLanes {
+		c.Caps = append(c.Caps, fmt.Sprintf("%d of %d nodes are drawn.", mostLanes, len(lanes)))
+		lanes = lanes[:mostLanes]
+	}
+	top := chartTop
+	for i := range lanes {
+		l := c.lane(x, a.Clock, &lanes[i], top)
+		top += l.height
+		c.Lanes = append(c.Lanes, l.chartLane)
+	}
+	c.H = top + 2
+	c.incidents(r, found, x, a.Clock)
+	c.marks(r, a, x)
+	c.times(x, a.Clock)
+	return c
+}
+
+// moments gives the times at which something happened, so that the axis gives them room.
+func moments(r *diagnosis.Result, found []*diagnosis.Diagnosis) []time.Time {
+	var out []time.Time
+	for i := range r.Timeline.Lanes {
+		l := &r.Timeline.Lanes[i]
+		for _, s := range l.Spans {
+			out = append(out, s.From.Time, s.To.Time)
+		}
+		for _, k := range l.Links {
+			out = append(out, k.From.Time, k.To.Time)
+		}
+	}
+	for _, d := range found {
+		for _, o := range summary.Spans(r, d) {
+			out = append(out, o.From.Time, o.Until.Time)
+		}
+		for _, e := range d.Evidence {
+			out = append(out, e.Time.Time)
+		}
+	}
+	return out
+}
+
+type laidOut struct {
+	chartLane
+	height int
+}
+
+// lane draws what a node was doing.
+func (c *chart) lane(x *axis, clock summary.Clock, l *diagnosis.Lane, top int) laidOut {
+	out := laidOut{chartLane{Node: l.Node, Label: Clip(l.Node, int(float64(c.W)/8)), Top: top, LabelY: top + 14}, labelHeight + barHeight + 14}
+	bar := func(class, tip, text string, from, to time.Time, y, h int) {
+		a, b := x.at(from), x.at(to)
+		c.States[class] = true
+		if text != "" && float64(Width(text))*letter+10 <= b-a {
+			c.Texts = append(c.Texts, chartText{Text: text, Anchor: class, X: a + 5, Y: y + 13})
+		}
+		out.Bars = append(out.Bars, chartBar{Class: class, Tip: tip, X: a, Width: max(2, b-a), Y: y, Height: h})
+	}
+	for _, layer := range []string{"unseen", "down", "up", "leader", "seeking"} {
+		for _, s := range l.Spans {
+			if s.State == layer {
+				tip, text := spanSays(clock, l.Node, s)
+				bar(s.State, tip, text, s.From.Time, s.To.Time, top+labelHeight, barHeight)
+			}
+		}
+	}
+	rows := map[string]int{}
+	for _, k := range l.Links {
+		if _, ok := rows[k.Peer]; !ok {
+			rows[k.Peer] = len(rows)
+		}
+		row := min(rows[k.Peer], mostLinks-1)
+		tip := fmt.Sprintf("%s cannot reach %s: %s\n%s for %s", l.Node, k.Peer, linkWhy(k.Why), clock.At(k.From), summary.Duration(k.To.Sub(k.From.Time)))
+		bar("link", tip, "", k.From.Time, k.To.Time, top+labelHeight+barHeight+2+row*(linkHeight+1), linkHeight)
+		out.height = max(out.height, labelHeight+barHeight+14+(row+1)*(linkHeight+1))
+	}
+	return out
+}
+
+// incidents marks over all lanes when something was wrong, with a number that leads to it.
+func (c *chart) incidents(r *diagnosis.Result, found []*diagnosis.Diagnosis, x *axis, clock summary.Clock) {
+	for i, d := range found[:min(len(found), mostDiagnoses)] {
+		number := ""
+		if len(found) > 1 {
+			number = fmt.Sprint(i + 1)
+		}
+		for _, o := range summary.Spans(r, d) {
+			a, b := x.at(o.From.Time), x.at(o.Until.Time)
+			c.Incidents = append(c.Incidents, chartBar{Class: string(d.Severity), Tip: summary.Title(d) + "\n" + clock.When(d), Text: number, X: a, Width: max(3, b-a),
+				Y: 34, Height: c.H - 34, Ref: refOf(r, d)})
+		}
+	}
+}
+
+// marks puts the lines that prove the answer on the lanes.
+func (c *chart) marks(r *diagnosis.Result, a *summary.Answer, x *axis) {
+	if a.Finding == nil {
+		return
+	}
+	for i := range c.Lanes {
+		l := &c.Lanes[i]
+		for n, p := range a.Proof {
+			if p.Node != l.Node || p.Time.IsZero() || p.Source == "" {
+				continue
+			}
+			l.Marks = append(l.Marks, chartMark{Ref: fmt.Sprintf("p%d", n+1), Tip: a.Clock.At(p.Time) + " " + firstText(p.Says, p.Text), Severity: a.Finding.Severity,
+				X: x.at(align(p.Time, p.Node, r)), Y: l.Top + labelHeight + barHeight + 4})
+		}
+	}
+}
+
+// times writes the hours on the axis, and how long the folded stretches were.
+func (c *chart) times(x *axis, clock summary.Clock) {
+	for i, s := range x.parts {
+		if i > 0 {
+			before := x.parts[i-1]
+			c.Folds = append(c.Folds, chartText{Text: summary.Duration(s.from.Sub(before.to)), X: (before.b + s.a) / 2, Y: 28})
+		}
+		text := clock.At(diagnosis.Time{Time: s.from})
+		c.Ticks = append(c.Ticks, chartText{Text: text, Anchor: "start", X: s.a, Y: 12})
+		taken := s.a + float64(len(text))*letter + 24
+		step := tickStep(s, 90)
+		for t := s.from.Truncate(step).Add(step); t.Before(s.to); t = t.Add(step) {
+			text := t.UTC().Format(time.TimeOnly)
+			if clock.Days && step >= 24*time.Hour {
+				text = clock.Date(diagnosis.Time{Time: t})
+			}
+			half := float64(len(text)) * letter / 2
+			if at := x.at(t); at-half >= taken && at+half <= s.b {
+				c.Ticks = append(c.Ticks, chartText{Text: text, Anchor: "middle", X: at, Y: 12})
+				taken = at + half + 24
+			}
+		}
+	}
+}
+
+// tickStep gives a round time of which each takes at least so many pixels.
+func tickStep(s stretch, pixels float64) time.Duration {
+	least := time.Duration(float64(s.to.Sub(s.from)) * pixels / (s.b - s.a))
+	for _, d := range []time.Duration{time.Second, 2 * time.Second, 5 * time.Second, 10 * time.Second, 15 * time.Second, 30 * time.Second, time.Minute,
+		2 * time.Minute, 5 * time.Minute, 10 * time.Minute, 15 * time.Minute, 30 * time.Minute, time.Hour, 2 * time.Hour, 3 * time.Hour, 6 * time.Hour,
+		12 * time.Hour, 24 * time.Hour, 48 * time.Hour, 168 * time.Hour} {
+		if d >= least {
+			return d
+		}
+	}
+	return max(least, 168*time.Hour)
+}
+
+// spanSays tells a span in full, and in a word or two.
+func spanSays(clock summary.Clock, node string, s diagnosis.Span) (tip, text string) {
+	long := summary.Duration(s.To.Sub(s.From.Time))
+	what := map[string]string{"up": "runs", "down": "is down", "unseen": "is not seen any more", "leader": "leads", "seeking": "finds no leader"}[s.State]
+	text = map[string]string{"down": "down " + long, "unseen": "its log has ended", "leader": "leads", "seeking": "no leader"}[s.State]
+	if s.Term != "" {
+		what += " (term " + s.Term + ")"
+	}
+	tip = fmt.Sprintf("%s %s\n%s to %s, %s", node, what, clock.At(s.From), clock.At(s.To), long)
+	if s.Why != "" && s.State != "seeking" {
+		tip += "\n" + s.Why
+	}
+	return tip, text
+}
+
+func linkWhy(why string) string {
+	switch why {
+	case "refused":
+		return "connection refused"
+	case "timeout":
+		return "no answer in time"
+	}
+	return "no contact"
+}

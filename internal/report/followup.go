@@ -1,0 +1,96 @@
+package report
+
+import (
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
+)
+
+// fates are how a terminal shows what became of a finding, in the order in which they are told.
+var fates = []struct {
+	fate diagnosis.Fate
+	mark span
+	says string
+}{
+	{diagnosis.StillThere, span{"✘ ", red}, "still there"},
+	{diagnosis.IsNew, span{"✘ ", red}, "new"},
+	{diagnosis.TooEarly, span{"? ", yellow}, "too early to say"},
+	{diagnosis.Mended, span{"✔ ", green}, "mended"},
+	{diagnosis.WasOver, span{"● ", yellow}, "was over already"},
+}
+
+// FollowUp writes for people what became of the findings of an earlier report.
+func FollowUp(w io.Writer, f *diagnosis.FollowUp, o TextOptions) error {
+	if o.Width <= 0 {
+		o.Width = 80
+	}
+	p := &page{width: max(o.Width, 40), prose: 100, color: o.Color}
+	clock := summary.Clock{Days: f.Earlier.UTC().Format(time.DateOnly) != f.Until.UTC().Format(time.DateOnly)}
+	all := append(append([]diagnosis.Outcome{}, f.Findings...), f.New...)
+	var counts []string
+	mark := span{"✔ ", green}
+	for i := len(fates) - 1; i >= 0; i-- {
+		n := 0
+		for _, x := range all {
+			if x.Fate == fates[i].fate {
+				n++
+			}
+		}
+		if n > 0 {
+			counts = append([]string{fmt.Sprintf("%d %s", n, fates[i].says)}, counts...)
+			if fates[i].fate != diagnosis.WasOver {
+				mark = fates[i].mark
+			}
+		}
+	}
+	if len(all) == 0 {
+		counts = []string{"Nothing was wrong in the earlier report, and nothing is new"}
+	}
+	p.para(mark, strings.Join(counts, ", "), mark.style)
+	p.para(in(2), fmt.Sprintf("The earlier report's logs end at %s, these at %s.", clock.At(f.Earlier), clock.At(f.Until)), dim)
+	for _, kind := range fates {
+		for _, x := range all {
+			if x.Fate == kind.fate {
+				p.blank()
+				p.outcome(clock, kind.mark, kind.says, &x)
+			}
+		}
+	}
+	if o.ASCII {
+		_, err := inASCII.WriteString(w, p.buf.String())
+		return err
+	}
+	_, err := w.Write(p.buf.Bytes())
+	return err
+}
+
+// outcome writes one finding, and the line that proves what became of it.
+func (p *page) outcome(clock summary.Clock, mark span, says string, x *diagnosis.Outcome) {
+	title := strings.ToUpper(says[:1]) + says[1:] + ": " + x.Title
+	if len(x.Nodes) > 0 {
+		title += " (" + strings.Join(x.Nodes, ", ") + ")"
+	}
+	p.para(mark, title, mark.style)
+	if l := x.Line; l != nil {
+		at := l.Time
+		if x.Fate == diagnosis.StillThere && !l.Last.IsZero() {
+			at = l.Last
+		}
+		lead := span{fmt.Sprintf("    %s:%d  %s  ", Safe(l.Source), l.Line, clock.At(at)), dim}
+		if Width(lead.text) > p.width/2 {
+			p.line(lead)
+			lead = in(6)
+		}
+		p.para(lead, l.Says, plain)
+		if l.Text != "" {
+			p.para(in(6), "> "+Clip(Safe(Message(l.Text)), 2*p.width), dim)
+		}
+	}
+	if x.Wait != "" {
+		p.para(in(4), x.Wait, plain)
+	}
+}

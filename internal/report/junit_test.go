@@ -1,0 +1,95 @@
+package report
+
+import (
+	"bytes"
+	"encoding/xml"
+	"io"
+	"strings"
+	"testing"
+
+	"zlog/internal/diagnosis"
+)
+
+func junitOf(t *testing.T, r *diagnosis.Result) junitSuite {
+	t.Helper()
+	var b bytes.Buffer
+	if err := JUnit(&b, r); err != nil {
+		t.Fatal(err)
+	}
+	var s junitSuite
+	if err := xml.Unmarshal(b.Bytes(), &s); err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+func TestWhatCannotBeJudgedIsNotGreen(t *testing.T) {
+	nothing := &diagnosis.Result{Verdict: diagnosis.NotAssessable, Sources: []diagnosis.Source{{Name: "a.txt", Lines: 1, Unparsed: 1}}}
+	if s := junitOf(t, nothing); s.Errors != 1 || !strings.Contains(s.Cases[1].Error.Text, "no log record that zlog knows") {
+		t.Errorf("%+v", s)
+	}
+	unknown := &diagnosis.Result{Verdict: diagnosis.NotAssessable, Sources: []diagnosis.Source{{Name: "a.log", Lines: 9, Events: 9, Format: "pfxlog-json"}},
+		Unrecognised: []diagnosis.Unknown{{Level: "error", Count: 3, Source: "a.log", Line: 7, Text: "flux table closed"}}}
+	if s := junitOf(t, unknown); s.Skipped != 1 || s.Errors != 0 || !strings.Contains(s.Cases[1].Skipped.Text, "flux table closed") {
+		t.Errorf("errors that nobody knows are a skipped test: %+v", s)
+	}
+}
+
+// TestEveryNoteSaysTheSameWhereGitLabLooks: it reads the text of an element and no attribute.
+func TestEveryNoteSaysTheSameWhereGitLabLooks(t *testing.T) {
+	n := 0
+	for _, name := range []string{"quorum-loss", "unreadable", "multi-root", "healthy"} {
+		for _, c := range junitOf(t, result(t, name)).Cases {
+			for _, note := range []*junitNote{c.Failure, c.Error, c.Skipped} {
+				if note != nil {
+					n++
+					if note.Message == "" || !strings.HasPrefix(note.Text, note.Message) {
+						t.Errorf("%s: %q does not begin with %q", c.Name, note.Text, note.Message)
+					}
+				}
+			}
+		}
+	}
+	if n < 5 {
+		t.Errorf("only %d notes were looked at", n)
+	}
+}
+
+// TestJenkinsKnowsEveryAttribute: its xUnit plugin refuses a whole report for one that its schema lacks.
+func TestJenkinsKnowsEveryAttribute(t *testing.T) {
+	known := map[string]string{
+		"testsuite": " name tests failures errors skipped timestamp ", "testcase": " classname name time group ",
+		"failure": " message type ", "error": " message type ", "skipped": " message type ", "system-out": "",
+	}
+	for _, name := range []string{"quorum-loss", "unreadable", "multi-root", "healthy"} {
+		var b bytes.Buffer
+		if err := JUnit(&b, result(t, name)); err != nil {
+			t.Fatal(err)
+		}
+		elements := 0
+		for dec := xml.NewDecoder(&b); ; {
+			token, err := dec.Token()
+			if err == io.EOF {
+				break
+			}
+			if err != nil {
+				t.Fatal(err)
+			}
+			if start, is := token.(xml.StartElement); is {
+				elements++
+				attributes, is := known[start.Name.Local]
+				if !is {
+					t.Errorf("%s: element %s", name, start.Name.Local)
+				}
+				for _, a := range start.Attr {
+					if !strings.Contains(attributes, " "+a.Name.Local+" ") {
+						t.Errorf("%s: attribute %s of %s", name, a.Name.Local, start.Name.Local)
+					}
+				}
+			}
+		}
+		if elements < 2 {
+			t.Errorf("%s: %d elements", name, elements)
+		}
+	}
+}

@@ -1,0 +1,40 @@
+package report
+
+import (
+	"bytes"
+	"strings"
+	"testing"
+
+	"zlog/internal/diagnosis"
+)
+
+// TestReportsSayWhatWasTakenOut: how much of each class, by source, in each report that people read.
+func TestReportsSayWhatWasTakenOut(t *testing.T) {
+	r := hostile()
+	count := func(class string, n int) []diagnosis.ClassCount {
+		return []diagnosis.ClassCount{{Class: class, Count: n}}
+	}
+	r.Redaction = &diagnosis.Redaction{Mode: "standard", Classes: []diagnosis.ClassCount{{Class: "secret", Count: 41}, {Class: "ip", Count: 7}},
+		Sources: []diagnosis.RedactedSource{{Name: "one.log", Classes: count("secret", 41)}, {Name: "two.log", Classes: count("ip", 7)}, {Name: "three.log"}}}
+	var text bytes.Buffer
+	if err := Text(&text, r, TextOptions{Width: 100}); err != nil {
+		t.Fatal(err)
+	}
+	for kind, out := range map[string]string{"text": text.String(), "markdown": string(markdownOf(t, r))} {
+		for _, want := range []string{"standard", "41 secret, 7 ip", "one.log: 41 secret", "two.log: 7 ip", "three.log: nothing"} {
+			if !strings.Contains(strings.ReplaceAll(out, "\\", ""), want) {
+				t.Errorf("the %s does not say %q", kind, want)
+			}
+		}
+	}
+	page := pageOf(t, Page{Result: r})
+	for _, want := range []string{`<li>one.log: 41 secret</li>`, `<li>two.log: 7 ip</li>`, `<li>three.log: nothing</li>`} {
+		if !strings.Contains(page, want) {
+			t.Errorf("the page does not say %q", want)
+		}
+	}
+	r.Redaction.Mode = "off"
+	if all, by := takenOut(r.Redaction); all != "" || by != nil {
+		t.Errorf("nothing is redacted, and yet %q %q", all, by)
+	}
+}

@@ -1,0 +1,61 @@
+package report
+
+import (
+	"bytes"
+	"html"
+	"io"
+	"strings"
+	"testing"
+
+	"zlog/internal/diagnosis"
+)
+
+// TestEveryFormatShowsEachStepWhole holds that no step stands without its machine, its releases and its danger.
+func TestEveryFormatShowsEachStepWhole(t *testing.T) {
+	steps := []diagnosis.Step{
+		{Do: "Stop the second one.", Command: "systemctl stop ziti-controller", Machine: "the host of ctrl2", Danger: "what is connected through it breaks off", Versions: ">=1.2 <2.1"},
+		{Do: "Take it out.", Command: "ziti agent cluster remove ctrl2", Machine: "where you are logged in", Danger: "on the wrong node this takes out the wrong member", Versions: "<1.2"},
+	}
+	r := result(t, "two-bootstrapped-join")
+	r.Diagnoses = r.Diagnoses[:1]
+	r.Diagnoses[0].Remediation = steps
+	also := *r // the same below the main findings
+	also.Diagnoses = append([]diagnosis.Diagnosis{r.Diagnoses[0]}, r.Diagnoses[0])
+	also.Diagnoses[0].ID, also.Diagnoses[0].Remediation = "other", nil
+	also.Diagnoses[1].Role = diagnosis.Contributing
+	for _, c := range []struct {
+		name  string
+		write func(io.Writer, *diagnosis.Result) error
+	}{
+		{"text", func(w io.Writer, r *diagnosis.Result) error { return Text(w, r, TextOptions{}) }},
+		{"text at 40 columns", func(w io.Writer, r *diagnosis.Result) error { return Text(w, r, TextOptions{Width: 40}) }},
+		{"html", func(w io.Writer, r *diagnosis.Result) error { return HTML(w, Page{Result: r}) }},
+		{"markdown", func(w io.Writer, r *diagnosis.Result) error { return Markdown(w, Page{Result: r}) }},
+		{"sarif", func(w io.Writer, r *diagnosis.Result) error { return SARIF(w, Page{Result: r}) }},
+		{"json", JSON}, {"junit", JUnit},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			for _, r := range []*diagnosis.Result{r, &also} {
+				var b bytes.Buffer
+				if err := c.write(&b, r); err != nil {
+					t.Fatal(err)
+				}
+				got := flat(b.String())
+				for _, s := range steps {
+					for _, want := range []string{s.Do, s.Command, s.Machine, s.Danger, s.Versions} {
+						if !strings.Contains(got, flat(want)) {
+							t.Errorf("%q is missing", want)
+						}
+					}
+				}
+			}
+		})
+	}
+}
+
+// flat takes away what formats put into a text: escapes, line breaks, the case of a sentence's first letter.
+func flat(s string) string {
+	s = strings.NewReplacer(`\u003c`, "<", `\u003e`, ">", `\u0026`, "&", `\n`, " ").Replace(s)
+	s = strings.ReplaceAll(html.UnescapeString(s), `\`, "")
+	return strings.ToLower(strings.Join(strings.Fields(s), " "))
+}

@@ -1,0 +1,45 @@
+package summary
+
+import (
+	"testing"
+
+	"zlog/internal/diagnosis"
+)
+
+func TestFolderIsWhatAllNamesBeginWith(t *testing.T) {
+	for _, c := range []struct {
+		names []string
+		want  string
+	}{
+		{nil, ""},
+		{[]string{"ctrl1.log"}, ""},
+		{[]string{"-"}, ""},
+		{[]string{"/var/log/ctrl1.log"}, "/var/log/"},
+		{[]string{"/var/log/ctrl1.log", "/var/log/ctrl2.log"}, "/var/log/"},
+		{[]string{"a/ctrl1/z.log", "a/ctrl2/z.log"}, "a/"},
+		{[]string{"/a.log", "b.log"}, ""},
+		{[]string{"/a.log", "/b.log"}, "/"},
+		{[]string{"logs/", "logs/a.log"}, "logs/"},
+	} {
+		r := &diagnosis.Result{}
+		for _, n := range c.names {
+			r.Sources = append(r.Sources, diagnosis.Source{Name: n})
+		}
+		if got := Folder(r); got != c.want {
+			t.Errorf("%q: %q, want %q", c.names, got, c.want)
+		}
+	}
+}
+
+// TestALineThatShowsWhatBecameOfAnotherNamesThatOne: that nothing listens on ctrl3's port stands in the log of ctrl1.
+func TestALineThatShowsWhatBecameOfAnotherNamesThatOne(t *testing.T) {
+	r := &diagnosis.Result{
+		Story: []diagnosis.Moment{{Node: "ctrl3", What: "stopped, no trace; its peers find the port closed", Source: "ctrl1.log", Line: 143}},
+		Diagnoses: []diagnosis.Diagnosis{{ID: "killed-without-trace", Nodes: []string{"ctrl3"},
+			Evidence: []diagnosis.Evidence{{Node: "ctrl1", Source: "ctrl1.log", Line: 143, Says: "Nothing listens on the peer's control port", Count: 12}}}},
+	}
+	proof := About(r, &r.Diagnoses[0]).Proof
+	if len(proof) != 1 || proof[0].Says != "ctrl3 stopped, no trace; its peers find the port closed" {
+		t.Errorf("%+v", proof)
+	}
+}

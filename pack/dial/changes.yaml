@@ -1,0 +1,487 @@
+version: 1
+
+signatures:
+  # Who is who, and who sees what
+  - id: dial-service-seen
+    title: A tunneler sees a service
+    category: dial
+    severity: info
+    effect: dial-name
+    when: [{msg: "service event (added) - "}]
+    capture:
+      sees: {text: "yes"}
+      service: {field: msg, regex: '\(added\) - (.*):[^: ]+ =*$'}
+      service-id: {field: msg, regex: '\(added\) - .*:([^: ]+) =*$'}
+    normal: It always is.
+    meaning: The controller lists the service to this identity, to dial it or to host it.
+    samples:
+      match: ['(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:635 on_event() =============== service event (added) - billing:sv1 ===============']
+      other: ['(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:608 on_event() =============== service event (removed) - billing:sv1 ===============']
+
+  - id: dial-service-withdrawn
+    title: A tunneler no longer sees a service
+    category: dial
+    severity: info
+    effect: dial-name
+    when: [{msg: "service event (removed) - "}]
+    capture:
+      sees: {text: "no"}
+      service: {field: msg, regex: '\(removed\) - (.*):[^: ]+ =*$'}
+      service-id: {field: msg, regex: '\(removed\) - .*:([^: ]+) =*$'}
+    normal: After a change of policies, or of the service.
+    meaning: The controller no longer lists the service to this identity.
+    samples:
+      match: ['(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:608 on_event() =============== service event (removed) - billing:sv1 ===============']
+      other: ['(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:635 on_event() =============== service event (added) - billing:sv1 ===============']
+
+  - id: dial-service-intercepted
+    title: A tunneler listens for a service's clients
+    category: dial
+    severity: info
+    effect: dial-name
+    when:
+      - {msg: "starting intercepting for service["}
+      - {msg: checking if we can intercept newly available service}
+    capture:
+      role: {text: client}
+      sees: {text: "yes"}
+      service: [serviceName, {field: msg, regex: 'for service\[(.*)\]'}]
+      service-id: serviceId
+    normal: It always is.
+    meaning: Programs on this machine can dial the service.
+    samples:
+      match:
+        - '(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:999 on_service() starting intercepting for service[billing]'
+        - '{"level":"info","msg":"checking if we can intercept newly available service billing","serviceId":"sv1","serviceName":"billing","time":"2026-04-02T08:00:00.000Z"}'
+      other: ['(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1014 on_service() hosting server_address[tcp:10.1.1.5:5432] service[billing]']
+
+  - id: dial-service-hosted
+    title: A tunneler hosts a service
+    category: dial
+    severity: info
+    effect: dial-name
+    when:
+      - {msg: "hosting server_address["}
+      - {msg: Hosting newly available service}
+      - {msg: created terminator, service: {exists: true}}
+    capture:
+      hosts: {text: "yes"}
+      service: [serviceName, service, {field: msg, regex: ' service\[(.*)\]'}]
+      service-id: serviceId
+      egress: routerId
+      server: {field: msg, regex: 'server_address\[(?:\w+:)?(.*?)\]'}
+    normal: It always is.
+    meaning: The service has a host.
+    samples:
+      match:
+        - '(9)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1014 on_service() hosting server_address[tcp:10.1.1.5:5432] service[billing]'
+        - '{"level":"info","msg":"Hosting newly available service","serviceId":"sv1","serviceName":"billing","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"level":"info","msg":"created terminator","routerId":"rb","service":"billing","serviceId":"sv1","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}'
+      other: ['(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:999 on_service() starting intercepting for service[billing]']
+
+  - id: dial-router-named
+    title: A line that joins a router's name and its id
+    category: dial
+    severity: info
+    effect: dial-name
+    when:
+      - {routerName: {exists: true}, routerId: {exists: true}, msg: data model subscription started}
+      - {routerName: {exists: true}, routerId: {exists: true}, msg: broker detected}
+    capture: {router: routerName, router-id: routerId}
+    normal: It always is.
+    meaning: The controller has to do with this router.
+    samples:
+      match:
+        - '{"level":"info","msg":"data model subscription started","routerId":"ra","routerName":"er-a","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"level":"info","msg":"broker detected edge router with id ra connecting","routerId":"ra","routerName":"er-a","time":"2026-04-02T08:00:00.000Z"}'
+      other: ['{"level":"info","msg":"data model subscription request received","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
+
+  - id: dial-router-started
+    title: Whose log it is, of a router
+    category: dial
+    severity: info
+    effect: dial-name
+    when: [{msg: {is: starting ziti router}}]
+    capture: {self: {text: router}, router-id: routerId}
+    normal: It always is.
+    meaning: The router's first line names its id.
+    samples:
+      match: ['{"level":"info","msg":"starting ziti router","routerId":"ra","time":"2026-04-02T08:00:00.000Z","version":"v2.0.3"}']
+      other: ['{"level":"info","msg":"starting ziti-controller","nodeId":"ctrl1","time":"2026-04-02T08:00:00.000Z"}']
+
+  - id: dial-client-named
+    title: Whose log it is, of a tunneler, and its router
+    category: dial
+    severity: info
+    effect: dial-name
+    when:
+      - {msg: {regex: 'new channel for ztx\[.*\] identity\['}, hint: "new channel for ztx["}
+      - {msg: {regex: 'ziti_ctx\[.*\] connected to controller'}, hint: "connected to controller"}
+      - {msg: {regex: 'ztx\[[^\]]*/[^\]/\\]+\] authorization successful'}, hint: "authorization successful"}
+    capture:
+      self: {text: client}
+      client: [{field: msg, regex: ' identity\[(.*?)\]'}, {field: msg, regex: 'ziti_ctx\[(.*?)\] connected'}, {field: msg, regex: 'ztx\[[^\]]*/([^\]/\\]+?)(?:\.json)?\] authorization'}]
+      ingress: {field: msg, regex: '\((.*?)\) new channel'}
+    normal: It always is.
+    meaning: The tunneler names its identity, and the router that it goes through.
+    samples:
+      match:
+        - '(77)[        1.000]    INFO ziti-sdk:channel.c:356 new_ziti_channel() ch[0] (er-a) new channel for ztx[0] identity[anna]'
+        - '(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1042 on_ziti_event() ziti_ctx[anna] connected to controller'
+        - '(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1209 on_ziti_event() ztx[/opt/ids/anna.json/anna] authorization successful: (null)'
+      other: ['(77)[        1.000]    INFO ziti-sdk:channel.c:846 hello_reply_cb() ch[0] connected. EdgeRouter version: v2.0.3']
+
+  - id: dial-client-started
+    title: A tunneler starts, and will list all its services
+    category: dial
+    severity: info
+    effect: dial-name
+    when:
+      - {msg: {prefix: Ziti C SDK version}}
+      - {msg: {prefix: "loading identity: "}}
+    capture: {starts: {text: "yes"}}
+    normal: It always is.
+    meaning: What the tunneler does not list from here on the controller does not offer to it.
+    samples:
+      match:
+        - '(77)[        0.000]    INFO ziti-sdk:utils.c:169 ziti_log_init() Ziti C SDK version 1.18.7 @abc(HEAD) starting at (2026-04-02T08:00:00.000)'
+        - '{"level":"info","msg":"loading identity: /ids/anna.json","time":"2026-04-02T08:00:00.000Z"}'
+      other: ['(77)[        0.020]    INFO tunnel-sdk:ziti_tunnel.c:63 create_tunneler_ctx() Ziti Tunneler SDK (v1.18.7)']
+
+  - id: dial-program-ended
+    title: A tunneler ends
+    category: dial
+    severity: info
+    effect: dial-name
+    when:
+      - {msg: {prefix: "received signal: "}}
+      - {msg: {regex: '^=+ service ends =+$'}, hint: " service ends "}
+    capture: {ends: {text: "yes"}}
+    normal: When somebody stops it, or the machine.
+    meaning: Until it starts again nothing is dialled or hosted by it.
+    samples:
+      match:
+        - '(9)[      900.100]    WARN ziti-edge-tunnel:ziti-edge-tunnel.c:1165 on_exit_signal() received signal: Terminated'
+        - '[2026-04-02T08:00:00.000Z]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:3553 stop_tunnel_and_cleanup() ============================ service ends =================================='
+      other: ['(9)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:446 load_id_cb() identity[/ids/db1.json] loaded']
+
+  # What changes on the way. `touches` are the steps that it can break, or the reasons for which a dial can fail after it.
+  - id: dial-link-lost
+    title: A link between routers was lost
+    category: dial
+    severity: info
+    effect: dial-change
+    when:
+      - {msg: {is: link fault}, func: {contains: "(*faultHandler)"}}
+      - {msg: {is: link closed}, func: {contains: "(*closeHandler).HandleClose"}, linkId: {exists: true}}
+    capture: {touches: {text: path}, link: linkId, router: routerId}
+    normal: When one of the routers restarts.
+    meaning: Until the link is back nothing goes over it.
+    samples:
+      match:
+        - '{"func":"github.com/openziti/ziti/controller/handler_ctrl.(*faultHandler).handleFaultedLink","level":"info","linkId":"l1","msg":"link fault","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"func":"github.com/openziti/ziti/router/handler_link.(*closeHandler).HandleClose","level":"info","linkId":"l1","msg":"link closed","routerId":"rb","time":"2026-04-02T08:00:00.000Z"}'
+      other: ['{"level":"info","linkId":"l1","msg":"accepted new link","time":"2026-04-02T08:00:00.000Z"}']
+
+  - id: dial-link-up
+    title: A link between routers came up
+    category: dial
+    severity: info
+    effect: dial-change
+    when:
+      - {msg: {is: accepted new link}}
+      - {msg: {is: router reported link added}}
+      - {msg: {is: link registered}}
+    capture: {link: [linkId, newLinkId], up: {text: "yes"}, router: routerId, to: [destRouterId, destId, dest]}
+    normal: It always is.
+    meaning: Dials can go over it.
+    samples:
+      match:
+        - '{"destId":"rb","level":"info","linkId":"l1","msg":"accepted new link","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"destRouterId":"rb","level":"info","linkId":"l1","msg":"router reported link added","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"dest":"rb","dialed":true,"level":"info","msg":"link registered","newLinkId":"l1","time":"2026-04-02T08:00:00.000Z"}'
+      other: ['{"level":"info","linkId":"l1","msg":"link closed","time":"2026-04-02T08:00:00.000Z"}']
+
+  - id: dial-link-cut
+    title: A connection ended with its link
+    category: dial
+    severity: info
+    effect: dial-change
+    when: [{msg: {is: "error rerouting circuit, removing"}, linkId: {exists: true}}]
+    capture: {link: linkId, cut: {text: "yes"}}
+    normal: When a router restarts.
+    meaning: There was no other way for it.
+    samples:
+      match: ['{"circuitId":"c1","error":"can''t route from ra -\u003e rb","level":"error","linkId":"l1","msg":"error rerouting circuit, removing","time":"2026-04-02T08:00:00.000Z"}']
+      other: ['{"circuitId":"c1","level":"info","linkId":"l1","msg":"circuit uses link","time":"2026-04-02T08:00:00.000Z"}']
+
+  - id: dial-link-forgotten
+    title: A controller took the end of a router's old connection for that of the new one
+    category: dial
+    severity: info
+    effect: dial-change
+    when: [{msg: "disconnect event, but channels do not match and existing channel is still open"}]
+    capture: {touches: {text: path}, router: routerId, makes: {text: no-path link-forgotten}}
+    normal: If no link of the router was forgotten.
+    meaning: The router had connected anew before the controller noticed the end of its old connection. The controller may then forget links that still stand.
+    references: ["https://github.com/openziti/ziti/issues/4196", "https://github.com/openziti/ziti/issues/4198"]
+    samples:
+      match: ['{"level":"info","msg":"edge router [ra] disconnect event, but channels do not match and existing channel is still open, ignoring","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
+      other: ['{"level":"info","msg":"edge router [ra] disconnect event, router rtx removed","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
+
+  - id: dial-router-lost
+    title: A controller lost a router
+    category: dial
+    severity: info
+    effect: dial-change
+    when: [{msg: {is: disconnected}, routerId: {exists: true}}]
+    capture: {touches: {text: controller path egress-router}, router: routerId}
+    normal: When the router restarts.
+    meaning: The controller can give no way through this router until it is back.
+    samples:
+      match: ['{"level":"warning","msg":"disconnected","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
+      other: ['{"level":"info","msg":"accepted new router connection","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
+
+  - id: dial-program-started
+    title: A program on the way started
+    category: dial
+    severity: info
+    effect: dial-change
+    when:
+      - {msg: {is: starting ziti router}}
+      - {msg: {is: starting ziti-controller}}
+      - {msg: {prefix: Ziti C SDK version}}
+    capture:
+      touches: {text: intercept client-login client-session ingress-router controller path egress-router host}
+      version: [version, {field: msg, regex: 'version (\S+)'}]
+    normal: It always is.
+    meaning: It may be another release, or have another configuration.
+    samples:
+      match:
+        - '{"level":"info","msg":"starting ziti router","routerId":"ra","time":"2026-04-02T08:00:00.000Z","version":"v2.0.3"}'
+        - '{"level":"info","msg":"starting ziti-controller","nodeId":"ctrl1","time":"2026-04-02T08:00:00.000Z","version":"v2.0.3"}'
+        - '(77)[        0.000]    INFO ziti-sdk:utils.c:169 ziti_log_init() Ziti C SDK version 1.18.7 @abc(HEAD) starting at (2026-04-02T08:00:00.000)'
+      other: ['(77)[        0.020]    INFO tunnel-sdk:ziti_tunnel.c:63 create_tunneler_ctx() Ziti Tunneler SDK (v1.18.7)']
+
+  - id: dial-router-certificate-renewed
+    title: A router's certificate was renewed
+    category: dial
+    severity: info
+    effect: dial-change
+    when:
+      - {msg: {is: enrollment extension done}}
+      - {msg: {is: enrollment certificate response sent}}
+    capture: {touches: {text: no-router no-controller no-answer no-path router-gone}, router: routerId, kind: {text: The certificate of a router}, name: routerName, did: {text: renewed}}
+    normal: A week before the old one ends.
+    meaning: Clients, other routers and the controllers see the new certificate at their next connection.
+    samples:
+      match:
+        - '{"channel":"ctrl","level":"info","msg":"enrollment extension done","newFingerprint":"ab12","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"channel":"ra","level":"info","msg":"enrollment certificate response sent","routerId":"ra","routerName":"er-a","time":"2026-04-02T08:00:00.000Z"}'
+      other: ['{"level":"info","msg":"waiting 8520h0m0s to renew certificates","time":"2026-04-02T08:00:00.000Z"}']
+
+  - id: dial-certificate-reloaded
+    title: A program loaded new certificate files
+    category: dial
+    severity: info
+    effect: dial-change
+    when: [{msg: {is: reloading identity configuration}}]
+    capture:
+      touches: {text: client-login client-session key-unknown stale-session no-router no-controller no-answer no-path router-gone}
+      kind: {text: The certificate of a controller or router}
+      did: {text: renewed}
+    normal: When a certificate is renewed.
+    meaning: From here on it shows the new certificate, and a controller signs with its key.
+    references: ["https://github.com/openziti/ziti/issues/4116"]
+    samples:
+      match: ['{"level":"info","msg":"reloading identity configuration","time":"2026-04-02T08:00:00.000Z"}']
+      other: ['{"level":"error","msg":"could not reload identity configuration: tls: private key does not match public key","time":"2026-04-02T08:00:00.000Z"}']
+
+  - id: dial-client-certificate-renewed
+    title: The certificate of a tunneler's identity was renewed
+    category: dial
+    severity: info
+    effect: dial-change
+    when: [{msg: successfully verified extended cert}]
+    capture: {touches: {text: client-login client-session stale-session no-router host-not-logged-in}, kind: {text: The certificate of an identity}, did: {text: renewed}}
+    normal: Some weeks before the old one ends.
+    meaning: The tunneler shows the new certificate from here on.
+    samples:
+      match: ['(77)[      120.250]    INFO ziti-sdk:ziti.c:2365 cert_verify_cb() ztx[0] successfully verified extended cert. good until 2027-04-02 08:00']
+      other: ['(77)[      120.250]    INFO ziti-sdk:ziti.c:2449 ztx_check_cert_extension() ztx[0] renewing identity certificate exp[2026-04-20 08:00]']
+
+  # A controller's event stream, if it has the type entityChange: a policy's change leaves no other line there.
+  - id: dial-policy-changed
+    title: A service policy was changed
+    category: dial
+    severity: info
+    effect: dial-change
+    when: [{namespace: {is: entityChange}, entityType: {is: servicePolicies}}]
+    capture:
+      touches: {text: intercept client-session no-policy nobody-hosts host-barred host-may-not posture mfa}
+      kind: {text: The service policy}
+      name: [finalState.name, initialState.name]
+      did: eventType
+      by: metadata.author.name
+    normal: When somebody manages access.
+    meaning: It says who may dial or host which services.
+    samples:
+      match: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"updated","metadata":{"author":{"type":"identity","id":"a1","name":"anna"}},"entityType":"servicePolicies","isParentEvent":false,"initialState":{"id":"p1","name":"billing-dial"},"finalState":{"id":"p1","name":"billing-dial","policyType":"Dial"}}']
+      other: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"committed"}']
+
+  - id: dial-router-policy-changed
+    title: A policy about routers was changed
+    category: dial
+    severity: info
+    effect: dial-change
+    when: [{namespace: {is: entityChange}, entityType: [edgeRouterPolicies, serviceEdgeRouterPolicies]}]
+    capture:
+      touches: {text: no-router router-not-allowed host-barred nobody-hosts}
+      kind: {text: The router policy}
+      name: [finalState.name, initialState.name]
+      did: eventType
+      by: metadata.author.name
+    normal: When somebody manages access.
+    meaning: It says which routers clients and services may use.
+    samples:
+      match:
+        - '{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"deleted","entityType":"edgeRouterPolicies","initialState":{"id":"p1","name":"all-routers"}}'
+        - '{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"created","entityType":"serviceEdgeRouterPolicies","finalState":{"id":"p1","name":"all-services"}}'
+      other: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"committed"}']
+
+  - id: dial-check-changed
+    title: A posture check was changed
+    category: dial
+    severity: info
+    effect: dial-change
+    when: [{namespace: {is: entityChange}, entityType: {is: postureChecks}}]
+    capture:
+      touches: {text: posture mfa no-policy client-session}
+      kind: {text: The posture check}
+      name: [finalState.name, initialState.name]
+      did: eventType
+      by: metadata.author.name
+    normal: When somebody manages access.
+    meaning: It says in which state a client's machine has to be.
+    samples:
+      match: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"updated","entityType":"postureChecks","finalState":{"id":"p1","name":"windows-11"}}']
+      other: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"committed"}']
+
+  - id: dial-config-changed
+    title: A service's configuration was changed
+    category: dial
+    severity: info
+    effect: dial-change
+    when: [{namespace: {is: entityChange}, entityType: {is: configs}}]
+    capture:
+      touches: {text: host server not-caught misconfigured}
+      kind: {text: The configuration}
+      name: [finalState.name, initialState.name]
+      did: eventType
+      by: metadata.author.name
+    normal: When somebody manages services.
+    meaning: It says which addresses clients catch, or to which server the host connects.
+    samples:
+      match: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"updated","entityType":"configs","finalState":{"id":"p1","name":"billing-host"}}']
+      other: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"committed"}']
+
+  - id: dial-identity-changed
+    title: An identity was changed
+    category: dial
+    severity: info
+    effect: dial-change
+    when: [{namespace: {is: entityChange}, entityType: {is: identities}, eventType: [updated, deleted]}]
+    capture:
+      touches: {text: intercept client-login client-session no-policy host-not-logged-in host-barred host-may-not}
+      kind: {text: The identity}
+      name: [finalState.name, initialState.name]
+      did: eventType
+      by: metadata.author.name
+    normal: When somebody manages identities.
+    meaning: It may have lost a role, and with it services, or was disabled.
+    samples:
+      match:
+        - '{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"updated","entityType":"identities","finalState":{"id":"p1","name":"anna"}}'
+        - '{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"deleted","entityType":"identities","initialState":{"id":"p1","name":"anna"}}'
+      other: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"created","entityType":"identities","finalState":{"id":"p1","name":"anna"}}']
+
+  # What programs notice of changed policies.
+  - id: dial-service-taken
+    title: A service was taken from a program
+    category: dial
+    severity: info
+    effect: dial-change
+    when:
+      - {msg: "service event (removed) - "}
+      - {msg: "stopping tunnel for unavailable service: "}
+      - {msg: {regex: '^service changed for .* was access\.removed'}, hint: "service changed for "}
+    capture:
+      touches: {text: intercept no-policy nobody-hosts host-barred host-may-not host-left}
+      kind: {text: The service}
+      did: {text: taken from}
+      service: [{field: msg, regex: '\(removed\) - (.*):[^: ]+ =*$'}, {field: msg, regex: 'unavailable service: (.+)$'}, {field: msg, regex: '\. service (.+) was '}]
+    normal: After a change of policies, or of the service.
+    meaning: Its policies no longer let this program dial or host the service.
+    samples:
+      match:
+        - '(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:608 on_event() =============== service event (removed) - billing:sv1 ==============='
+        - '{"level":"info","msg":"stopping tunnel for unavailable service: billing","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"level":"info","msg":"service changed for er-a. service billing was access.removed","time":"2026-04-02T08:00:00.000Z"}'
+      other: ['{"level":"info","msg":"service changed for er-a. service billing was access.gained","time":"2026-04-02T08:00:00.000Z"}']
+
+  - id: dial-host-removed
+    title: Hosts of services went away
+    category: dial
+    severity: info
+    effect: dial-change
+    when: [{msg: {is: removed terminators}}]
+    capture: {touches: {text: host}, router: routerId}
+    normal: When the host restarts.
+    meaning: Dials go to the service's other hosts, if there are any.
+    samples:
+      match: ['{"level":"info","msg":"removed terminators","routerId":"rb","terminatorIds":["t1"],"time":"2026-04-02T08:00:00.000Z"}']
+      other: ['{"level":"info","msg":"created terminator","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}']
+
+  - id: dial-login-refused
+    title: A tunneler is not logged in
+    category: dial
+    severity: info
+    effect: dial-name
+    when:
+      - {msg: "auth error: "}
+      - {msg: "failed to login to ctrl["}
+      - {msg: {regex: 'identity\[.*cannot authenticate with ctrl\['}, hint: "cannot authenticate with ctrl["}
+      - {msg: "failed to connect to controller due to"}
+    capture:
+      login: {text: refused}
+      client: {field: msg, regex: 'identity\[(.*?)\]'}
+    normal: While the machine has no network, or the controller restarts.
+    meaning: Without a login the program can neither dial nor host anything.
+    samples:
+      match:
+        - '(77)[        1.120]    WARN ziti-sdk:ziti.c:236 ziti_set_unauthenticated() ztx[0] auth error: UNAUTHORIZED'
+        - '(77)[        1.120]    WARN ziti-sdk:legacy_auth.c:200 login_cb() failed to login to ctrl[https://c:1280] INVALID_AUTH[401] refused'
+        - '(77)[        1.120]   ERROR ziti-sdk:ziti.c:1632 auth_cb() identity[anna] cannot authenticate with ctrl[https://c:1280]'
+        - '(77)[        1.120]   ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:563 on_event() ztx[/ids/anna.json] failed to connect to controller due to ziti controller is not available'
+      other: ['(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1042 on_ziti_event() ziti_ctx[anna] connected to controller']
+
+  - id: dial-host-refused-by-network
+    title: A tunneler may not host a service
+    category: dial
+    severity: info
+    effect: dial-name
+    when:
+      - {msg: "not authorized to Bind service["}
+      - {msg: "unable to host service "}
+      - {msg: {regex: 'bind request rejected on router\['}, hint: "bind request rejected on router["}
+    capture:
+      barred: {text: "yes"}
+      service: [{field: msg, regex: 'Bind service\[(.*?)\]'}, {field: msg, regex: 'unable to host service (.*?): '}, {field: msg, regex: '^server\[[^\]]*\]\((.*?)\)'}]
+    normal: Right after a policy was changed.
+    meaning: The network does not let this identity host the service, so it has one host less, or none.
+    samples:
+      match:
+        - '(9)[        1.000]    WARN ziti-sdk:bind.c:321 bind_service() server[0.1](billing) not authorized to Bind service[billing]'
+        - '(9)[        1.000]   ERROR tunnel-cbs:ziti_hosting.c:854 hosted_listen_cb() unable to host service billing: connection is closed'
+        - '(9)[        1.000]    WARN ziti-sdk:bind.c:572 bind_reply_cb() server[0.1](billing) bind request rejected on router[er-b]: ct[StateClosed] invalid session'
+      other: ['(9)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1014 on_service() hosting server_address[tcp:10.1.1.5:5432] service[billing]']

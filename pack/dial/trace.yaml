@@ -1,0 +1,406 @@
+# What each program's lines say about a dial: a client asks its router, the router asks a controller, the controller chooses a host and
+# the way to it, the host's router asks the host, and the host connects to the server. `zlog dial` and the findings of
+# diagnoses-dial.yaml join these lines over all logs. They are about one dial, so none is a finding by itself.
+#
+# Effects:  dial       a dial came as far as `at`, and `went` on (ok) or not (failed); why it failed is `why`: the step, and the reason
+#           dial-change  something on the way went, came or changed
+#           dial-name  a line that joins a name and an id, says whose log this is, or which services a program sees and hosts
+#
+# The steps: intercept, client-login, client-session, ingress-router, controller, path, egress-router, host, server. `unsure` stands for a
+version: 1
+
+signatures:
+  # The client
+  - id: dial-refused-to-client
+    title: The client's router says that the dial failed
+    category: dial
+    severity: info
+    effect: dial
+    when: [{msg: "failed to connect, reason="}]
+    capture:
+      at: {text: client}
+      went: {text: failed}
+      why: {shared: dial-why}
+      check: {shared: dial-check}
+      server: {shared: dial-server}
+      given: {shared: dial-given}
+      valid: {shared: dial-valid}
+      from: {shared: dial-from}
+      to: {shared: dial-to}
+      service: {field: msg, regex: '^conn\[[^\]]*\]\((.*?)\) failed to connect'}
+      service-id: {shared: dial-service-id}
+      conn: {field: msg, regex: '^conn\[\d+\.(\d+)'}
+      circuit: {shared: dial-circuit}
+    normal: Once, while the host restarts.
+    meaning: The router, or a program behind it, refused the dial; the reason is that of the program that refused it.
+    samples:
+      match: ['(77)[      120.250]   ERROR ziti-sdk:connect.c:1098 connect_reply_cb() conn[0.4/a1B2c3D4/Connecting](billing) failed to connect, reason=service sv1 has no terminators']
+      other: ['(77)[      120.250]   ERROR tunnel-cbs:ziti_tunnel_cbs.c:128 on_ziti_connect() ziti dial failed: connection is closed']
+
+  - id: dial-unanswered
+    title: The client got no answer to its dial
+    category: dial
+    severity: info
+    effect: dial
+    when:
+      - {msg: "failed to establish connection to service["}
+      - {msg: {regex: "failed to establish connection in \\d+ms on ch"}, hint: "failed to establish connection in "}
+    capture:
+      at: {text: client}
+      went: {text: failed}
+      why: {text: unsure unanswered}
+      service: {field: msg, regex: 'to service\[(.*?)\] in '}
+      conn: {field: msg, regex: '^conn\[\d+\.(\d+)'}
+    normal: Once, while something on the way restarts.
+    meaning: The client gave up. Any program behind it may be slow; the log of its router tells which.
+    samples:
+      match:
+        - '(77)[      120.250]    WARN ziti-sdk:connect.c:382 connect_timeout() conn[0.4/a1B2c3D4/Connecting](billing) failed to establish connection to service[billing] in 10s on ch[0]'
+        - '[      120.250]    WARN ziti-sdk:connect.c:334 connect_timeout() conn[0.4/Connecting] failed to establish connection in 10000ms on ch[0]'
+      other: ['(77)[      120.250]   ERROR tunnel-cbs:ziti_tunnel_cbs.c:128 on_ziti_connect() ziti dial failed: operation did not complete in time']
+
+  - id: dial-without-router
+    title: The client has no router for the dial
+    category: dial
+    severity: info
+    effect: dial
+    when:
+      - {msg: "connect timeout: no suitable edge router"}
+      - {msg: "no edge routers available for service["}
+    capture:
+      at: {text: client}
+      went: {text: failed}
+      why: {text: ingress-router no-router}
+      service: {field: msg, regex: 'for service\[(.*?)\]'}
+      conn: {field: msg, regex: '^conn\[\d+\.(\d+)'}
+    normal: Right after the start, or while the router restarts.
+    meaning: No router that the client may use for this service is connected.
+    samples:
+      match:
+        - '(77)[      120.250]    WARN ziti-sdk:connect.c:380 connect_timeout() conn[0.4/a1B2c3D4/Connecting](billing) connect timeout: no suitable edge router for service[billing]'
+        - '(77)[      120.250]   ERROR ziti-sdk:connect.c:557 process_connect() conn[0.4/a1B2c3D4/Connecting](billing) no edge routers available for service[billing] session[se1]'
+      other: ['(77)[      120.250]    INFO ziti-sdk:channel.c:846 hello_reply_cb() ch[0] connected. EdgeRouter version: v2.0.3']
+
+  - id: dial-without-session
+    title: The client got no session for the dial
+    category: dial
+    severity: info
+    effect: dial
+    when: [{msg: "failed to get 'Dial' session for service["}]
+    capture:
+      at: {text: client}
+      went: {text: failed}
+      why: [{field: msg, regex: '(?i)posture', text: client-session posture}, {text: client-session no-session}]
+      service: {field: msg, regex: 'for service\[(.*?)\]'}
+      conn: {field: msg, regex: '^conn\[\d+\.(\d+)'}
+      error: {field: msg, regex: 'for service\[.*?\]: (.*)$'}
+    normal: Right after a login has ended.
+    meaning: The controller gave the client no session for this service, so the dial never left the client.
+    samples:
+      match: ['(77)[      120.250]    WARN ziti-sdk:connect.c:489 connect_get_net_session_cb() conn[0.4/a1B2c3D4/Initial](billing) failed to get ''Dial'' session for service[billing]: INVALID_POSTURE(posture check failed)']
+      other: ['(77)[      120.250]    WARN ziti-sdk:bind.c:250 session_cb() server[0.1](billing) failed to get session for service[billing]: NOT_FOUND/none']
+
+  - id: dial-not-permitted
+    title: The client may not dial the service
+    category: dial
+    severity: info
+    effect: dial
+    when:
+      - {msg: "not authorized to Dial"}
+      - {msg: {regex: 'service\[.*\] is not available for ztx'}, hint: "is not available for ztx"}
+    capture:
+      at: {text: client}
+      went: {text: failed}
+      why: {text: intercept not-permitted}
+      service: [{field: msg, regex: 'service\[(.*?)\]'}, {field: msg, regex: '^conn\[[^\]]*\]\((.*?)\)'}]
+    normal: Right after a policy was changed.
+    meaning: The controller does not list the service to this identity for dialling.
+    samples:
+      match:
+        - '(77)[      120.250]    WARN ziti-sdk:connect.c:447 process_connect() conn[0.4/a1B2c3D4/Initial](billing) not authorized to Dial'
+        - '(77)[      120.250]   ERROR ziti-sdk:connect.c:463 process_connect() conn[0.4/a1B2c3D4/Initial](billing) service[billing] is not available for ztx[0]'
+      other: ['(77)[      120.250]    WARN ziti-sdk:bind.c:321 bind_service() server[0.1](billing) not authorized to Bind service[billing]']
+
+  - id: dial-without-login
+    title: The client is not logged in
+    category: dial
+    severity: info
+    effect: dial
+    when: [{msg: "is not authenticated, cannot connect to service["}]
+    capture:
+      at: {text: client}
+      went: {text: failed}
+      why: {text: client-login not-logged-in}
+      service: {field: msg, regex: 'to service\[(.*?)\]'}
+    normal: In the first seconds after the start.
+    meaning: The client has no login at a controller, so it can ask for nothing.
+    samples:
+      match: ['(77)[      120.250]   ERROR ziti-sdk:connect.c:524 do_ziti_dial() conn[0.4/a1B2c3D4/Initial](billing) ziti context is not authenticated, cannot connect to service[billing]']
+      other: ['(77)[      120.250]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1042 on_ziti_event() ziti_ctx[anna] connected to controller']
+
+  - id: dial-failed-in-tunnel
+    title: The client's tunneler could not dial the service
+    category: dial
+    severity: info
+    effect: dial
+    when:
+      - {error: "unable to dial service '"}
+      - {msg: "unable to dial service '"}
+      - {msg: {is: tunnel failed}, service: {exists: true}, error: {exists: true}}
+    capture:
+      at: {text: client}
+      went: {text: failed}
+      why: {shared: dial-why}
+      check: {shared: dial-check}
+      server: {shared: dial-server}
+      given: {shared: dial-given}
+      valid: {shared: dial-valid}
+      from: {shared: dial-from}
+      to: {shared: dial-to}
+      service: [service, {field: text, regex: 'unable to dial service ''(.*?)'''}]
+      service-id: {shared: dial-service-id}
+      circuit: {shared: dial-circuit}
+    normal: Once, while the host restarts.
+    meaning: The dial was refused; the reason is that of the program that refused it.
+    samples:
+      match:
+        - '{"error":"unable to dial service ''billing'' (dial failed: service sv1 has no terminators)","level":"error","msg":"tunnel failed","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"level":"error","msg":"proxy failed: unable to dial service ''billing'' (no apiSession, authentication attempt failed: 401)","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"error":"can''t route from ra -\u003e rb","level":"error","msg":"tunnel failed","service":"billing","time":"2026-04-02T08:00:00.000Z"}'
+      other: ['{"error":"EOF","level":"error","msg":"copy failed","service":"billing","time":"2026-04-02T08:00:00.000Z"}']
+
+  - id: dial-worked-in-tunnel
+    title: A dial of the client's tunneler worked
+    category: dial
+    severity: info
+    effect: dial
+    when: [{msg: {is: tunnel started}, dst-local: {regex: 'sourceIdentity=$'}}]
+    capture:
+      at: {text: client}
+      went: {text: ok}
+      service: {field: dst-local, regex: 'svcId=(.*) sourceIdentity='}
+      circuit: circuitId
+    normal: It always is.
+    meaning: The whole way to the server stands.
+    samples:
+      match: ['{"circuitId":"c1","dst-local":"zitiConn connId=1 svcId=billing sourceIdentity=","level":"info","msg":"tunnel started","time":"2026-04-02T08:00:00.000Z"}']
+      other: ['{"circuitId":"c1","dst-local":"zitiConn connId=1 svcId=billing sourceIdentity=anna","level":"info","msg":"tunnel started","time":"2026-04-02T08:00:00.000Z"}']
+
+  # The client's router
+  - id: dial-answered-by-router
+    title: A client's dial worked
+    category: dial
+    severity: info
+    effect: dial
+    when: [{msg: {prefix: sending connected response}}]
+    capture: {at: {text: ingress-router}, went: {text: ok}, circuit: circuitId, peer: {shared: dial-peer}, client-id: identityId}
+    normal: It always is.
+    meaning: The whole way to the host stands.
+    samples:
+      match: ['{"_context":"ch{edge}-\u003eu{classic}-\u003ei{ziti-sdk-c[0]@pc7/Kd3f}","circuitId":"c1","connId":4,"identityId":"id1","level":"info","msg":"sending connected response with legacy edge data flow","time":"2026-04-02T08:00:00.000Z"}']
+      other: ['{"_context":"ch{edge}-\u003eu{classic}-\u003ei{ziti-sdk-c[0]@pc7/Kd3f}","connId":4,"identityId":"id1","level":"info","msg":"client using legacy edge data flow","time":"2026-04-02T08:00:00.000Z"}']
+
+  - id: dial-failed-at-router
+    title: A client's dial failed at its router
+    category: dial
+    severity: info
+    effect: dial
+    when:
+      - {msg: failed to dial fabric}
+      - {msg: {is: access denied}, type: {prefix: EdgeConnect}}
+      - {msg: "no controller available, cannot create circuit"}
+      - {msg: public key not found, type: {prefix: EdgeConnect}}
+    capture:
+      at: {text: ingress-router}
+      went: {text: failed}
+      why: {shared: dial-why}
+      check: {shared: dial-check}
+      server: {shared: dial-server}
+      given: {shared: dial-given}
+      valid: {shared: dial-valid}
+      from: {shared: dial-from}
+      to: {shared: dial-to}
+      circuit: {shared: dial-circuit}
+      service: service # of a router's own tunneler
+      service-id: {shared: dial-service-id}
+      conn: connId
+      peer: {shared: dial-peer}
+      client-id: identityId
+      error: error
+    normal: Once, while the host restarts.
+    meaning: The router could not get a way to the host for its client, or refused the client itself.
+    samples:
+      match:
+        - '{"_context":"ch{edge}-\u003eu{classic}-\u003ei{ziti-sdk-c[0]@pc7/Kd3f}","connId":4,"error":"service sv1 has no terminators","level":"warning","msg":"failed to dial fabric","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"_context":"ch{edge}-\u003eu{classic}-\u003ei{ziti-sdk-c[0]@pc7/Kd3f}","connId":4,"error":"no policies provide access","level":"error","msg":"access denied","time":"2026-04-02T08:00:00.000Z","type":"EdgeConnectType"}'
+        - '{"_context":"ch{edge}-\u003eu{classic}-\u003ei{ziti-sdk-c[0]@pc7/Kd3f}","connId":4,"level":"error","msg":"no controller available, cannot create circuit","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"_context":"ch{edge}-\u003eu{classic}-\u003ei{ziti-sdk-c[0]@pc7/Kd3f}","connId":4,"level":"error","msg":"token is unverifiable: error while executing keyfunc: public key not found","time":"2026-04-02T08:00:00.000Z","type":"EdgeConnectType"}'
+      other: ['{"_context":"ch{edge}-\u003eu{classic}-\u003ei{ziti-sdk-c[0]@pc7/Kd3f}","connId":4,"error":"no policies provide access","level":"error","msg":"access denied","time":"2026-04-02T08:00:00.000Z","type":"EdgeBindType"}']
+
+  # The controller
+  - id: dial-refused-by-controller
+    title: A controller found no way for a dial
+    category: dial
+    severity: info
+    effect: dial
+    when:
+      - {msg: {is: responded with error}, operation: circuit}
+      - {msg: {is: responded with error}, operation: {exists: false}}
+    capture:
+      at: {text: controller}
+      went: {text: failed}
+      why: {shared: dial-why}
+      check: {shared: dial-check}
+      server: {shared: dial-server}
+      given: {shared: dial-given}
+      valid: {shared: dial-valid}
+      from: {shared: dial-from}
+      to: {shared: dial-to}
+      circuit: {shared: dial-circuit}
+      service-id: {shared: dial-service-id}
+      router: routerId
+      error: error
+    normal: Once, while the host restarts.
+    meaning: A router asked for a way to a host, and the controller could give none.
+    samples:
+      match:
+        - '{"error":"service sv1 has no terminators","level":"error","msg":"responded with error","operation":"create.circuit","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}'
+        - '{"error":"service sv1 has no terminators","level":"error","msg":"responded with error","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}'
+      other: ['{"error":"invalid session","level":"error","msg":"responded with error","operation":"create.terminator","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
+
+  - id: dial-route-failed
+    title: A router on the way could not do its part of a dial
+    category: dial
+    severity: info
+    effect: dial
+    when: [{msg: "received failed route status from [r/"}]
+    capture:
+      at: {text: controller}
+      went: {text: failed}
+      why: {shared: dial-why}
+      circuit: {shared: dial-circuit}
+      service-id: {shared: dial-service-id}
+      egress: {field: msg, regex: 'from \[r/([^\]]+)\]'}
+    normal: Once, while the host restarts.
+    meaning: The router that is named told the controller why it could not.
+    samples:
+      match: ['{"circuitId":"c1","level":"warning","msg":"received failed route status from [r/rb] for attempt [#0] of [s/c1] (error creating route for [c/c1]: failed to establish connection with terminator address t1. error: (rejected by application))","serviceId":"sv1","time":"2026-04-02T08:00:00.000Z"}']
+      other: ['{"circuitId":"c1","level":"debug","msg":"received successful route status from [r/rb] for attempt [#0] of [s/c1]","serviceId":"sv1","time":"2026-04-02T08:00:00.000Z"}']
+
+  # The host's router
+  - id: dial-sent-to-host
+    title: The host's router hands a dial to the host
+    category: dial
+    severity: info
+    effect: dial
+    when: [{msg: sending dial request to sdk}]
+    capture: {at: {text: egress-router}, went: {text: ok}, circuit: circuitId, service-id: {shared: dial-service-id}}
+    normal: It always is.
+    meaning: The dial has come through the whole network.
+    samples:
+      match: ['{"circuitId":"c1","level":"info","msg":"sending dial request to sdk","serviceId":"sv1","terminatorAddress":"t1","time":"2026-04-02T08:00:00.000Z"}']
+      other: ['{"circuitId":"c1","level":"debug","msg":"handled route","serviceId":"sv1","time":"2026-04-02T08:00:00.000Z"}']
+
+  - id: dial-failed-at-egress
+    title: The host's router could not complete a dial
+    category: dial
+    severity: info
+    effect: dial
+    when: [{msg: failure while handling route update}]
+    capture:
+      at: {text: egress-router}
+      went: {text: failed}
+      why: {shared: dial-why}
+      server: {shared: dial-server}
+      circuit: {shared: dial-circuit}
+      service-id: {shared: dial-service-id}
+      binding: binding
+      error: error
+    normal: Once, while the host restarts.
+    meaning: The host, the server behind it, or a link on the way refused the dial.
+    samples:
+      match: ['{"circuitId":"c1","error":"error creating route for [c/c1]: failed to establish connection with terminator address t1. error: (rejected by application)","level":"error","msg":"failure while handling route update","serviceId":"sv1","time":"2026-04-02T08:00:00.000Z"}']
+      other: ['{"level":"info","msg":"circuit unrouted","circuitId":"c1","time":"2026-04-02T08:00:00.000Z"}']
+
+  # The host
+  - id: dial-came-to-host
+    title: A dial came to the host
+    category: dial
+    severity: info
+    effect: dial
+    when: [{msg: {regex: 'hosted_service\[.*: incoming connection'}, hint: "incoming connection"}]
+    capture:
+      at: {text: host}
+      went: {text: ok}
+      service: {field: msg, regex: 'hosted_service\[(.*?)\]'}
+      client: {field: msg, regex: ' client\[(.*?)\]'}
+      server: {field: msg, regex: 'dst_addr\[(?:\w+:)?(.*?)\]: incoming'}
+    normal: It always is.
+    meaning: The host connects to the server behind the service.
+    samples:
+      match: ['(9)[      900.100]    INFO tunnel-cbs:ziti_hosting.c:751 on_hosted_client_connect() hosted_service[billing] client[anna] client_src_addr[tcp:100.64.0.1:40000] dst_addr[tcp:10.1.1.5:5432]: incoming connection']
+      other: ['(9)[      900.100]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1014 on_service() hosting server_address[tcp:10.1.1.5:5432] service[billing]']
+
+  - id: dial-failed-at-server
+    title: The host could not reach the server
+    category: dial
+    severity: info
+    effect: dial
+    when:
+      - {msg: {regex: 'hosted_service\[.*: connect to .* failed: '}, hint: ": connect to "}
+      - {msg: {regex: 'hosted_service\[.*getaddrinfo\(.* failed: '}, hint: "getaddrinfo("}
+      - {msg: {regex: 'hosted_service\[.*failed to compute destination'}, hint: "failed to compute destination"}
+      - {msg: {regex: 'hosted_service\[.*client requested source IP'}, hint: "client requested source IP"}
+    capture:
+      at: {text: host}
+      went: {text: failed}
+      why: {shared: dial-why}
+      service: {field: msg, regex: 'hosted_service\[(.*?)\]'}
+      client: {field: msg, regex: ' client\[(.*?)\]'}
+      server: [{field: msg, regex: 'connect to (\S+) failed'}, {field: msg, regex: 'getaddrinfo\((?:(?:tcp|udp):)?([^,)]+)'}]
+      error: {field: msg, regex: '(?:failed|protocol|address|port): (.*)$'}
+    normal: Once, while the server restarts.
+    meaning: The dial came to the host, and went no further.
+    samples:
+      match:
+        - '(9)[      900.100]   ERROR tunnel-cbs:ziti_hosting.c:275 on_hosted_tcp_connector_connect() hosted_service[billing] client[anna]: connect to 10.1.1.5:5432 failed: connection refused'
+        - '(9)[      900.100]   ERROR tunnel-cbs:ziti_hosting.c:783 on_hosted_client_connect() hosted_service[billing] client[anna]: getaddrinfo(udp:db.lan:53) failed: unknown node or service'
+        - '(9)[      900.100]   ERROR tunnel-cbs:ziti_hosting.c:726 on_hosted_client_connect() hosted_service[billing] client[anna] failed to compute destination address: requested address 10.9.9.9 is not allowed'
+        - '(9)[      900.100]   ERROR tunnel-cbs:ziti_hosting.c:537 on_hosted_client_connect() hosted_service[billing], client[anna] client requested source IP 10.9.9.9 is not allowed'
+      other: ['(9)[      900.100]   ERROR tunnel-cbs:ziti_hosting.c:854 hosted_listen_cb() unable to host service billing: connection is closed']
+
+  - id: dial-failed-at-tunnel-server
+    title: The hosting tunneler could not reach the server
+    category: dial
+    severity: info
+    effect: dial
+    when: [{msg: {is: dial failed}, level: [warning, error], service: {exists: true}}]
+    capture:
+      at: {text: host}
+      went: {text: failed}
+      why: {shared: dial-why}
+      service: service
+      server: [{field: error, regex: 'lookup (\S+)'}, {field: error, regex: 'dial (?:tcp|udp) (\S+): '}]
+      error: error
+    normal: Once, while the server restarts.
+    meaning: The dial came to the host, and went no further.
+    samples:
+      match: ['{"error":"dial tcp 10.1.1.5:5432: connect: connection refused","level":"error","msg":"dial failed","service":"billing","time":"2026-04-02T08:00:00.000Z"}']
+      other: ['{"error":"dial tcp 10.1.1.5:5432: connect: connection refused","level":"error","msg":"dial failed","time":"2026-04-02T08:00:00.000Z"}']
+
+  - id: dial-reached-tunnel-server
+    title: The hosting tunneler reached the server
+    category: dial
+    severity: info
+    effect: dial
+    when: [{msg: {prefix: successful connection}, service: {exists: true}}]
+    capture:
+      at: {text: server}
+      went: {text: ok}
+      service: service
+      client: {field: msg, regex: 'sourceIdentity=(.*?)->'}
+    normal: It always is.
+    meaning: The whole way to the server stands.
+    samples:
+      match: ['{"level":"info","msg":"successful connection zitiConn connId=7 svcId=billing sourceIdentity=anna-\u003eziti-edge-router connId=7, logical=r","service":"billing","time":"2026-04-02T08:00:00.000Z"}']
+      other: ['{"level":"info","msg":"hosting service, waiting for connections","service":"billing","time":"2026-04-02T08:00:00.000Z"}']

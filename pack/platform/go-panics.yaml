@@ -1,0 +1,350 @@
+version: 1
+
+signatures:
+  - id: go-panic
+    title: The process crashed with a panic
+    category: process
+    severity: critical
+    vague: true
+    when:
+      - {msg: {prefix: 'panic: '}}
+    unless:
+      - {msg: {prefix: 'panic: (*logrus.Entry) 0x'}}
+      - {frames: 'controller/config.LoadConfig'}
+      - {frames: 'router/env.LoadConfig'}
+      - {frames: 'ziti/router.LoadConfig'}
+      - {frames: '.(*enrollEdgeRouterAction).enrollEdgeRouter'}
+      - {frames: {regex: '^github\.com/openziti/ziti/(v2/)?(ziti/run\.\(\*(Controller|Router)Action\)\.Run|ziti/(controller|router)\.run|controller\.\(\*Controller\)\.Run|controller\.NewController|controller/server\.NewController)(\n|$)'}}
+    effect: panicked
+    capture: {crash: {shared: crash}, why: {shared: why}}
+    meaning: >-
+      {why|It met a state that it does not handle} and crashed at this, by the names of its functions: {crash.words|see the first OpenZiti function below
+      `panic:`}. The exit status is 2.
+    causes:
+      - a defect, often known and fixed in a later release
+    steps:
+      - {recipe: recipe-after-crash, with: {function: "{crash.called}"}}
+    samples:
+      match:
+        - |-
+          panic: assertion failed: Page expected to be: 13, but self identifies as 6250083533901971102
+
+          goroutine 1 [running]:
+          go.etcd.io/bbolt._assert(...)
+          	go.etcd.io/bbolt@v1.3.11/db.go:1389
+          go.etcd.io/bbolt.(*page).fastCheck(0x7f48f020d000, 0xd)
+          	go.etcd.io/bbolt@v1.3.11/page.go:57 +0x1c6
+          github.com/openziti/storage/boltz.(*TypedBucket).GetOrCreateBucket(0x23220e887e78, {0x3bd4c06?, 0x10?})
+          	github.com/openziti/storage@v0.3.2/boltz/typed_bucket.go:125 +0x70
+        - |-
+          panic: runtime error: index out of range [3] with length 3
+
+          goroutine 77 [running]:
+          github.com/openziti/ziti/v2/controller/network.(*Network).CreateCircuit(0xc7ef94c9900)
+          	github.com/openziti/ziti/v2/controller/network/network.go:439 +0xf58
+      other:
+        - |-
+          panic: controllerConfig must provide [db] or [raft]
+
+          goroutine 1 [running]:
+          github.com/openziti/ziti/controller/config.LoadConfig({0x7fffc4aa7d6f?, 0x19765df69890?})
+          	github.com/openziti/ziti/controller/config/config.go:327 +0x3658
+          github.com/openziti/ziti/ziti/controller.run(0x19765e243c00?, {0x19765d834500, 0x1, 0x3bd0a7e?})
+          	github.com/openziti/ziti/ziti/controller/run.go:54 +0x56a
+        - |-
+          panic: open /etc/ziti/ctrl1.yml: no such file or directory
+
+          goroutine 1 [running]:
+          github.com/openziti/ziti/ziti/run.(*ControllerAction).Run(0x2c95b2b2e0f0, 0x2c95b3407b78?, {0x2c95b2b2e410, 0x1, 0x0?})
+          	github.com/openziti/ziti/ziti/run/run_controller.go:69 +0xd73
+        - '{"file":"github.com/openziti/ziti/controller/handler_peer_ctrl/command.go:40","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.(*commandHandler).HandleReceive.func1","level":"error","msg":"panic during command processing","time":"2026-11-22T19:34:21.834Z"}'
+
+  - id: panic-config
+    title: The controller panicked over its configuration
+    category: process
+    severity: critical
+    when:
+      - {msg: {prefix: 'panic: '}, frames: 'controller/config.LoadConfig'}
+    effect: panicked
+    capture:
+      error: [{field: msg, regex: '^panic: (.*)'}]
+    meaning: >-
+      Releases 1.x end with a Go panic when a setting is missing or wrong. Read the text after `panic:`. You do not need
+      the stack below it, and nothing is broken in the program.
+    causes:
+      - "a key in square brackets: that setting is missing or wrong; `[db] or [raft]` (1.6: `[db] or [cluster]`) also means that the section has the name of another release"
+      - "'SPIFFE' or 'trust domain': the certificate of this controller lacks its `spiffe://` name"
+      - "'interface conversion': a value is empty or has the wrong type"
+    remedy: >-
+      Correct what the text names and start the controller again.
+    samples:
+      match:
+        - |-
+          panic: controllerConfig must provide [db] or [raft]
+
+          goroutine 1 [running]:
+          github.com/openziti/ziti/controller/config.LoadConfig({0x7fffc4aa7d6f?, 0x19765df69890?})
+          	github.com/openziti/ziti/controller/config/config.go:327 +0x3658
+          github.com/openziti/ziti/ziti/controller.run(0x19765e243c00?, {0x19765d834500, 0x1, 0x3bd0a7e?})
+          	github.com/openziti/ziti/ziti/controller/run.go:54 +0x56a
+        - |-
+          panic: invalid SPIFFE id path: , should have /controller/ prefix
+
+          goroutine 1 [running]:
+          github.com/openziti/ziti/controller/config.LoadConfig({0x7ffc3edc5d84?, 0x32753a95d860?})
+          	github.com/openziti/ziti/controller/config/config.go:420 +0x49e8
+          github.com/openziti/ziti/ziti/run.(*ControllerAction).Run(0x32753a06caf0, 0x32753a95db78?, {0x32753a0aa230, 0x1, 0x0?})
+          	github.com/openziti/ziti/ziti/run/run_controller.go:66 +0x56a
+      other:
+        - |-
+          panic: listen tcp 127.0.3.1:6262: bind: address already in use
+
+          goroutine 1 [running]:
+          github.com/openziti/ziti/controller.(*Controller).Run(0xc7ef94c9900)
+          	github.com/openziti/ziti/controller/controller.go:439 +0xf58
+        - '{"file":"github.com/openziti/ziti/controller/config/config.go:588","func":"github.com/openziti/ziti/controller/config.LoadConfig","level":"fatal","msg":"provided value for ctrl/options/advertiseAddress is invalid (identity is not valid for provided host: [127.0.2.3]. is valid for: [192.0.2.10, ctrl3.example.com])","time":"2026-11-22T20:04:17.355Z"}'
+
+  - id: panic-at-start
+    title: The controller gave up its start with a panic
+    category: process
+    severity: critical
+    when:
+      - {msg: {prefix: 'panic: '}, frames: {regex: '^github\.com/openziti/ziti/(v2/)?(ziti/run\.\(\*ControllerAction\)\.Run|ziti/controller\.run|controller\.\(\*Controller\)\.Run|controller\.NewController|controller/server\.NewController)(\n|$)'}, hint: 'goroutine '}
+    unless:
+      - {msg: 'runtime error: '}
+    effect: panicked
+    meaning: >-
+      Releases 1.x report every failed start by a Go panic. The text after `panic:` is the reason, and it is about files,
+      ports or settings, not about a defect. If a database or raft is the reason, a line right before says so.
+    causes:
+      - "'no such file or directory' or 'permission denied': a path in the command line or in the configuration"
+      - "'unable to load identity': certificate or key files"
+      - "'address already in use': another process, perhaps an old instance, uses the port"
+      - "'yaml:': the file is not valid YAML; the text names the line"
+      - "a key in square brackets: that setting is missing"
+    remedy: 'Fix what the text names. For a port: `ss -ltnp` shows who uses it.'
+    samples:
+      match:
+        - "panic: listen tcp 127.0.3.1:6262: bind: address already in use\n\ngoroutine 1 [running]:\ngithub.com/openziti/ziti/v2/ziti/run.(*ControllerAction).Run(0xc7ef94c9900)\n\tgithub.com/openziti/ziti/x.go:57 +0xd47"
+        - "panic: unable to open database\n\ngoroutine 1 [running]:\ngithub.com/openziti/ziti/controller.NewController(0xc7ef94c9900)\n\tgithub.com/openziti/ziti/x.go:57 +0xd47"
+        - "panic: unable to open database\n\ngoroutine 1 [running]:\ngithub.com/openziti/ziti/v2/controller/server.NewController(0xc7ef94c9900)\n\tgithub.com/openziti/ziti/x.go:57 +0xd47"
+        - "panic: bind: address already in use\n\ngoroutine 1 [running]:\ngithub.com/openziti/ziti/controller.(*Controller).Run(0xc7ef94c9900)\n\tgithub.com/openziti/ziti/x.go:57 +0xd47"
+        - |-
+          panic: listen tcp 127.0.3.1:6262: bind: address already in use
+
+          goroutine 1 [running]:
+          github.com/openziti/ziti/controller.(*Controller).Run(0xc7ef94c9900)
+          	github.com/openziti/ziti/controller/controller.go:439 +0xf58
+          github.com/openziti/ziti/ziti/run.(*ControllerAction).Run(0xc7ef94aa370, 0xc7ef9bb7b78?, {0xc7ef94aa820, 0x1, 0x0?})
+          	github.com/openziti/ziti/ziti/run/run_controller.go:106 +0xb8a
+        - |-
+          panic: [ctrl/options/advertiseAddress] is required when raft is enabled
+
+          goroutine 1 [running]:
+          github.com/openziti/ziti/ziti/controller.run(0x34a9a57ba400?, {0x34a9a4c20c80, 0x1, 0x3bd0a7e?})
+          	github.com/openziti/ziti/ziti/controller/run.go:57 +0xd47
+          github.com/spf13/cobra.(*Command).execute(0x34a9a559f808, {0x34a9a4c20be0, 0x5, 0x5})
+          	github.com/spf13/cobra@v1.8.1/command.go:989 +0xb1b
+        - |-
+          panic: open /etc/ziti/ctrl1.yml: no such file or directory
+
+          goroutine 1 [running]:
+          github.com/openziti/ziti/ziti/run.(*ControllerAction).Run(0x2c95b2b2e0f0, 0x2c95b3407b78?, {0x2c95b2b2e410, 0x1, 0x0?})
+          	github.com/openziti/ziti/ziti/run/run_controller.go:69 +0xd73
+      other:
+        - |-
+          panic: assertion failed: Page expected to be: 13, but self identifies as 6250083533901971102
+
+          goroutine 1 [running]:
+          go.etcd.io/bbolt._assert(...)
+          	go.etcd.io/bbolt@v1.3.11/db.go:1389
+          github.com/openziti/ziti/controller.NewController(0x242938084a20, {0x43ee3a0, 0x6444d80})
+          	github.com/openziti/ziti/controller/controller.go:283 +0x9c9
+        - |-
+          panic: runtime error: invalid memory address or nil pointer dereference
+          [signal SIGSEGV: segmentation violation code=0x1 addr=0x0 pc=0x16a9fd9]
+
+          goroutine 1 [running]:
+          github.com/openziti/ziti/controller.NewController(0x242938084a20, {0x43ee3a0, 0x6444d80})
+          	github.com/openziti/ziti/controller/controller.go:283 +0x9c9
+
+  - id: panic-logged
+    title: The process ended itself; the line before says why
+    category: process
+    severity: critical
+    when:
+      - {msg: {prefix: 'panic: (*logrus.Entry) 0x'}}
+    effect: panicked
+    meaning: >-
+      The program wrote its reason as an ordinary line of level panic and then ended with a Go panic, exit status 2. The number
+      after `panic:` means nothing; read the `msg` and `error` of the line directly before.
+    causes:
+      - "whatever the line before names, at start usually the database or raft files"
+    remedy: >-
+      Follow the line before.
+    samples:
+      match:
+        - |-
+          panic: (*logrus.Entry) 0x2429384343f0
+
+          goroutine 1 [running]:
+          github.com/sirupsen/logrus.(*Entry).log(0x242938434380, 0x0, {0x24293880fda0, 0x13})
+          	github.com/sirupsen/logrus@v1.9.3/entry.go:260 +0x439
+          github.com/openziti/ziti/controller.NewController(0x242938084a20, {0x43ee3a0, 0x6444d80})
+          	github.com/openziti/ziti/controller/controller.go:283 +0x9c9
+      other:
+        - |-
+          panic: listen tcp 127.0.3.1:6262: bind: address already in use
+
+          goroutine 1 [running]:
+          github.com/openziti/ziti/controller.(*Controller).Run(0xc7ef94c9900)
+          	github.com/openziti/ziti/controller/controller.go:439 +0xf58
+        - '{"error":"open /etc/ziti/vol/ctrl3/raft.db: read-only file system","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T20:00:03.276Z"}'
+
+  - id: panic-database
+    title: The process crashed inside its database file
+    category: process
+    severity: critical
+    when: # a panic in the library itself: what changes the model is called by it, too, and stands above it then. A page that cannot be read is met by both
+      - {msg: {prefix: 'panic: '}, frames: {regex: '(?:^|\n(?:panic|runtime\.[^\n]*)\n)go\.etcd\.io/bbolt'}}
+      - {msg: {prefix: 'unexpected fault address'}, frames: go.etcd.io/bbolt}
+      - {msg: {prefix: 'fatal error: fault'}, frames: go.etcd.io/bbolt}
+      - {msg: {prefix: 'fatal error: '}, frames: {regex: '(?:^|\n(?:panic|runtime\.[^\n]*)\n)go\.etcd\.io/bbolt'}}
+    unless:
+      - {msg: out of memory}
+    effect: panicked
+    meaning: >-
+      The code that reads and writes the database file found damaged pages, or could not read them at all. The file is
+      damaged, and every start will end the same way.
+    causes:
+      - "'Page expected to be', 'page N: ... free', 'invalid freelist': damage on disk; after a power cut, a copy of a file in use, or two processes on one file"
+      - "'unexpected fault address' or 'fault': the disk could not read the page, or the file was cut off while in use"
+      - "`raft-boltdb` among the functions: raft.db is damaged; otherwise the controller's model database"
+    remedy: >-
+      Check the disk, and keep the files as they are. With other healthy members: give this one fresh data; `zlog rules
+      show recipe-rejoin-node` tells the steps. A sole controller needs its last backup; see `zlog rules show
+      recipe-restore-alone`.
+    samples:
+      match:
+        - |-
+          panic: assertion failed: Page expected to be: 13, but self identifies as 6250083533901971102
+
+          goroutine 1 [running]:
+          go.etcd.io/bbolt._assert(...)
+          	go.etcd.io/bbolt@v1.3.11/db.go:1389
+          go.etcd.io/bbolt.(*page).fastCheck(0x7f48f020d000, 0xd)
+          	go.etcd.io/bbolt@v1.3.11/page.go:57 +0x1c6
+          github.com/openziti/storage/boltz.(*TypedBucket).GetOrCreateBucket(0x23220e887e78, {0x3bd4c06?, 0x10?})
+          	github.com/openziti/storage@v0.3.2/boltz/typed_bucket.go:125 +0x70
+        - |-
+          unexpected fault address 0x7f48f020d000
+          fatal error: fault
+          [signal SIGBUS: bus error code=0x2 addr=0x7f48f020d000 pc=0x16a9fd9]
+
+          goroutine 33 [running]:
+          go.etcd.io/bbolt.(*page).fastCheck(0x7f48f020d000, 0xd)
+          	go.etcd.io/bbolt@v1.3.11/page.go:57 +0x1c6
+        - |-
+          fatal error: fault
+          [signal SIGBUS: bus error code=0x2 addr=0x7f48f020d000 pc=0x16a9fd9]
+
+          goroutine 33 [running]:
+          go.etcd.io/bbolt.(*page).fastCheck(0x7f48f020d000, 0xd)
+          	go.etcd.io/bbolt@v1.3.11/page.go:57 +0x1c6
+      other:
+        - |-
+          panic: runtime error: index out of range [3] with length 3
+
+          goroutine 77 [running]:
+          github.com/openziti/ziti/controller/network.(*Network).CreateCircuit(0xc7ef94c9900)
+          	github.com/openziti/ziti/controller/network/network.go:439 +0xf58
+        - |-
+          panic: runtime error: invalid memory address or nil pointer dereference [recovered]
+          [signal SIGSEGV: segmentation violation code=0x1 addr=0xb8 pc=0x1bc083e]
+
+          goroutine 325 [running]:
+          github.com/openziti/ziti/controller/command.(*LocalDispatcher).Dispatch.func1()
+          	github.com/openziti/ziti/controller/command/dispatcher.go:70 +0x8a
+          panic({0x1ed3a60, 0x35fbfa0})
+          	runtime/panic.go:884 +0x212
+          github.com/openziti/ziti/controller/model.(*IdentityManager).ApplyCreate.func1(0xc003348700)
+          	github.com/openziti/ziti/controller/model/identity_manager.go:120 +0x138
+          go.etcd.io/bbolt.(*DB).Update(0x18?, 0xc000bf9fe0)
+          	go.etcd.io/bbolt@v1.3.6/db.go:741 +0x82
+        - '{"error":"failed to init FSM (unable to open controller database [/var/lib/ziti/ctrl3/ctrl-ha.db] (invalid database))","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T19:59:41.447Z"}'
+
+  - id: panic-apply
+    title: A committed change makes the controller crash
+    category: process
+    severity: critical
+    when:
+      - {msg: {prefix: 'panic: '}, frames: 'raft.(*BoltDbFsm).Apply'}
+    unless:
+      - {frames: {regex: '(?:^|\n(?:panic|runtime\.[^\n]*)\n)go\.etcd\.io/bbolt'}}
+    meaning: >-
+      The process crashed while it applied a change that the cluster has already committed. Raft repeats the change at
+      every start, so this member crashes again, and others may crash at the same index.
+    causes:
+      - "a defect in this release: every member of the same release crashes at the same index"
+      - "a database that differs from the others: only this member crashes"
+    remedy: >-
+      Only this member: give it fresh data; `zlog rules show recipe-rejoin-node` tells the steps. All: upgrade, and
+      report the trace.
+    samples:
+      match:
+        - |-
+          panic: runtime error: index out of range [3] with length 3
+
+          goroutine 41 [running]:
+          github.com/openziti/ziti/controller/model.(*IdentityManager).ApplyCreate(0xc7ef94c9900)
+          	github.com/openziti/ziti/controller/model/identity_manager.go:120 +0xf58
+          github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply(0xc7ef94c9900, 0xc7ef94c9900)
+          	github.com/openziti/ziti/controller/raft/fsm.go:269 +0xf58
+          github.com/hashicorp/raft.(*Raft).runFSM.func1(0xc7ef94c9900)
+          	github.com/hashicorp/raft@v1.7.3/fsm.go:125 +0xf58
+      other:
+        - '{"error":"controller with id ctrl1 not found","file":"github.com/openziti/ziti/controller/raft/fsm.go:160","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":66,"level":"error","msg":"applying log resulted in error","time":"2026-11-22T19:34:21.834Z"}'
+        - |-
+          panic: log not found
+
+          goroutine 41 [running]:
+          github.com/hashicorp/raft.(*Raft).processLogs(0xc7ef94c9900, 0x2a, 0x0)
+          	github.com/hashicorp/raft@v1.7.3/raft.go:1300 +0xf58
+
+  - id: panic-raft
+    title: Raft stopped the process
+    category: process
+    severity: critical
+    when:
+      - {msg: {prefix: 'panic: '}, frames: 'hashicorp/raft.(*Raft).'}
+    unless:
+      - {frames: 'raft.(*BoltDbFsm).'}
+      - {frames: {regex: '(?:^|\n(?:panic|runtime\.[^\n]*)\n)go\.etcd\.io/bbolt'}}
+    meaning: >-
+      Raft could not read or write its own log or state and ended the process rather than go on with doubtful data.
+    causes:
+      - "raft.db or the snapshots were deleted, mixed with those of another state, or damaged: happens at every start"
+      - "the disk is full or fails: storage errors directly before"
+    remedy: >-
+      Restore the disk. If it happens at every start, give this member fresh data; `zlog rules show recipe-rejoin-node`
+      tells the steps.
+    samples:
+      match:
+        - |-
+          panic: log not found
+
+          goroutine 41 [running]:
+          github.com/hashicorp/raft.(*Raft).processLogs(0xc7ef94c9900, 0x2a, 0x0)
+          	github.com/hashicorp/raft@v1.7.3/raft.go:1300 +0xf58
+          github.com/hashicorp/raft.(*Raft).runFollower(0xc7ef94c9900)
+          	github.com/hashicorp/raft@v1.7.3/raft.go:200 +0xf58
+      other:
+        - '{"error":"log not found","file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).appendEntries","last-index":0,"level":"warning","msg":"failed to get previous log","previous-index":5,"time":"2026-11-22T19:54:44.632Z"}'
+        - |-
+          panic: runtime error: index out of range [3] with length 3
+
+          goroutine 41 [running]:
+          github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply(0xc7ef94c9900, 0xc7ef94c9900)
+          	github.com/openziti/ziti/controller/raft/fsm.go:269 +0xf58
+          github.com/hashicorp/raft.(*Raft).runFSM.func1(0xc7ef94c9900)
+          	github.com/hashicorp/raft@v1.7.3/fsm.go:125 +0xf58

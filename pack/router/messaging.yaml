@@ -1,0 +1,349 @@
+version: 1
+
+signatures:
+  - id: control-channel-clogged
+    was: [queue-time-check-skipped]
+    title: Messages wait long before they are sent
+    category: circuits
+    severity: info
+    program: controller
+    attempt: keep the network in order
+    texts:
+      - {text: 'unable to check queue time, too many check already running', file: controller/handler_ctrl/bind.go, level: warning}
+      - {text: 'unable to check queue time, too many check already running', file: controller/handler_peer_ctrl/bind.go, level: warning}
+      - {text: unable to send queue time tracer, file: controller/handler_ctrl/bind.go, level: error}
+      - {text: unable to send queue time tracer, file: controller/handler_peer_ctrl/bind.go, level: error}
+    capture: [channelId, channelType, error]
+    normal: Single lines.
+    meaning: >-
+      Messages to a router (channelType router) or another controller (peer) wait so long that the controller skips
+      measuring how long.
+    causes:
+      - cause: slow network or overloaded partner
+        check: ziti fabric inspect metrics (ctrl.queue_time:ROUTERID)
+    steps:
+      - do: >-
+          If it goes on, look at the network to that router or controller and at its load. Otherwise the connection breaks
+          soon, and dials fail.
+        command: ziti fabric inspect metrics
+
+  - id: router-without-controller-list
+    title: The router could not ask for the list of controllers
+    category: circuits
+    severity: info
+    program: router
+    attempt: keep the list of controllers
+    texts:
+      - error sending request for latest cluster members to leader # router/handler_ctrl/update_ctrl_addresses.go, from 2.0.0-pre1
+      - got peer state change message for myself, ignoring # router/handler_ctrl/peer_state.go
+      - unknown setting type, ignored # router/handler_ctrl/settings.go
+    capture: [ctrlId, routerId, error]
+    normal: Always, as single lines.
+    meaning: >-
+      The router could not ask the leader for the list of controllers (it tries again after 30 seconds), or got a message
+      that is not for it.
+
+  - id: link-news-not-passed-on
+    title: A router was not told that a link has gone
+    category: circuits
+    severity: info
+    program: controller
+    attempt: keep the network in order
+    texts:
+      - failed to forward link fault to other router # controller/handler_ctrl/fault.go
+      - failed to send link fault to router on link removal # controller/network/network.go
+      - link not for router # controller/network/network.go
+      - unexpected subject (%s) # controller/handler_ctrl/fault.go
+    capture: [linkId, routerId, faultDestRouterId, error]
+    normal: When a router disconnects.
+    meaning: The controller could not tell a router that a link is gone; the router finds out by itself.
+
+  - id: link-fault-trouble-at-router
+    title: A link was gone before it was closed
+    category: circuits
+    severity: info
+    program: router
+    attempt: keep the network in order
+    texts:
+      - failure closing link # router/handler_ctrl/fault.go
+      - unhandled fault subject # router/handler_ctrl/fault.go
+      - invalid Xlink dialers configuration # router/handler_ctrl/dial.go, until 1.8.0-pre5
+    capture: [linkId, subject, error]
+    normal: 'Nearly always: the link is already closed.'
+    meaning: >-
+      The router was told that a link has gone and could not close its end, or (1.x) could not dial a link as it was told.
+
+  - id: client-connection-news-not-sent
+    title: The controller does not know yet who is connected
+    category: circuits
+    severity: info
+    program: router
+    attempt: report to a controller
+    texts:
+      - error sending connect events # router/xgress_edge/connections.go, from 1.2.0
+      - {text: failed to close channel, file: router/xgress_edge/listener.go, level: error} # from 2.0.0-pre1
+      - could not close channel during api session removal # router/xgress_edge/connections.go
+    capture: [ctrlId, error]
+    normal: When a controller restarts.
+    meaning: >-
+      The router could not tell a controller which clients are connected; it sends the whole list later. `ziti edge list
+      identities` may show a client as offline until then.
+
+  - id: route-status-contradicts-itself
+    title: A router's answer makes no sense
+    category: circuits
+    severity: info
+    program: controller
+    attempt: dial a service
+    texts:
+      - 'route status success and error code differ. Success: %s ErrorCode: %s' # controller/network/routesender.go
+      - error reading attempt number from route result # controller/handler_ctrl/route_result.go
+      - missing attempt header in route result # controller/handler_ctrl/route_result.go
+      - error generating create circuit response # controller/handler_edge_ctrl/create_circuit.go, from 0.32.2
+      - error generating create circuit v3 response # controller/handler_edge_ctrl/create_circuit_v3.go, from 2.0.0-pre8
+    capture: [routerId, circuitId, error]
+    meaning: A router's answer about a connection is incomplete or contradicts itself.
+    causes:
+      - cause: releases that are far apart
+        check: ziti fabric list routers (column Version)
+
+  - id: controller-cannot-read-message
+    title: The controller could not read a message
+    category: circuits
+    severity: info
+    program: controller
+    attempt: answer a request
+    texts:
+      - error unmarshalling circuit confirmation # controller/handler_ctrl/circuit_confirmation.go
+      - {text: unexpected error (%s), file: controller/handler_ctrl/circuit_request.go, level: error}
+      - {text: unexpected error (%s), file: controller/handler_ctrl/metrics.go, level: error}
+      - failed to unmarshal create terminator message # controller/handler_ctrl/create_terminator.go
+      - {text: failed to unmarshal fault message, file: controller/handler_ctrl/fault.go, level: error}
+      - failed to unmarshal inspect message # controller/handler_ctrl/inspect.go
+      - failed to unmarshal link state message # controller/handler_ctrl/link_state.go, from 1.6.6
+      - failed to unmarshal remove terminator message # controller/handler_ctrl/remove_terminator.go
+      - failed to unmarshal link message # controller/handler_ctrl/router_link.go
+      - unexpected error decoding trace message (%s) # controller/handler_ctrl/trace.go
+      - unable to unmarshal UpdateLinkListeners # controller/handler_ctrl/update_link_listeners.go, from 2.1.0-pre2
+      - could not unmarshal update router interfaces request # controller/handler_ctrl/update_router_interfaces.go, from 1.6.3
+      - failed to unmarshal update terminator message # controller/handler_ctrl/update_terminator.go
+      - failed to unmarshal verify link message # controller/handler_ctrl/verify_router.go
+      - unexpected error unmarshalling alert # controller/handler_ctrl/alert.go, from 1.7.0
+      - could not convert message to ConnectEvents # controller/handler_edge_ctrl/connect_events.go, from 1.2.0
+      - failed to queue connect events for processing # controller/handler_edge_ctrl/connect_events.go, from 2.0.0-pre11
+      - failed to create connect events pool # controller/handler_edge_ctrl/connect_events.go, from 2.0.0-pre11
+      - could not unmarshal CreateCircuitRequest # controller/handler_edge_ctrl/create_circuit.go
+      - could not decode CreateCircuitRequest # controller/handler_edge_ctrl/create_circuit_v2.go, from 0.32.2
+      - could not decode CreateCircuitV3Request # controller/handler_edge_ctrl/create_circuit_v3.go, from 2.0.0-pre8
+      - could not unmarshal CreateTerminatorV2Request # controller/handler_edge_ctrl/create_terminator_v2.go
+      - could not unmarshal CreateApiSessionRequest # controller/handler_edge_ctrl/create_tunnel_api_session.go
+      - could not unmarshal CreateCircuitForServiceRequest # controller/handler_edge_ctrl/create_tunnel_circuit.go
+      - could not unmarshal CreateTunnelCircuitV2Request # controller/handler_edge_ctrl/create_tunnel_circuit_V2.go, from 1.1.0
+      - could not unmarshal CreateTerminatorRequest # controller/handler_edge_ctrl/create_tunnel_terminator.go
+      - could not unmarshal CreateTunnelTerminatorRequestV2 # controller/handler_edge_ctrl/create_tunnel_terminator_v2.go, from 1.1.8
+      - could not unmarshal health event # controller/handler_edge_ctrl/health_event.go
+      - could not convert message as session heartbeat # controller/handler_edge_ctrl/heartbeat.go
+      - could not unmarshal clientHello after serverHello # controller/handler_edge_ctrl/hello.go
+      - could not unmarshal RemoveTerminator # controller/handler_edge_ctrl/remove_terminator.go
+      - could not unmarshal RequestClientReSync # controller/handler_edge_ctrl/resync.go
+      - could not unmarshal SubscribeToDataModelRequest # controller/handler_edge_ctrl/subscribe_to_data_model.go, from 1.3.0
+      - could not unmarshal UpdateTerminator # controller/handler_edge_ctrl/update_terminator.go
+      - could not unmarshal ValidateSessionsRequest # controller/handler_edge_ctrl/validate_sessions.go
+      - failed to unmarshal add peer message # controller/handler_peer_ctrl/add_peer.go
+      - failed to unmarshal remove peer message # controller/handler_peer_ctrl/remove_peer.go
+      - failed to unmarshal transfer leadership message # controller/handler_peer_ctrl/transfer_leadership.go
+      - unable to unmarshall validate terminators v2 response # controller/network/router_messaging.go, from 0.31.1
+      - failed to unmarshal request # controller/handler_mgmt/validate_circuits.go, from 1.1.8
+      - {text: unexpected error (%s), file: common/pb/ctrl_pb/decoder.go, level: error}
+    capture: [routerId, error]
+    meaning: >-
+      A router, another controller or the command line sent something that this controller cannot decode. The request is
+      dropped and its sender gets no answer.
+    causes:
+      - cause: releases that are too far apart
+        check: ziti fabric list routers (column Version)
+    steps:
+      - do: A single line needs nothing. If it goes on, upgrade the older side (column Version).
+        command: ziti fabric list routers
+
+  - id: router-cannot-read-message
+    title: The router could not read a message
+    category: circuits
+    severity: info
+    program: router
+    attempt: answer a request
+    texts:
+      - error unmarshaling # router/handler_ctrl/route.go
+      - error unmarshalling # router/handler_ctrl/settings.go
+      - error unmarshalling peer state change message # router/handler_ctrl/peer_state.go
+      - {text: failed to unmarshal fault message, file: router/handler_ctrl/fault.go, level: error}
+      - {text: unexpected error (%s), file: router/handler_ctrl/unroute.go, level: error}
+      - error unmarshaling validate terminators msg (%s) # router/handler_ctrl/validate_terminators.go
+      - error unmarshaling validate terminators V2 msg (%s) # router/handler_ctrl/validate_terminators_v2.go, from 0.31.1
+      - error unmarshalling create terminator v2 response # router/xgress_edge/hosted.go, from 0.31.1
+      - failed to unmarshal posture responses # router/xgress_edge/listener.go, from 1.7.0
+      - failed to unmarshal SubscribeToServiceUpdates # router/xgress_edge/listener.go, from 2.1.0-pre1
+      - failed to unmarshal xgress payload # router/xgress_edge/listener.go, from 1.6.0
+      - failed to unmarshal xgress control from sdk # router/xgress_edge/listener.go, from 2.1.0-pre1
+      - failed to unmarshal config data # router/xgress_edge_tunnel/tunneler.go, from 1.1.8
+      - failed to unmarshal app data # router/xgress_edge_tunnel/tunneler.go, from 1.1.8
+      - error unmarshalling create tunnel terminator response # router/xgress_edge_tunnel/fabric.go, until 1.8.0-pre5
+    capture: [connId, configId, identity, error]
+    meaning: >-
+      A controller or a client sent something that this router cannot decode; the request is dropped. For `config data`
+      the router's own tunneler cannot use the configuration of one service.
+    causes:
+      - cause: releases that are too far apart
+        check: ziti fabric list routers (column Version)
+    steps:
+      - do: If it goes on, upgrade the older side (column Version).
+        command: ziti fabric list routers
+
+  - id: controller-answer-not-sent
+    title: A router left before it got its answer
+    category: circuits
+    severity: info
+    program: controller
+    attempt: answer a request
+    texts:
+      - failed to send response # controller/handler_edge_ctrl/create_tunnel_api_session.go
+      - failed to marshal CreateCircuitForServiceResponse # controller/handler_edge_ctrl/create_tunnel_circuit.go
+      - failed to marshal CreateTunnelCircuitV2Response # controller/handler_edge_ctrl/create_tunnel_circuit_V2.go, from 1.1.0
+      - failed to marshal CreateTunnelTerminatorResponse # controller/handler_edge_ctrl/create_terminator_v2.go
+      - failed to send CreateTunnelTerminatorResponse # controller/handler_edge_ctrl/create_terminator_v2.go
+      - failed to marshal CreateTunnelTerminatorResponseV2 # controller/handler_edge_ctrl/create_tunnel_terminator_v2.go, from 1.1.8
+      - failed to send CreateTunnelTerminatorResponseV2 # controller/handler_edge_ctrl/create_tunnel_terminator_v2.go, from 1.1.8
+      - failed to send remove terminator response # controller/handler_edge_ctrl/remove_terminator.go
+      - failed to send remove tunnel terminator response # controller/handler_edge_ctrl/remove_tunnel_terminator.go
+      - failed to send update terminator response # controller/handler_edge_ctrl/update_terminator.go
+      - failed to send update tunnel terminator response # controller/handler_edge_ctrl/update_tunnel_terminator.go
+      - failed to marshal sessions removed # controller/handler_edge_ctrl/validate_sessions.go
+      - {text: failed to send validate sessions request, file: controller/handler_edge_ctrl/validate_sessions.go, level: error}
+      - unable to respond to inspect request(%s) # controller/handler_ctrl/inspect.go
+      - unexpected error marshalling response (%s) # controller/handler_ctrl/inspect.go
+      - error marshalling unroute to router for circuit # controller/handler_ctrl/circuit_confirmation.go
+    capture: [routerId, terminatorId, token, error]
+    normal: When a router disconnects.
+    meaning: >-
+      The controller had done what a router asked (usually about terminators) and could not answer. The router asks again;
+      the second time there is nothing left to do.
+
+  - id: destination-exists
+    title: A connection was set up twice
+    category: circuits
+    severity: info
+    program: router
+    attempt: dial a service
+    texts:
+      - destination exists for [%s] # router/handler_ctrl/route.go
+    capture: [circuitId, attempt, binding, destination]
+    normal: Always.
+    meaning: A connection is set up again and its other end already exists; the router goes on.
+
+  - id: idle-circuits-checked
+    title: The router asked whether an idle connection is still in use
+    category: circuits
+    severity: info
+    program: router
+    attempt: carry data
+    texts:
+      - circuit exceeds idle threshold # router/forwarder/scanner.go
+      - sent confirmation for circuits # router/forwarder/scanner.go
+    capture: [circuitId, ctrlId, idleTime, idleThreshold, circuitCount]
+    normal: Always.
+    meaning: >-
+      A connection was idle for a minute; the router asks the controller whether it still exists. Idle connections write
+      this once a minute, at warning level.
+    beside: >-
+      Controller: `received circuit confirmation request` (info). The connection was dead only if `circuit unrouted`
+      follows.
+
+  - id: router-scanner-ended
+    title: The search for dead connections has ended
+    category: circuits
+    severity: info
+    program: router
+    attempt: keep the network in order
+    texts:
+      - scanner disabled # router/forwarder/forwarder.go
+      - {text: exited, file: router/forwarder/faulter.go, level: error}
+      - {text: exited, file: router/forwarder/scanner.go, level: warning}
+    normal: At the router's shutdown; `exited` comes at error level there.
+    meaning: >-
+      The search for dead connections or the report of errors has ended, because the router stops, or because it is
+      disabled in its configuration.
+
+  - id: operator-hung-up
+    was: [router-check-answer-lost]
+    title: Somebody ended a command before it was done
+    category: circuits
+    severity: info
+    program: common
+    attempt: check or watch the network
+    texts:
+      - unexpected error serializing InspectResponse (%s) # controller/handler_mgmt/inspect.go
+      - unexpected error sending InspectResponse (%s) # controller/handler_mgmt/inspect.go
+      - error while closing stream event handler # controller/handler_mgmt/stream_events.go
+      - unexpected error sending StreamEventsEvent (%s) # controller/handler_mgmt/stream_events.go
+      - failure while closing handler # controller/handler_mgmt/stream_events.go
+      - unexpected error unmarshalling ChannelMessage (%s) # controller/handler_mgmt/stream_traces.go
+      - unexpected error sending ChannelMessage (%s) # controller/handler_mgmt/stream_traces.go
+      - unexpected error while closing mgmt channel # controller/handler_mgmt/stream_traces.go
+      - send of router circuit details failed, closing channel # controller/handler_mgmt/validate_circuits.go, from 1.6.3
+      - unexpected error sending response # controller/handler_mgmt/validate_circuits.go, from 1.2.0
+      - unexpected error serializing ValidateControllerDialersResponse # controller/handler_mgmt/validate_controller_dialers.go, from 2.0.0-pre4
+      - unexpected error sending ValidateControllerDialersResponse # controller/handler_mgmt/validate_controller_dialers.go, from 2.0.0-pre4
+      - send of controller dialer detail failed, closing channel # controller/handler_mgmt/validate_controller_dialers.go, from 2.0.0-pre4
+      - send of router edge connections detail failed, closing channel # controller/handler_mgmt/validate_identity_connection_statuses.go, from 1.2.0
+      - send of router data model detail failed, closing channel # controller/handler_mgmt/validate_router_data_model.go, from 1.1.8
+      - unexpected error serializing ValidateRouterDataModelResponse # controller/handler_mgmt/validate_router_data_model.go, from 1.1.8
+      - unexpected error sending ValidateRouterDataModelResponse # controller/handler_mgmt/validate_router_data_model.go, from 1.1.8
+      - send of ert terminators detail failed, closing channel # controller/handler_mgmt/validate_router_ert_terminators.go, from 1.4.0
+      - unexpected error serializing ValidateRouterErtTerminatorsResponse # controller/handler_mgmt/validate_router_ert_terminators.go, from 1.4.0
+      - unexpected error sending ValidateRouterErtTerminatorsResponse # controller/handler_mgmt/validate_router_ert_terminators.go, from 1.4.0
+      - send of link detail failed, closing channel # controller/handler_mgmt/validate_router_links.go, from 0.32.0
+      - unexpected error serializing ValidateRouterLinksResponse # controller/handler_mgmt/validate_router_links.go, from 0.32.0
+      - unexpected error sending ValidateRouterLinksResponse # controller/handler_mgmt/validate_router_links.go, from 0.32.0
+      - send of sdk terminators detail failed, closing channel # controller/handler_mgmt/validate_router_sdk_terminators.go, from 0.33.0
+      - unexpected error serializing ValidateRouterSdkTerminatorsResponse # controller/handler_mgmt/validate_router_sdk_terminators.go, from 0.33.0
+      - unexpected error sending ValidateRouterSdkTerminatorsResponse # controller/handler_mgmt/validate_router_sdk_terminators.go, from 0.33.0
+      - send of terminator detail failed, closing channel # controller/handler_mgmt/validate_terminators.go, from 0.31.1
+      - send of invalid terminator host status failed, closing channel # controller/handler_mgmt/validate_terminators.go, from 1.8.0-pre3
+      - unexpected error serializing ValidateTerminatorsResponse # controller/handler_mgmt/validate_terminators.go, from 0.31.1
+      - unexpected error sending ValidateTerminatorsResponse # controller/handler_mgmt/validate_terminators.go, from 0.31.1
+      - unexpected error serializing InspectResponse # controller/handler_peer_ctrl/inspect.go, router/inspect/inspect.go
+      - unexpected error sending InspectResponse # likewise
+      - could not unmarshal validate data state request # router/state/validate.go, from 1.3.0
+      - failed to send validate router data model response # router/state/validate.go, from 1.3.0
+    capture: [error]
+    normal: Always.
+    meaning: Somebody ran `ziti fabric validate …`, `inspect …` or `stream …` and ended it before the last answer was sent.
+
+  - id: router-news-to-client-not-sent
+    title: A client left before the news reached it
+    category: circuits
+    severity: info
+    program: router
+    attempt: follow the list of services
+    texts:
+      - SubscribeToServiceUpdates received with no identity id # router/xgress_edge/listener.go, from 2.1.0-pre1
+      - failed to marshal ServiceChangeSet snapshot # router/xgress_edge/listener.go, from 2.1.0-pre1
+      - failed to send ServiceChangeSet snapshot # router/xgress_edge/listener.go, from 2.1.0-pre1
+      - failed to marshal full sync ServiceChangeSet # router/xgress_edge/listener.go, from 2.1.0-pre1
+      - failed to send full sync ServiceChangeSet # router/xgress_edge/listener.go, from 2.1.0-pre1
+      - failed to marshal PostureStateChange # router/xgress_edge/listener.go, from 2.1.0-pre1
+      - failed to send PostureStateChange # router/xgress_edge/listener.go, from 2.1.0-pre1
+      - failed to marshal incremental ServiceChangeSet # router/xgress_edge/listener.go, from 2.1.0-pre1
+      - failed to send incremental ServiceChangeSet # router/xgress_edge/listener.go, from 2.1.0-pre1
+      - 'failed to send error: %s' # router/xgress_edge/listener.go, from 1.8.0-pre4
+      - error responding to token update request with success # router/xgress_edge/listener.go, from 1.1.1
+      - {text: ctrl error (%s), file: router/handler_ctrl/toggle_pipe_traces.go}
+      - failed to send response to toggle pipe traces # router/handler_ctrl/toggle_pipe_traces.go
+      - error sending trace error response # router/forwarder/forwarder.go
+      - unable to send trace error response as destination for source not found # router/forwarder/forwarder.go
+      - nil faulter, cannot accept forwarding fault report # router/forwarder/forwarder.go
+    capture: [connId, circuitId, error]
+    normal: Always; a client that connects again gets everything.
+    meaning: >-
+      The router had a message for a client (services, posture state, an answer to a renewed token or to a trace) and the
+      client had left.

@@ -1,0 +1,212 @@
+version: 1
+
+signatures:
+  - id: client-internal-messages
+    title: An internal message of the client was lost
+    category: clients
+    severity: info
+    program: sdk-c
+    texts:
+      - SHOULD NOT BE here hs_state = %s # tlsuv/src/tls_link.c
+      - already closing # tlsuv/src/tlsuv.c
+      - 'openssl read: unexpected err[%s] code[%s]' # tlsuv/src/openssl/engine.c
+      - 'unknown cmd: BIO[%s], cmd[%s], larg[%s]' # tlsuv/src/openssl/engine.c
+      - already loading ztx[%s] # ziti-sdk-c/library/zitilib.c
+      - can not dial in state[%s] # ziti-sdk-c/library/connect.c
+      - connect retry in invalid state # ziti-sdk-c/library/connect.c
+      - data[%s bytes] received in state[%s] # ziti-sdk-c/library/connect.c
+      - did not consume all parsing int # ziti-sdk-c/library/model_support.c
+      - disconnecting from state[%s] # ziti-sdk-c/library/connect.c
+      - dropping expired token iss[%s] # ziti-sdk-c/library/oidc.c
+      - 'dropping unexpected extra data after JSON payload: %s' # ziti-sdk-c/library/ziti_ctrl.c
+      - expected ContentType[%s] # ziti-sdk-c/library/channel.c
+      - in unexpected state[%s] # ziti-sdk-c/library/connect.c
+      - invalid latency probe result ct[%s] # ziti-sdk-c/library/channel.c
+      - invalid message received in state[%s] # ziti-sdk-c/library/connect.c
+      - invalid state, mismatch req->conn[%s] != ch->conn[%s] # ziti-sdk-c/library/channel.c
+      - invalid state, mismatch tls[%s] != ch->connection[%s] # ziti-sdk-c/library/channel.c
+      - 'invalid state: refresh timer is %s' # ziti-sdk-c/library/oidc.c
+      - 'json parse error: %s' # ziti-sdk-c/library/model_support.c
+      - lost hello reply waiter # ziti-sdk-c/library/channel.c
+      - 'parsing[%s] error: unexpected token starting at `%s''' # ziti-sdk-c/library/model_support.c
+      - 'parsing[map] error: unexpected token starting at `%s''' # ziti-sdk-c/library/model_support.c
+      - queue is not empty at shutdown # ziti-sdk-c/library/zitilib/daemon.c
+      - received message without conn_id ct[%s] # ziti-sdk-c/library/channel.c
+      - received unexpected content_type[%s] # ziti-sdk-c/library/connect.c
+      - received unexpected message ct[%s] in Connecting state # ziti-sdk-c/library/channel.c
+      - response info not found, posture check obsolete? id[%s] # ziti-sdk-c/library/posture.c
+      - 'short header metadata: %s' # ziti-sdk-c/library/message.c
+      - should not be here -- possible memory leak # ziti-sdk-c/library/posture.c
+      - 'should not be here: %s' # ziti-sdk-c/library/channel.c
+      - socket %s already connecting/connected # ziti-sdk-c/library/zitilib.c
+      - some handles still active at shutdown # ziti-sdk-c/library/zitilib/daemon.c
+      - 'state check: timer is in the past!' # ziti-sdk-c/library/channel.c
+      - 'state check: timer is too far into the future!' # ziti-sdk-c/library/channel.c
+      - 'state check: timer not active!' # ziti-sdk-c/library/channel.c
+      - 'state check: unexpected callback(%s)!' # ziti-sdk-c/library/channel.c
+      - timeout in unexpected state[%s] # ziti-sdk-c/library/connect.c
+      - unexpected ContentType[%s] # ziti-sdk-c/library/channel.c
+      - unexpected Hello response ct[%s] # ziti-sdk-c/library/channel.c
+      - unexpected JSON token near '%s', expecting object # ziti-sdk-c/library/model_support.c
+      - unexpected connection on bridge socket # ziti-sdk-c/library/zitilib/zl_connect.c
+      - 'unexpected content-type[%s]: %s' # ziti-sdk-c/library/oidc.c
+      - unexpected content_type[%s] # ziti-sdk-c/library/connect.c
+      - 'unexpected error: %s' # ziti-sdk-c/library/ziti_src.c
+      - 'unexpected msg for in state[%s]: %s' # ziti-sdk-c/library/connect.c
+      - unexpected msg[%s] for bound conn[%s] # ziti-sdk-c/library/bind.c
+      - unexpected token, array as expected # ziti-sdk-c/library/model_support.c
+      - 'unexpected token: object as expected, received %s' # ziti-sdk-c/library/model_support.c
+      - unexspected JSON token near '%s', expecting object # ziti-sdk-c/library/model_support.c
+      - unhandled error on_data [%s/%s] # ziti-sdk-c/library/channel.c
+      - unhandled escape seq '\%s' # ziti-sdk-c/library/model_support.c
+      - unknown auth query type[%s] # ziti-sdk-c/library/oidc.c
+      - unknown posture query type for id[%s] # ziti-sdk-c/library/posture.c
+      - 'unknown socket type fd[%s]: %s(%s)' # ziti-sdk-c/library/zitilib.c
+      - 'unsupported address family: %s' # ziti-sdk-c/library/zitilib/zl_connect.c
+      - unsupported content type [%s] # ziti-sdk-c/library/channel.c
+      - unsupported fd type # ziti-sdk-c/library/conn_bridge.c
+      - unsupported input fd type # ziti-sdk-c/library/conn_bridge.c
+      - unsupported mod[%s] for field[%s] # ziti-sdk-c/library/model_support.c
+      - unsupported output fd type # ziti-sdk-c/library/conn_bridge.c
+      - 'unsupported socket type: %s' # ziti-sdk-c/library/zitilib/zl_connect.c
+      - ztx disabled, posture check obsolete id[%s] # ziti-sdk-c/library/posture.c
+      - 'WTF: accounting error' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
+      - failed to create file %s%s%s.json, The length of the file name is longer than %s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
+      - failed to create file %s/%s.json, The length of the file name is longer than %s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
+      - 'failed to parse json command: %s, received[%s]' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
+      - 'failed to send command response: handle is closing' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ipc_cmd.c
+      - no method to initiate tunnel reader, maybe it's ok # ziti-tunnel-sdk-c/lib/ziti-tunnel/ziti_tunnel.c
+      - not sure why status is %s # ziti-tunnel-sdk-c/lib/ziti-tunnel/ziti_tunnel.c
+      - null handle or io_ctx # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
+      - null intercept_ctx # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c
+      - null service_ctx # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
+      - null service_name # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
+      - null tunneler io context # ziti-tunnel-sdk-c/lib/ziti-tunnel/ziti_tunnel.c
+      - 'pcap: OOM dropping frame of %s bytes' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/pcap.c
+      - 'pcap: OOM dropping frame of %s bytes on ''%s''' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/pcap_common.c
+      - 'something bad had happened: incorrect context' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
+      - 'tap: OOM dropping frame of %s bytes' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tap.c
+      - 'unexpected API event: new_ctrl_address is missing' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
+      - 'unexpected config event: config is missing' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
+      - unexpected uv handle type %s # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
+      - unexpected ziti_intercept.cfg_type[%s] # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c
+      - 'unhandled event received: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
+      - unhandled event type[%s] # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
+      - unhandled response type[%s] # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c
+      - unknown ziti_address type %s # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
+      - ziti context already loaded for %s # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
+      - 'unhandled auth event %s' # ziti-sdk-c/library/ziti.c
+      - 'attempted write after ziti_close_write()' # ziti-sdk-c/library/connect.c
+      - 'unhandled error on_data [%s]' # ziti-sdk-c/library/channel.c
+      - 'cannot configure while another request is in progress' # ziti-sdk-c/library/oidc.c
+      - 'received unexpected message ct[%s] in %s state' # ziti-sdk-c/library/channel.c
+      - 'invalid state, mismatch %s' # ziti-sdk-c/library/channel.c
+      - 'attempt to send body for inactive request' # tlsuv/src/http.c
+      - 'received %s bytes without active request' # tlsuv/src/http.c
+      - 'src connected for client in state[%s]' # tlsuv/src/http.c
+      - 'unexpected handshake status[%s]' # tlsuv/src/http.c
+    meaning: >-
+      The client met an internal state that it did not expect, usually because a connection ended at that moment, and went
+      on. If something does not work, another line says so.
+
+  - id: client-connection-not-made
+    title: The client cannot open a connection
+    category: clients
+    severity: warning
+    program: sdk-c
+    attempt: call the controller's API
+    texts:
+      - 'connect failed: %s(%s)' # tlsuv/src/tcp_src.c
+      - 'failed to connect: %s(%s)' # tlsuv/src/http.c
+      - 'failed connect: %s/%s' # tlsuv/src/connector.c
+      - 'connection error before active request could complete %s (%s)' # tlsuv/src/http.c
+      - 'error[%s/%s] before active request[%s %s] could complete' # tlsuv/src/http.c
+      - 'ztx[%s] failed to get session from ctrl[%s] CONTROLLER_UNAVAILABLE[%s] %s' # ziti-sdk-c/library/ziti.c, until 0.26
+      - 'failed to login: CONTROLLER_UNAVAILABLE[%s](%s)' # ziti-sdk-c/library/ziti.c, until 0.20
+      - 'failed to get controller version from %s' # ziti-sdk-c/library/ziti.c, until 0.20
+    harmless:
+      - {works: 5m}
+      - {lasts: 2m}
+    meaning: >-
+      A call to a controller found no connection, or lost it. Open connections to services go on; logins and new services wait.
+    causes:
+      - cause: this machine has no network, or its DNS server does not answer
+        check: getent hosts HOST
+      - cause: the controller is not running, or was moved to another address
+    steps:
+      - do: See whether the controller's name and port can be reached from this machine.
+        command: nc -vz {.host} {.port}
+        machine: on the client
+
+  - id: client-identity-files-unusable
+    title: An identity's files cannot be used
+    category: clients
+    severity: error
+    program: sdk-c
+    attempt: load an identity
+    texts:
+      - 'ziti_context_init failed: %s' # ziti-tunnel-sdk-c/lib
+      - 'ziti_context_set_options failed: %s' # ziti-tunnel-sdk-c/lib
+      - 'failed to init identity context: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel
+      - 'unable to parse ''%s'' as ziti_config' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel
+      - 'invalid CA bundle reference[%s' # ziti-sdk-c/library/ziti.c
+      - 'failed to open identity file %s: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel
+      - 'no certificate matching the private key was found' # tlsuv/src/openssl/engine.c
+      - 'failed to find leaf certificate matching private key' # tlsuv/src/openssl/engine.c
+      - 'cert/key mismatch' # tlsuv/src/win32crypto/engine.c
+      - 'failed to load certs from [%s]' # tlsuv/src/openssl/engine.c
+      - 'cert bundle[%s] is not a regular file' # tlsuv/src/openssl/engine.c
+      - 'failed to parse private key info: %s' # tlsuv/src/win32crypto/keys.c
+    meaning: The identity file, or a certificate or key that it names, is missing, damaged or does not belong to the others.
+    causes:
+      - cause: the enrolment was interrupted and left an empty or half a file
+        check: ls -l IDENTITY.json
+      - cause: the file was moved, and names certificate and key by their old paths
+      - cause: the certificate was replaced without its key
+    steps:
+      - do: See whether the identity file is complete, and which files it names.
+        command: ls -l {.identity}.json
+        machine: on the client
+      - do: If it is damaged, make a new enrolment token for this identity and enrol it again.
+        command: ziti edge create enrollment ott {.identity} -o new.jwt
+        machine: where you are logged in
+
+  - id: client-refused-with-reason
+    was: [client-dial-refused]
+    title: The connection was refused
+    category: clients
+    severity: error
+    program: sdk-c
+    attempt: dial a service
+    texts:
+      - 'failed to connect, reason=%s' # ziti-sdk-c/library/connect.c
+      - 'failed to %s, reason=%s' # ziti-sdk-c/library/connect.c, until 0.30
+      - 'failed to bind [%s/%s]' # ziti-sdk-c/library/connect.c, until 0.30
+    capture: [ctx, connId]
+    harmless:
+      - {lasts: 5m}
+    meaning: The router or the hosting side refused the connection; the words after `reason=` are theirs.
+    causes:
+      - cause: the host of the service could not reach the server behind it
+        check: the host's log of the same moment
+      - cause: the service is hosted nowhere, or not for this identity
+        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
+    steps:
+      - do: Read the words after `reason=`, and look at the same moment in the log of the service's host.
+        machine: on the host of the service
+
+  - id: client-out-of-memory
+    title: The client has no memory left
+    category: clients
+    severity: critical
+    program: sdk-c
+    attempt: run a tunneler
+    texts:
+      - 'failed to allocate %s bytes. Prepare for crash' # ziti-sdk-c/library/utils.c
+      - 'OOM dropping frame of %s bytes' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver
+    meaning: The system gave the program no more memory. It crashes next, or loses packets.
+    steps:
+      - do: See which programs use the memory.
+        command: ps aux --sort=-rss | head
+        machine: on the client
+      - do: If it is this program, and it grows from day to day, update it to a current release.

@@ -1,0 +1,38 @@
+package format
+
+import (
+	"strings"
+
+	"github.com/tidwall/gjson"
+
+	"zlog/internal/event"
+)
+
+// Answer is what the controller's API answers to a request that failed, as curl shows it. Elsewhere it stands in what a client says.
+//
+//	{"error":{"code":"UNAUTHORIZED","message":"The request could not be completed. …","requestId":"ZKbeZ8mnE"},"meta":{…}}
+var Answer = Format{Name: "api-answer", Begins: "{", Cut: cutAnswer, Loud: []string{`{"error":{`, `{"error": {`},
+	Read: func(ev *event.Event, line, more string) string {
+		ev.Level, ev.File = event.LevelError, "cmd" // who asked is told what to do
+		gjson.Get(line, "error").ForEach(func(key, value gjson.Result) bool {
+			cause := value.Get("message")
+			switch {
+			case key.Str == "message":
+				ev.Msg = value.String()
+			case key.Str == "causeMessage":
+				ev.Add("error", value.String())
+			case cause.Exists():
+				ev.Add("error", cause.String())
+			default:
+				ev.Add(key.Str, value.String())
+			}
+			return true
+		})
+		return more
+	}}
+
+func cutAnswer(line string) (h Head, ok bool) {
+	rest, ok := strings.CutPrefix(line, `{"error":`)
+	return h, ok && strings.HasPrefix(strings.TrimLeft(rest, " "), "{") && // scripts print it with blanks
+		strings.Contains(line, `"code":`) && strings.Contains(line, `"message":`) && strings.Contains(line, `"requestId":`)
+}

@@ -1,0 +1,91 @@
+package format
+
+import (
+	"strings"
+	"unicode/utf8"
+
+	"zlog/internal/event"
+)
+
+// Hclog is how raft writes its own lines:
+//
+//	2026-11-22T19:22:42.208Z [INFO]  raft: election won: term=2 tally=1
+var Hclog = Format{Name: "hclog", Begins: digits, Cut: cutHclog, Read: readHclog, Loud: []string{"[WARN] ", "[ERROR] "}}
+
+func cutHclog(line string) (h Head, ok bool) {
+	if len(line) < 28 || line[10] != 'T' {
+		return h, false
+	}
+	h.Time, line, _ = strings.Cut(line[:min(len(line), 48)], " ")
+	word, rest, ok := strings.Cut(strings.TrimPrefix(line, "["), "]")
+	if !ok || line[0] != '[' || rest == "" || rest[0] != ' ' || strings.LastIndexAny(h.Time, "Z+-") < len("2026-11-22T") { // it has a zone
+		return h, false
+	}
+	switch word {
+	case "TRACE", "DEBUG", "INFO", "WARN", "ERROR":
+		h.Level, h.End = event.ParseLevel(word), len(h.Time)+len(" [")+len(word)+len("]")
+		return h, true
+	}
+	return h, false
+}
+
+// readHclog reads "stamp [LEVEL]  module: msg: k=v k2="v 2"". The module is optional and becomes the field
+// @module, its name in hclog's JSON.
+func readHclog(ev *event.Event, s, more string) string {
+	h, _ := cutHclog(s)
+	ev.Level, s = h.Level, strings.TrimLeft(s[h.End:], " ")
+	if module, rest, ok := strings.Cut(s, ": "); ok && IsWord(module) && !pairs(ev, rest, false) {
+		ev.Add("@module", module)
+		s = rest
+	}
+	ev.Msg = strings.TrimSuffix(s, ":")
+	from := 0
+	for range 64 { // each try may read to the end of the line
+		i := strings.Index(s[from:], ": ")
+		if i < 0 {
+			break
+		}
+		from += i
+		if pairs(ev, s[from+2:], true) {
+			ev.Msg = s[:from]
+			break
+		}
+		from += 2
+	}
+	return belowValues(ev, more)
+}
+
+// belowValues reads the values of several lines that hclog, and the log of zrok's commands, print below a record, and gives what else is
+// there:
+//
+//	error=
+//	| not found
+//	| name must be unique
+func belowValues(ev *event.Event, s string) (rest string) {
+	var key string
+	var value []string
+	end := func() {
+		if key != "" {
+			ev.Add(key, strings.Join(value, "\n"))
+		}
+		key, value = "", nil
+	}
+	defer end()
+	for s != "" {
+		line, after, _ := strings.Cut(s, "\n")
+		text := strings.TrimSpace(line)
+		name, isKey := strings.CutSuffix(text, "=")
+		bar, size := utf8.DecodeRuneInString(text)
+		switch {
+		case key != "" && (bar == '|' || bar == '│'):
+			value = append(value, strings.TrimPrefix(text[size:], " "))
+		case isKey && IsWord(name):
+			end()
+			key = name
+		default:
+			return s
+		}
+		s = after
+	}
+	return ""
+}

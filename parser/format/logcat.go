@@ -1,0 +1,93 @@
+package format
+
+import (
+	"strings"
+
+	"zlog/internal/event"
+)
+
+// Logcat is Android's log, as adb logcat prints it with -v threadtime and with -v time:
+//
+//	11-22 19:32:09.476  7181  7205 E ziti-sdk:ziti.c:17 version_cb(): text
+//	11-22 19:32:09.476 E/ziti-sdk:ziti.c:17 version_cb()( 7181): text
+//
+// -v year and -v zone add to the time, and -v uid puts the user before the process. Each line of a message has the same head.
+//
+// The C SDK gives the place in its source as the tag. What a program writes to its standard output has a whole line of its own as text:
+//
+//	11-22 19:32:09.476  7181  7205 I stdout  : [       10.220]   ERROR ziti-sdk:ziti.c:17 version_cb() text
+var Logcat = Format{Name: "logcat", Begins: digits, Cut: cutLogcat, Read: readLogcat, Loud: []string{" W", " E", " F", " W/", " E/", " F/"}}
+
+func cutLogcat(line string) (h Head, ok bool) {
+	if len(line) < len("11-22 19:32:09.476") || line[2] != '-' && line[4] != '-' {
+		return h, false
+	}
+	date, rest, _ := strings.Cut(line, " ")
+	clock, rest, _ := strings.Cut(rest, " ")
+	if !numbers(date, "-") || !numbers(clock, ":.") || strings.Count(clock, ":") != 2 {
+		return h, false
+	}
+	h.Time = line[:len(date)+1+len(clock)]
+	if strings.HasPrefix(rest, "+") || strings.HasPrefix(rest, "-") {
+		var zone string
+		zone, rest, _ = strings.Cut(rest, " ")
+		h.Time = line[:len(h.Time)+1+len(zone)]
+	}
+	text := ""
+	if len(rest) > 2 && rest[1] == '/' {
+		var head string
+		head, text, ok = strings.Cut(rest[2:], "):")
+		open := strings.LastIndexByte(head, '(')
+		if !ok || open < 0 || !numbers(head[open+1:], " :") {
+			return h, false
+		}
+		h.Level, ok = letter(rest[:1])
+		h.Tag, h.Process, text = head[:open], head[open+1:], strings.TrimPrefix(text, " ")
+		h.Process = strings.TrimLeft(h.Process[strings.IndexByte(h.Process, ':')+1:], " ")
+	} else {
+		var thread, word string
+		for range 4 { // a user, the process, its thread, the level
+			h.Process, thread = thread, word
+			word, rest, _ = strings.Cut(strings.TrimLeft(rest, " "), " ")
+			h.Level, ok = letter(word)
+			if ok = ok && numbers(h.Process, "") && numbers(thread, ""); ok {
+				break
+			}
+		}
+		if !ok {
+			return h, false
+		}
+		if h.Tag, text, ok = strings.Cut(rest, ": "); !ok { // a message without a text
+			h.Tag, ok = strings.CutSuffix(rest, ":")
+		}
+	}
+	h.Tag, h.End = strings.TrimRight(h.Tag, " "), len(line)-len(text)
+	return h, ok && !strings.HasPrefix(text, `{"`) // which is a record of its own
+}
+
+// letter reads a level as logcat has it.
+func letter(s string) (event.Level, bool) {
+	if len(s) != 1 || strings.IndexByte("VDIWEF", s[0]) < 0 {
+		return event.LevelUnknown, false
+	}
+	if s == "F" {
+		return event.LevelFatal, true
+	}
+	return levelOf(s)
+}
+
+// readLogcat reads the lines of a message.
+func readLogcat(ev *event.Event, s, more string) string {
+	h, _ := cutLogcat(s)
+	ev.Level, ev.Msg = h.Level, s[h.End:]
+	if inner, ok := cutClient(ev.Msg); ok && inner.timed() {
+		return readClient(ev, ev.Msg, "")
+	}
+	if place, function, _ := strings.Cut(h.Tag, " "); IsPlace(place) {
+		readPlace(ev, place)
+		ev.Func, _, _ = strings.Cut(function, "(")
+	} else if h.Tag != "" {
+		ev.Add("@module", h.Tag)
+	}
+	return strings.TrimPrefix(strings.ReplaceAll("\n"+more, "\n"+s[:h.End], "\n"), "\n")
+}

@@ -1,0 +1,81 @@
+package format
+
+import (
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"zlog/internal/event"
+)
+
+// pairs tells whether s is nothing but k=v pairs, and if so and keep is set, adds them.
+func pairs(ev *event.Event, s string, keep bool) bool {
+	before := len(ev.Fields)
+	for s != "" {
+		key, value, rest, ok := pair(s)
+		if !ok || !isKey(key) {
+			ev.Fields = ev.Fields[:before]
+			return false
+		}
+		if keep {
+			ev.Add(key, value)
+		}
+		s = strings.TrimLeft(rest, " ")
+	}
+	return keep == (len(ev.Fields) > before) || !keep
+}
+
+// pair cuts the next key=value off s.
+func pair(s string) (key, value, rest string, ok bool) {
+	s = strings.TrimLeft(s, " ")
+	if q, err := strconv.QuotedPrefix(s); err == nil && strings.HasPrefix(s[len(q):], "=") && q[0] == '"' {
+		key, _ = strconv.Unquote(q)
+		s = s[len(q)+1:]
+	} else {
+		key, s, ok = strings.Cut(s, "=")
+		if !ok {
+			return "", "", "", false
+		}
+	}
+	if key == "" {
+		return "", "", "", false
+	}
+	if strings.HasPrefix(s, `"`) {
+		if q, err := strconv.QuotedPrefix(s); err == nil {
+			return key, unquote(q), s[len(q):], true
+		}
+	}
+	value, rest, _ = strings.Cut(s, " ")
+	return key, value, rest, true
+}
+
+// unquote is strconv.Unquote for a text that strconv.QuotedPrefix gave: few have escapes.
+func unquote(q string) string {
+	if text := q[1 : len(q)-1]; strings.IndexByte(text, '\\') < 0 && utf8.ValidString(text) {
+		return text
+	}
+	text, _ := strconv.Unquote(q)
+	return text
+}
+
+// isKey: up to three words, such as last-index and "backoff time".
+func isKey(s string) bool {
+	words := 0
+	for w := range strings.SplitSeq(s, " ") {
+		if words++; words > 3 || !IsWord(w) {
+			return false
+		}
+	}
+	return true
+}
+
+// IsWord says whether a text is of letters, digits and - _ . @ / alone.
+func IsWord(s string) bool {
+	for i := range len(s) {
+		c := s[i]
+		if (c < '0' || c > '9') && (c|0x20 < 'a' || c|0x20 > 'z') && !strings.ContainsRune("-_.@/", rune(c)) {
+			return false
+		}
+	}
+	return s != ""
+}

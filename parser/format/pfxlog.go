@@ -1,0 +1,177 @@
+package format
+
+import (
+	"strings"
+
+	"zlog/internal/event"
+)
+
+// Pfxlog is pfxlog's pretty form (formatter.go of pfxlog v0.6):
+//
+//	[71611.203] WARNING ziti/controller/config.(*EdgeConfig).loadApiSection: [edge.api…] defaulted to 30m0s
+//	[   0.001]    INFO …            since the start of the process
+//	[2024-07-01 17:58:45.816]   ERROR …
+var Pfxlog = Format{Name: "pfxlog-text", Begins: "[", Read: readPfxlog, Midnight: true, Open: isOpen, Loud: loudWords,
+	Cut: func(line string) (Head, bool) {
+		h, word, ok := cutBracketed(line)
+		return h, ok && !isClient(word, h.Time, line[h.End:])
+	}}
+
+var loudWords = []string{" WARNING", " ERROR", " FATAL", " PANIC"}
+
+// cutBracketed reads a time in brackets, and the word for the level behind it.
+func cutBracketed(line string) (h Head, word string, ok bool) {
+	end := strings.IndexByte(line[:min(len(line), 48)], ']')
+	if end < 2 || line[0] != '[' {
+		return h, "", false
+	}
+	from := end + 1
+	for from < len(line) && line[from] == ' ' {
+		from++
+	}
+	h.End = from
+	for h.End < len(line) && line[h.End] >= 'A' && line[h.End] <= 'Z' {
+		h.End++
+	}
+	if h.End == len(line) || line[h.End] != ' ' && line[h.End] != '\t' {
+		return Head{}, "", false
+	}
+	h.Time, word = line[1:end], line[from:h.End]
+	h.Level, ok = levelOf(word)
+	return h, word, ok && (strings.IndexByte(h.Time, '.') > 0 || strings.IndexByte(h.Time, ':') > 0)
+}
+
+// levelOf gives the level that a word stands for as pfxlog prints it, or as the clients do, and whether it is one.
+func levelOf(word string) (event.Level, bool) {
+	switch word {
+	case "INFO", "I":
+		return event.LevelInfo, true
+	case "DEBUG", "VERBOSE", "D", "V":
+		return event.LevelDebug, true
+	case "WARNING", "WARN", "W":
+		return event.LevelWarning, true
+	case "ERROR", "E":
+		return event.LevelError, true
+	case "TRACE", "T":
+		return event.LevelTrace, true
+	case "FATAL", "WTF":
+		return event.LevelFatal, true
+	case "PANIC":
+		return event.LevelPanic, true
+	case "NONE", "UNKNOWN", "N":
+		return event.LevelUnknown, true
+	}
+	return event.LevelUnknown, false
+}
+
+// readPfxlog reads [stamp] LEVEL func |channels| [context]: {k=[v] k2=[v2]} msg, all but stamp and level optional.
+func readPfxlog(ev *event.Event, s, more string) string {
+	readPretty(ev, s)
+	if more != "" && strings.HasPrefix(ev.Msg, "{") { // a value holds a line feed
+		ev.Func, ev.Fields = "", ev.Fields[:0]
+		readPretty(ev, s+"\n"+more)
+		return ""
+	}
+	return more
+}
+
+func readPretty(ev *event.Event, s string) {
+	h, _, _ := cutBracketed(s)
+	ev.Level, s = h.Level, strings.TrimPrefix(s[h.End:], " ")
+	full := s
+	if i := strings.IndexAny(s, " :"); i >= 0 {
+		ev.Func, s = s[:i], s[i:]
+	}
+	if rest, ok := strings.CutPrefix(s, " |"); ok {
+		if channels, after, ok := strings.Cut(rest, "|"); ok {
+			ev.Add("_channels", channels)
+			s = after
+		}
+	}
+	if rest, ok := strings.CutPrefix(s, " ["); ok {
+		if context, after, ok := strings.Cut(rest, "]: "); ok {
+			ev.Add("_context", context)
+			s = ": " + after
+		}
+	}
+	msg, ok := strings.CutPrefix(s, ":")
+	if !ok {
+		ev.Func, ev.Fields, ev.Msg = "", ev.Fields[:0], full
+		return
+	}
+	ev.Msg = bracketed(ev, strings.TrimPrefix(msg, " "))
+}
+
+// isOpen says whether the fields go on in the next line, because a value holds a line feed.
+func isOpen(text string) bool {
+	_, fields, ok := strings.Cut(text, ": {")
+	if !ok || strings.IndexByte(fields, '=') < 0 {
+		return false
+	}
+	var ev event.Event
+	fields = text[len(text)-len(fields)-1:]
+	return bracketed(&ev, fields) == fields && len(ev.Fields) == 0
+}
+
+// bracketed reads {k=[v] k2=[v2]} and gives what follows. Values may hold brackets (servers=[[[]]]); if they do not
+// balance, a value ends where the next key or the end of the fields looks like it.
+func bracketed(ev *event.Event, s string) string {
+	if !strings.HasPrefix(s, "{") {
+		return s
+	}
+	before := len(ev.Fields)
+	for rest := s[1:]; ; {
+		key, after, ok := strings.Cut(rest, "=[")
+		if !ok || key == "" || len(key) > 128 || strings.ContainsAny(key, "[]{}=") {
+			break
+		}
+		end := valueEnd(after, true)
+		if end < 0 {
+			end = valueEnd(after, false)
+		}
+		if end < 0 {
+			break
+		}
+		ev.Add(key, after[:end])
+		rest = after[end+1:]
+		if strings.HasPrefix(rest, "}") {
+			return strings.TrimPrefix(rest[1:], " ")
+		}
+		rest = rest[1:]
+	}
+	ev.Fields = ev.Fields[:before]
+	return s
+}
+
+// valueEnd finds the bracket that ends a value: the one before "}" or before " key=[".
+func valueEnd(s string, balanced bool) int {
+	depth := 0
+	for i := 0; i < len(s); i++ {
+		switch s[i] {
+		case '[':
+			depth++
+		case ']':
+			if balanced && depth > 0 {
+				depth--
+				continue
+			}
+			next := s[i+1:]
+			if next == "}" || strings.HasPrefix(next, "} ") || nextKey(next) {
+				return i
+			}
+			if balanced {
+				return -1
+			}
+		}
+	}
+	return -1
+}
+
+// nextKey: s goes on with " key=[".
+func nextKey(s string) bool {
+	if !strings.HasPrefix(s, " ") {
+		return false
+	}
+	end := strings.IndexAny(s[:min(len(s), 128)], "=[]{}")
+	return end > 1 && strings.HasPrefix(s[end:], "=[")
+}

@@ -1,0 +1,84 @@
+package format
+
+import (
+	"strings"
+
+	"github.com/tidwall/gjson"
+
+	"zlog/internal/event"
+)
+
+// Winston is what BrowZer writes, by way of winston. Many programs use that; the version behind the time is BrowZer's.
+//
+//	{"level":"info","message":"attached controller version","timestamp":"2026-11-22T19:32:09.976Z","version":"0.80.0"}
+var Winston = Format{Name: "winston", Begins: "{", Cut: cutWinston, Read: readWinston}
+
+// WinstonEnd is how it writes what ends the program:
+//
+//	2026-11-22T19:32:13.976Z error: uncaughtException: read ECONNRESET
+var WinstonEnd = Format{Name: Winston.Name, Begins: digits, Cut: cutWinstonEnd, Loud: []string{"Z error: "},
+	Read: func(ev *event.Event, line, more string) string {
+		h, _ := cutWinstonEnd(line)
+		ev.Level, ev.Msg = h.Level, line[h.End+len(": "):]
+		return more
+	},
+	Open: func(text string) bool { // an exception is said twice
+		return !strings.Contains(text, "\n")
+	},
+}
+
+const winstonTime = len("2026-11-22T19:32:13.976Z")
+
+func winstonLevel(s string) (event.Level, bool) {
+	switch s {
+	case "http", "verbose":
+		return event.LevelDebug, true
+	case "silly":
+		return event.LevelTrace, true
+	case "error", "warn", "info", "debug":
+		return event.ParseLevel(s), true
+	}
+	return event.LevelUnknown, false
+}
+
+// cutWinston looks for the keys, which are sorted.
+func cutWinston(line string) (h Head, ok bool) {
+	before, rest, _ := strings.Cut(line, `"level":"`)
+	level, _, _ := strings.Cut(rest[:min(len(rest), 16)], `"`)
+	if !strings.HasPrefix(line, `{"`) || !strings.HasPrefix(rest[len(level):], `","message":"`) {
+		return h, false
+	}
+	h.Level, ok = winstonLevel(level)
+	h.End = len(before) + len(`"level":"`) + len(level)
+	_, at, found := strings.Cut(rest, `","timestamp":"`)
+	if !ok || !found || len(at) <= winstonTime || !strings.HasPrefix(at[winstonTime:], `","version":"`) {
+		return h, false
+	}
+	h.Time = at[:winstonTime]
+	return h, true
+}
+
+func cutWinstonEnd(line string) (h Head, ok bool) {
+	if len(line) < winstonTime {
+		return h, false
+	}
+	said := line[winstonTime:]
+	h.Time, h.Level, h.End = line[:winstonTime], event.LevelError, winstonTime+len(" error")
+	return h, strings.HasPrefix(said, " error: uncaughtException: ") || strings.HasPrefix(said, " error: unhandledRejection: ")
+}
+
+func readWinston(ev *event.Event, line, more string) string {
+	gjson.Parse(line).ForEach(func(key, value gjson.Result) bool {
+		switch key.Str {
+		case "level":
+			ev.Level, _ = winstonLevel(value.Str)
+		case "message":
+			ev.Msg = value.String()
+		case "timestamp":
+		default:
+			ev.Add(key.Str, value.String())
+		}
+		return true
+	})
+	return more
+}
