@@ -240,64 +240,22 @@ func (t *telling) look(sv *solver) {
 	}
 	slices.SortStableFunc(t.all, func(a, b *event.Match) int { return a.At.Compare(b.At) })
 	if len(t.all) > 0 {
-		last := t.all[len(t.all)-1]
-		t.reason = t.set.reasonOf(t.Signature, cmp.Or(last.Capture("error"), last.Text))
+		t.findReason()
 	}
 }
 
-// diagnosis makes the finding.
+// diagnosis builds the finding: its text, evidence, nodes and times.
 func (t *telling) diagnosis(sv *solver) diagnosis.Diagnosis {
-	last := t.all[len(t.all)-1]
-	value := last.Capture
-	if t.stack != nil {
-		value = func(name string) string { return cmp.Or(last.Capture(name), t.stack.Capture(name)) }
-	}
-	m := t.set.meaning(t.Signature, t.reason, last.Text, value)
-	d := diagnosis.Diagnosis{ID: t.ID, Title: m.Title, Role: diagnosis.Contributing, Severity: t.Severity, Confidence: diagnosis.Likely,
-		Summary: m.What, Cause: because(m.Causes), Remediation: append([]diagnosis.Step{}, m.Steps...), Confirm: []diagnosis.Confirm{},
-		Rivals: []diagnosis.Rival{}, Explains: []string{}, References: append([]string{}, m.References...), Nodes: []string{},
-		Defect: t.Defect.Known()}
-	if len(m.Steps) == 0 && m.Remedy != "" {
-		d.Remediation = append(d.Remediation, diagnosis.Step{Do: m.Remedy})
-	}
-	for _, c := range m.Causes {
-		if c.Check != "" {
-			d.Rivals = append(d.Rivals, diagnosis.Rival{Cause: capital(c.Cause), Tell: c.Check})
-		}
-	}
-	seen := map[string]bool{}
+	d := t.describe(sv)
+	d.Nodes = []string{}
 	for _, m := range t.all {
 		d.Count += m.Count
-		if !seen[m.Node] {
-			seen[m.Node] = true
-			d.Nodes = append(d.Nodes, m.Node)
-		}
+		d.Nodes = append(d.Nodes, m.Node)
 	}
 	slices.Sort(d.Nodes)
+	d.Nodes = slices.Compact(d.Nodes)
 	d.Evidence = t.set.evidence(t.all, nil)
-	d.First, d.Last = diagnosis.Time{Time: t.all[0].At}, diagnosis.Time{Time: last.LastAt}
+	d.First, d.Last = diagnosis.Time{Time: t.all[0].At}, diagnosis.Time{Time: t.all[len(t.all)-1].LastAt}
 	d.Happened(t.places...)
-	if version := sv.nodes[last.Node].Version; t.Defect != nil && t.Defect.not(version) {
-		t.Defect.deny(&d, version)
-	} else if t.Defect != nil {
-		t.Defect.tell(&d, version)
-	}
-	if t.defect != nil {
-		t.suspect(&d, sv.nodes[last.Node].Version)
-	} else {
-		t.mention(&d)
-	}
 	return d
-}
-
-// because tells the most frequent causes in one sentence.
-func because(causes []Cause) string {
-	var out []string
-	for _, c := range causes[:min(len(causes), 3)] {
-		out = append(out, strings.TrimSuffix(c.Cause, "."))
-	}
-	if len(out) == 0 {
-		return ""
-	}
-	return "Most often: " + strings.Join(out, "; or ") + "."
 }
