@@ -41,6 +41,13 @@ type Result struct {
 	Asked         Question     `json:"asked"`
 	Timeline      Timeline     `json:"timeline"`
 	Redaction     *Redaction   `json:"redaction,omitempty"` // nil if nothing was asked to be taken out
+
+	// Excerpt is set if the input is too short or too filtered to show whether a symptom stopped.
+	Excerpt *Excerpt `json:"excerpt,omitempty"`
+	// Inconclusive lists the warnings and errors of an excerpt that may be harmless or a symptom of a fault, the most
+	// significant first. It is empty if there is a problem to report. Summary says what a message means, Cause when it
+	// is harmless, and Remediation which logs would settle it.
+	Inconclusive []Diagnosis `json:"inconclusive,omitempty"`
 }
 
 // Tool says which zlog and which rules made a report.
@@ -232,6 +239,9 @@ type Diagnosis struct {
 	Occurrences []Occurrence `json:"occurrences,omitempty"`
 	Cluster     string       `json:"cluster,omitempty"` // name of the one in Result.Clusters
 	Defect      *Defect      `json:"defect,omitempty"`  // of OpenZiti, where it is a known one
+
+	// Caveat explains why an excerpt supports the finding only as a possibility.
+	Caveat string `json:"caveat,omitempty"`
 }
 
 // Status says whether what a diagnosis tells still goes on when the logs end.
@@ -416,9 +426,11 @@ func (r *Result) TurnLines() {
 
 // Cites visits each line that a result names.
 func (r *Result) Cites(visit func(source *string, line *int)) {
-	for i := range r.Diagnoses {
-		for j := range r.Diagnoses[i].Evidence {
-			visit(&r.Diagnoses[i].Evidence[j].Source, &r.Diagnoses[i].Evidence[j].Line)
+	for _, list := range [][]Diagnosis{r.Diagnoses, r.Inconclusive} {
+		for i := range list {
+			for j := range list[i].Evidence {
+				visit(&list[i].Evidence[j].Source, &list[i].Evidence[j].Line)
+			}
 		}
 	}
 	for i := range r.Story {
