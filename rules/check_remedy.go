@@ -22,6 +22,7 @@ func (c *checker) recipes() {
 // todos checks a list of things to do.
 func (c *checker) todos(p position, id, key string, list []Todo) {
 	for _, t := range list {
+		c.guard(p, id, t.If, t.Stage)
 		if _, ok := ParseRange(t.Versions); !ok {
 			c.fail(p, id, "%s: versions %q: want comparisons such as \">=1.2 <2.1\"", key, t.Versions)
 		}

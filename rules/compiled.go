@@ -26,6 +26,7 @@ type compiled struct {
 	Repeated   repeated
 	Told       toldValues
 	Installed  installed
+	Clues      clues
 	Attempts   []*Attempt
 	Reasons    []*Reason
 }
@@ -58,7 +59,7 @@ func (s *Set) Compile(sum string) []byte {
 		r := s.recipes[id]
 		c.Recipes = append(c.Recipes, placed[Recipe]{*r, r.pos.file, r.pos.line, r.pos.col})
 	}
-	c.Repeated, c.Told, c.Installed = s.repeated, s.told, s.installed
+	c.Repeated, c.Told, c.Installed, c.Clues = s.repeated, s.told, s.installed, s.clues
 	for _, name := range sortedKeys(s.programs) {
 		c.Programs = append(c.Programs, Term{name, strings.Join(s.programs[name], " ")})
 	}
@@ -85,7 +86,7 @@ func LoadOnto(data, sum string, files []File, facts []string) (*Set, error) {
 	var c compiled
 	types.make(reflect.TypeFor[compiled]()).read(&u, reflect.ValueOf(&c).Elem())
 	s := newSet()
-	s.Files = c.Files
+	s.Files, s.precompiled = c.Files, true
 	for _, f := range c.Files {
 		s.builtin[f] = true
 	}
@@ -128,7 +129,7 @@ func LoadOnto(data, sum string, files []File, facts []string) (*Set, error) {
 	for _, p := range c.Programs {
 		s.programs[p.Name] = strings.Fields(p.Of)
 	}
-	s.repeated, s.told, s.installed = c.Repeated, c.Told, c.Installed
+	s.repeated, s.told, s.installed, s.clues = c.Repeated, c.Told, c.Installed, c.Clues
 	for _, a := range c.Attempts {
 		s.attempts[a.Attempt] = a
 	}

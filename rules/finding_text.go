@@ -20,7 +20,8 @@ func (t *telling) describe(sv *solver) diagnosis.Diagnosis {
 	if t.stack != nil {
 		value = func(name string) string { return cmp.Or(last.Capture(name), t.stack.Capture(name)) }
 	}
-	m := t.set.meaning(t.Signature, t.reason, last.Text, value)
+	node := sv.nodes[last.Node]
+	m := t.set.meaning(t.Signature, t.reason, situation{text: last.Text, kind: node.Kind, version: node.Version}, value)
 	d := diagnosis.Diagnosis{
 		ID: t.ID, Title: m.Title, Role: diagnosis.Contributing, Severity: t.Severity, Confidence: diagnosis.Likely,
 		Summary: m.What, Cause: because(m.Causes), Remediation: append([]diagnosis.Step{}, m.Steps...),

@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -38,11 +39,11 @@ func (s *Set) Meaning(e *event.Event) *Meaning {
 	}
 	if best == nil {
 		if r := s.Reason(failure(e)); r != nil {
-			return s.meaning(nil, r, e.Text, func(string) string { return "" })
+			return s.meaning(nil, r, situation{text: e.Text, program: e.Program}, func(string) string { return "" })
 		}
 		return nil
 	}
-	return s.meaning(best, s.reasonOf(best, failure(e)), e.Text, of.Capture)
+	return s.meaning(best, s.reasonOf(best, failure(e)), situation{text: e.Text, program: e.Program}, of.Capture)
 }
 
 // tells ranks signatures of one line: a defect that leaves no doubt, then what explains the text, then what tells a part of the
@@ -90,14 +91,19 @@ func (s *Set) reasonOf(sig *Signature, failure string) *Reason {
 	return r
 }
 
-// meaning puts a signature and a reason together, for a line with some text. What the signature knows of this reason comes first, then the
-// reason's own: that a certificate has expired says more than that something cannot connect.
-func (s *Set) meaning(sig *Signature, r *Reason, text string, value Value) *Meaning {
+// meaning combines a signature and a reason, either of which may be nil. What the line confirms comes first. After that
+// the reason precedes the signature: an expired certificate says more than a failure to connect.
+func (s *Set) meaning(sig *Signature, r *Reason, at situation, value Value) *Meaning {
 	m := &Meaning{Signature: sig, Reason: r, Severity: diagnosis.Info}
+	at.set = s
+	if sig != nil {
+		at.operation, at.program = sig.Attempt, cmp.Or(at.program, sig.Program)
+	}
 	if r != nil {
 		m.Title, m.What, m.Beside = capital(r.Because), r.Meaning.Get(), r.Beside.Get()
-		said, others := causesOf(r.Causes.Get(), text)
-		m.Causes, m.Steps = append(said, others...), s.lookAt(stepsOf(r.Steps.Get(), text), value, text)
+		confirmed, possible := at.causes(r.Causes.Get())
+		steps, _ := at.steps(r.Steps.Get())
+		m.Causes, m.Steps = append(confirmed, possible...), at.lookAt(steps, value)
 	}
 	if sig == nil {
 		return m
@@ -107,16 +113,15 @@ func (s *Set) meaning(sig *Signature, r *Reason, text string, value Value) *Mean
 	if r != nil {
 		m.Title += ": " + r.Because
 	}
-	m.What = strings.TrimSpace(fillWith(sig.Meaning.Get(), value, func(v string) string { return v }, blank) + " " + m.What)
+	m.What = strings.TrimSpace(Fill(sig.Meaning.Get(), value) + " " + m.What)
 	m.Beside = sig.Beside.Get()
-	said, others := causesOf(sig.Causes.Get(), text)
-	m.Causes = slices.Concat(said, m.Causes, others)
-	steps := s.lookAt(stepsOf(sig.Steps.Get(), text), value, text)
-	if len(said) > 0 {
-		m.Steps = append(steps, m.Steps...)
-	} else {
-		m.Steps = append(m.Steps, steps...)
+	confirmed, possible := at.causes(sig.Causes.Get())
+	m.Causes = slices.Concat(confirmed, m.Causes, possible)
+	steps, promoted := at.steps(sig.Steps.Get())
+	if len(confirmed) > 0 {
+		promoted = len(steps)
 	}
+	m.Steps = slices.Concat(at.lookAt(steps[:promoted], value), m.Steps, at.lookAt(steps[promoted:], value))
 	if sig.Defect != nil {
 		m.References = append([]string{sig.Defect.Link()}, m.References...)
 	}
@@ -125,7 +130,7 @@ func (s *Set) meaning(sig *Signature, r *Reason, text string, value Value) *Mean
 
 // MeaningOf gives what a signature says of its lines, whatever they hold.
 func (s *Set) MeaningOf(sig *Signature) *Meaning {
-	return s.meaning(sig, nil, "", func(string) string { return "" })
+	return s.meaning(sig, nil, situation{}, func(string) string { return "" })
 }
 
 // Known gives the defect as reports have it, nil for none.

@@ -15,6 +15,8 @@ type Reason struct {
 	Beside  Later[string]  `yaml:"beside"` // what looks like it and is another, and what it says besides
 	Causes  Later[[]Cause] `yaml:"causes"`
 	Steps   Later[[]Todo]  `yaml:"steps"`
+
+	pos position
 }
 
 // Attempt is what a program tries, as the first half of a headline: "cannot connect to its controller".
@@ -25,14 +27,21 @@ type Attempt struct {
 	Works   []string `yaml:"works"` // signatures whose lines show that it succeeds
 }
 
-// Cause is what may be behind a line, and how to tell.
+// Cause is a possible cause of a line, and how to check for it.
 type Cause struct {
-	Cause string `yaml:"cause" json:"cause"`
-	Check string `yaml:"check" json:"check"`
+	Cause       string   `yaml:"cause" json:"cause"`
+	Check       string   `yaml:"check" json:"check"`
+	If          *Guard   `yaml:"if" json:"if,omitempty"`                     // dropped if the log rules this out
+	ConfirmedBy []string `yaml:"confirmed-by" json:"confirmed_by,omitempty"` // texts that confirm the cause
+	Stage       Stage    `yaml:"stage" json:"stage,omitempty"`               // dropped if this stage succeeded
+	Confirmed   bool     `yaml:"-" json:"confirmed,omitempty"`               // the line at hand confirms the cause
 }
 
-// String gives the cause with its check, for lists.
+// String returns the cause with its conditions and its check.
 func (c Cause) String() string {
+	if c.If != nil {
+		c.Cause = c.If.qualify(c.Cause)
+	}
 	if c.Check == "" {
 		return c.Cause
 	}

@@ -17,6 +17,10 @@ type Todo struct {
 	Member   string           `yaml:"member"`   // from whom; "" for each node that the diagnosis is about
 	Recipe   string           `yaml:"recipe"`   // the id of a recipe
 	With     Terms            `yaml:"with"`     // names in braces of the recipe: what they stand for here
+
+	If          *Guard   `yaml:"if" json:",omitempty"`           // dropped if the log rules this out
+	ConfirmedBy []string `yaml:"confirmed-by" json:",omitempty"` // texts that move the step to the front
+	Stage       Stage    `yaml:"stage" json:",omitempty"`        // dropped if this stage succeeded
 }
 
 // Recipe is a list of steps that several remedies share.
@@ -52,7 +56,7 @@ func (s *Set) Reasons() []*Reason {
 
 // Todos gives what is to do as rules say it: names in braces stay, but in commands, which somebody may run.
 func (s *Set) Todos(list []Todo) []diagnosis.Step {
-	out := s.flat(list, map[string]bool{})
+	out := (&situation{set: s}).flat(list, map[string]bool{})
 	for i := range out {
 		st := &out[i]
 		st.Do, st.Machine, st.Danger = asWritten(st.Do), asWritten(st.Machine), asWritten(st.Danger)
@@ -71,20 +75,30 @@ func asWritten(text string) string {
 	})
 }
 
-// flat puts the steps of recipes in their places.
-func (s *Set) flat(list []Todo, told map[string]bool) []diagnosis.Step {
+// flat expands recipes, drops their steps that the situation rules out, and states the conditions that remain open.
+// The caller has already resolved the conditions of list itself. used records the recipes that were expanded.
+func (at *situation) flat(list []Todo, used map[string]bool) []diagnosis.Step {
 	var out []diagnosis.Step
 	for _, t := range list {
-		r := s.recipes[t.Recipe]
+		var open Guard
+		if t.If != nil {
+			open = *t.If
+		}
+		t.Versions, open.Versions = bothHold(t.Versions, open.Versions), ""
+		r := at.set.recipes[t.Recipe]
 		if r == nil {
-			out = append(out, diagnosis.Step{Do: t.Do, Command: t.Command, Machine: t.Machine, Danger: t.Danger, Versions: t.Versions, Takes: t.Takes, Member: t.Member})
+			out = append(out, diagnosis.Step{
+				Do: open.qualify(t.Do), Command: t.Command, Machine: t.Machine, Danger: t.Danger, Versions: t.Versions,
+				Takes: t.Takes, Member: t.Member,
+			})
 			continue
 		}
-		if r.Once && told[r.ID] {
+		if r.Once && used[r.ID] {
 			continue
 		}
-		told[r.ID] = true
-		for _, st := range s.flat(r.Steps.Get(), told) {
+		used[r.ID] = true
+		for _, st := range at.flat(at.procedure(r.Steps.Get()), used) {
+			st.Do = open.qualify(st.Do)
 			for _, text := range []*string{&st.Do, &st.Command, &st.Machine, &st.Danger, &st.Member} {
 				*text = t.With.give(*text)
 			}
@@ -115,9 +129,31 @@ func (ts Terms) give(text string) string {
 	})
 }
 
-// Steps gives what is to do with values filled in. A command that a value would spoil is left out, and the step stays, in words.
-func (s *Set) Steps(list []Todo, value Value) []diagnosis.Step {
-	out := s.flat(list, map[string]bool{})
+// Steps returns the steps of a procedure with values filled in, without those that the evidence rules out.
+func (s *Set) Steps(list []Todo, value Value, evidence ...diagnosis.Evidence) []diagnosis.Step {
+	var text strings.Builder
+	for i := range evidence {
+		text.WriteString(evidence[i].Text + "\n")
+	}
+	at := &situation{set: s, text: text.String()}
+	return at.fill(at.procedure(list), value)
+}
+
+// procedure drops the steps that the situation rules out and keeps the others in order.
+func (at *situation) procedure(list []Todo) []Todo {
+	var out []Todo
+	for _, t := range list {
+		if a := at.check(t.If, nil, t.Stage); !a.ruledOut {
+			t.If = &a.open
+			out = append(out, t)
+		}
+	}
+	return out
+}
+
+// fill expands steps and fills in values. If a value would make a command unsafe, the step stays without its command.
+func (at *situation) fill(list []Todo, value Value) []diagnosis.Step {
+	out := at.flat(list, map[string]bool{})
 	for i := range out {
 		st := &out[i]
 		st.Do, st.Machine, st.Danger = Fill(st.Do, value), Fill(st.Machine, value), Fill(st.Danger, value)

@@ -52,6 +52,8 @@ func (d *describer) special(t reflect.Type) any {
 	case reflect.TypeFor[Test]():
 		return object{"type": "object", "minProperties": 1, "properties": object{"hint": object{"type": "string"}},
 			"additionalProperties": d.define("condition", d.condition)}
+	case reflect.TypeFor[Stage]():
+		return object{"enum": stages}
 	case reflect.TypeFor[Truth]():
 		return object{"type": "boolean"}
 	case reflect.TypeFor[Text]():

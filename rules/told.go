@@ -51,16 +51,17 @@ func patternOf(pattern string) *regexp.Regexp {
 	return re.(*regexp.Regexp)
 }
 
-// lookAt fills the commands of steps that only look, also with what the line itself tells.
-func (s *Set) lookAt(list []Todo, value Value, text string) []diagnosis.Step {
-	out := s.Steps(list, value)
+// lookAt is like fill, but read-only commands also receive values that are parsed from the line's text.
+func (at *situation) lookAt(list []Todo, value Value) []diagnosis.Step {
+	s, text := at.set, at.text
+	out := at.fill(list, value)
 	tells := func(name string) string {
 		if v := value(name); v != "" {
 			return v
 		}
 		return s.told.by(name, text)
 	}
-	for i, st := range s.flat(list, map[string]bool{}) {
+	for i, st := range at.flat(list, map[string]bool{}) {
 		out[i].Machine = Fill(st.Machine, tells)
 		if st.Danger != "" || st.Takes != "" || !s.told.looks(st.Command) {
 			continue

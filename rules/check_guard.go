@@ -1,0 +1,59 @@
+package rules
+
+import (
+	"regexp"
+	"slices"
+
+	"go.yaml.in/yaml/v3"
+)
+
+// add checks the patterns of a rule file and adds them.
+func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
+	for _, t := range slices.Concat(more.Stages, more.Platforms) {
+		if _, err := regexp.Compile(t.Of); err != nil {
+			d.fail(valueOf(root, "clues"), "%s: %v", t.Name, err)
+		}
+	}
+	c.Stages, c.Platforms = append(c.Stages, more.Stages...), append(c.Platforms, more.Platforms...)
+}
+
+// advice checks the conditions of the causes and steps of a signature or a reason.
+func (c *checker) advice(p position, id string, causes []Cause, steps []Todo) {
+	for _, cause := range causes {
+		c.guard(p, id, cause.If, cause.Stage)
+	}
+	for _, step := range steps {
+		c.guard(p, id, step.If, step.Stage)
+	}
+}
+
+// guard checks that the conditions of a cause or a step use known names.
+func (c *checker) guard(p position, id string, g *Guard, stage Stage) {
+	if stage != "" && !slices.Contains(stages, stage) {
+		c.fail(p, id, "stage %q: want dns, connect, tls or response", stage)
+	}
+	if g == nil {
+		return
+	}
+	for _, name := range g.Program {
+		if programKinds[name] == nil {
+			c.fail(p, id, "if: unknown program %q%s", name, didYouMean(name, programKinds))
+		}
+	}
+	for _, name := range g.Operation {
+		if c.set.attempts[name] == nil {
+			c.fail(p, id, "if: unknown operation %q%s", name, didYouMean(name, c.set.attempts))
+		}
+	}
+	for _, name := range g.Platform {
+		if platformNames[name] == "" {
+			c.fail(p, id, "if: platform %q: want linux, windows, macos, docker or kubernetes", name)
+		}
+	}
+	if _, ok := ParseRange(g.Versions); !ok {
+		c.fail(p, id, "if: versions %q: want comparisons such as \">=1.2 <2.1\"", g.Versions)
+	}
+	if slices.Contains(g.Text, "") || slices.Contains(g.NotText, "") || slices.Contains(g.Field, "") {
+		c.fail(p, id, "if: a text or field name is empty")
+	}
+}

@@ -1,0 +1,288 @@
+package rules
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"zlog/internal/diagnosis"
+)
+
+// Guard is the `if` of a cause or a step. Every key that is set must hold, and a list holds if any element does.
+type Guard struct {
+	Text      []string `yaml:"text" json:"text,omitempty"`           // words that the line contains; … and %s are wildcards
+	NotText   []string `yaml:"not-text" json:"not_text,omitempty"`   // words that the line must not contain
+	Field     []string `yaml:"field" json:"field,omitempty"`         // fields that the line has
+	Program   []string `yaml:"program" json:"program,omitempty"`     // the program that logged the line, or its kind
+	Operation []string `yaml:"operation" json:"operation,omitempty"` // the attempt that failed
+	Platform  []string `yaml:"platform" json:"platform,omitempty"`   // linux, windows, macos, docker or kubernetes
+	Versions  string   `yaml:"versions" json:"versions,omitempty"`   // OpenZiti versions, such as "<2.0"
+}
+
+// Stage is a stage of a network request.
+type Stage string
+
+// stages lists the stages in the order in which a request passes them.
+var stages = []Stage{"dns", "connect", "tls", "response"}
+
+// clues holds the patterns from which a line's platform and progress are inferred.
+type clues struct {
+	Stages    Terms `yaml:"stages"`    // per stage, a pattern that proves that it and all earlier stages succeeded
+	Platforms Terms `yaml:"platforms"` // per platform, a pattern that occurs only in logs from that platform
+}
+
+// platformNames maps each platform to the phrase that states it as a condition.
+var platformNames = map[string]string{
+	"linux": "Linux", "windows": "Windows", "macos": "macOS", "docker": "Docker", "kubernetes": "Kubernetes",
+}
+
+// programKinds maps each program to the kinds of node in whose log its lines appear. The first is its own kind.
+var programKinds = map[string][]diagnosis.Kind{
+	"controller":  {diagnosis.Controller},
+	"router":      {diagnosis.Router},
+	"tunnel":      {diagnosis.Tunneler, diagnosis.Router},
+	"edge-tunnel": {diagnosis.Tunneler},
+	"desktop-win": {diagnosis.Tunneler},
+	"tunneler":    {diagnosis.Tunneler, diagnosis.Router},
+	"zrok":        {diagnosis.Client},
+	"client":      {diagnosis.Client, diagnosis.Tunneler},
+	"sdk":         {diagnosis.Client, diagnosis.Tunneler, diagnosis.Router},
+	"sdk-c":       {diagnosis.Client, diagnosis.Tunneler},
+	"cli":         {diagnosis.UnknownKind},
+}
+
+// programNames maps each program to its name in a sentence.
+var programNames = map[string]string{
+	"controller": "a controller", "router": "a router", "tunnel": "`ziti tunnel`", "edge-tunnel": "ziti-edge-tunnel",
+	"desktop-win": "Ziti Desktop Edge", "tunneler": "a tunneler", "zrok": "zrok", "client": "a client",
+	"sdk": "the Go SDK", "sdk-c": "the C SDK", "cli": "the ziti CLI",
+}
+
+// situation is what the log shows about a failure. The zero value of a field means that it is not known.
+type situation struct {
+	set       *Set
+	text      string // the line as written
+	partial   bool   // text is only a phrase, so the absence of a word proves nothing
+	program   string
+	kind      diagnosis.Kind
+	operation string
+	version   string
+}
+
+// applicability is the result of checking a cause or a step against a situation.
+type applicability struct {
+	ruledOut  bool
+	confirmed bool
+	open      Guard // the conditions that the log does not decide
+}
+
+// check evaluates the conditions of a cause or a step.
+func (at *situation) check(g *Guard, confirmedBy []string, stage Stage) applicability {
+	a := applicability{confirmed: at.containsAny(confirmedBy)}
+	if at.passed(stage) {
+		return applicability{ruledOut: true}
+	}
+	if g == nil {
+		return a
+	}
+	wholeLine := at.text != "" && !at.partial
+	// decide records the result for one key and returns its values if they remain open.
+	decide := func(values []string, holds, known bool) []string {
+		if len(values) == 0 || holds {
+			return nil
+		}
+		a.ruledOut = a.ruledOut || known
+		return values
+	}
+	hasText, hasField := at.containsAny(g.Text), slices.ContainsFunc(g.Field, at.hasField)
+	a.open.Text = decide(g.Text, hasText, wholeLine)
+	a.open.Field = decide(g.Field, hasField, wholeLine)
+	forbidden := at.containsAny(g.NotText)
+	a.open.NotText = decide(g.NotText, wholeLine && !forbidden, forbidden)
+	a.open.Operation = decide(g.Operation, slices.Contains(g.Operation, at.operation), at.operation != "")
+	a.open.Program = decide(g.Program, slices.ContainsFunc(g.Program, at.isProgram),
+		!slices.ContainsFunc(g.Program, at.mayBeProgram))
+	if len(g.Platform) > 0 {
+		on := at.platforms()
+		a.open.Platform = decide(g.Platform,
+			slices.ContainsFunc(g.Platform, func(p string) bool { return slices.Contains(on, p) }),
+			!slices.ContainsFunc(g.Platform, func(p string) bool { return compatible(on, p) }))
+	}
+	if r, _ := ParseRange(g.Versions); !r.Holds(at.version) {
+		a.ruledOut = true
+	} else if !knownVersion(at.version) {
+		a.open.Versions = g.Versions
+	}
+	a.confirmed = (a.confirmed || hasText || hasField) && a.open.clause() == ""
+	return a
+}
+
+func knownVersion(version string) bool {
+	v, ok := parseVersion(version)
+	return ok && v != [3]int{}
+}
+
+// containsAny reports whether the line contains one of the phrases as whole words, ignoring case.
+func (at *situation) containsAny(phrases []string) bool {
+	if len(phrases) == 0 || at.text == "" {
+		return false
+	}
+	text := strings.ToLower(at.text)
+	unescaped := jsonEscapes.Replace(text)
+	return slices.ContainsFunc(phrases, func(phrase string) bool {
+		parts := varying().Split(phrase, -1)
+		for i := range parts {
+			parts[i] = strings.ToLower(parts[i])
+		}
+		return hasWords(text, parts) || hasWords(unescaped, parts)
+	})
+}
+
+var jsonEscapes = strings.NewReplacer(`\"`, `"`, `\\`, `\`, `\u003c`, "<", `\u003e`, ">", `\u0026`, "&", `\n`, "\n")
+
+// hasField reports whether the line has a field, in any log format. Only the last element of a dotted name is sought.
+func (at *situation) hasField(name string) bool {
+	name = regexp.QuoteMeta(name[strings.LastIndexByte(name, '.')+1:])
+	return patternOf(`(?:^|[^\w-])` + name + `(?:\\?"\s*:|[=\[])`).MatchString(at.text)
+}
+
+// passed reports whether the line proves that a stage succeeded.
+func (at *situation) passed(stage Stage) bool {
+	from := slices.Index(stages, stage)
+	return from >= 0 && slices.ContainsFunc(at.set.clues.Stages, func(t Term) bool {
+		return slices.Contains(stages[from:], Stage(t.Name)) && patternOf(t.Of).MatchString(at.text)
+	})
+}
+
+// isProgram reports whether the line is known to come from the named program.
+func (at *situation) isProgram(name string) bool {
+	return name == at.program || name == string(at.kind) || at.program != "" && !at.knownKind() &&
+		len(programKinds[at.program]) == 1 && name == string(programKinds[at.program][0])
+}
+
+// mayBeProgram reports whether the line can come from the named program.
+func (at *situation) mayBeProgram(name string) bool {
+	switch {
+	case at.isProgram(name):
+		return true
+	case at.knownKind():
+		return slices.Contains(programKinds[name], at.kind)
+	case programKinds[at.program] == nil:
+		return true
+	}
+	return slices.ContainsFunc(programKinds[at.program], func(k diagnosis.Kind) bool {
+		return slices.Contains(programKinds[name], k)
+	})
+}
+
+func (at *situation) knownKind() bool { return at.kind != "" && at.kind != diagnosis.UnknownKind }
+
+// platforms returns the platforms that the line proves. Containers run on Linux.
+func (at *situation) platforms() []string {
+	var on []string
+	for _, t := range at.set.clues.Platforms {
+		if patternOf(t.Of).MatchString(at.text) {
+			on = append(on, t.Name)
+		}
+	}
+	if slices.Contains(on, "docker") || slices.Contains(on, "kubernetes") {
+		on = append(on, "linux")
+	}
+	return on
+}
+
+// compatible reports whether a program known to run on some platforms may also run on another.
+func compatible(known []string, platform string) bool {
+	return len(known) == 0 || slices.Contains(known, platform) ||
+		(platform == "docker" || platform == "kubernetes") && slices.Equal(known, []string{"linux"})
+}
+
+// clause states the guard as the opening of a sentence, such as "if the message contains `EOF`". It returns "" for a
+// guard without conditions.
+func (g *Guard) clause() string {
+	var parts []string
+	add := func(prefix string, values []string, name func(string) string) {
+		if len(values) == 0 {
+			return
+		}
+		names := make([]string, len(values))
+		for i, v := range values {
+			names[i] = name(v)
+		}
+		parts = append(parts, prefix+strings.Join(names, " or "))
+	}
+	code := func(v string) string { return "`" + v + "`" }
+	add("the message contains ", g.Text, code)
+	add("the message does not contain ", g.NotText, code)
+	add("the message has the field ", g.Field, code)
+	add("the message is from ", g.Program, func(v string) string { return cmp.Or(programNames[v], v) })
+	add("the failed operation is to ", g.Operation, func(v string) string { return v })
+	add("the platform is ", g.Platform, func(v string) string { return platformNames[v] })
+	if g.Versions != "" {
+		parts = append(parts, "the OpenZiti version is "+g.Versions)
+	}
+	if len(parts) == 0 {
+		return ""
+	}
+	return "if " + strings.Join(parts, " and ")
+}
+
+// qualify prefixes a sentence with the guard's conditions.
+func (g *Guard) qualify(sentence string) string {
+	if clause := g.clause(); clause != "" {
+		return capital(clause) + ": " + sentence
+	}
+	return sentence
+}
+
+// causes returns the causes that the log confirms and those that remain possible. A condition that the log does not
+// decide becomes part of the cause's text.
+func (at *situation) causes(list []Cause) (confirmed, possible []Cause) {
+	lower := strings.ToLower(at.text)
+	for _, c := range list {
+		a := at.check(c.If, c.ConfirmedBy, c.Stage)
+		if rest, conditional, holds := concerns(c.Cause, ": ", lower); holds {
+			c.Cause, a.confirmed = rest, true
+		} else if conditional && at.text != "" && !at.partial {
+			continue
+		}
+		c = Cause{Cause: a.open.qualify(c.Cause), Check: c.Check, Confirmed: a.confirmed}
+		switch {
+		case a.ruledOut:
+		case a.confirmed:
+			confirmed = append(confirmed, c)
+		default:
+			possible = append(possible, c)
+		}
+	}
+	return confirmed, possible
+}
+
+// steps returns the steps that the log does not rule out, with their conditions resolved, and how many at the front
+// were promoted because the log confirms them. No step moves ahead of a risky step or a recipe, which it may depend on.
+func (at *situation) steps(list []Todo) (steps []Todo, promoted int) {
+	lower := strings.ToLower(at.text)
+	movable := true
+	for _, t := range list {
+		a := at.check(t.If, t.ConfirmedBy, t.Stage)
+		if rest, conditional, holds := concerns(t.Do, ", ", lower); holds {
+			t.Do = capital(rest)
+		} else if conditional && at.text != "" && !at.partial {
+			continue
+		}
+		if r, _ := ParseRange(t.Versions); a.ruledOut || !r.Holds(at.version) {
+			continue
+		}
+		t.If, t.ConfirmedBy, t.Stage = &a.open, nil, ""
+		risky := t.Danger != "" || t.Takes != "" || t.Recipe != ""
+		if a.confirmed && (movable && !risky || promoted == len(steps)) {
+			steps = slices.Insert(steps, promoted, t)
+			promoted++
+			continue
+		}
+		movable = movable && !risky
+		steps = append(steps, t)
+	}
+	return steps, promoted
+}

@@ -1,0 +1,132 @@
+package rules
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"zlog/internal/diagnosis"
+)
+
+const guardRules = `
+clues:
+  stages: {dns: connection refused, connect: 'x509: '}
+  platforms: {windows: 'connectex: ', docker: '127\.0\.0\.11:53'}
+attempts: [{attempt: log in}, {attempt: enroll}]
+signatures:
+  - id: failed
+    title: Request failed
+    severity: error
+    texts: [the request has failed]
+    causes:
+      - {cause: any}
+      - {cause: dns, stage: dns}
+      - {cause: port, stage: connect}
+      - {cause: eof, if: {text: [EOF, "reset … peer"]}}
+      - {cause: expired, confirmed-by: has expired}
+      - {cause: issuer, if: {field: issuer}}
+      - {cause: not-eof, if: {not-text: EOF}}
+      - {cause: router, if: {program: router}}
+      - {cause: enroll, if: {operation: enroll}}
+      - {cause: windows, if: {platform: windows}}
+      - {cause: old, if: {versions: "<2.0"}}
+`
+
+func loadGuardRules(t *testing.T, more string) (*Set, error) {
+	t.Helper()
+	return Load([]File{{Name: "rules.yaml", Text: guardRules + more}}, nil)
+}
+
+func causeTexts(at situation, list []Cause) []string {
+	confirmed, possible := at.causes(list)
+	var out []string
+	for _, c := range append(confirmed, possible...) {
+		out = append(out, c.Cause)
+	}
+	return out
+}
+
+func TestGuard_Causes(t *testing.T) {
+	set, err := loadGuardRules(t, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, tt := range []struct {
+		name string
+		at   situation
+		want []string
+	}{
+		{
+			"everything known",
+			situation{text: "lookup a on 127.0.0.11:53: eof", kind: diagnosis.Router, operation: "log in", version: "v2.0.1"},
+			[]string{"eof", "any", "dns", "port", "expired", "router"},
+		},
+		{
+			"a later stage proves the earlier ones",
+			situation{
+				text: `connectex: x509: it has expired issuer=[a]`, kind: diagnosis.Controller, operation: "enroll",
+				version: "v1.6.8",
+			},
+			[]string{"expired", "issuer", "any", "not-eof", "enroll", "windows", "old"},
+		},
+		{
+			"a phrase rules out only what it contradicts",
+			situation{text: "connection refused", partial: true},
+			[]string{
+				"any", "port", "If the message contains `EOF` or `reset … peer`: eof", "expired",
+				"If the message has the field `issuer`: issuer", "If the message does not contain `EOF`: not-eof",
+				"If the message is from a router: router", "If the failed operation is to enroll: enroll",
+				"If the platform is Windows: windows", "If the OpenZiti version is <2.0: old",
+			},
+		},
+	} {
+		tt.at.set = set
+		if got := causeTexts(tt.at, set.Signature("failed").Causes.Get()); !slices.Equal(got, tt.want) {
+			t.Errorf("%s:\n got %q\nwant %q", tt.name, got, tt.want)
+		}
+	}
+}
+
+func TestGuard_OpeningWords(t *testing.T) {
+	list := []Cause{{Cause: "it is down"}, {Cause: "`EOF` or `reset`: it hung up"}, {Cause: "with `read`: it was lost"}}
+	for text, want := range map[string][]string{
+		"":                      {"it is down", "`EOF` or `reset`: it hung up", "with `read`: it was lost"},
+		"dial failed: EOF":      {"it hung up", "it is down"},
+		"thread 7 is not ready": {"it is down"},
+		"read tcp: i/o timeout": {"it was lost", "it is down"},
+	} {
+		if got := causeTexts(situation{set: newSet(), text: text}, list); !slices.Equal(got, want) {
+			t.Errorf("%q: got %q, want %q", text, got, want)
+		}
+	}
+}
+
+func TestGuard_Steps(t *testing.T) {
+	denied := &Guard{Text: []string{"permission denied"}}
+	at := situation{set: newSet(), text: "open /srv/x: Permission denied"}
+	steps, _ := at.steps([]Todo{
+		{Do: "Look."},
+		{Do: "If the text says `disk full`, make room."},
+		{Do: "Check the owner.", If: denied},
+		{Do: "With `permission denied`, correct the owner."},
+		{Do: "Stop it.", Danger: "It is an outage."},
+		{Do: "Move the file.", If: denied},
+	})
+	var got []string
+	for _, s := range at.flat(steps, nil) {
+		got = append(got, s.Do)
+	}
+	want := []string{"Check the owner.", "Look.", "Correct the owner.", "Stop it.", "Move the file."}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestGuard_UnknownNames(t *testing.T) {
+	_, err := loadGuardRules(t, "    steps: [{do: x, stage: tcp, if: {program: routr, operation: login, platform: bsd}}]\n")
+	for _, want := range []string{`stage "tcp"`, `did you mean "router"`, `operation "login"`, `platform "bsd"`} {
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("error %v does not contain %s", err, want)
+		}
+	}
+}
