@@ -7,6 +7,7 @@ import (
 	"io/fs"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/fileio"
 )
 
 // ignoreFile lists, in the current directory, what an operator has accepted.
@@ -16,7 +17,7 @@ const ignoreFile = ".zlogignore"
 func accepted(baselines []string, noIgnore bool) (*diagnosis.Accepted, error) {
 	a := &diagnosis.Accepted{}
 	if !noIgnore {
-		text, err := readBounded(ignoreFile, mostConfig)
+		text, err := fileio.ReadText(ignoreFile, mostConfig)
 		switch {
 		case errors.Is(err, fs.ErrNotExist):
 		case err != nil:
@@ -28,7 +29,7 @@ func accepted(baselines []string, noIgnore bool) (*diagnosis.Accepted, error) {
 		}
 	}
 	for _, name := range baselines {
-		data, err := readBounded(name, mostBaseline)
+		data, err := fileio.ReadText(name, mostBaseline)
 		if err != nil {
 			return nil, fmt.Errorf("--baseline: %w", err)
 		}

@@ -15,6 +15,7 @@ import (
 	"zlog/internal/analysis"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/fileio"
 	"zlog/internal/report"
 	"zlog/internal/report/summary"
 	"zlog/rules"
@@ -62,7 +63,7 @@ func fateCode(f *diagnosis.FollowUp) int {
 
 // earlierReport reads a JSON report, or that of a ticket.
 func (e *env) earlierReport(name string) (*diagnosis.Result, error) {
-	data, err := readBounded(name, mostBaseline)
+	data, err := fileio.ReadText(name, mostBaseline)
 	if info, statErr := os.Stat(name); statErr != nil || err != nil && !info.IsDir() {
 		return nil, cmp.Or(statErr, err)
 	}

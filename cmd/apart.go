@@ -7,6 +7,7 @@ import (
 	"os"
 	"slices"
 
+	"zlog/internal/fileio"
 	"zlog/internal/report"
 	"zlog/parser"
 )
@@ -34,7 +35,7 @@ func (e *env) writes(flag, file string) {
 		return
 	}
 	if info, err := os.Stat(file); err == nil && info.Mode().IsRegular() { // others are made, or devices
-		e.targets = append(e.targets, target{flag, file, info, parser.HoldsRecords(headOf(file))})
+		e.targets = append(e.targets, target{flag, file, info, parser.HoldsRecords(fileio.Head(file))})
 	}
 }
 
@@ -106,16 +107,6 @@ func (e *env) sourceInfo(s *parser.Source) (string, fs.FileInfo) {
 }
 
 // ours says whether a file was written by zlog and is no copy of a log.
-func ours(s *parser.Source) bool { return s.Name != "-" && !s.Found() && parser.Ours(headOf(s.Name)) }
-
-// headOf gives the first bytes of a file, none if it cannot be read.
-func headOf(name string) []byte {
-	f, err := os.Open(name)
-	if err != nil {
-		return nil
-	}
-	defer f.Close()
-	head := make([]byte, 8<<10)
-	n, _ := io.ReadFull(f, head)
-	return head[:n]
+func ours(s *parser.Source) bool {
+	return s.Name != "-" && !s.Found() && parser.Ours(fileio.Head(s.Name))
 }

@@ -10,6 +10,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"hash"
 	"io"
 	"path/filepath"
 	"slices"
@@ -21,6 +22,7 @@ import (
 	"zlog/internal/analysis"
 	"zlog/internal/builtin"
 	"zlog/internal/diagnosis"
+	"zlog/internal/fileio"
 	"zlog/internal/redact"
 	"zlog/internal/report"
 	"zlog/parser"
@@ -103,9 +105,9 @@ checked before the archive is written.`,
 			}
 		}
 		if file == "-" {
-			_, err = io.Copy(e.out, fromStart(data))
+			_, err = io.Copy(unescaped(e.out), fileio.Rewind(data))
 		} else {
-			err = writePrivate(file, fromStart(data))
+			err = fileio.WritePrivate(file, fileio.Rewind(data))
 		}
 		if err != nil {
 			return err
@@ -119,7 +121,7 @@ checked before the archive is written.`,
 			if err != nil {
 				return err
 			}
-			if err := writePrivate(text, bytes.NewReader(paste)); err != nil {
+			if err := fileio.WritePrivate(text, bytes.NewReader(paste)); err != nil {
 				return err
 			}
 			t.sayIssue(text, file)
@@ -221,7 +223,7 @@ func (t *ticket) archive(keep keepSet, why string) (*io.SectionReader, error) {
 	if err != nil {
 		return nil, err
 	}
-	out, err := t.e.spool()
+	out, err := t.e.temp.NewSpool()
 	if err != nil {
 		return nil, err
 	}
@@ -229,7 +231,7 @@ func (t *ticket) archive(keep keepSet, why string) (*io.SectionReader, error) {
 	if err := tarball(out, all, m.Made.Time); err != nil {
 		return nil, err
 	}
-	return out.since(0), out.flush()
+	return out.Contents(), out.Flush()
 }
 
 // tarball writes files into a compressed archive whose bytes depend on nothing but them and the time.
@@ -244,7 +246,7 @@ func tarball(out io.Writer, files []entry, at time.Time) error {
 		if err := w.WriteHeader(h); err != nil {
 			return err
 		}
-		if _, err := io.Copy(w, fromStart(f.data)); err != nil {
+		if _, err := io.Copy(w, fileio.Rewind(f.data)); err != nil {
 			return err
 		}
 	}
@@ -256,7 +258,7 @@ func tarball(out io.Writer, files []entry, at time.Time) error {
 
 // zipped packs an archive anew, for those who have no tar.
 func (t *ticket) zipped(data *io.SectionReader) (*io.SectionReader, error) {
-	out, err := t.e.spool()
+	out, err := t.e.temp.NewSpool()
 	if err != nil {
 		return nil, err
 	}
@@ -269,10 +271,10 @@ func (t *ticket) zipped(data *io.SectionReader) (*io.SectionReader, error) {
 		_, err = io.Copy(f, r)
 		return err
 	})
-	if err := errors.Join(err, w.Close(), out.flush()); err != nil {
+	if err := errors.Join(err, w.Close(), out.Flush()); err != nil {
 		return nil, err
 	}
-	return out.since(0), nil
+	return out.Contents(), nil
 }
 
 // logs makes the logs' copies, redacted: whole, or with what is not kept left blank.
@@ -282,7 +284,7 @@ func (t *ticket) logs(keep keepSet) ([]entry, error) {
 	r.Recount()
 	sources, _ := t.rep.sources()
 	copies := copyNames(sources, t.h.members, t.h.name)
-	room, err := t.e.spool()
+	room, err := t.e.temp.NewSpool()
 	if err != nil {
 		return nil, err
 	}
@@ -295,7 +297,7 @@ func (t *ticket) logs(keep keepSet) ([]entry, error) {
 				done = append(done, nil)
 			}
 			if done[l.Member] == nil {
-				done[l.Member] = room.begin()
+				done[l.Member] = &logCopy{in: room, from: room.Size(), hash: sha256.New()}
 				stream = r.SourceAt(src.Name, l.Member)
 			}
 			c := done[l.Member]
@@ -314,10 +316,10 @@ func (t *ticket) logs(keep keepSet) ([]entry, error) {
 			}
 			name := t.h.name(got[i].Name)
 			out = append(out, entry{diagnosis.TicketFile{Name: "logs/" + copies[src.Name][i], Source: name, Node: t.nodeOf(name), Lines: got[i].Lines, Kept: c.kept,
-				Size: c.size, SHA256: hex.EncodeToString(c.hash.Sum(nil))}, io.NewSectionReader(room, c.from, c.size)})
+				Size: c.size, SHA256: hex.EncodeToString(c.hash.Sum(nil))}, io.NewSectionReader(room.File, c.from, c.size)})
 		}
 	}
-	if err := room.flush(); err != nil {
+	if err := room.Flush(); err != nil {
 		return nil, err
 	}
 	return out, t.cc.Context().Err()
@@ -374,7 +376,7 @@ func (t *ticket) same(data *io.SectionReader) (string, error) {
 }
 
 func archiveSources(data *io.SectionReader, lim parser.Limits) []*parser.Source {
-	sources, _ := parser.Expand([]string{"-"}, fromStart(data), lim)
+	sources, _ := parser.Expand([]string{"-"}, fileio.Rewind(data), lim)
 	return sources
 }
 
@@ -421,4 +423,18 @@ func (t *ticket) say(file string, size int64) {
 			fmt.Fprintf(t.e.err, "  support will ask for %s (%s): %s\n", a.What, a.State, a.Command)
 		}
 	}
+}
+
+// logCopy is the copy of one log within a spool.
+type logCopy struct {
+	in         *fileio.Spool
+	from, size int64
+	kept       int // lines
+	hash       hash.Hash
+}
+
+func (c *logCopy) write(p []byte) {
+	n, _ := c.in.Write(p) // Flush reports the error
+	c.hash.Write(p[:n])
+	c.size += int64(n)
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/fileio"
 	"zlog/internal/follow"
 	"zlog/internal/report"
 	"zlog/parser"
@@ -56,7 +57,7 @@ func sparesLogs(sources []*parser.Source, names map[string][]string, dir string)
 
 // knownCopies reads which files of a folder are redacted copies.
 func knownCopies(dir string) []string {
-	data, err := readBounded(filepath.Join(dir, copiesFile), mostConfig)
+	data, err := fileio.ReadText(filepath.Join(dir, copiesFile), mostConfig)
 	if err != nil {
 		return nil
 	}
@@ -74,7 +75,7 @@ func noteCopies(dir string, names map[string][]string) error {
 	}
 	slices.Sort(all)
 	all = slices.DeleteFunc(slices.Compact(all), func(name string) bool { return name == "" })
-	return writePrivate(filepath.Join(dir, copiesFile), strings.NewReader(strings.Join(all, "\n")+"\n"))
+	return fileio.WritePrivate(filepath.Join(dir, copiesFile), strings.NewReader(strings.Join(all, "\n")+"\n"))
 }
 
 // isCopy says whether a file is a redacted copy that zlog wrote.

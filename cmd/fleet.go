@@ -17,6 +17,7 @@ import (
 
 	"zlog/internal/analysis"
 	"zlog/internal/diagnosis"
+	"zlog/internal/fileio"
 	"zlog/internal/logstore"
 	"zlog/internal/report"
 	"zlog/internal/report/summary"
@@ -198,7 +199,7 @@ func (e *env) cluster(ctx context.Context, name string, a *analysis.Run, in *inp
 	row := clusterRow{Cluster: name, Verdict: diagnosis.NotAssessable, Nodes: []string{}, Limits: []string{}, mark: summary.Unclear}
 	var said bytes.Buffer // is part of the row
 	own := *e
-	own.spools, own.err = nil, &said
+	own.temp, own.err = fileio.TempFiles{}, &said
 	defer own.tidy()
 	got, err := own.fetch(ctx, in, a)
 	if err != nil {

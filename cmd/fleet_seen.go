@@ -9,6 +9,7 @@ import (
 	"os"
 	"slices"
 
+	"zlog/internal/fileio"
 	"zlog/internal/report/summary"
 )
 
@@ -91,7 +92,7 @@ func (s *seen) save(name string, rows []clusterRow) error {
 	if err != nil {
 		return err
 	}
-	if err := writePrivate(name, bytes.NewReader(append(data, '\n'))); err != nil {
+	if err := fileio.WritePrivate(name, bytes.NewReader(append(data, '\n'))); err != nil {
 		return fmt.Errorf("--resume: %w", err)
 	}
 	return nil

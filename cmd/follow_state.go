@@ -14,6 +14,7 @@ import (
 
 	"zlog/internal/cluster"
 	"zlog/internal/diagnosis"
+	"zlog/internal/fileio"
 	"zlog/internal/follow"
 	"zlog/internal/report"
 	"zlog/parser"
@@ -55,7 +56,7 @@ func (l *live) restore(name string) error {
 	if err == nil && (!info.Mode().IsRegular() || info.Size() > mostState) { // a pipe is not opened, for that may take for ever
 		return fmt.Errorf("--resume %s: not a state file of zlog", name)
 	}
-	data, err := readBounded(name, mostState)
+	data, err := fileio.ReadText(name, mostState)
 	if err != nil {
 		return fmt.Errorf("--state: %w", err)
 	}
@@ -239,7 +240,7 @@ func (l *live) save() {
 	l.saved = time.Now()
 	data, err := json.Marshal(st)
 	if err == nil {
-		err = writePrivate(l.flags.state, bytes.NewReader(data))
+		err = fileio.WritePrivate(l.flags.state, bytes.NewReader(data))
 	}
 	said := ""
 	if err != nil {

@@ -6,13 +6,15 @@ import (
 	"sync/atomic"
 	"syscall"
 	"time"
+
+	"zlog/internal/fileio"
 )
 
 // running is what a signal must know of the command that runs.
 type running struct {
-	patient atomic.Bool              // a signal is the way to end it, and it has something to say then
-	paging  atomic.Bool              // a pager has the terminal, and Ctrl-C is for that
-	pipe    atomic.Pointer[openPipe] // what is read as long as somebody writes; a signal ends that first
+	patient atomic.Bool                 // a signal is the way to end it, and it has something to say then
+	paging  atomic.Bool                 // a pager has the terminal, and Ctrl-C is for that
+	pipe    atomic.Pointer[fileio.Pipe] // what is read as long as somebody writes; a signal ends that first
 }
 
 // grace is what a command has after a signal to end by itself. One that waits for standard input cannot; one that
@@ -27,7 +29,7 @@ const (
 func (e *env) interrupt(sig os.Signal, signals <-chan os.Signal, done <-chan int, cancel func()) int {
 	over := time.After(grace)
 	switch {
-	case e.running.pipe.Load().end():
+	case e.running.pipe.Load().End():
 		over = nil // until it has said what it has to say, or the second signal
 	case e.running.patient.Load():
 		over = time.After(longGrace)
@@ -58,7 +60,7 @@ waiting:
 			break waiting
 		}
 	}
-	dropUnfinished()
+	fileio.RemoveUnfinished()
 	if s, ok := sig.(syscall.Signal); ok {
 		return 128 + int(s)
 	}

@@ -2,7 +2,6 @@ package cmd
 
 import (
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -88,28 +87,4 @@ func TestALineThatIsTooLongToBeRedactedIsNotHandedOver(t *testing.T) {
 			}
 		}
 	})
-}
-
-// TestALongPipeIsHeldOnDisk: the copy is that of the pipe, whether it is kept in memory or not.
-func TestALongPipeIsHeldOnDisk(t *testing.T) {
-	for _, size := range []int{0, 1, mostHeld, mostHeld + 1, 3 * mostHeld} {
-		e := &env{}
-		in := strings.Repeat("0123456789\n", size/11+1)[:size]
-		held, err := e.hold(strings.NewReader(in))
-		if err != nil {
-			t.Fatal(err)
-		}
-		for range 2 {
-			got, err := io.ReadAll(io.NewSectionReader(held, 0, held.Size()))
-			if err != nil || string(got) != in {
-				t.Errorf("%d bytes: %d came back: %v", size, len(got), err)
-			}
-		}
-		if spooled := len(e.spools) > 0; spooled != (size > mostHeld) {
-			t.Errorf("%d bytes: on disk: %v", size, spooled)
-		}
-		for _, f := range e.spools {
-			dropSpool(f)
-		}
-	}
 }

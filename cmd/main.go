@@ -17,6 +17,9 @@ import (
 	"syscall"
 
 	"github.com/spf13/cobra"
+
+	"zlog/internal/fileio"
+	"zlog/internal/textutil"
 )
 
 // The exit codes. A signal ends zlog with 128 and its number, as a shell says it: 130 for Ctrl-C.
@@ -33,8 +36,8 @@ type env struct {
 	pack     fs.FS
 	color    string // --color
 	code     int
-	targets  []target   // files that the command will write
-	spools   []*os.File // temporary files, taken away at the end
+	targets  []target         // files that the command will write
+	temp     fileio.TempFiles // removed when the command ends
 	running  *running
 	noPager  bool
 	noColor  bool
@@ -72,8 +75,15 @@ func Main(args []string, in io.Reader, out, errOut io.Writer, pack fs.FS) int {
 	}
 }
 
+// newEnv returns an env whose output streams escape terminal control characters; see unescaped for exceptions.
 func newEnv(in io.Reader, out, errOut io.Writer, pack fs.FS) *env {
-	return &env{in: in, out: &printed{Writer: out}, err: errOut, pack: pack, running: &running{}}
+	return &env{
+		in:      in,
+		out:     textutil.NewEscapingWriter(&printed{Writer: out}),
+		err:     textutil.NewEscapingWriter(errOut),
+		pack:    pack,
+		running: &running{},
+	}
 }
 
 // run is Main without signals.
@@ -104,14 +114,11 @@ func (e *env) run(ctx context.Context, args []string) int {
 	return exitTrouble
 }
 
-// tidy takes away what was kept for the time of a command.
+// tidy removes the command's temporary files.
 func (e *env) tidy() {
-	for _, f := range e.spools {
-		dropSpool(f)
-	}
-	e.spools = nil
+	e.temp.RemoveAll()
 	if e.running != nil {
-		e.running.pipe.Load().drop()
+		e.running.pipe.Load().Release()
 	}
 }
 

@@ -13,7 +13,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/fileio"
 	"zlog/internal/report"
+	"zlog/internal/textutil"
 )
 
 // kinds are the reports that -o knows. A new kind is one line here.
@@ -165,7 +167,19 @@ func (e *env) outputs(o *outputs) ([]output, error) {
 // captured is standard output while what a command prints is gathered. It is as wide and as colourful as where that goes.
 type captured struct {
 	bytes.Buffer
-	to io.Writer // nil for a file
+	to    io.Writer // nil for a file
+	color bool      // the text contains zlog's own color sequences
+}
+
+// escaped returns the captured text with terminal control characters escaped, for a pager.
+func (c *captured) escaped() []byte {
+	var b bytes.Buffer
+	w := textutil.NewEscapingWriter(&b)
+	if c.color {
+		w.AllowColor()
+	}
+	_, _ = w.Write(c.Bytes()) // writing to a bytes.Buffer cannot fail
+	return b.Bytes()
 }
 
 // deliver lets make print each output to e.out, and brings it to where it belongs: a file is there whole or not at all.
@@ -190,9 +204,9 @@ func (e *env) deliverOne(o output, make func(kind string) error) error {
 	case err != nil:
 		return err
 	case o.file != "":
-		return e.written(o.file, "", writeFile(o.file, c.Bytes()))
+		return e.written(o.file, "", fileio.WriteFile(o.file, c.Bytes()))
 	case o.kind == "text":
-		return e.show(c.Bytes())
+		return e.show(c.escaped())
 	}
 	return e.print(c.Bytes())
 }
@@ -234,7 +248,7 @@ func (e *env) headline(outs []output, r *diagnosis.Result) error {
 	if !isTTY(e.err) || slices.ContainsFunc(outs, func(o output) bool { return o.file == "" }) {
 		return nil
 	}
-	return report.Text(e.err, r, report.TextOptions{Quiet: true, Width: columns(e.err), Color: e.colored(e.err), ASCII: plainSigns()})
+	return report.Text(unescaped(e.err), r, report.TextOptions{Quiet: true, Width: columns(e.err), Color: e.wantsColor(e.err), ASCII: plainSigns()})
 }
 
 // unbroken is the width of a headline for another program: grep, or what sends it on, takes a line.

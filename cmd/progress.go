@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"zlog/internal/fileio"
 	"zlog/internal/report"
 	"zlog/parser"
 )
@@ -35,11 +36,11 @@ const (
 )
 
 // newMeter gives a meter for a terminal, else nil. pipe is what is read as long as somebody writes, nil for none.
-func newMeter(w io.Writer, sources []*parser.Source, pipe *openPipe) *meter {
+func newMeter(w io.Writer, sources []*parser.Source, pipe *fileio.Pipe) *meter {
 	if !isTTY(w) || os.Getenv("TERM") == "dumb" {
 		return nil
 	}
-	m := &meter{w: w, wide: columns(w), start: time.Now()}
+	m := &meter{w: unescaped(w), wide: columns(w), start: time.Now()}
 	for _, s := range sources {
 		if s.Size() <= 0 {
 			m.size = 0

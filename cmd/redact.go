@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"zlog/internal/fileio"
 	"zlog/internal/redact"
 	"zlog/internal/report"
 	"zlog/parser"
@@ -71,10 +72,10 @@ func (e *env) redactLogs(ctx context.Context, rep *replay, x *redaction, dir str
 		fmt.Fprintf(e.err, "zlog: %v\n", err)
 	}
 	failed := len(errs) > 0
-	var done []*atomicFile
+	var done []*fileio.AtomicFile
 	defer func() {
 		for _, f := range done { // that are not in place
-			f.drop()
+			f.Discard()
 		}
 	}()
 	sources, _ = rep.sources()
@@ -102,10 +103,10 @@ func (e *env) redactLogs(ctx context.Context, rep *replay, x *redaction, dir str
 		return fmt.Errorf("redact: %w", err)
 	}
 	for ; len(done) > 0; done = done[1:] {
-		if err := os.MkdirAll(filepath.Dir(done[0].name), 0o700); err != nil {
+		if err := os.MkdirAll(filepath.Dir(done[0].Target), 0o700); err != nil {
 			return fmt.Errorf("redact: %w", err)
 		}
-		if err := done[0].commit(); err != nil {
+		if err := done[0].Commit(); err != nil {
 			return fmt.Errorf("redact: %w", err)
 		}
 	}
@@ -150,7 +151,7 @@ type copier struct {
 	names  []string // of the members' copies
 	member int
 	stream *redact.Stream
-	files  []*atomicFile // of members that have a line
+	files  []*fileio.AtomicFile // of members that have a line
 	buf    *bufio.Writer
 	long   int  // lines that are too long
 	screen bool // a terminal shows the copy, and no line may drive it
@@ -197,18 +198,18 @@ func (w *copier) next(member int) error {
 	w.member = member
 	w.stream = w.r.SourceAt(w.source, member)
 	if w.dir == "-" {
-		w.buf = bufio.NewWriter(w.e.out)
+		w.buf = bufio.NewWriter(unescaped(w.e.out))
 		w.screen = isTTY(w.e.out)
 		return nil
 	}
 	if member >= len(w.names) {
 		return errors.New("it has changed while it was read")
 	}
-	f, err := createAtomic(filepath.Join(w.dir, "copy"), 0o600)
+	f, err := fileio.CreateAtomic(filepath.Join(w.dir, "copy"), 0o600)
 	if err != nil {
 		return err
 	}
-	f.name = filepath.Join(w.dir, w.names[member])
+	f.Target = filepath.Join(w.dir, w.names[member])
 	w.files = append(w.files, f)
 	w.buf = bufio.NewWriterSize(f, 64<<10)
 	return nil
@@ -222,7 +223,7 @@ func (w *copier) end() error {
 	w.r.Flush()
 	err := cmp.Or(w.err, w.buf.Flush())
 	if len(w.files) > 0 {
-		err = errors.Join(err, w.files[len(w.files)-1].finish())
+		err = errors.Join(err, w.files[len(w.files)-1].Finish())
 	}
 	return err
 }
@@ -235,7 +236,7 @@ func (w *copier) finish() error {
 		return nil
 	}
 	if w.dir != "-" { // the file has no name yet
-		w.err = fmt.Errorf("write into %s: %w", w.dir, cause(w.err))
+		w.err = fmt.Errorf("write into %s: %w", w.dir, fileio.Cause(w.err))
 	}
 	return fmt.Errorf("redact %s: %w", w.r.Name(w.source), w.err)
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/fileio"
 	"zlog/internal/redact"
 	"zlog/internal/report"
 	"zlog/parser"
@@ -62,7 +63,7 @@ func (x *redaction) redactor(pack fs.FS, sources []*parser.Source) (*redact.Reda
 	}
 	configs := []*redact.Config{known}
 	for _, name := range x.configs {
-		data, err := readBounded(name, mostConfig)
+		data, err := fileio.ReadText(name, mostConfig)
 		if err != nil {
 			return nil, fmt.Errorf("--redact-config: %w", err)
 		}
@@ -93,7 +94,7 @@ func (x *redaction) readMap(r *redact.Redactor) error {
 	if x.mapFile == "" {
 		return nil
 	}
-	data, err := readBounded(x.mapFile, mostMap)
+	data, err := fileio.ReadText(x.mapFile, mostMap)
 	if errors.Is(err, fs.ErrNotExist) || err == nil && len(bytes.TrimSpace(data)) == 0 {
 		return nil
 	}
@@ -119,7 +120,7 @@ func (x *redaction) writeMap(r *redact.Redactor) error {
 	if err != nil {
 		return err
 	}
-	return writePrivate(x.mapFile, bytes.NewReader(append(data, '\n')))
+	return fileio.WritePrivate(x.mapFile, bytes.NewReader(append(data, '\n')))
 }
 
 // sayCheck tells who hands something over what was replaced, and what to look at before.
@@ -245,9 +246,6 @@ type replay struct {
 	left  map[string]bool // files that are no logs; see apart
 }
 
-// mostHeld is how much of standard input is kept in memory.
-const mostHeld = 8 << 20
-
 // replayable prepares input for several readings.
 func (e *env) replayable(c *cobra.Command, in *input, paths []string) (*replay, error) {
 	e.usualStore(&in.store, paths)
@@ -267,7 +265,7 @@ func (e *env) replayable(c *cobra.Command, in *input, paths []string) (*replay, 
 	for _, p := range paths {
 		if p == "-" && r.stdin == nil {
 			var err error
-			if r.stdin, err = e.hold(e.in); err != nil {
+			if r.stdin, err = e.temp.Buffer(e.in); err != nil {
 				return nil, fmt.Errorf("read standard input: %w", err)
 			}
 		} else if info, err := os.Stat(p); err == nil && info.Mode()&os.ModeNamedPipe != 0 {
@@ -289,24 +287,6 @@ func (r *replay) keepApart(e *env) error {
 		r.left[s.Name] = false
 	}
 	return err
-}
-
-// hold reads a pipe to its end, so that it can be read again.
-func (e *env) hold(in io.Reader) (*io.SectionReader, error) {
-	head, err := io.ReadAll(io.LimitReader(in, mostHeld+1))
-	if err != nil || len(head) <= mostHeld {
-		return io.NewSectionReader(bytes.NewReader(head), 0, int64(len(head))), err
-	}
-	f, err := newSpool()
-	if err != nil {
-		return nil, err
-	}
-	e.spools = append(e.spools, f)
-	n, err := io.Copy(f, io.LimitReader(io.MultiReader(bytes.NewReader(head), in), mostSpool+1))
-	if err == nil && n > mostSpool {
-		err = fmt.Errorf("more than %d GB", mostSpool>>30)
-	}
-	return io.NewSectionReader(f, 0, n), err
 }
 
 // input gives standard input, from its start, as far as it is kept.

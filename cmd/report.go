@@ -10,6 +10,7 @@ import (
 
 	"zlog/internal/analysis"
 	"zlog/internal/diagnosis"
+	"zlog/internal/fileio"
 	"zlog/internal/redact"
 	"zlog/internal/report"
 	"zlog/internal/report/summary"
@@ -70,7 +71,7 @@ The same logs give the same bytes.`,
 			if o.file == "" {
 				err = e.print(b.Bytes())
 			} else {
-				err = e.written(o.file, ", redacted: "+h.redactor.Mode().String(), writePrivate(o.file, &b))
+				err = e.written(o.file, ", redacted: "+h.redactor.Mode().String(), fileio.WritePrivate(o.file, &b))
 			}
 			if err != nil {
 				return err

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/fileio"
 	"zlog/rules"
 	"zlog/rules/export"
 )
@@ -74,7 +75,7 @@ writes it without the condition, and says so in a comment; --skip leaves the rul
 			if _, err := e.apart(nil); err != nil {
 				return err
 			}
-			return writeFile(file, data)
+			return fileio.WriteFile(file, data)
 		}
 		_, err = e.out.Write(data)
 		return err

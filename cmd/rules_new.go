@@ -15,6 +15,7 @@ import (
 
 	"zlog/internal/builtin"
 	"zlog/internal/event"
+	"zlog/internal/fileio"
 	"zlog/parser"
 	"zlog/rules"
 )
@@ -66,7 +67,7 @@ func (e *env) continued(draft []byte) []byte {
 		if err != nil || info.Size() == 0 || !slices.ContainsFunc(e.streams(), func(t target) bool { return os.SameFile(t.info, info) }) {
 			continue
 		}
-		text, err := readBounded(name, mostRules)
+		text, err := fileio.ReadText(name, mostRules)
 		if err != nil {
 			return draft
 		}

@@ -10,6 +10,7 @@ import (
 
 	"zlog/internal/analysis"
 	"zlog/internal/diagnosis"
+	"zlog/internal/fileio"
 	"zlog/internal/logstore"
 	"zlog/internal/report"
 	"zlog/parser"
@@ -30,7 +31,7 @@ type fetched struct {
 
 // part is one node's lines.
 type part struct {
-	*spool
+	*fileio.Spool
 	node   logstore.Node
 	times  []int64 // of each line, by the store
 	drifts []drift
@@ -174,14 +175,14 @@ func (e *env) fetchFrom(ctx context.Context, s logstore.Store, in *input, a *ana
 			return nil, err
 		}
 		p.node = n
-		if err := p.flush(); err != nil {
+		if err := p.Flush(); err != nil {
 			return nil, fmt.Errorf("spool: %w", err)
 		}
 		if p, err = e.ordered(p); err != nil {
 			return nil, err
 		}
 		f.parts[n.Name] = p
-		f.sources = append(f.sources, parser.Fetched(n.Name, p.File, p.size, in.limits))
+		f.sources = append(f.sources, parser.Fetched(n.Name, p.File, p.Size(), in.limits))
 	}
 	for i, m := range f.missing {
 		if i == mostMissing {
@@ -245,14 +246,14 @@ func (e *env) partOf(f *fetched, node string) (*part, error) {
 }
 
 func (e *env) newPart(node logstore.Node) (*part, error) {
-	s, err := e.spool()
-	return &part{spool: s, node: node}, err
+	s, err := e.temp.NewSpool()
+	return &part{Spool: s, node: node}, err
 }
 
 // add spools a line, or the lines of a record that a shipper has put together.
 func (p *part) add(l logstore.Line) error {
-	if p.size+int64(len(l.Text)) > mostSpool {
-		return fmt.Errorf("spool: more than %d GB of %s; take a shorter span", mostSpool>>30, p.node.Name)
+	if p.Size()+int64(len(l.Text)) > fileio.MaxTempBytes {
+		return fmt.Errorf("spool: more than %d GB of %s; take a shorter span", fileio.MaxTempBytes>>30, p.node.Name)
 	}
 	p.drifted(l)
 	for range 1 + strings.Count(l.Text, "\n") {

@@ -121,11 +121,7 @@ func fetchHeap(t *testing.T, h logstore.Store) (*env, *input, *analysis.Run, *fe
 	t.Helper()
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	e := &env{pack: os.DirFS(".."), out: io.Discard, err: io.Discard}
-	t.Cleanup(func() {
-		for _, s := range e.spools {
-			dropSpool(s)
-		}
-	})
+	t.Cleanup(e.temp.RemoveAll)
 	in := &input{since: "2001-01-01", until: "2040-01-01"}
 	in.store.from, in.store.label = "victorialogs+http://logs.example:1", "node"
 	a, err := e.prepare(in)

@@ -85,7 +85,7 @@ func (e *env) ordered(p *part) (*part, error) {
 		return p, nil
 	}
 	all := make([]logstore.Line, len(p.times))
-	lines, by := bufio.NewReaderSize(p.since(0), 64<<10), usual
+	lines, by := bufio.NewReaderSize(p.Contents(), 64<<10), usual
 	for i, at := range p.times {
 		text, err := lines.ReadString('\n')
 		if err != nil {
@@ -113,5 +113,5 @@ func (e *env) ordered(p *part) (*part, error) {
 			return nil, err
 		}
 	}
-	return out, out.flush()
+	return out, out.Flush()
 }

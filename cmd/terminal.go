@@ -10,6 +10,9 @@ import (
 	"syscall"
 
 	"golang.org/x/term"
+
+	"zlog/internal/fileio"
+	"zlog/internal/textutil"
 )
 
 // colorModes are the values of --color.
@@ -26,9 +29,24 @@ func (e *env) checkColor() error {
 	return nil
 }
 
-// colored says whether a stream gets colour: as --color says, else as NO_COLOR, CLICOLOR_FORCE and TERM=dumb say,
-// else if it is a terminal.
+// colored reports whether w gets color, and if so lets color sequences pass through it. A caller that adds color must
+// therefore escape untrusted text itself, as the renderers in package report do.
 func (e *env) colored(w io.Writer) bool {
+	if !e.wantsColor(w) {
+		return false
+	}
+	if c, ok := w.(*captured); ok {
+		c.color, w = true, c.to
+	}
+	if escaping, ok := w.(*textutil.EscapingWriter); ok {
+		escaping.AllowColor()
+	}
+	return true
+}
+
+// wantsColor applies --color, then NO_COLOR, CLICOLOR_FORCE and TERM=dumb, and otherwise reports whether w is a
+// terminal.
+func (e *env) wantsColor(w io.Writer) bool {
 	c, ok := w.(*captured)
 	switch force := os.Getenv("CLICOLOR_FORCE"); {
 	case e.color == "always":
@@ -90,7 +108,7 @@ func (p *printed) Write(b []byte) (int, error) {
 // arrived gives the exit code of a command that went well, unless what it printed did not arrive. A reader that had enough is
 // no trouble.
 func (e *env) arrived(code int) int {
-	p, ok := e.out.(*printed)
+	p, ok := unescaped(e.out).(*printed)
 	if !ok || p.failed == nil || errors.Is(p.failed, syscall.EPIPE) {
 		return code
 	}
@@ -98,11 +116,41 @@ func (e *env) arrived(code int) int {
 	return exitTrouble
 }
 
-// fileOf gives the file that a stream is.
+// unescaped returns the stream behind w's escaping filter. It is for archives, redacted copies of logs and the progress
+// meter, whose bytes must arrive unchanged.
+func unescaped(w io.Writer) io.Writer {
+	if escaping, ok := w.(*textutil.EscapingWriter); ok {
+		return escaping.Unwrap()
+	}
+	return w
+}
+
+// openInput returns standard input. If it is a pipe that the command reads, a signal ends the pipe, not the command.
+func (e *env) openInput(paths []string) io.Reader {
+	f, ok := e.in.(*os.File)
+	if !ok || e.running == nil || !slices.Contains(paths, "-") {
+		return e.in
+	}
+	if info, err := f.Stat(); err != nil {
+		return e.in
+	} else if info.Mode().IsRegular() {
+		from, _ := f.Seek(0, io.SeekCurrent)
+		return io.NewSectionReader(f, from, info.Size()-from)
+	}
+	p, err := fileio.NewPipe(f)
+	if err != nil {
+		return e.in
+	}
+	e.running.pipe.Store(p)
+	return p
+}
+
+// fileOf returns the file behind a stream.
 func fileOf(w io.Writer) (*os.File, bool) {
 	if c, ok := w.(*captured); ok {
 		w = c.to
 	}
+	w = unescaped(w)
 	if p, ok := w.(*printed); ok {
 		w = p.Writer
 	}

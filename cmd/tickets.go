@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/fileio"
 	"zlog/internal/report"
 )
 
@@ -47,7 +48,7 @@ func isTicket(name string) bool {
 		return false
 	case info.IsDir():
 		return slices.ContainsFunc([]string{"manifest.json", "ticket/manifest.json"}, func(file string) bool {
-			return isManifest(bytes.NewReader(headOf(filepath.Join(name, file))))
+			return isManifest(bytes.NewReader(fileio.Head(filepath.Join(name, file))))
 		})
 	case !info.Mode().IsRegular() || !slices.Contains([]string{".gz", ".tgz", ".tar", ".zip"}, strings.ToLower(filepath.Ext(name))):
 		return false

@@ -11,6 +11,7 @@ import (
 
 	"zlog/internal/analysis"
 	"zlog/internal/diagnosis"
+	"zlog/internal/fileio"
 	"zlog/internal/report/summary"
 )
 
@@ -30,7 +31,7 @@ func (s *acceptances) accept(r *diagnosis.Result, pattern, reason string) (*diag
 	if reason = strings.Join(strings.Fields(reason), " "); reason != "" {
 		entry = "# " + reason + "\n" + entry
 	}
-	text, err := readBounded(ignoreFile, mostConfig)
+	text, err := fileio.ReadText(ignoreFile, mostConfig)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, nil, err
 	}
@@ -61,7 +62,7 @@ func (s *acceptances) takeBack(pattern, entry string) error {
 	if i := slices.Index(s.patterns, pattern); i >= 0 {
 		s.patterns = slices.Delete(s.patterns, i, i+1)
 	}
-	text, err := readBounded(ignoreFile, mostConfig)
+	text, err := fileio.ReadText(ignoreFile, mostConfig)
 	if err != nil {
 		return err
 	}

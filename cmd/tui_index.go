@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/fileio"
 	"zlog/parser"
 	"zlog/tui"
 	"zlog/tui/index"
@@ -65,7 +66,7 @@ func (l *loader) fillOne(ctx context.Context, s *feed, o *ordering) error {
 // keep fills the index from something whose bytes are not its lines: the text of each record goes to the spool.
 func (l *loader) keep(ctx context.Context, read func(emit func(*event.Event))) error {
 	if l.spool == nil {
-		spool, err := newSpool()
+		spool, err := fileio.CreateTemp()
 		if err != nil {
 			return err
 		}
@@ -85,7 +86,7 @@ func (l *loader) keep(ctx context.Context, read func(emit func(*event.Event))) e
 			}
 			f, member = l.index.Spooled(e.Source, l.spool, end), e.Source
 		}
-		if failed == nil && f.End() < mostSpool {
+		if failed == nil && f.End() < fileio.MaxTempBytes {
 			failed = f.Keep(e)
 		}
 	})

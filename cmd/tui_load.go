@@ -15,6 +15,7 @@ import (
 	"zlog/internal/analysis"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/fileio"
 	"zlog/parser"
 	"zlog/tui"
 	"zlog/tui/index"
@@ -102,7 +103,7 @@ func (l *loader) close() {
 			s.pump.close()
 		}
 	}
-	dropSpool(l.spool)
+	fileio.RemoveTemp(l.spool)
 }
 
 // tell changes what is known and hands it over; an update that was not taken yet is replaced.

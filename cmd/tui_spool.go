@@ -9,27 +9,9 @@ import (
 	"sync"
 
 	"github.com/muesli/cancelreader"
+
+	"zlog/internal/fileio"
 )
-
-// mostSpool bounds what is spooled for reading back: of a pipe, of followed files, of archives.
-const mostSpool = 16 << 30
-
-// newSpool makes a temporary file that only its owner can read, and that is gone when zlog is, however it ends.
-func newSpool() (*os.File, error) {
-	f, err := os.CreateTemp("", "zlog-spool-*") // mode 0600
-	if err != nil {
-		return nil, fmt.Errorf("a temporary file is needed: %w; TMPDIR can name another folder", err)
-	}
-	_ = os.Remove(f.Name()) // where open files cannot be removed, dropSpool does it
-	return f, nil
-}
-
-func dropSpool(f *os.File) {
-	if f != nil {
-		f.Close()
-		_ = os.Remove(f.Name())
-	}
-}
 
 // pump copies a pipe into a spool, or is given what a followed file gains (see chase). Bytes are only ever added.
 type pump struct {
@@ -45,7 +27,7 @@ type pump struct {
 }
 
 func newPump(name string, stdin io.Reader) (*pump, error) {
-	spool, err := newSpool()
+	spool, err := fileio.CreateTemp()
 	if err != nil {
 		return nil, err
 	}
@@ -56,7 +38,7 @@ func newPump(name string, stdin io.Reader) (*pump, error) {
 	return p, nil
 }
 
-func (p *pump) close() { dropSpool(p.spool) }
+func (p *pump) close() { fileio.RemoveTemp(p.spool) }
 
 func (p *pump) size() int64 {
 	p.mu.Lock()
@@ -92,8 +74,8 @@ func (p *pump) packed() bool {
 
 // Write implements io.Writer.
 func (p *pump) Write(b []byte) (int, error) {
-	if p.n+int64(len(b)) > mostSpool {
-		return 0, fmt.Errorf("spool: more than %d GB", mostSpool>>30)
+	if p.n+int64(len(b)) > fileio.MaxTempBytes {
+		return 0, fmt.Errorf("spool: more than %d GB", fileio.MaxTempBytes>>30)
 	}
 	n, err := p.spool.WriteAt(b, p.n)
 	p.mu.Lock()

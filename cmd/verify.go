@@ -66,7 +66,7 @@ func (e *env) bundleAt(name string) (opened, func(), error) {
 	}
 	data := io.NewSectionReader(f, 0, info.Size())
 	if !info.Mode().IsRegular() {
-		if data, err = e.hold(f); err != nil {
+		if data, err = e.temp.Buffer(f); err != nil {
 			return nil, done, fmt.Errorf("%s: %w", name, err)
 		}
 	}

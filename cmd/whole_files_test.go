@@ -17,7 +17,7 @@ func TestFilesThatAreReadWholeAreBounded(t *testing.T) {
 	} {
 		t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 		var out, errOut strings.Builder
-		if code := newEnv(nil, &out, &errOut, os.DirFS("..")).run(context.Background(), args); code != exitTrouble || !strings.Contains(errOut.String(), "which is the most") {
+		if code := newEnv(nil, &out, &errOut, os.DirFS("..")).run(context.Background(), args); code != exitTrouble || !strings.Contains(errOut.String(), "exceeds the limit") {
 			t.Errorf("%v: exit code %d, said %s", args, code, errOut.String())
 		}
 	}

@@ -313,7 +313,7 @@ func TestLogLinesCannotDriveTheTerminal(t *testing.T) {
 	if strings.ContainsAny(view, "\x1b\u202e") {
 		t.Errorf("a line's control characters reach the terminal: %q", view)
 	}
-	if !strings.Contains(view, "␛[2J<U+202E>gnp") {
+	if !strings.Contains(view, `\x1b[2J\u202egnp`) {
 		t.Errorf("they are not shown:\n%s", view)
 	}
 }

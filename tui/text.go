@@ -9,6 +9,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
 )
 
 // bare takes the styles off.
@@ -85,10 +86,10 @@ func wrap(s string, w int) []string {
 	return out
 }
 
-func count(n int) string { return summary.Thousands(int64(n)) }
+func count(n int) string { return textutil.Thousands(n) }
 
-// plural gives "1 node", "3 nodes".
-func plural(n int, one string) string { return summary.Count(n, one, one+"s") }
+// plural returns "1 node", "3 nodes".
+func plural(n int, one string) string { return textutil.Count(n, one, one+"s") }
 
 func bytesText(n int64) string {
 	switch {

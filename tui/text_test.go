@@ -6,21 +6,23 @@ import (
 	"testing"
 	"time"
 	"unicode/utf8"
+
 	"zlog/internal/fuzzseed"
+	"zlog/internal/textutil"
 )
 
 func TestClean(t *testing.T) {
 	for in, want := range map[string]string{
 		"plain":                     "plain",
-		"\x1b[31mred\x1b[0m":        "␛[31mred␛[0m",
-		"a\u202eb":                  "a<U+202E>b",
-		"zero\u200bwidth\ufeff":     "zero<U+200B>width<U+FEFF>",
-		"a\r\nb\x07\x00\x7f":        "a␍ ⏎ b␇␀␡",
-		"\u009b2J":                  "<U+009B>2J",
-		"bad \xff\xfe":              "bad <FF><FE>",
+		"\x1b[31mred\x1b[0m":        "\\x1b[31mred\\x1b[0m",
+		"a\u202eb":                  "a\\u202eb",
+		"zero\u200bwidth\ufeff":     "zero\\u200bwidth\\ufeff",
+		"a\r\nb\x07\x00\x7f":        "a\\r ⏎ b\\x07\\x00\\x7f",
+		"\u009b2J":                  "\\u009b2J",
+		"bad \xff\xfe":              "bad \\xff\\xfe",
 		"ünï 日本 é":                  "ünï 日本 é",
-		"z\u0301\u0302\u0303\u0304": "z\u0301\u0302<U+0303><U+0304>",
-		"\U000e0041tag":             "<U+E0041>tag",
+		"z\u0301\u0302\u0303\u0304": "z\u0301\u0302\\u0303\\u0304",
+		"\U000e0041tag":             "\\U000e0041tag",
 		"tab\there":                 "tab    here",
 	} {
 		if got := clean(in); got != want {
@@ -39,11 +41,11 @@ func FuzzClean(f *testing.F) {
 			t.Fatalf("%q is not UTF-8", got)
 		}
 		for _, r := range got {
-			if r < 0x20 || r >= 0x7f && r < 0xa0 || hidden(r) {
+			if r < 0x20 || r >= 0x7f && r < 0xa0 || textutil.IsHidden(r) {
 				t.Fatalf("clean(%q) = %q holds %U", s, got, r)
 			}
 		}
-		if again := clean(got); strings.Count(again, "<U+") > strings.Count(got, "<U+") {
+		if again := clean(got); again != got {
 			t.Fatalf("clean is not at rest: %q then %q", got, again)
 		}
 	})

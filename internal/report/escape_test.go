@@ -1,50 +1,10 @@
 package report
 
 import (
-	"strings"
 	"testing"
-	"unicode/utf8"
+
 	"zlog/internal/fuzzseed"
 )
-
-func TestSafe(t *testing.T) {
-	for _, c := range []struct{ name, in, want string }{
-		{"plain text stays", "raft: entering leader state [term=2]", "raft: entering leader state [term=2]"},
-		{"letters of any script stay", "Zürich, 節点二, café, Ελλάδα, 👍", "Zürich, 節点二, café, Ελλάδα, 👍"},
-		{"an escape sequence", "\x1b[31mred\x1b[0m", `\x1b[31mred\x1b[0m`},
-		{"a title sequence", "\x1b]0;owned\x07", `\x1b]0;owned\x07`},
-		{"a C1 control", "a\u009b2Jb", `a\u009b2Jb`},
-		{"line ends and tabs", "a\r\nb\tc", `a\r\nb\tc`},
-		{"delete and nul", "\x7f\x00", `\x7f\x00`},
-		{"a bidi override", "a\u202eb\u202c\u2066c\u2069", `a\u202eb\u202c\u2066c\u2069`},
-		{"zero width", "a\u200bb\u200d\ufeffc\u00ad", `a\u200bb\u200d\ufeffc\u00ad`},
-		{"line and paragraph separator", "a\u2028b\u2029", `a\u2028b\u2029`},
-		{"tag characters", "a\U000e0041", `a\U000e0041`},
-		{"no UTF-8", "a\xff\xc3(", `a\xff\xc3(`},
-		{"the replacement character itself stays", "\ufffd", "\ufffd"},
-		{"backslashes stay", `C:\x1b`, `C:\x1b`},
-		{"nothing", "", ""},
-	} {
-		t.Run(c.name, func(t *testing.T) {
-			if got := Safe(c.in); got != c.want {
-				t.Errorf("Safe(%q) = %q, want %q", c.in, got, c.want)
-			}
-		})
-	}
-}
-
-func FuzzSafe(f *testing.F) {
-	fuzzseed.Add(f, "\x1b[31m\u202e\xff")
-	f.Fuzz(func(t *testing.T, s string) {
-		got := Safe(s)
-		if !utf8.ValidString(got) || strings.ContainsFunc(got, hidden) {
-			t.Errorf("Safe(%q) = %q", s, got)
-		}
-		if Safe(got) != got {
-			t.Errorf("Safe is not idempotent on %q", s)
-		}
-	})
-}
 
 func FuzzMessage(f *testing.F) {
 	fuzzseed.Add(f, `{"msg":"a","error":"b","n":1}`)

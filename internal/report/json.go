@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
 )
 
 // JSON writes the report contract zlog.report/v1, indented, ending in a line feed.
@@ -36,7 +37,7 @@ func (e escaper) Write(p []byte) (int, error) {
 			continue
 		}
 		r, n := utf8.DecodeRune(p[i:])
-		if hidden(r) {
+		if textutil.IsHidden(r) {
 			out = append(out, p[done:i]...)
 			if r < 0x10000 {
 				out = fmt.Appendf(out, `\u%04x`, r)

@@ -5,6 +5,8 @@ import (
 	"encoding/json"
 	"strings"
 	"testing"
+
+	"zlog/internal/textutil"
 )
 
 func TestJSONDrivesNoTerminalAndSaysTheSame(t *testing.T) {
@@ -15,7 +17,7 @@ func TestJSONDrivesNoTerminalAndSaysTheSame(t *testing.T) {
 			t.Fatal(err)
 		}
 		got := b.String()
-		if strings.ContainsFunc(strings.ReplaceAll(got, "\n", ""), hidden) {
+		if strings.ContainsFunc(strings.ReplaceAll(got, "\n", ""), textutil.IsHidden) {
 			t.Errorf("lets something through: %q", got)
 		}
 		if !strings.Contains(got, "ü日😀<&>") {
@@ -27,7 +29,7 @@ func TestJSONDrivesNoTerminalAndSaysTheSame(t *testing.T) {
 		}
 	}
 	var b bytes.Buffer
-	if err := JSON(&b, result(t, "hostile")); err != nil || strings.ContainsFunc(strings.ReplaceAll(b.String(), "\n", ""), hidden) {
+	if err := JSON(&b, result(t, "hostile")); err != nil || strings.ContainsFunc(strings.ReplaceAll(b.String(), "\n", ""), textutil.IsHidden) {
 		t.Errorf("a report lets something through (%v)", err)
 	}
 }

@@ -175,13 +175,6 @@ func counted[N int | int64](n N) string {
 	return s
 }
 
-func plural(n int, one, many string) string {
-	if n == 1 {
-		return one
-	}
-	return many
-}
-
 // capped says what a page leaves out, "" for nothing.
 func capped(all, shown int, what string) string {
 	if all <= shown {

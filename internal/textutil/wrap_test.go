@@ -1,4 +1,4 @@
-package report
+package textutil
 
 import (
 	"slices"
@@ -19,7 +19,7 @@ func TestWrap(t *testing.T) {
 		{"nothing is one empty line", "", 8, []string{""}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			if got := wrap(c.in, c.width); !slices.Equal(got, c.want) {
+			if got := Wrap(c.in, c.width); !slices.Equal(got, c.want) {
 				t.Errorf("got %q, want %q", got, c.want)
 			}
 		})
@@ -41,7 +41,7 @@ func TestNarrowTextsAreMeasuredAsOthersAre(t *testing.T) {
 		}
 		for width := range 8 {
 			for _, tail := range []string{"", "…"} {
-				if got, want := truncate(s, width, tail), cells.Truncate(s, width, tail); got != want {
+				if got, want := Truncate(s, width, tail), cells.Truncate(s, width, tail); got != want {
 					t.Errorf("%q cut to %d cells with %q is %q, want %q", s, width, tail, got, want)
 				}
 			}
@@ -63,8 +63,8 @@ func TestClip(t *testing.T) {
 		if got := Clip(c.in, c.width); got != c.right {
 			t.Errorf("Clip(%q, %d) = %q, want %q", c.in, c.width, got, c.right)
 		}
-		if got := clipLeft(c.in, c.width); got != c.cut {
-			t.Errorf("clipLeft(%q, %d) = %q, want %q", c.in, c.width, got, c.cut)
+		if got := ClipLeft(c.in, c.width); got != c.cut {
+			t.Errorf("ClipLeft(%q, %d) = %q, want %q", c.in, c.width, got, c.cut)
 		}
 	}
 }
