@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
+	"slices"
 	"time"
 
 	"zlog/internal/diagnosis"
@@ -120,6 +121,11 @@ func (a *account) slow(p []byte, m *meta) {
 	if a.doubtful(p, s, m.line) && (a.unwrap.document(p, &w) || s.kind == kindJSON && !a.unwrap.own && event.IsJSONBytes(p) && a.stamps.judgeJSON(p).kind != kindJSON) {
 		s, a.close = shape{}, m.line+closeFirst
 	}
+	if w = (wrapped{}); mayBeEnvelope(p, &s) && a.unwrap.quoted(p, &w) {
+		a.unwrap.sticky = wrapQuoted
+		a.take(&w, wrapQuoted, m)
+		return
+	}
 	if s.kind != kindUnknown || len(p) == 0 || m.cut > 0 && p[0] == '{' && !bytes.HasPrefix(p, dockerHead) {
 		st := a.root
 		if a.properties.lines > 0 && s.kind > kindBlank {
@@ -143,14 +149,18 @@ func (a *account) slow(p []byte, m *meta) {
 	a.take(&w, k, m)
 }
 
-// objects says whether lines are taken to be objects that a collector has put around them.
+// objects reports whether lines are currently read as a shipper's envelopes, even if they look like records.
 func (a *account) objects() bool {
-	return a.unwrap.sticky == wrapJournalJSON || a.unwrap.sticky == wrapDocument
+	k := a.unwrap.sticky
+	return k == wrapJournalJSON || k == wrapDocument || k == wrapQuoted
 }
 
-// take handles a line without its wrapper.
+// take handles a line whose outermost wrapper, k, has been removed.
 func (a *account) take(w *wrapped, k wrapper, m *meta) {
-	a.unwrap.within(w, k)
+	var s shape
+	if !a.isFragment(w) {
+		s = a.unwrap.peel(w, k)
+	}
 	if w.omitted {
 		a.omitted++
 	}
@@ -160,16 +170,6 @@ func (a *account) take(w *wrapped, k wrapper, m *meta) {
 	if (w.partial || len(st.pieces) > 0) && a.join(st, w, m) {
 		a.wraps[k]++
 		return
-	}
-	if w.decoded {
-		w.payload = withoutTail(withoutColours(w.payload))
-	}
-	s := a.stamps.look(w.payload)
-	if s.kind == kindUnknown && len(w.payload) > 0 && w.payload[0] == ' ' { // a blank too many
-		rest := bytes.TrimLeft(w.payload, " ")
-		if s = a.stamps.look(rest); s.kind > kindBlank {
-			w.payload = rest
-		}
 	}
 	if k != wrapPrefix {
 		a.wraps[k]++
@@ -214,6 +214,7 @@ func (a *account) record(st *stream, p, ident []byte, s shape, wrap stamp, m *me
 		s = a.stamps.look(head)
 	}
 	head = trimEnd(head) // copying from a terminal leaves blanks
+	m.wanted = m.wanted || s.unfiltered
 	torn := (m.first || m.last) && m.cut == 0 && a.torn(head, &s, m)
 	switch {
 	case torn, s.kind == kindJSON, m.cut > 0 && len(head) > 0 && head[0] == '{':
@@ -296,6 +297,9 @@ func (a *account) end() diagnosis.Source {
 		a.endExport()
 	}
 	for _, st := range a.inOrder() {
+		if len(st.pieces) > 0 && !slices.Contains(a.source.Lost, IncompleteLine) {
+			a.lose(st.pieces[0].at.time(), time.Time{}, IncompleteLine)
+		}
 		a.completeAll(st)
 	}
 	for _, st := range a.inOrder() {

@@ -4,9 +4,18 @@ import "bytes"
 
 var dockerHead = []byte(`{"log":"`)
 
-// docker takes Docker's json-file apart. A log without a line feed goes on in the next line; Docker cuts at 16 KB.
+// Docker splits long lines into fragments of this many bytes (defaultBufSize in moby's daemon/logger/copier.go). A
+// multi-byte character that is cut at either end becomes replacement characters, which adds a few bytes.
+const (
+	dockerFragmentBytes = 16 << 10
+	dockerFragmentSlack = 16
+)
+
+// docker unwraps a line of Docker's json-file log driver.
 //
 //	{"log":"{\"file\":…}\n","stream":"stderr","time":"2026-11-22T19:22:42.208486814Z"}
+//
+// A missing newline marks a fragment only at full fragment size, because shippers strip the newline from whole lines.
 func (u *unwrapper) docker(line []byte, w *wrapped) bool {
 	if !bytes.HasPrefix(line, dockerHead) || line[len(line)-1] != '}' {
 		return false
@@ -17,8 +26,10 @@ func (u *unwrapper) docker(line []byte, w *wrapped) bool {
 	if end < 0 || len(rest) < 2 || bytes.Contains(rest, []byte(`"kubernetes":{`)) { // Fluent Bit's, which names the pod
 		return false
 	}
-	if w.partial = !bytes.HasSuffix(text, []byte("\n")); !w.partial {
-		text = text[:len(text)-1]
+	text, whole := bytes.CutSuffix(text, []byte("\n"))
+	w.partial = !whole && len(text) >= dockerFragmentBytes && len(text) <= dockerFragmentBytes+dockerFragmentSlack
+	if !whole && !w.partial && bytes.Count(rest, []byte(`":`)) > 2 && !bytes.Contains(rest, []byte(`"attrs":{`)) {
+		return false // a shipper's document, whose other fields may name the node
 	}
 	w.decoded = true
 	w.payload, w.ident = text, keyString(rest, `"stream":"`)

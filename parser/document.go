@@ -57,7 +57,12 @@ func (u *unwrapper) document(line []byte, w *wrapped) bool {
 		return false
 	}
 	d := document{u: u, textRank: len(event.ShipperLine), nameRank: len(event.ShipperNode)}
+	hasCaller := has(keys, "func")
 	d.read(keys, "", 0)
+	if d.record == "" && hasCaller && d.textRank < len(event.ShipperLine) { // a record whose keys were renamed
+		u.own = true
+		return false
+	}
 	payload := d.record
 	if payload == "" {
 		payload = strings.TrimRight(d.text, "\r\n")

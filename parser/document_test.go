@@ -27,7 +27,7 @@ func TestAnObjectThatIsNoRecordIsNotRead(t *testing.T) {
 func TestALineOfARecordIsNoDocument(t *testing.T) {
 	const inner = `{"level":"error","msg":"inner","time":"2026-11-22T19:34:25.178Z"}`
 	for _, line := range []string{
-		`{"body":` + quoteJSON(inner) + `,"level":"info","msg":"outer","time":"2026-11-22T19:34:25.178Z"}`,
+		`{"reply":` + quoteJSON(inner) + `,"func":"main.run","level":"info","msg":"outer","time":"2026-11-22T19:34:25.178Z"}`,
 		`{"event":` + inner + `,"level":"info","msg":"outer","time":"2026-11-22T19:34:25.178Z"}`,
 		`{"time":"2026-11-22T19:34:25.178Z","level":"INFO","msg":"outer","event":` + inner + `}`,
 	} {

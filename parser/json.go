@@ -159,7 +159,28 @@ func (o *object) end() {
 		}
 	case !o.msg && !o.lvl && ev.Cut > 0:
 		ev.Msg = ev.Text
+	case !o.msg && ev.Func != "":
+		ev.Msg = firstField(ev, renamedMessage)
+		if !o.lvl {
+			ev.Level = event.ParseLevel(firstField(ev, renamedLevel))
+		}
 	}
+}
+
+// The keys to which pipelines rename msg and level when they convert a record to their own schema, such as ECS or GELF.
+var (
+	renamedMessage = []string{"message", "_msg", "short_message", "body"}
+	renamedLevel   = []string{"log.level", "severity", "severity_text", "status"}
+)
+
+// firstField returns the value of the first of the keys that ev has.
+func firstField(ev *event.Event, keys []string) string {
+	for _, key := range keys {
+		if v, ok := ev.Field(key); ok {
+			return v
+		}
+	}
+	return ""
 }
 
 // set keeps the first of two equal keys.

@@ -11,10 +11,25 @@ type piece struct {
 	ident []byte // what writes it: the pieces of others may stand between
 	meta  meta   // of its first line
 	at    stamp
+	inner bool // it was split by an inner wrapper
 }
+
+// IncompleteLine is listed in diagnosis.Source.Lost if a source ends before the last fragment of a split line.
+const IncompleteLine = "the collector split a line and its last fragment is missing"
 
 // mostPieces is how many lines of a stream may be incomplete at once.
 const mostPieces = 4
+
+// isFragment reports whether w is only part of a line, which cannot be unwrapped further.
+func (a *account) isFragment(w *wrapped) bool {
+	st := a.recent
+	if st == nil || st.name != string(w.stream) {
+		st = a.streams[string(w.stream)]
+	}
+	return w.partial || st != nil && slices.ContainsFunc(st.pieces, func(p piece) bool {
+		return bytes.Equal(p.ident, w.ident) && !p.inner
+	})
+}
 
 // join puts a line together that comes in pieces, and hands it on when it is whole. It gives false for a line that was not cut.
 func (a *account) join(st *stream, w *wrapped, m *meta) bool {
@@ -27,7 +42,7 @@ func (a *account) join(st *stream, w *wrapped, m *meta) bool {
 			a.complete(st, 0, m.line)
 		}
 		i = len(st.pieces)
-		st.pieces = append(st.pieces, piece{ident: bytes.Clone(w.ident), meta: *m, at: w.at})
+		st.pieces = append(st.pieces, piece{ident: bytes.Clone(w.ident), meta: *m, at: w.at, inner: w.peeled})
 	} else {
 		a.source.Continuation++
 		first := &st.pieces[i].meta

@@ -53,6 +53,9 @@ func (u *unwrapper) prefix(line []byte, w *wrapped) bool {
 		}
 	}
 	if n, payload := x.find(&u.stamps, line); n > 0 {
+		if endsInQuote(line[:n]) && u.quoted(line, &wrapped{}) {
+			return false // an envelope, which also has text after the record
+		}
 		x.learn(line[:n])
 		w.decoded = len(payload) > 0 && &payload[0] != &line[n]
 		return x.take(u, line, n, payload, w)
@@ -64,13 +67,19 @@ func (u *unwrapper) prefix(line []byte, w *wrapped) bool {
 	return longest > 0 && x.take(u, line, longest, line[longest:], w)
 }
 
+// endsInQuote reports whether a prefix ends with a quotation mark, ignoring spaces.
+func endsInQuote(prefix []byte) bool {
+	prefix = bytes.TrimRight(prefix, " ")
+	return bytes.HasSuffix(prefix, []byte(`"`)) || bytes.HasSuffix(prefix, []byte("'"))
+}
+
 // find looks for a record in a line and gives where it begins, and its text; 0 if there is none.
 func (x *prefixes) find(c *secondCache, line []byte) (int, []byte) {
 	tries := 0
 	for i := 1; i < min(len(line), prefixBytes) && tries < prefixTries; i++ {
 		switch b := line[i]; {
 		case b == '{' || b == '[' || b == '(':
-		case len(format.First(b)) > 0:
+		case b != ' ' && len(format.First(b)) > 0:
 			if isNameByte(line[i-1]) {
 				continue
 			}
@@ -134,7 +143,7 @@ func (x *prefixes) learn(prefix []byte) {
 	x.shape = x.shape[:0]
 	for i, b := range prefix {
 		switch {
-		case isNameByte(b):
+		case isNameByte(b) && len(prefix) > 1: // the + or - of a diff is not a name
 			b = 'w'
 		case b == '\t':
 			b = ' '
@@ -313,7 +322,7 @@ func isAnyName(word []byte) bool {
 		level = word
 	}
 	switch strings.ToLower(string(level)) {
-	case "notice", "crit", "alert", "emerg", "stdout", "stderr", "utc", "gmt", "am", "pm", "data", "description":
+	case "f", "notice", "crit", "alert", "emerg", "stdout", "stderr", "utc", "gmt", "am", "pm", "data", "description":
 		return false
 	}
 	if slices.ContainsFunc(event.ShipperLine, func(key string) bool { return strings.EqualFold(key, string(word)) }) {

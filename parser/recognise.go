@@ -3,6 +3,7 @@ package parser
 import (
 	"bytes"
 	"encoding/binary"
+	"slices"
 
 	"zlog/internal/event"
 	"zlog/parser/format"
@@ -41,6 +42,8 @@ type shape struct {
 	foreign  bool           // another program's: it counts, and is not handed on
 	yearless stamp          // a date without a year, which the log around it tells
 	source   []byte         // event_src_id of an OpenZiti event
+
+	unfiltered bool // the prefilter cannot see the level in this form of record, so it is always parsed
 }
 
 // jsonTail is how nearly every line of an OpenZiti 1.x controller ends, `,"time":"2026-11-22T19:22:42.391Z"}`:
@@ -222,7 +225,7 @@ func (c *secondCache) judgeJSON(p []byte) shape {
 		return shape{}
 	}
 	s := shape{format: formatPfxlogJSON}
-	var space, kindOf, known bool
+	var space, kindOf, known, caller, renamed bool
 	var src string
 	gjson.Parse(lent(p)).ForEach(func(k, v gjson.Result) bool {
 		switch k.Str {
@@ -230,6 +233,8 @@ func (c *secondCache) judgeJSON(p []byte) shape {
 			known = true
 		case "@message":
 			known, s.format = true, format.Hclog.Name
+		case "func":
+			caller = true
 		case "channel":
 			s.format = formatSlogJSON
 		case "namespace":
@@ -244,6 +249,8 @@ func (c *secondCache) judgeJSON(p []byte) shape {
 			} else if n == 0 {
 				s.at = c.readDate(v.Str)
 			}
+		default:
+			renamed = renamed || slices.Contains(renamedMessage, k.Str)
 		}
 		return true
 	})
@@ -252,6 +259,8 @@ func (c *secondCache) judgeJSON(p []byte) shape {
 		s.kind, s.format, s.source = kindJSON, FormatEvents, []byte(src)
 	case known || s.at.clock != event.ClockNone && s.format == formatSlogJSON:
 		s.kind = kindJSON
+	case caller && renamed:
+		s.kind, s.unfiltered = kindJSON, true
 	default:
 		return shape{}
 	}

@@ -3,6 +3,7 @@ package parser
 import (
 	"bufio"
 	"bytes"
+	"html"
 	"io"
 	"mime/quotedprintable"
 	"strings"
@@ -22,11 +23,18 @@ var plainSigns = strings.NewReplacer("&quot;", `"`, "&#34;", `"`, "&#39;", "'", 
 // writtenColours are colour codes whose escape is written out.
 var writtenColours = lazy(`(?:#033|\^\[)\[[0-9;]*m`)
 
+// htmlBreak matches the tag that ends each line of a log in the source of a web page.
+var htmlBreak = lazy(`(?m)<br ?/?>\r?$`)
+
 // spelling gives what reads an input's lines back that begins like this, nil if it is written as it was.
 func spelling(head []byte) func(line []byte) []byte {
 	switch {
 	case bytes.Contains(head, []byte("#033[")) || bytes.Contains(head, []byte("^[[")):
 		return func(line []byte) []byte { return writtenColours().ReplaceAll(line, nil) }
+	case bytes.Contains(head, []byte("<br")) && 2*len(htmlBreak().FindAllIndex(head, -1)) > bytes.Count(head, []byte("\n")):
+		return func(line []byte) []byte {
+			return []byte(html.UnescapeString(string(htmlBreak().ReplaceAll(line, nil))))
+		}
 	case otherQuotes(head, "&quot;", "&#34;", "“"):
 		return func(line []byte) []byte { return []byte(plainSigns.Replace(string(line))) }
 	case isMailed(head):

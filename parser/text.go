@@ -20,6 +20,7 @@ func (c *secondCache) lookText(p []byte) (shape, bool) {
 		if h.Time != "" && !c.readTime(&s, []byte(strings.TrimLeft(h.Time, " "))) {
 			continue
 		}
+		s.unfiltered = h.Time == "" && h.Level >= event.LevelWarning
 		if h.Process != "" {
 			s.head, s.foreign = h.End, !c.isOurs(&h, line[h.End:])
 		}

@@ -25,6 +25,7 @@ const (
 	wrapDockerSays // see around.go
 	wrapKubernetesSays
 	wrapPrefix // any other: see prefix.go
+	wrapQuoted // see envelope.go
 	wrapStern  // what some prefixes are called
 	wrapNamed
 	wrapExport // blocks of lines: see export.go
@@ -38,24 +39,30 @@ type collector struct {
 }
 
 // wrappers are all of them. A bare stamp is what kubectl logs --timestamps adds (docker logs --timestamps adds the same).
-var wrappers = [wrapCount]collector{
-	wrapDocker:         {"docker-json", (*unwrapper).docker},
-	wrapJournalJSON:    {"journald-json", (*unwrapper).journalJSON},
-	wrapSyslog3164:     {"syslog-3164", (*unwrapper).syslog3164},
-	wrapSyslog5424:     {"syslog-5424", (*unwrapper).syslog5424},
-	wrapCRI:            {"cri", (*unwrapper).cri},
-	wrapKubectl:        {"kubectl", (*unwrapper).kubectl},
-	wrapJournalShort:   {"journald-short", (*unwrapper).journalShort},
-	wrapJournalISO:     {"journald-iso", (*unwrapper).journalISO},
-	wrapDocument:       {"document", (*unwrapper).document},
-	wrapCompose:        {"compose", (*unwrapper).compose},
-	wrapStamp:          {"kubectl", (*unwrapper).bareStamp},
-	wrapDockerSays:     {"docker-events", (*unwrapper).ofDocker},
-	wrapKubernetesSays: {"kubernetes-events", (*unwrapper).ofKubernetes},
-	wrapPrefix:         {"prefix", (*unwrapper).prefix},
-	wrapStern:          {name: "stern"},
-	wrapNamed:          {name: "named"},
-	wrapExport:         {name: "journald-export"},
+var wrappers [wrapCount]collector
+
+// The table is filled here because nested wrappers refer back to it.
+func init() {
+	wrappers = [wrapCount]collector{
+		wrapDocker:         {"docker-json", (*unwrapper).docker},
+		wrapJournalJSON:    {"journald-json", (*unwrapper).journalJSON},
+		wrapSyslog3164:     {"syslog-3164", (*unwrapper).syslog3164},
+		wrapSyslog5424:     {"syslog-5424", (*unwrapper).syslog5424},
+		wrapCRI:            {"cri", (*unwrapper).cri},
+		wrapKubectl:        {"kubectl", (*unwrapper).kubectl},
+		wrapJournalShort:   {"journald-short", (*unwrapper).journalShort},
+		wrapJournalISO:     {"journald-iso", (*unwrapper).journalISO},
+		wrapDocument:       {"document", (*unwrapper).document},
+		wrapCompose:        {"compose", (*unwrapper).compose},
+		wrapStamp:          {"kubectl", (*unwrapper).bareStamp},
+		wrapDockerSays:     {"docker-events", (*unwrapper).ofDocker},
+		wrapKubernetesSays: {"kubernetes-events", (*unwrapper).ofKubernetes},
+		wrapPrefix:         {"prefix", (*unwrapper).prefix},
+		wrapQuoted:         {"quoted", (*unwrapper).quoted},
+		wrapStern:          {name: "stern"},
+		wrapNamed:          {name: "named"},
+		wrapExport:         {name: "journald-export"},
+	}
 }
 
 // wrapped is a line taken apart. Its slices point into the line or into the unwrapper's scratch memory.
@@ -68,6 +75,7 @@ type wrapped struct {
 	omitted bool // the collector has left the payload out, for it is long
 	always  bool // the filter cannot see the payload in the raw line
 	decoded bool // the payload is not in the raw line byte by byte
+	peeled  bool // more than one wrapper was removed
 }
 
 // unwrapper takes wrappers off. The one that fitted last is tried first.
@@ -84,7 +92,12 @@ type unwrapper struct {
 	lineKey  string            // the field of the last document's record
 	hosts    map[string]string // of containers, by name
 	prefixes prefixes
-	inner    *unwrapper // of docker's lines in another collector's
+	envelope envelope
+
+	depth int        // number of layers around the one that this unwrapper removes
+	ident []byte     // writer of the last record that had this layer
+	inner *unwrapper // removes the next layer
+	probe *unwrapper // tries the next layer without remembering it
 }
 
 // done gives the memory back that others can use.
@@ -96,6 +109,9 @@ func (u *unwrapper) done() {
 	if u.inner != nil {
 		u.inner.done()
 	}
+	if u.probe != nil {
+		u.probe.done()
+	}
 }
 
 // unwrap takes line apart. Wrappers that plain text may look like must have a payload that is recognised, unless
@@ -106,7 +122,7 @@ func (u *unwrapper) unwrap(line []byte, c *secondCache, w *wrapped) wrapper {
 			return u.sticky
 		}
 	}
-	for k := wrapDocker; k <= wrapPrefix; k++ {
+	for k := wrapDocker; k <= wrapQuoted; k++ {
 		if k == u.sticky {
 			continue
 		}
@@ -128,35 +144,6 @@ func (u *unwrapper) unwrap(line []byte, c *secondCache, w *wrapped) wrapper {
 func (c *secondCache) recognises(payload []byte) bool {
 	s := c.look(payload)
 	return s.kind != kindUnknown && s.kind != kindBlank || bytes.HasPrefix(payload, dockerHead)
-}
-
-// within takes what a second collector put around a line off: one reads another's file, or a tool puts something before its objects.
-// Outside stays what names the node, if it is no mere prefix; the inner time is nearer to the record.
-func (u *unwrapper) within(w *wrapped, k wrapper) {
-	docker := bytes.HasPrefix(w.payload, dockerHead)
-	if !docker && (k != wrapPrefix || !bytes.HasPrefix(w.payload, []byte(`{"`))) {
-		return
-	}
-	if u.inner == nil {
-		u.inner = &unwrapper{}
-	}
-	var in wrapped
-	switch {
-	case docker && u.inner.docker(w.payload, &in):
-	case !docker && u.stamps.look(w.payload).kind == kindUnknown && (u.inner.journalJSON(w.payload, &in) || u.inner.document(w.payload, &in)):
-		u.inner.sticky = wrapDocument
-		w.stream, w.ident = in.stream, in.ident
-	default:
-		return
-	}
-	w.decoded = true
-	w.payload, w.partial, w.omitted, w.always = in.payload, in.partial, in.omitted, alarming(in.payload) // its escapes are escaped
-	if in.at.clock != 0 {
-		w.at = in.at
-	}
-	if len(w.ident) == 0 {
-		w.ident = in.ident
-	}
 }
 
 // bareStamp takes "2026-11-22T19:22:42.208486814Z " off.

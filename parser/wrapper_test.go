@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"reflect"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -44,9 +45,31 @@ var wrappings = []wrapping{
 	{"docker json-file", "docker-json", "", true, true, func(s string) string {
 		return `{"log":` + quoteJSON(s+"\n") + `,"stream":"stderr","time":"` + wrapTime + `.376123456Z"}` + "\n"
 	}},
-	{"docker json-file, in pieces", "docker-json", "", true, false, func(s string) string {
-		tail := `,"stream":"stderr","time":"` + wrapTime + `.376123456Z"}` + "\n"
-		return `{"log":` + quoteJSON(s[:len(s)/2]) + tail + `{"log":` + quoteJSON(s[len(s)/2:]+"\n") + tail
+	{"docker json-file without newlines", "docker-json", "", true, true, func(s string) string {
+		return `{"log":` + quoteJSON(s) + `,"stream":"stderr","time":"` + wrapTime + `.376123456Z"}` + "\n"
+	}},
+	{"rsyslog JSON", "quoted", "host1", true, false, func(s string) string {
+		return `{"timereported":"` + wrapTime + `.376Z","hostname":"host1","severity":"info","msg":` + quoteJSON(" "+s) + "}\n"
+	}},
+	{"a shipper's own record", "quoted", "host1", true, false, func(s string) string {
+		return `{"host":"host1","level":"info","line":` + quoteJSON(s) + `,"msg":"output","time":"` + wrapTime + `.376Z"}` + "\n"
+	}},
+	{"logfmt", "quoted", "host1", true, false, func(s string) string {
+		return `time="` + wrapTime + `.376Z" level=info msg=` + strconv.Quote(s) + " host=host1\n"
+	}},
+	{"Python dict", "quoted", "host1", true, false, func(s string) string {
+		s = strings.NewReplacer(`\`, `\\`, "'", `\'`, "\t", `\t`).Replace(s)
+		return `{'time': '` + wrapTime + `.376Z', 'message': '` + s + `', 'host': {'name': 'host1'}}` + "\n"
+	}},
+	{"CRI in a store's document", "quoted", "ziti-0", true, false, func(s string) string {
+		return `{"labels":{"pod":"ziti-0"},"line":` + quoteJSON(wrapTime+".376123456Z stderr F "+s) + "}\n"
+	}},
+	{"syslog in a document in a queue", "quoted", "host1", true, false, func(s string) string {
+		document := `{"host":"relay","message":` + quoteJSON(wrapTime+".376123+00:00 host1 ziti[123]: "+s) + "}"
+		return "topic=logs value=" + strconv.Quote(document) + "\n"
+	}},
+	{"compose in the journal", "journald-iso", "ctrl1-1", true, false, func(s string) string {
+		return wrapTime + ".376123+00:00 host1 docker-compose[123]: ctrl1-1  | " + s + "\n"
 	}},
 	{"compose", "compose", "ctrl1-1", false, true, func(s string) string { return "ctrl1-1  | " + s + "\n" }},
 	{"compose with colours and time", "compose", "ctrl1", true, true, func(s string) string {

@@ -13,7 +13,7 @@ import (
 //	[2026-11-22T19:32:09:476Z]    INFO tunnel:Provider.swift:12 start() text         on macOS, a colon before the milliseconds
 //	[2026-11-22T19:32:09.476Z]  WARN<TAB>Service.Update<TAB>text<TAB>exception       the Windows client's monitor and its window
 //	[       10.220] E ziti-sdk:ziti.c:17: text                                       Android
-var Client = Format{Name: "ziti-client", Begins: "[(", Cut: cutClient, Read: readClient,
+var Client = Format{Name: "ziti-client", Begins: "[(" + untimedBegins, Cut: cutClient, Read: readClient,
 	Loud: []string{" WARN", " ERROR", " FATAL", "  WTF", " W", " E"}}
 
 func cutClient(line string) (Head, bool) {

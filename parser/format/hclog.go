@@ -10,20 +10,28 @@ import (
 // Hclog is how raft writes its own lines:
 //
 //	2026-11-22T19:22:42.208Z [INFO]  raft: election won: term=2 tally=1
-var Hclog = Format{Name: "hclog", Begins: digits, Cut: cutHclog, Read: readHclog, Loud: []string{"[WARN] ", "[ERROR] "}}
+var Hclog = Format{Name: "hclog", Begins: digits + "[", Cut: cutHclog, Read: readHclog, Loud: []string{"[WARN] ", "[ERROR] "}}
 
+// cutHclog reads the timestamp and the level. Without a timestamp, only the lines of Raft's own module are accepted.
 func cutHclog(line string) (h Head, ok bool) {
-	if len(line) < 28 || line[10] != 'T' {
-		return h, false
+	tail := line[:min(len(line), 48)]
+	if !strings.HasPrefix(line, "[") {
+		if len(line) < 28 || line[10] != 'T' {
+			return h, false
+		}
+		h.Time, tail, _ = strings.Cut(tail, " ")
+		if hasZone := strings.LastIndexAny(h.Time, "Z+-") >= len("2026-11-22T"); !hasZone {
+			return h, false
+		}
+		h.End = len(h.Time) + len(" ")
 	}
-	h.Time, line, _ = strings.Cut(line[:min(len(line), 48)], " ")
-	word, rest, ok := strings.Cut(strings.TrimPrefix(line, "["), "]")
-	if !ok || line[0] != '[' || rest == "" || rest[0] != ' ' || strings.LastIndexAny(h.Time, "Z+-") < len("2026-11-22T") { // it has a zone
+	word, rest, ok := strings.Cut(strings.TrimPrefix(tail, "["), "] ")
+	if !ok || tail[0] != '[' || h.Time == "" && !strings.HasPrefix(strings.TrimLeft(rest, " "), "raft") {
 		return h, false
 	}
 	switch word {
 	case "TRACE", "DEBUG", "INFO", "WARN", "ERROR":
-		h.Level, h.End = event.ParseLevel(word), len(h.Time)+len(" [")+len(word)+len("]")
+		h.Level, h.End = event.ParseLevel(word), h.End+len("[]")+len(word)
 		return h, true
 	}
 	return h, false

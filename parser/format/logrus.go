@@ -10,8 +10,18 @@ import (
 // Logrus is logrus's text:
 //
 //	time="2026-11-22T19:54:49Z" level=warning msg="…"
-var Logrus = Format{Name: "logrus-text", Begins: "t", Read: readAssigned, Loud: loudAssigned,
-	Cut: func(line string) (Head, bool) { return cutAssigned(line, `time="`, `" level=`) }}
+var Logrus = Format{Name: "logrus-text", Begins: "tl", Read: readAssigned, Loud: loudAssigned, Cut: cutLogrus}
+
+// cutLogrus also accepts a line without a timestamp, which logrus writes with DisableTimestamp.
+func cutLogrus(line string) (Head, bool) {
+	rest, untimed := strings.CutPrefix(line, "level=")
+	if !untimed {
+		return cutAssigned(line, `time="`, `" level=`)
+	}
+	level, rest, _ := strings.Cut(rest, " ")
+	h := Head{Level: event.ParseLevel(level), End: len("level=") + len(level)}
+	return h, h.Level != event.LevelUnknown && strings.HasPrefix(rest, "msg=")
+}
 
 // SlogText is what slog writes, with which OpenZiti 2.1 does --log-formatter text:
 //

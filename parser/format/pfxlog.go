@@ -1,6 +1,7 @@
 package format
 
 import (
+	"path"
 	"strings"
 
 	"zlog/internal/event"
@@ -11,7 +12,7 @@ import (
 //	[71611.203] WARNING ziti/controller/config.(*EdgeConfig).loadApiSection: [edge.api…] defaulted to 30m0s
 //	[   0.001]    INFO …            since the start of the process
 //	[2024-07-01 17:58:45.816]   ERROR …
-var Pfxlog = Format{Name: "pfxlog-text", Begins: "[", Read: readPfxlog, Midnight: true, Open: isOpen, Loud: loudWords,
+var Pfxlog = Format{Name: "pfxlog-text", Begins: "[" + untimedBegins, Read: readPfxlog, Midnight: true, Open: isOpen, Loud: loudWords,
 	Cut: func(line string) (Head, bool) {
 		h, word, ok := cutBracketed(line)
 		return h, ok && !isClient(word, h.Time, line[h.End:])
@@ -19,10 +20,60 @@ var Pfxlog = Format{Name: "pfxlog-text", Begins: "[", Read: readPfxlog, Midnight
 
 var loudWords = []string{" WARNING", " ERROR", " FATAL", " PANIC"}
 
-// cutBracketed reads a time in brackets, and the word for the level behind it.
+// untimedBegins are the first bytes of a line whose timestamp was removed: padding or a level.
+const untimedBegins = " DEFIPTVW"
+
+// cutUntimed reads the level of a line without a timestamp. Any text can begin with a level, so a source location must
+// follow it:
+//
+//	ERROR ziti/controller/raft.(*BoltDbFsm).Apply: applying log resulted in error
+//	 WARN ziti-sdk:ziti.c:1712 version_cb() failed to get controller version
+func cutUntimed(line string) (h Head, word string, ok bool) {
+	const maxPadding = len("   VERBOSE")
+	rest := strings.TrimLeft(line[:min(len(line), 512)], " ")
+	padding := min(len(line), 512) - len(rest)
+	end := strings.IndexAny(rest[:min(len(rest), len("WARNING "))], " \t")
+	if end < len("INFO") || padding > maxPadding {
+		return Head{}, "", false
+	}
+	word = rest[:end]
+	if h.Level, ok = levelOf(word); !ok {
+		return Head{}, "", false
+	}
+	h.End = padding + end
+	return h, word, beginsWithLocation(strings.TrimLeft(rest[end:], " \t"))
+}
+
+// beginsWithLocation reports whether s begins with a Go function, a source file and line, or a .NET class.
+func beginsWithLocation(s string) bool {
+	end := strings.IndexAny(s, " \t")
+	if end < 0 {
+		return false
+	}
+	name, colon := strings.CutSuffix(s[:end], ":")
+	if IsPlace(name) {
+		return isSourceFile(name[:strings.LastIndexByte(name, ':')])
+	}
+	rest := s[end:]
+	return isClass(name) || IsFrame(name) && (colon || strings.HasPrefix(rest, " [") || strings.HasPrefix(rest, " |"))
+}
+
+// isSourceFile tells file.c:12 from host.example:443.
+func isSourceFile(name string) bool {
+	switch path.Ext(name) {
+	case ".c", ".h", ".cpp", ".m", ".swift", ".kt", ".java", ".go":
+		return true
+	}
+	return false
+}
+
+// cutBracketed reads the timestamp in brackets, if there is one, and the level that follows it.
 func cutBracketed(line string) (h Head, word string, ok bool) {
+	if !strings.HasPrefix(line, "[") {
+		return cutUntimed(line)
+	}
 	end := strings.IndexByte(line[:min(len(line), 48)], ']')
-	if end < 2 || line[0] != '[' {
+	if end < 2 {
 		return h, "", false
 	}
 	from := end + 1

@@ -1,0 +1,244 @@
+package parser
+
+import (
+	"bytes"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"zlog/internal/event"
+	"zlog/parser/format"
+)
+
+// envelope unwraps a log line that is a quoted string inside another line, whatever the syntax around it:
+//
+//	time="2026-11-22T19:32:09Z" level=info msg="[70329.476]    INFO …" host=ctrl1     logfmt
+//	{"hostname":"ctrl1","severity":"info","msg":" {\"level\":\"error\",…}"}            rsyslog
+//	{'host': 'ctrl1', 'message': 'panic: runtime error: …'}                            Python
+//	{"labels":{"pod":"ctrl1"},"line":"2026-11-22T19:32:09Z stderr F {\"level\":…}"}    Loki over CRI
+//
+// The string is identified by its content. Its key is then remembered, so that lines that are not records themselves,
+// such as stack frames, are unwrapped too.
+type envelope struct {
+	fields []envelopeField // of the current line
+	text   []byte          // the decoded string
+
+	learned bool
+	key     string // under which the last record was found; may be empty
+	width   int    // number of fields in that line
+	padded  bool   // it began with a space; rsyslog keeps the one that follows the tag
+}
+
+// envelopeField is a value in an envelope. Its slices point into the line.
+type envelopeField struct {
+	parent, key []byte // empty if the value has none
+	value       []byte // still escaped, without the quotes
+	quote       byte   // 0 for a bare word
+	start       int    // offset of the value or its opening quote
+}
+
+// maxEnvelopeFields bounds the work spent on one line.
+const maxEnvelopeFields = 256
+
+// quoted unwraps an envelope.
+func (u *unwrapper) quoted(line []byte, w *wrapped) bool {
+	e := &u.envelope
+	if !bytes.ContainsAny(line, `"'`) {
+		return false
+	}
+	e.split(line, &u.stamps)
+	i := u.findQuoted(line)
+	if i < 0 {
+		return false
+	}
+	f := &e.fields[i]
+	e.text = f.unquote(e.text[:0])
+	w.payload, w.decoded = bytes.TrimRight(e.text, "\r\n"), true
+	if e.padded {
+		w.payload = bytes.TrimPrefix(w.payload, []byte(" "))
+	}
+	w.always = alarming(w.payload) // the envelope's own level hides the record's from the filter
+	u.readEnvelope(line, i, w)
+	return true
+}
+
+// findQuoted returns the index of the field that holds the log line, or -1.
+func (u *unwrapper) findQuoted(line []byte) int {
+	e := &u.envelope
+	hasMessage := e.index("msg") >= 0
+	// OpenZiti names the calling function and shippers do not, so this is a record that merely quotes something.
+	isRecord := hasMessage && (e.index("func") >= 0 || e.index("function") >= 0)
+	for i := range e.fields {
+		f := &e.fields[i]
+		if f.quote == 0 || len(f.value) < len("panic: x") || isErrorKey(f.key) ||
+			isRecord && shipperRank(event.ShipperLine, string(f.key)) == len(event.ShipperLine) {
+			continue
+		}
+		e.text = f.unquote(e.text[:0])
+		kind := u.innermost(e.text)
+		if kind == kindUnknown || kind == kindDump && hasMessage && e.level() >= event.LevelWarning {
+			continue
+		}
+		if at, _ := format.In(lent(line[:f.start])); at > 0 || at == 0 && !bytes.HasSuffix(line[:f.start], []byte("=")) {
+			return -1 // the quotation is part of a record that begins earlier
+		}
+		if e.key != string(f.key) {
+			e.key = string(f.key)
+		}
+		e.learned, e.width, e.padded = true, len(e.fields), e.text[0] == ' '
+		return i
+	}
+	if !e.learned || isRecord || (hasMessage || e.key == "") && len(e.fields) != e.width {
+		return -1
+	}
+	return slices.IndexFunc(e.fields, func(f envelopeField) bool {
+		return string(f.key) == e.key && (f.quote != 0 || e.key != "")
+	})
+}
+
+// isErrorKey reports whether a key holds details of a record, which may quote another program's log line or a stack.
+func isErrorKey(key []byte) bool {
+	switch string(key) {
+	case "error", "err", "cause", "stack", "stacktrace":
+		return true
+	}
+	return false
+}
+
+// readEnvelope fills in the time and the node name from the fields other than the payload.
+func (u *unwrapper) readEnvelope(line []byte, payload int, w *wrapped) {
+	e := &u.envelope
+	best := len(event.ShipperNode)
+	for i := range e.fields {
+		f := &e.fields[i]
+		if i == payload || len(f.value) == 0 {
+			continue
+		}
+		meaning := u.meaning(lent(f.key))
+		rank := meaning.node
+		if len(f.parent) > 0 {
+			rank = min(rank, u.meaning(string(f.parent)+"."+string(f.key)).node)
+		}
+		if rank < best && isName(f.value) {
+			w.stream, best = f.value, rank
+		}
+		if w.at.clock != event.ClockNone {
+			continue
+		}
+		if meaning.stamp {
+			w.at = u.stamps.readWhole(f.value)
+		} else if at, n, _, _ := u.stamps.readStamp(f.value); n == len(f.value) {
+			w.at = at
+		}
+	}
+	if prefix := line[:e.fields[payload].start]; w.stream == nil && !bytes.ContainsAny(prefix, `{"'`) {
+		var named wrapped
+		u.prefixes.read(u, prefix, &named)
+		w.stream = named.stream
+	}
+}
+
+// index returns the index of the first field with the given key, or -1.
+func (e *envelope) index(key string) int {
+	return slices.IndexFunc(e.fields, func(f envelopeField) bool { return string(f.key) == key })
+}
+
+// level returns the envelope's own level.
+func (e *envelope) level() event.Level {
+	if i := e.index("level"); i >= 0 {
+		return event.ParseLevel(lent(e.fields[i].value))
+	}
+	return event.LevelUnknown
+}
+
+// split tokenizes a line into fields. A token followed by ":", "=" or "=>" is the key of the next token.
+func (e *envelope) split(line []byte, stamps *secondCache) {
+	e.fields = e.fields[:0]
+	var parent, key []byte
+	for i := 0; i < len(line) && len(e.fields) < maxEnvelopeFields; {
+		f, end := nextToken(line, i, stamps)
+		if end == i {
+			switch line[i] {
+			case '{':
+				parent, key = key, nil
+			case '}':
+				parent = nil
+			case ',':
+				key = nil
+			}
+			i++
+			continue
+		}
+		i = end
+		if rest := bytes.TrimLeft(line[i:], " "); len(rest) > 0 && (rest[0] == ':' || rest[0] == '=') {
+			key = f.value
+			continue
+		}
+		f.parent, f.key, key = parent, key, nil
+		e.fields = append(e.fields, f)
+	}
+}
+
+// nextToken returns the quoted string, timestamp or word at line[i] and where it ends, which is i if there is none.
+// An unterminated string extends to the end of the line and counts as a bare word.
+func nextToken(line []byte, i int, stamps *secondCache) (envelopeField, int) {
+	end := i
+	if quote := line[i]; quote == '"' || quote == '\'' && (i == 0 || !isNameByte(line[i-1])) {
+		for end++; end < len(line); end++ {
+			switch line[end] {
+			case '\\':
+				end++
+			case quote:
+				return envelopeField{value: line[i+1 : end], quote: quote, start: i}, end + 1
+			}
+		}
+		return envelopeField{value: line[i:], start: i}, len(line)
+	}
+	if _, n, _, _ := stamps.readStamp(line[i:]); n > 0 {
+		return envelopeField{value: line[i : i+n], start: i}, i + n
+	}
+	for end < len(line) && isNameByte(line[end]) {
+		end++
+	}
+	return envelopeField{value: line[i:end], start: i}, end
+}
+
+// unquote appends the field's value to out with the escapes of JSON, Go or Python resolved.
+func (f *envelopeField) unquote(out []byte) []byte {
+	if f.quote == '"' && !bytes.Contains(f.value, []byte(`\x`)) {
+		out, _ = decode(out, f.value)
+		return out
+	}
+	for s := lent(f.value); s != ""; {
+		plain := strings.IndexByte(s, '\\')
+		if plain < 0 {
+			return append(out, s...)
+		}
+		out, s = append(out, s[:plain]...), s[plain:]
+		r, multibyte, rest, err := strconv.UnquoteChar(s, f.quote)
+		switch {
+		case err != nil: // an unknown escape stands for its second byte
+			rest = s[min(2, len(s)):]
+			out = append(out, s[1:len(s)-len(rest)]...)
+		case multibyte:
+			out = utf8.AppendRune(out, r)
+		default:
+			out = append(out, byte(r))
+		}
+		s = rest
+	}
+	return out
+}
+
+// mayBeEnvelope reports whether a line that looks like a record could be a shipper's envelope with a level and message
+// of its own. It is a quick test that rules out nearly all of OpenZiti's records.
+func mayBeEnvelope(p []byte, s *shape) bool {
+	switch {
+	case s.kind == kindJSON:
+		return s.format != FormatEvents && !bytes.Contains(p, []byte(`"func":`)) && !bytes.Contains(p, []byte(`"function":`))
+	case s.text == &format.Logrus || s.text == &format.SlogText:
+		return bytes.Count(p, []byte("level=")) > 1 || !bytes.Contains(p, []byte(" func="))
+	}
+	return false
+}

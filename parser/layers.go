@@ -1,0 +1,124 @@
+package parser
+
+import (
+	"bytes"
+
+	"zlog/internal/event"
+	"zlog/parser/format"
+)
+
+// maxLayers is how many wrappers are removed from one line. Each hop of a log pipeline may add one: the container
+// runtime, the node's shipper, a queue, the store's export.
+const maxLayers = 4
+
+// peel removes the wrappers inside the payload of w, which u has unwrapped already. It updates w and returns the shape
+// of the final payload.
+//
+// A layer is removed only if it leads to a record, or if the same writer's last record had that layer too. Other text,
+// such as the lines of other programs in a journal, is left as it is.
+func (u *unwrapper) peel(w *wrapped, outer wrapper) shape {
+	s := u.stamps.lookPayload(w)
+	for ; u.depth+1 < maxLayers; u = u.inner {
+		if s.kind != kindUnknown && !mayBeEnvelope(w.payload, &s) {
+			break
+		}
+		var in wrapped
+		k := u.unwrapInner(w, &s, &in)
+		if k == wrapNone {
+			break
+		}
+		// The inner wrapper is closer to the program, so its name and time are better, unless it is a mere prefix.
+		if len(in.stream) > 0 && (k != wrapPrefix || len(w.stream) == 0) {
+			w.stream = in.stream
+		}
+		if len(in.ident) > 0 && (len(w.ident) == 0 || outer == wrapPrefix) {
+			w.ident = in.ident
+		}
+		if in.at.clock >= event.ClockLocal || w.at.clock == event.ClockNone {
+			w.at = in.at
+		}
+		w.payload, w.partial, w.omitted = in.payload, in.partial, in.omitted
+		w.decoded, w.peeled = true, true
+		w.always = w.always || in.always || alarming(in.payload)
+		if outer = k; w.partial {
+			return shape{}
+		}
+		s = u.stamps.lookPayload(w)
+	}
+	return s
+}
+
+// unwrapInner removes one layer from the payload of w, whose shape is s.
+func (u *unwrapper) unwrapInner(w *wrapped, s *shape, in *wrapped) wrapper {
+	if u.inner == nil {
+		u.inner = u.child()
+	}
+	inner, p := u.inner, withoutTail(w.payload)
+	switch {
+	case s.kind != kindUnknown:
+		if inner.document(p, in) {
+			inner.sticky = wrapDocument
+			return wrapDocument
+		}
+		if inner.quoted(p, in) {
+			inner.sticky = wrapQuoted
+			return wrapQuoted
+		}
+		return wrapNone
+	case bytes.HasPrefix(p, dockerHead) && inner.docker(p, in):
+		return wrapDocker
+	case inner.sticky != wrapNone && (inner.sticky != wrapPrefix || bytes.Equal(inner.ident, w.ident)):
+		if *in = (wrapped{}); wrappers[inner.sticky].take(inner, p, in) {
+			return inner.sticky
+		}
+	}
+	if u.innermost(p) == kindUnknown {
+		return wrapNone
+	}
+	inner.ident = append(inner.ident[:0], w.ident...)
+	return inner.unwrap(p, &inner.stamps, in)
+}
+
+// innermost returns the kind of the record or crash that p is or wraps, or kindUnknown. It learns nothing from p.
+func (u *unwrapper) innermost(p []byte) kind {
+	p, _, _ = bytes.Cut(bytes.TrimSpace(withoutColours(p)), []byte("\n"))
+	switch s := u.stamps.look(p); {
+	case s.kind == kindJSON && event.IsJSONBytes(p), s.kind == kindText && s.sure && s.text != &format.Answer:
+		return s.kind
+	case s.kind == kindDump && (p[0] == 'p' || p[0] == 'f' || p[0] == 'g'): // panic, fatal error, goroutine
+		return kindDump
+	case s.kind != kindUnknown || len(p) <= shortestRecord || u.depth+1 >= maxLayers:
+		return kindUnknown
+	}
+	if u.probe == nil {
+		u.probe = u.child()
+	}
+	probe := u.probe
+	probe.sticky, probe.prefixes.shapes, probe.envelope.learned = wrapNone, nil, false
+	var w wrapped
+	if probe.unwrap(p, &probe.stamps, &w) == wrapNone {
+		return kindUnknown
+	}
+	return probe.innermost(w.payload)
+}
+
+// child returns an unwrapper for the next layer.
+func (u *unwrapper) child() *unwrapper {
+	return &unwrapper{depth: u.depth + 1, stamps: secondCache{order: u.stamps.order}}
+}
+
+// lookPayload returns the shape of the payload of w, after removing the colors and spaces that a wrapper left in it.
+func (c *secondCache) lookPayload(w *wrapped) shape {
+	if w.decoded {
+		w.payload = withoutTail(withoutColours(w.payload))
+	}
+	s := c.look(w.payload)
+	if s.kind == kindUnknown && len(w.payload) > 0 && w.payload[0] == ' ' {
+		rest := bytes.TrimLeft(w.payload, " ")
+		if trimmed := c.look(rest); trimmed.kind > kindBlank {
+			w.payload = rest
+			return trimmed
+		}
+	}
+	return s
+}
