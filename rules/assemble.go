@@ -153,6 +153,7 @@ func (s *Set) tell(sv *solver, d *diagnosis.Diagnosis, dg *Diagnosis, best *solu
 	}
 	value := sv.told(best, d)
 	d.Summary, d.Cause = Fill(summary, value), Fill(d.Cause, value)
+	d.Headline = dg.headline(best.way, d, value)
 	for _, st := range s.Steps(dg.Remedy.Get(), value, d.Evidence...) {
 		if fitsVersions(st.Versions, d.Nodes, sv) {
 			d.Remediation = append(d.Remediation, st)

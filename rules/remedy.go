@@ -99,6 +99,7 @@ func (at *situation) flat(list []Todo, used map[string]bool) []diagnosis.Step {
 		used[r.ID] = true
 		for _, st := range at.flat(at.procedure(r.Steps.Get()), used) {
 			st.Do = open.qualify(st.Do)
+			st.Recipe = &diagnosis.Recipe{ID: r.ID, Title: r.Title}
 			for _, text := range []*string{&st.Do, &st.Command, &st.Machine, &st.Danger, &st.Member} {
 				*text = t.With.give(*text)
 			}

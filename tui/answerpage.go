@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
 )
 
 // answerPage is the first page: what is wrong, the lines that prove it, what to do, and what else the logs hold. Its cursor
@@ -98,7 +99,7 @@ func (m *Model) incidents() (found, others []one) {
 				row.Says += " (" + strings.Join(d.Nodes, ", ") + ")"
 			}
 			if !o.Until.IsZero() {
-				row.Says += ", for " + summary.Duration(o.Until.Sub(o.From.Time))
+				row.Says += ", for " + textutil.Duration(o.Until.Sub(o.From.Time))
 			}
 			found = append(found, one{incidentKey{keyOf(r.Finding), o.From.String()}, &d, row, row.Mark})
 		}

@@ -109,7 +109,7 @@ func (m *Model) headline() string {
 // untold gives where and when the answer is about if the headline has no room for it.
 func (m *Model) untold() string {
 	a := m.whole()
-	if strings.Contains(bare(m.headline()), after(strings.TrimSuffix(a.Aside, ", goes on"), " · ")) {
+	if strings.Contains(bare(m.headline()), after(a.Aside, " · ")) {
 		return ""
 	}
 	return a.Aside

@@ -8,7 +8,7 @@ import (
 
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
-	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
 )
 
 // membership is a raft configuration as some node's log shows it, from a time on.
@@ -312,7 +312,7 @@ func spell(d time.Duration) string {
 		return d.Round(100 * time.Millisecond).String()
 	}
 	if d >= 48*time.Hour {
-		return summary.Duration(d)
+		return textutil.Duration(d)
 	}
 	out := d.Round(time.Second).String()
 	if strings.HasSuffix(out, "m0s") {

@@ -240,6 +240,8 @@ type Diagnosis struct {
 	Cluster     string       `json:"cluster,omitempty"` // name of the one in Result.Clusters
 	Defect      *Defect      `json:"defect,omitempty"`  // of OpenZiti, where it is a known one
 
+	// Headline is Title with the nodes and values of this incident, in the tense of its status. It may be empty.
+	Headline string `json:"headline,omitempty"`
 	// Caveat explains why an excerpt supports the finding only as a possibility.
 	Caveat string `json:"caveat,omitempty"`
 }
@@ -305,7 +307,8 @@ type Signature struct {
 	Last        Time     `json:"last"`
 	Nodes       []string `json:"nodes"`
 	ExplainedBy string   `json:"explained_by"`
-	Normal      string   `json:"normal"` // why it is harmless here, "" if it is not
+	Normal      string   `json:"normal"`             // why it is harmless here, "" if it is not
+	AliasOf     string   `json:"alias_of,omitempty"` // for a row under a former id, the current id
 }
 
 // Unassessed names a diagnosis that could be neither made nor ruled out, or a limit of the logs (log-ends-early, …)

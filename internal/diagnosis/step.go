@@ -1,6 +1,7 @@
 package diagnosis
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"unicode"
@@ -17,6 +18,14 @@ type Step struct {
 	Versions string `json:"versions"`          // releases that it is for, such as ">=1.2"; "" for all
 	Takes    Taking `json:"takes,omitempty"`   // what it takes from the cluster, "" for nothing
 	Member   string `json:"member,omitempty"`  // from whom: a node or a member's id, "" for each node that the diagnosis is about
+
+	Recipe *Recipe `json:"recipe,omitempty"` // the shared procedure that the step belongs to, if any
+}
+
+// Recipe identifies a procedure that "zlog rules show" prints.
+type Recipe struct {
+	ID    string `json:"id"`
+	Title string `json:"title"`
 }
 
 // Taking is what a step takes from a cluster.
@@ -45,25 +54,46 @@ func (s Step) On() string {
 	return "on " + m
 }
 
-// Releases says for which OpenZiti a step is: "OpenZiti <1.2"; "" for all.
+// versionPhrases spell out the comparisons of a version range.
+var versionPhrases = map[string]string{">=": "%s and later", ">": "after %s", "<=": "%s and earlier", "<": "before %s"}
+
+// Releases names the versions that the step applies to, such as "OpenZiti before 1.2". It returns "" for all.
 func (s Step) Releases() string {
-	if s.Versions == "" {
+	var parts []string
+	for _, bound := range strings.Fields(s.Versions) {
+		version := strings.TrimLeft(bound, "<>=")
+		if phrase, ok := versionPhrases[strings.TrimSuffix(bound, version)]; ok {
+			version = fmt.Sprintf(phrase, version)
+		}
+		parts = append(parts, version)
+	}
+	if len(parts) == 0 {
 		return ""
 	}
-	return "OpenZiti " + s.Versions
+	return "OpenZiti " + strings.Join(parts, ", ")
 }
 
-// Says gives what to do with its machine before it and its releases behind it.
+// Says returns the instruction together with its host and versions: "On ctrl1, stop the service (OpenZiti before 2.0)."
 func (s Step) Says() string {
 	out := strings.TrimSpace(s.Do)
 	if on := s.On(); on != "" {
 		r, n := utf8.DecodeRuneInString(on)
-		out = string(unicode.ToUpper(r)) + on[n:] + ": " + out
+		out = string(unicode.ToUpper(r)) + on[n:] + ", " + lowerFirstWord(out)
 	}
-	if of := s.Releases(); of != "" {
-		out += " (" + of + ")"
+	if versions := s.Releases(); versions != "" {
+		out = strings.TrimSuffix(out, ".") + " (" + versions + ")."
 	}
 	return out
+}
+
+// lowerFirstWord removes the initial capital of a sentence, unless its first word is a name such as OpenZiti or DNS.
+func lowerFirstWord(s string) string {
+	word, _, _ := strings.Cut(s, " ")
+	r, n := utf8.DecodeRuneInString(word)
+	if word == "" || strings.ContainsFunc(word[n:], unicode.IsUpper) {
+		return s
+	}
+	return string(unicode.ToLower(r)) + s[n:]
 }
 
 // Paste gives the command as it is copied: with a line above it that says its machine, releases and danger, and that a
@@ -71,7 +101,7 @@ func (s Step) Says() string {
 func (s Step) Paste() string {
 	notes := []string{s.On(), s.Releases()}
 	if s.Danger != "" {
-		notes = append(notes, "DANGER: "+s.Danger)
+		notes = append(notes, "Warning: "+s.Danger)
 	}
 	notes = slices.DeleteFunc(notes, func(n string) bool { return n == "" })
 	if len(notes) == 0 || s.Command == "" {

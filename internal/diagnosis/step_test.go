@@ -5,10 +5,10 @@ import "testing"
 func TestAStepSaysWhereItIsDoneAndForWhichReleases(t *testing.T) {
 	for _, c := range []struct{ machine, versions, want string }{
 		{"", "", "Stop it."},
-		{"the leader's host", "", "On the leader's host: Stop it."},
-		{"on the host, as root", "<1.2", "On the host, as root: Stop it. (OpenZiti <1.2)"},
-		{"Where you are logged in", ">=1.2", "Where you are logged in: Stop it. (OpenZiti >=1.2)"},
-		{"online1", "", "On online1: Stop it."},
+		{"the leader's host", "", "On the leader's host, stop it."},
+		{"on the host, as root", "<1.2", "On the host, as root, stop it (OpenZiti before 1.2)."},
+		{"In the console", ">=1.2", "In the console, stop it (OpenZiti 1.2 and later)."},
+		{"online1", "", "On online1, stop it."},
 	} {
 		if got := (Step{Do: "Stop it.", Machine: c.machine, Versions: c.versions}).Says(); got != c.want {
 			t.Errorf("%q, want %q", got, c.want)
@@ -21,7 +21,7 @@ func TestACopiedCommandKeepsItsWarningAndRunsNothingElse(t *testing.T) {
 		t.Errorf("%q", got)
 	}
 	s := Step{Command: "ziti agent cluster remove ctrl2", Machine: "ctrl1", Versions: ">=1.2", Danger: "it's\n'; rm -rf / #\x1b[2J"}
-	want := ": 'on ctrl1; OpenZiti >=1.2; DANGER: it’s ’; rm -rf / # [2J'\nziti agent cluster remove ctrl2"
+	want := ": 'on ctrl1; OpenZiti 1.2 and later; Warning: it’s ’; rm -rf / # [2J'\nziti agent cluster remove ctrl2"
 	if got := s.Paste(); got != want {
 		t.Errorf("%q, want %q", got, want)
 	}

@@ -174,6 +174,7 @@ func (r *Redactor) diagnosis(d *diagnosis.Diagnosis) {
 		d.Nodes[i] = r.nodeName(d.Nodes[i])
 	}
 	d.Title, d.Summary, d.Cause, d.Prevention = r.Known(d.Title), r.Text(d.Summary), r.Known(d.Cause), r.Known(d.Prevention)
+	d.Headline = r.Text(d.Headline)
 	for i := range d.Remediation {
 		s := &d.Remediation[i]
 		s.Member = r.nodeName(s.Member)

@@ -6,6 +6,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
 )
 
 // chart is the picture of all nodes over time, as shapes: a lane a node, what it was doing, and over all of them when
@@ -149,7 +150,7 @@ func (c *chart) lane(x *axis, clock summary.Clock, l *diagnosis.Lane, top int) l
 			rows[k.Peer] = len(rows)
 		}
 		row := min(rows[k.Peer], mostLinks-1)
-		tip := fmt.Sprintf("%s cannot reach %s: %s\n%s for %s", l.Node, k.Peer, linkWhy(k.Why), clock.At(k.From), summary.Duration(k.To.Sub(k.From.Time)))
+		tip := fmt.Sprintf("%s cannot reach %s: %s\n%s for %s", l.Node, k.Peer, linkWhy(k.Why), clock.At(k.From), textutil.Duration(k.To.Sub(k.From.Time)))
 		bar("link", tip, "", k.From.Time, k.To.Time, top+labelHeight+barHeight+2+row*(linkHeight+1), linkHeight)
 		out.height = max(out.height, labelHeight+barHeight+14+(row+1)*(linkHeight+1))
 	}
@@ -193,7 +194,7 @@ func (c *chart) times(x *axis, clock summary.Clock) {
 	for i, s := range x.parts {
 		if i > 0 {
 			before := x.parts[i-1]
-			c.Folds = append(c.Folds, chartText{Text: summary.Duration(s.from.Sub(before.to)), X: (before.b + s.a) / 2, Y: 28})
+			c.Folds = append(c.Folds, chartText{Text: textutil.Duration(s.from.Sub(before.to)), X: (before.b + s.a) / 2, Y: 28})
 		}
 		text := clock.At(diagnosis.Time{Time: s.from})
 		c.Ticks = append(c.Ticks, chartText{Text: text, Anchor: "start", X: s.a, Y: 12})
@@ -228,7 +229,7 @@ func tickStep(s stretch, pixels float64) time.Duration {
 
 // spanSays tells a span in full, and in a word or two.
 func spanSays(clock summary.Clock, node string, s diagnosis.Span) (tip, text string) {
-	long := summary.Duration(s.To.Sub(s.From.Time))
+	long := textutil.Duration(s.To.Sub(s.From.Time))
 	what := map[string]string{"up": "runs", "down": "is down", "unseen": "is not seen any more", "leader": "leads", "seeking": "finds no leader"}[s.State]
 	text = map[string]string{"down": "down " + long, "unseen": "its log has ended", "leader": "leads", "seeking": "no leader"}[s.State]
 	if s.Term != "" {

@@ -16,19 +16,16 @@ var fates = []struct {
 	mark span
 	says string
 }{
-	{diagnosis.StillThere, span{"✘ ", red}, "still there"},
+	{diagnosis.StillThere, span{"✘ ", red}, "still present"},
 	{diagnosis.IsNew, span{"✘ ", red}, "new"},
-	{diagnosis.TooEarly, span{"? ", yellow}, "too early to say"},
-	{diagnosis.Mended, span{"✔ ", green}, "mended"},
-	{diagnosis.WasOver, span{"● ", yellow}, "was over already"},
+	{diagnosis.TooEarly, span{"? ", yellow}, "not enough data"},
+	{diagnosis.Mended, span{"✔ ", green}, "resolved"},
+	{diagnosis.WasOver, span{"● ", yellow}, "already resolved"},
 }
 
 // FollowUp writes for people what became of the findings of an earlier report.
 func FollowUp(w io.Writer, f *diagnosis.FollowUp, o TextOptions) error {
-	if o.Width <= 0 {
-		o.Width = 80
-	}
-	p := &page{width: max(o.Width, 40), prose: 100, color: o.Color}
+	p := newPage(o)
 	clock := summary.Clock{Days: f.Earlier.UTC().Format(time.DateOnly) != f.Until.UTC().Format(time.DateOnly)}
 	all := append(append([]diagnosis.Outcome{}, f.Findings...), f.New...)
 	var counts []string
@@ -48,10 +45,10 @@ func FollowUp(w io.Writer, f *diagnosis.FollowUp, o TextOptions) error {
 		}
 	}
 	if len(all) == 0 {
-		counts = []string{"Nothing was wrong in the earlier report, and nothing is new"}
+		counts = []string{"No problems in the earlier report, and no new ones"}
 	}
 	p.para(mark, strings.Join(counts, ", "), mark.style)
-	p.para(in(2), fmt.Sprintf("The earlier report's logs end at %s, these at %s.", clock.At(f.Earlier), clock.At(f.Until)), dim)
+	p.para(in(2), fmt.Sprintf("The earlier report ends at %s and these logs end at %s.", clock.At(f.Earlier), clock.At(f.Until)), dim)
 	for _, kind := range fates {
 		for _, x := range all {
 			if x.Fate == kind.fate {
@@ -60,12 +57,7 @@ func FollowUp(w io.Writer, f *diagnosis.FollowUp, o TextOptions) error {
 			}
 		}
 	}
-	if o.ASCII {
-		_, err := inASCII.WriteString(w, p.buf.String())
-		return err
-	}
-	_, err := w.Write(p.buf.Bytes())
-	return err
+	return p.flush(w, o)
 }
 
 // outcome writes one finding, and the line that proves what became of it.

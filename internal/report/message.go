@@ -1,6 +1,7 @@
 package report
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/tidwall/gjson"
@@ -50,6 +51,25 @@ func (m message) within(width int) string {
 		out += ")"
 	}
 	return out
+}
+
+// withDecisiveFields returns the message with up to two fields whose values appear as words in context.
+func (m message) withDecisiveFields(context string) string {
+	words := strings.FieldsFunc(context, func(r rune) bool { return strings.ContainsRune(" ,;()`\"'", r) })
+	for i := range words {
+		words[i] = strings.TrimRight(words[i], ".:")
+	}
+	var fields []string
+	for _, f := range m.more {
+		_, value, _ := strings.Cut(f, "=")
+		if len(fields) < 2 && len(value) > 1 && slices.Contains(words, value) && !strings.Contains(m.main, value) {
+			fields = append(fields, f)
+		}
+	}
+	if len(fields) == 0 {
+		return m.main
+	}
+	return m.main + " (" + strings.Join(fields, ", ") + ")"
 }
 
 // read takes a record apart.

@@ -33,16 +33,8 @@ const (
 	mostText       = 4 << 10 // bytes of one line
 )
 
-// answerOf gives the answer as a page tells it, which has no options.
-func answerOf(r *diagnosis.Result) *summary.Answer {
-	a := summary.Of(r)
-	for i, n := range a.Notes {
-		a.Notes[i] = withoutOptions.Replace(n)
-	}
-	return a
-}
-
-var withoutOptions = strings.NewReplacer(" (--verbose lists them)", "", " (--verbose)", "")
+// answerOf returns the answer that opens a page.
+func answerOf(r *diagnosis.Result) *summary.Answer { return summary.Of(r) }
 
 // clean copies a result with every text made fit to be shown: line feeds stay, all else that acts on its surroundings
 // becomes visible, and very long texts are cut.

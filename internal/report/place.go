@@ -7,6 +7,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
 )
 
 // places names sources and times as shortly as they are still clear in one report.
@@ -74,8 +75,8 @@ func (pl *places) at(source string, line int) string {
 // common gives a node's time with its clock's known offset taken out, for ordering.
 func (pl *places) common(node string, t diagnosis.Time) time.Time { return t.Add(-pl.offset[node]) }
 
-// Words are those of the answer.
-var count, thousands, list, sentence = summary.Count, summary.Thousands, summary.List, summary.Sentence
+// Shorthands for the text helpers that every format uses.
+var count, thousands, list, sentence = textutil.Count, textutil.Thousands[int64], textutil.And, summary.Sentence
 
 // zones says how the times of the logs are taken, "" if there is nothing to say.
 func zones(r *diagnosis.Result) string {
@@ -97,10 +98,10 @@ func zones(r *diagnosis.Result) string {
 	}
 	note := ""
 	if local {
-		note = "These logs do not say which zone their times are in (their Z is just a letter): UTC is assumed, or give --zone."
+		note = "OpenZiti logs local time with a Z suffix. UTC is assumed; use --zone to override."
 	}
 	if undated {
-		note += " Times of logs without dates count from midnight, or from the start of the process."
+		note += " Timestamps without a date count from midnight or from process start."
 	}
 	return strings.TrimSpace(note)
 }
@@ -116,17 +117,17 @@ func dateTime(t diagnosis.Time) string {
 	return t.UTC().Format(time.DateTime)
 }
 
-// proof says what a line of proof shows, and how often; with its node, unless that stands in the name of its source.
+// proof quotes a line of evidence with its count. It names the node unless the source's name already does.
 func (pl *places) proof(l *summary.Line) string {
-	says := l.Says
-	if says == "" {
-		says = Message(l.Text)
+	if l.Source == "" {
+		return l.Says
 	}
-	if !l.Names && l.Node != "" && (l.Source == "" || !strings.Contains(pl.source(l.Source), l.Node)) {
+	says := Message(l.Text)
+	if l.Node != "" && l.Node != diagnosis.ThisNode && !strings.Contains(pl.source(l.Source), l.Node) {
 		says = l.Node + ": " + says
 	}
 	if l.Count > 1 {
-		says += fmt.Sprintf(", %s times", thousands(int64(l.Count)))
+		says += " ×" + textutil.Thousands(l.Count)
 	}
 	return says
 }

@@ -21,10 +21,8 @@ var urgency = map[summary.Mark]int{summary.Wrong: 0, summary.Unclear: 1, summary
 
 // Rows writes a row for each ticket, the urgent ones first.
 func Rows(w io.Writer, rows []Row, o TextOptions) error {
-	if o.Width <= 0 {
-		o.Width = 80
-	}
-	p := &page{width: max(o.Width, 40), prose: max(o.Width, 40), color: o.Color}
+	p := newPage(o)
+	p.prose = p.width
 	type told struct {
 		Row
 		*summary.Answer
@@ -41,12 +39,12 @@ func Rows(w io.Writer, rows []Row, o TextOptions) error {
 	}
 	names = min(names, p.width/3)
 	slices.SortStableFunc(all, func(a, b told) int { return cmp.Compare(urgency[a.Mark], urgency[b.Mark]) })
-	p.line(span{fmt.Sprintf("%d tickets, %d with something wrong now", len(rows), wrong), bold})
+	p.line(span{fmt.Sprintf("%d tickets, %d with a current problem", len(rows), wrong), bold})
 	p.blank()
 	for _, t := range all {
 		says, aside := t.Head, t.Aside
-		if len(t.List) > 0 {
-			says, aside = t.List[0].Says, fmt.Sprintf("and %d more", len(t.List)-1)
+		if t.Mark == summary.Wrong && len(t.List) > 1 {
+			aside += " · " + count(len(t.List)-1, "other finding", "other findings")
 		}
 		if aside != "" {
 			says += " · " + aside
@@ -55,11 +53,6 @@ func Rows(w io.Writer, rows []Row, o TextOptions) error {
 		p.para(span{mark.text + pad(Clip(Safe(t.Name), names), names) + "  ", mark.style}, says, plain)
 	}
 	p.blank()
-	p.para(in(0), "zlog TICKET tells all of one.", dim)
-	if o.ASCII {
-		_, err := inASCII.WriteString(w, p.buf.String())
-		return err
-	}
-	_, err := w.Write(p.buf.Bytes())
-	return err
+	p.para(in(0), "Run zlog TICKET for the details of one.", dim)
+	return p.flush(w, o)
 }

@@ -7,44 +7,48 @@ import (
 	"time"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
 )
 
-// Clock writes times as shortly as they are clear in one result: with the day if the logs are of several days, with the year
-// if they are of several years. All times are UTC.
-type Clock struct{ Days, Years bool }
+// Clock formats times in UTC as briefly as one result allows.
+type Clock struct {
+	Days  bool // the result spans several days, so times include the day
+	Years bool // the result spans several years, so dates include the year
 
-// Dated says whether a time has a date of its own. Logs that count from midnight or from the start of the process stand in
-// 1970.
+	year int // of the logs
+}
+
+// Dated reports whether t has a real date. Times that count from midnight or from process start fall in 1970.
 func Dated(t diagnosis.Time) bool { return t.UTC().Year() > 1970 }
 
-// ClockOf looks at all times of a result. The ends of the sources do not tell it alone: a clock that begins in 1970 is set to
-// the day in the middle of a log.
+// ClockOf returns the clock for r. It considers more than the ends of each source, because a host that boots in 1970
+// may set its clock in the middle of a log.
 func ClockOf(r *diagnosis.Result) Clock {
 	days, years := map[string]bool{}, map[int]bool{}
-	see := func(ts ...diagnosis.Time) {
+	add := func(ts ...diagnosis.Time) {
 		for _, t := range ts {
-			if !t.IsZero() && Dated(t) {
+			if Dated(t) {
 				days[t.UTC().Format(time.DateOnly)], years[t.UTC().Year()] = true, true
 			}
 		}
 	}
 	for i := range r.Sources {
-		see(r.Sources[i].First, r.Sources[i].Last)
+		add(r.Sources[i].First, r.Sources[i].Last)
 	}
 	for i := range r.Story {
-		see(r.Story[i].Time)
+		add(r.Story[i].Time)
 	}
 	for i := range r.Diagnoses {
 		d := &r.Diagnoses[i]
-		see(d.First, d.Last, d.From, d.Until)
+		add(d.First, d.Last, d.From, d.Until)
 	}
-	return Clock{len(days) > 1, len(years) > 1}
+	return Clock{Days: len(days) > 1, Years: len(years) > 1, year: r.End().UTC().Year()}
 }
 
-// Date writes the day of a time, "" if it has none.
+// Date formats the day of t, or returns "" if t has no date.
 func (c Clock) Date(t diagnosis.Time) string {
 	switch {
-	case t.IsZero() || !Dated(t):
+	case !Dated(t):
 		return ""
 	case c.Years:
 		return t.UTC().Format("2 Jan 2006")
@@ -52,7 +56,7 @@ func (c Clock) Date(t diagnosis.Time) string {
 	return t.UTC().Format("2 Jan")
 }
 
-// At writes a time to the second, "" for none.
+// At formats t to the second, or returns "" for the zero time.
 func (c Clock) At(t diagnosis.Time) string {
 	if t.IsZero() {
 		return ""
@@ -64,111 +68,80 @@ func (c Clock) At(t diagnosis.Time) string {
 	return at
 }
 
-// stamps are times as machines write them.
-var stamps = regexp.MustCompile(`\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)?`)
-
-// plain writes the times in a text for people, as all others.
-func plain(c Clock, text string) string {
-	return stamps.ReplaceAllStringFunc(text, func(s string) string {
-		for _, layout := range []string{"2006-01-02T15:04:05Z07:00", "2006-01-02 15:04:05Z07:00", "2006-01-02T15:04:05", time.DateTime} {
-			if t, err := time.Parse(layout, s); err == nil {
-				return c.full(diagnosis.Time{Time: t})
-			}
-		}
-		return s
-	})
-}
-
-// full writes a time with its day, for a headline.
-func (c Clock) full(t diagnosis.Time) string {
+// dateTime formats t with its day, even if the result covers only one.
+func (c Clock) dateTime(t diagnosis.Time) string {
 	c.Days = true
 	return c.At(t)
 }
 
-// day is for a row: the day, or the time if all is of one day.
-func (c Clock) day(t diagnosis.Time) string {
+// dayOrTime formats the day of t, or its time of day if the result covers only one day.
+func (c Clock) dayOrTime(t diagnosis.Time) string {
 	if c.Days && Dated(t) {
 		return c.Date(t)
 	}
 	return c.At(t)
 }
 
-// begin is when a diagnosis's trouble began: its evidence may begin earlier.
-func begin(d *diagnosis.Diagnosis) diagnosis.Time {
+// timestampOrQuote matches an RFC 3339 timestamp, or a quotation, in which timestamps must stay as logged.
+var timestampOrQuote = regexp.MustCompile("`[^`]*`|\"[^\"]*\"|" +
+	`\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)?`)
+
+// rewriteTimestamps reformats the RFC 3339 timestamps in a sentence like all other times.
+func (c Clock) rewriteTimestamps(text string) string {
+	return timestampOrQuote.ReplaceAllStringFunc(text, func(s string) string {
+		for _, layout := range []string{time.RFC3339, "2006-01-02 15:04:05Z07:00", "2006-01-02T15:04:05", time.DateTime} {
+			if t, err := time.Parse(layout, s); err == nil {
+				clock := c
+				clock.Years = c.Years || c.year != t.Year()
+				return clock.dateTime(diagnosis.Time{Time: t})
+			}
+		}
+		return s
+	})
+}
+
+// startOf returns when the problem started. Its evidence may begin earlier.
+func startOf(d *diagnosis.Diagnosis) diagnosis.Time {
 	if d.From.IsZero() {
 		return d.First
 	}
 	return d.From
 }
 
-// When says since when something is wrong and whether it goes on; "" for what has no time.
+// When describes the status and time of d, such as "ongoing since 22 Nov 19:32:20".
 func (c Clock) When(d *diagnosis.Diagnosis) string {
-	from := c.full(begin(d))
-	if at := begin(d); !at.IsZero() && !Dated(at) && at.Sub(time.Unix(0, 0)) < time.Minute { // such a clock counts from the start of its process
-		from = "its start"
+	start := startOf(d)
+	from := c.dateTime(start)
+	until := func(end diagnosis.Time) string {
+		if to := c.dateTime(end); to != from && end.After(start.Time) {
+			return from + " to " + strings.TrimPrefix(to, c.Date(start)+" ")
+		}
+		return from
 	}
 	switch {
+	case d.Status == diagnosis.Over && len(d.Occurrences) > 1:
+		return fmt.Sprintf("resolved · %d times, last %s", len(d.Occurrences), until(d.Until))
+	case d.Status == diagnosis.Over:
+		return join(" · ", "resolved", until(d.Until))
+	case d.SeenOnce():
+		return join(", ", "seen once", from)
+	case from == "" && d.Count > 1:
+		return "seen " + textutil.Count(d.Count, "time", "times")
 	case from == "":
 		return ""
+	case d.Status == diagnosis.Ongoing && !Dated(start) && start.Sub(time.Unix(0, 0)) < time.Minute:
+		return "ongoing since startup" // this clock counts from the start of the process
 	case d.Status == diagnosis.Ongoing:
-		return "since " + from + ", goes on"
-	case d.Status == diagnosis.Over && !d.Until.IsZero():
-		return from + ", over after " + lasted(d)
+		return "ongoing since " + from
 	}
-	if last := c.full(d.Last); d.Last.Sub(begin(d).Time) >= time.Minute {
-		return "since " + from + ", last seen " + strings.TrimPrefix(last, c.Date(begin(d))+" ")
-	}
-	return "since " + from
+	return "seen " + until(d.Last)
 }
 
-// lasted says how long something took that is over.
-func lasted(d *diagnosis.Diagnosis) string { return Duration(d.Until.Sub(begin(d).Time)) }
-
-// Duration writes a time span in at most two units: "49 s", "3 min 20 s", "2 days 4 h".
-func Duration(d time.Duration) string {
-	units := []struct {
-		of   time.Duration
-		name string
-	}{{24 * time.Hour, "day"}, {time.Hour, "h"}, {time.Minute, "min"}, {time.Second, "s"}}
-	if d < time.Second {
-		return "less than 1 s"
-	}
-	for i, u := range units {
-		if d < u.of {
-			continue
-		}
-		n, rest := d/u.of, d%u.of
-		out := fmt.Sprintf("%d %s", n, u.name)
-		if u.name == "day" && n > 1 {
-			out += "s"
-		}
-		if i+1 < len(units) && rest >= units[i+1].of && n < 10 {
-			out += fmt.Sprintf(" %d %s", rest/units[i+1].of, units[i+1].name)
-		}
-		return out
-	}
-	return ""
-}
-
-// times lists when something happened: the first and the last ones if there are many.
-func (c Clock) times(all []diagnosis.Occurrence) string {
-	var out []string
-	for _, o := range all {
-		if s := c.day(o.From); len(out) == 0 || out[len(out)-1] != s {
-			out = append(out, s)
-		}
-	}
-	if len(out) > 4 {
-		out = append(out[:1], append([]string{"…"}, out[len(out)-2:]...)...)
-	}
-	return fmt.Sprintf("%d times: %s", len(all), strings.Join(out, ", "))
-}
-
-// within gives from when to when the logs go, as far as that was asked for, and whether they go further.
-func within(r *diagnosis.Result) (from, to diagnosis.Time, further bool) {
+// requestedSpan returns the time span of the logs within --since and --until, and whether those flags clipped it.
+func requestedSpan(r *diagnosis.Result) (from, to diagnosis.Time, clipped bool) {
 	for i := range r.Sources {
 		s := &r.Sources[i]
-		if !s.First.IsZero() && Dated(s.First) && (from.IsZero() || s.First.Before(from.Time)) {
+		if Dated(s.First) && (from.IsZero() || s.First.Before(from.Time)) {
 			from = s.First
 		}
 		if s.Last.After(to.Time) {
@@ -179,27 +152,23 @@ func within(r *diagnosis.Result) (from, to diagnosis.Time, further bool) {
 		return from, to, false
 	}
 	if r.Asked.Since.After(from.Time) {
-		from, further = r.Asked.Since, true
+		from, clipped = r.Asked.Since, true
 	}
 	if !r.Asked.Until.IsZero() && r.Asked.Until.Before(to.Time) {
-		to, further = r.Asked.Until, true
+		to, clipped = r.Asked.Until, true
 	}
-	return from, to, further
+	return from, to, clipped
 }
 
-// span says from when to when that is, "" if the logs have no time.
-func (c Clock) span(r *diagnosis.Result) string {
-	from, to, _ := within(r)
+// logSpan formats requestedSpan to the minute, or returns "" if the logs have no dates.
+func (c Clock) logSpan(r *diagnosis.Result) string {
+	from, to, _ := requestedSpan(r)
 	if from.IsZero() {
 		return ""
 	}
-	day := "2 Jan"
-	if c.Years {
-		day = "2 Jan 2006"
-	}
-	first, last := from.UTC().Format(day+" 15:04"), to.UTC().Format(day+" 15:04")
+	first, last := c.Date(from)+from.UTC().Format(" 15:04"), c.Date(to)+to.UTC().Format(" 15:04")
 	if first == last {
 		return first
 	}
-	return first + " to " + strings.TrimPrefix(last, from.UTC().Format(day+" "))
+	return first + " to " + strings.TrimPrefix(last, c.Date(from)+" ")
 }

@@ -2,7 +2,7 @@ package summary
 
 import "zlog/internal/diagnosis"
 
-// Spans gives the times in which something was wrong: from when to when, the end of the logs for what goes on.
+// Spans returns the periods in which d was present. An ongoing period extends to the end of the logs.
 func Spans(r *diagnosis.Result, d *diagnosis.Diagnosis) []diagnosis.Occurrence {
 	if len(d.Occurrences) > 0 {
 		out := append([]diagnosis.Occurrence{}, d.Occurrences...)
@@ -16,7 +16,7 @@ func Spans(r *diagnosis.Result, d *diagnosis.Diagnosis) []diagnosis.Occurrence {
 		}
 		return out
 	}
-	from, until := begin(d), d.Until
+	from, until := startOf(d), d.Until
 	if from.IsZero() {
 		return nil
 	}

@@ -1,0 +1,160 @@
+package summary
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/diagnosis"
+)
+
+// Line is one row of evidence. It stands for all lines of one node that match the same signature. Source is empty for
+// an event that has no line of its own, such as an exit without a shutdown message.
+type Line struct {
+	diagnosis.Evidence
+	Says  string // a description of the event; "" if the message speaks for itself
+	Names bool   // Says starts with a node's name
+	Tells int    // weight; when space is short, the lightest row is dropped first
+}
+
+const (
+	maxEvidence   = 5
+	minWeight     = 2                // lighter rows are shown only if there are hardly any others
+	silentWeight  = 3                // of an event without a line
+	incidentSlack = 10 * time.Minute // how far outside an occurrence a line may be and still belong to it
+)
+
+// selectEvidence returns the most informative lines of d in time order.
+func selectEvidence(r *diagnosis.Result, d *diagnosis.Diagnosis) []Line {
+	rows := mergeRepeats(r, d)
+	if heavy := slices.DeleteFunc(slices.Clone(rows), func(l Line) bool { return l.Tells < minWeight }); len(heavy) > 1 {
+		rows = heavy
+	}
+	for i := range rows[:min(len(rows), 2)] { // the first lines show how it started
+		rows[i].Tells++
+	}
+	slices.SortStableFunc(rows, func(a, b Line) int { return cmp.Compare(b.Tells, a.Tells) })
+	rows = rows[:min(len(rows), maxEvidence)]
+	slices.SortStableFunc(rows, func(a, b Line) int { return a.Time.Compare(b.Time.Time) })
+	return rows
+}
+
+// mergeRepeats returns one row for each signature and node in the occurrence that d reports.
+func mergeRepeats(r *diagnosis.Result, d *diagnosis.Diagnosis) []Line {
+	w := newWeigher(r, d)
+	type key struct{ signature, node, source string }
+	rowOf := map[key]int{}
+	rows := silentExits(r, d)
+	for i := range d.Evidence {
+		e := &d.Evidence[i]
+		if !inOccurrence(d, e.Time) {
+			continue
+		}
+		k := key{signature: e.Signature, node: e.Node}
+		if e.Node == "" {
+			k.source = e.Source
+		}
+		n, ok := rowOf[k]
+		if ok {
+			rows[n].Count += max(e.Count, 1)
+		} else {
+			n, rowOf[k] = len(rows), len(rows)
+			rows = append(rows, w.row(e))
+		}
+		for _, at := range []diagnosis.Time{e.Time, e.Last} {
+			if at.After(rows[n].Last.Time) {
+				rows[n].Last = at
+			}
+		}
+	}
+	return rows
+}
+
+// weigher ranks and describes the evidence of one diagnosis. Lines that the timeline also cites rank higher.
+type weigher struct {
+	r           *diagnosis.Result
+	d           *diagnosis.Diagnosis
+	byPosition  map[position]*diagnosis.Moment
+	bySignature map[string]*diagnosis.Moment // one timeline entry can cover several nodes
+	severity    map[string]int               // by signature
+}
+
+type position struct {
+	source string
+	line   int
+}
+
+func newWeigher(r *diagnosis.Result, d *diagnosis.Diagnosis) *weigher {
+	w := &weigher{r, d, map[position]*diagnosis.Moment{}, map[string]*diagnosis.Moment{}, map[string]int{}}
+	for i := range r.Story {
+		w.byPosition[position{r.Story[i].Source, r.Story[i].Line}] = &r.Story[i]
+	}
+	for _, e := range d.Evidence {
+		if m := w.byPosition[position{e.Source, e.Line}]; m != nil {
+			w.bySignature[e.Signature] = m
+		}
+	}
+	for i := range r.Signatures {
+		w.severity[r.Signatures[i].ID] = r.Signatures[i].Severity.Rank()
+	}
+	return w
+}
+
+func (w *weigher) row(e *diagnosis.Evidence) Line {
+	l := Line{Evidence: *e, Tells: w.severity[e.Signature]}
+	l.Count = max(e.Count, 1)
+	if slices.Contains(w.d.Nodes, e.Node) {
+		l.Tells++
+	}
+	covers := func(m *diagnosis.Moment) bool { return slices.Contains(strings.Split(m.Node, ", "), e.Node) }
+	m := w.byPosition[position{e.Source, e.Line}]
+	if other := w.bySignature[e.Signature]; m == nil && other != nil && e.Node != "" && covers(other) {
+		m = other
+	}
+	if m == nil {
+		if e.Signature != w.d.ID {
+			l.Says = e.Says
+		}
+		return l
+	}
+	subject := e.Node
+	if !covers(m) { // one node's line can show what happened to another
+		subject = m.Node
+	}
+	l.Says, l.Names = join(" ", subject, m.What), true
+	l.Tells++
+	namesPeer := func(n diagnosis.Node) bool { return n.Name != e.Node && strings.Contains(m.What, n.Name) }
+	if slices.ContainsFunc(w.r.Nodes, namesPeer) {
+		l.Tells++
+	}
+	return l
+}
+
+// inOccurrence reports whether at belongs to the occurrence that d reports, as opposed to an earlier one.
+func inOccurrence(d *diagnosis.Diagnosis, at diagnosis.Time) bool {
+	end := d.Last
+	for _, o := range d.Occurrences {
+		if o.From.Equal(d.From.Time) {
+			end = o.Last
+		}
+	}
+	if d.Until.After(end.Time) {
+		end = d.Until
+	}
+	return at.IsZero() || end.IsZero() || !at.Before(startOf(d).Add(-incidentSlack)) && !at.After(end.Add(incidentSlack))
+}
+
+// silentExits returns a row for each timeline entry during d that no line shows. The start and end of a log ("its log
+// ends") are not evidence.
+func silentExits(r *diagnosis.Result, d *diagnosis.Diagnosis) []Line {
+	var out []Line
+	for _, m := range r.Story {
+		during := !m.Time.Before(d.First.Add(-time.Minute)) && !m.Time.After(d.Last.Time)
+		if m.Source == "" && during && !strings.HasPrefix(m.What, "its ") {
+			evidence := diagnosis.Evidence{Time: m.Time, Node: m.Node, Count: 1}
+			out = append(out, Line{Evidence: evidence, Says: join(" ", m.Node, m.What), Names: true, Tells: silentWeight})
+		}
+	}
+	return out
+}

@@ -1,0 +1,128 @@
+package summary
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
+)
+
+// describeInconclusive fills in the answer for a result that supports no verdict.
+func (a *Answer) describeInconclusive(r *diagnosis.Result) {
+	a.Mark = Unclear
+	if head, why := inputProblem(r); head != "" {
+		a.Head, a.Why = head, why
+		return
+	}
+	a.Aside = a.scope(r)
+	switch {
+	case len(r.Inconclusive) > 0:
+		about := About(r, &r.Inconclusive[0])
+		a.Head, a.Aside = excerptHeadline(r), join(" · ", describeNodes(r), a.Clock.logSpan(r))
+		a.Finding, a.Why, a.Proof = about.Finding, about.Why, about.Proof
+		a.Steps, a.First, a.More = about.Steps, about.First, about.More
+	case OutOfReach(r) != "":
+		a.Head = "Not enough data: a cluster member is unreachable and its log is missing"
+		a.Why = capitalize(Sentence(OutOfReach(r)))
+	case countErrors(r.Unrecognised) > 0:
+		a.describeUnknownErrors(r)
+	case hasLimit(r, diagnosis.EventsAlone):
+		a.Head = "Not enough data: the controller's log is missing"
+	case r.Excerpt != nil || hasLimit(r, diagnosis.WarningsAlone):
+		a.Head = excerptHeadline(r)
+	default:
+		a.Head = "Not enough data to rule out a problem"
+	}
+	if a.Finding != nil && countErrors(r.Unrecognised) > 0 {
+		a.Unknown = r.Unrecognised
+	}
+}
+
+// inputProblem returns a headline and an explanation if the input could not be read or parsed.
+func inputProblem(r *diagnosis.Result) (head, why string) {
+	lines, events, failed := 0, 0, 0
+	for i := range r.Sources {
+		s := &r.Sources[i]
+		lines, events = lines+s.Lines, events+s.Known()
+		if s.Error != "" {
+			failed++
+		}
+	}
+	const notOpenZiti = "The input does not look like an OpenZiti log. On a systemd host, export one with " +
+		"`journalctl -u ziti-controller` or `journalctl -u ziti-router`."
+	switch {
+	case len(r.Sources) == 0:
+		return "No logs to analyze", ""
+	case failed == len(r.Sources) && lines == 0:
+		return "The input could not be read", ""
+	case failed > 0:
+		return fmt.Sprintf("%d of %s could not be read completely", failed, textutil.Count(len(r.Sources), "log", "logs")),
+			"No problems were found in the part that was read."
+	case lines == 0:
+		return "The input is empty", ""
+	case r.Asked.Empty:
+		return "No log lines fall within the requested time range", ""
+	case len(r.Inconclusive) > 0:
+		return "", ""
+	case events == 0:
+		return "No log records recognized in " + textutil.Count(lines, "line", "lines"), notOpenZiti
+	case events*2 < lines && countErrors(r.Unrecognised) == 0:
+		return fmt.Sprintf("Only %d of %s could be parsed", events, textutil.Count(lines, "line", "lines")), notOpenZiti
+	}
+	return "", ""
+}
+
+func excerptHeadline(r *diagnosis.Result) string {
+	x := r.Excerpt
+	switch {
+	case x == nil || x.Filtered && x.To.Sub(x.From.Time) >= time.Minute:
+		return "Not enough data: the input has only warnings and errors"
+	case x.From.IsZero() || x.Lines == 1:
+		return "Not enough data: only " + textutil.Count(x.Lines, "line", "lines")
+	case x.To.Sub(x.From.Time) < time.Second:
+		return "Not enough data: " + textutil.Count(x.Lines, "line", "lines") + " covering less than a second"
+	}
+	return "Not enough data: " + textutil.Count(x.Lines, "line", "lines") + " covering " + textutil.Duration(x.To.Sub(x.From.Time))
+}
+
+// describeUnknownErrors is the answer when errors that match no rule are all that prevents a healthy verdict.
+func (a *Answer) describeUnknownErrors(r *diagnosis.Result) {
+	a.Unknown = r.Unrecognised
+	a.Head = "Unrecognized errors in the logs"
+	a.Why = "No rule explains the errors below, so a problem cannot be ruled out."
+	for _, u := range r.Unrecognised {
+		if u.Because != "" && u.Level != "warning" {
+			a.Head = "Unrecognized error: " + u.Because
+			a.Why += " Pass a line to `zlog explain` for advice on its underlying error."
+			return
+		}
+	}
+}
+
+// countErrors returns the number of unrecognized lines at level error or above.
+func countErrors(all []diagnosis.Unknown) int {
+	n := 0
+	for _, u := range all {
+		if u.Level != "warning" {
+			n += u.Count
+		}
+	}
+	return n
+}
+
+func hasLimit(r *diagnosis.Result, id string) bool {
+	return slices.ContainsFunc(r.NotAssessable, func(u diagnosis.Unassessed) bool { return u.ID == id })
+}
+
+// OutOfReach describes the first member that is unreachable for a reason that only its missing log could show. It
+// returns "" if there is none.
+func OutOfReach(r *diagnosis.Result) string {
+	for _, u := range r.NotAssessable {
+		if u.ID == diagnosis.MemberUnreachable {
+			return u.Reason
+		}
+	}
+	return ""
+}

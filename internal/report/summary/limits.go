@@ -1,0 +1,167 @@
+package summary
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
+)
+
+// MostUnread is how many unreadable logs are named individually.
+const MostUnread = 3
+
+// limits returns a sentence for each thing that limits how far the answer can be trusted.
+func (a *Answer) limits(r *diagnosis.Result) []string {
+	out := append(missingLogs(r), unreadLogs(r)...)
+	filtered := r.Excerpt != nil && r.Excerpt.Filtered || hasLimit(r, diagnosis.WarningsAlone)
+	if filtered && len(r.Inconclusive) == 0 {
+		out = append(out, "The input has only warnings and errors. Complete logs give a more reliable answer.")
+	}
+	for _, u := range r.NotAssessable {
+		switch u.ID {
+		case diagnosis.LogNotGiven, diagnosis.MemberUnreachable, diagnosis.WarningsAlone, diagnosis.ShortExcerpt,
+			diagnosis.MostlyUnparsed: // reported in other words
+		default:
+			if u.Limit() && (r.Verdict != diagnosis.Problem || u.ID == diagnosis.NewerRelease) {
+				out = append(out, Sentence(a.Clock.rewriteTimestamps(u.Reason)))
+			}
+		}
+	}
+	if n := r.Unexplained(); n > 0 && r.Verdict == diagnosis.Problem {
+		out = append(out, textutil.Count(n, "other type of error matches", "other types of error match")+" no rule.")
+	}
+	return out
+}
+
+func missingLogs(r *diagnosis.Result) []string {
+	var nodes []string
+	for _, w := range r.Wanted {
+		if w.Node != "" {
+			nodes = append(nodes, w.Node)
+		}
+	}
+	switch n := len(nodes); {
+	case n > 3:
+		return []string{fmt.Sprintf("Missing: the logs from %d cluster members.", n)}
+	case n > 1:
+		return []string{"Missing: the logs from " + textutil.And(nodes) + "."}
+	case n == 1:
+		return []string{"Missing: the log from " + nodes[0] + "."}
+	}
+	return nil
+}
+
+// unreadLogs names the logs that could not be read, and those of which a tenth or more was not parsed.
+func unreadLogs(r *diagnosis.Result) []string {
+	var out []string
+	dir, unread := Folder(r), 0
+	for i := range r.Sources {
+		switch s := &r.Sources[i]; {
+		case s.Error != "":
+			if unread++; unread <= MostUnread {
+				out = append(out, "Cannot read "+Reason(s, dir))
+			}
+		case s.Events > 0 && s.Unparsed > 0 && s.Unparsed*10 >= s.Lines && !hasLimit(r, diagnosis.MostlyUnparsed):
+			out = append(out, fmt.Sprintf("Not parsed: %d of %s in %s.",
+				s.Unparsed, textutil.Count(s.Lines, "line", "lines"), sourceName(s, dir)))
+		}
+	}
+	if unread > MostUnread {
+		out = append(out, textutil.Count(unread-MostUnread, "more log", "more logs")+" could not be read completely.")
+	}
+	return out
+}
+
+// Reason returns a source's error, prefixed with the source's name relative to dir.
+func Reason(s *diagnosis.Source, dir string) string {
+	msg := strings.TrimPrefix(strings.TrimPrefix(s.Error, "open "), "read ")
+	msg = strings.TrimPrefix(strings.TrimPrefix(msg, s.Name), ": ")
+	return sourceName(s, dir) + ": " + Sentence(msg)
+}
+
+func sourceName(s *diagnosis.Source, dir string) string {
+	if s.Name == "-" {
+		return "standard input"
+	}
+	return cmp.Or(strings.TrimPrefix(s.Name, dir), s.Name)
+}
+
+// Folder returns the directory prefix that all source names share, including its trailing separator.
+func Folder(r *diagnosis.Result) string {
+	if len(r.Sources) == 0 {
+		return ""
+	}
+	first := r.Sources[0].Name
+	dir := first[:strings.LastIndexAny(first, `/\`)+1]
+	for i := range r.Sources {
+		for dir != "" && !strings.HasPrefix(r.Sources[i].Name, dir) {
+			dir = dir[:strings.LastIndexAny(dir[:len(dir)-1], `/\`)+1]
+		}
+	}
+	return dir
+}
+
+// filteredNotes reports findings that command-line flags excluded.
+func filteredNotes(r *diagnosis.Result) []string {
+	q := r.Asked
+	if q.LeftOut == 0 {
+		return nil
+	}
+	var flags []string
+	if q.Node != "" {
+		flags = append(flags, "--node")
+	}
+	if len(q.Only) > 0 {
+		flags = append(flags, "--only")
+	}
+	if len(q.Skip) > 0 {
+		flags = append(flags, "--skip")
+	}
+	if q.Ongoing {
+		flags = append(flags, "--ongoing")
+	}
+	return []string{textutil.Count(q.LeftOut, "finding was", "findings were") + " excluded by " + textutil.And(flags) + "."}
+}
+
+// maxNamedIgnored is how many ignored findings are named individually.
+const maxNamedIgnored = 3
+
+// ignoredNotes reports what ignore files removed. Such a file can arrive with someone else's logs, so nothing may
+// disappear silently.
+func ignoredNotes(r *diagnosis.Result) []string {
+	var out []string
+	removed := 0
+	for _, f := range r.Hidden.Findings {
+		verb := "downgrades"
+		if f.ShownAs == "" {
+			verb = "hides"
+			removed++
+		}
+		out = append(out, fmt.Sprintf("%s %s: %s (%s).", f.File, verb, f.Title, f.Severity))
+	}
+	if n := len(out) - maxNamedIgnored; n > 0 {
+		out = append(out[:maxNamedIgnored], textutil.Count(n, "more finding is", "more findings are")+" hidden.")
+	}
+	var counts []string
+	for _, h := range []struct {
+		n         int
+		one, many string
+	}{
+		{r.Hidden.Diagnoses - removed, "diagnosis", "diagnoses"},
+		{r.Hidden.Signatures, "type of known message", "types of known message"},
+		{r.Hidden.Unrecognised, "unrecognized error", "unrecognized errors"},
+	} {
+		if h.n > 0 {
+			counts = append(counts, textutil.Count(h.n, h.one, h.many))
+		}
+	}
+	if len(counts) > 0 {
+		out = append(out, "Hidden by "+textutil.And(r.Hidden.Files)+": "+textutil.And(counts)+".")
+	}
+	if len(out) > 0 {
+		out[len(out)-1] += " Use --no-ignore to show everything."
+	}
+	return out
+}

@@ -1,0 +1,220 @@
+// Package summary decides what a reader sees first: the headline, the cause, the strongest evidence and the next
+// steps. Every output format starts from the same Answer, so that they agree; layout is left to the format.
+package summary
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
+)
+
+// Mark is the overall state that an answer or finding reports.
+type Mark int
+
+// The marks.
+const (
+	Wrong   Mark = iota // a problem is, or may still be, present
+	Over                // every problem has been resolved
+	Unclear             // the input does not support a verdict
+	Well                // no problems were found
+)
+
+// Answer is the opening of a report.
+type Answer struct {
+	Mark  Mark
+	Head  string // the headline
+	Aside string // severity, nodes, status and time of Finding; otherwise what was analyzed
+	List  []Row  // every finding, if there is more than one
+
+	Finding *diagnosis.Diagnosis // the subject of Why, Proof, Steps and First; nil if there is none
+	Why     string               // cause and impact, as one paragraph
+	Proof   []Line
+	Steps   []diagnosis.Step // the next steps, with each long procedure collapsed into a reference
+	First   *diagnosis.Step  // the first step of the full procedure; nil if there is none
+	More    int              // number of steps after First
+	Prevent string           // how to prevent a resolved incident from recurring
+
+	Unknown []diagnosis.Unknown // errors that match no rule
+	Alerts  []string            // what must be read before the answer, such as that most input was not parsed
+	Hidden  []string            // what ignore files and flags removed from the answer
+	Notes   []string            // events worth mentioning that are not problems
+	Doubts  []string            // what limits the answer: missing, unreadable or unparsed input
+	Clock   Clock
+}
+
+// Row describes one of several findings in a single line.
+type Row struct {
+	Finding *diagnosis.Diagnosis
+	Mark    Mark
+	When    string // "now", or the day or time at which it started
+	Says    string
+}
+
+// Of returns the answer for a result. With several findings it leads with the first current one.
+func Of(r *diagnosis.Result) *Answer {
+	a := &Answer{Clock: ClockOf(r)}
+	found := Findings(r)
+	switch {
+	case len(found) > 0:
+		a = About(r, found[0])
+		if len(found) > 1 {
+			a.listFindings(r, found)
+		}
+		a.Notes = append(a.Notes, recoveredNote(r, a.Finding)...)
+	case r.Verdict == diagnosis.Healthy:
+		a.describeHealthy(r)
+	default:
+		a.describeInconclusive(r)
+	}
+	a.Notes = append(clusterNotes(r), a.Notes...)
+	a.Hidden = append(filteredNotes(r), ignoredNotes(r)...)
+	a.Doubts = a.limits(r)
+	for _, u := range r.NotAssessable {
+		if u.ID == diagnosis.MostlyUnparsed {
+			a.Alerts = append(a.Alerts, capitalize(Sentence(u.Reason)))
+		}
+	}
+	return a
+}
+
+// Findings returns the problems in r, without consequences and transient events. Resolved problems come last;
+// otherwise the order is that of r.
+func Findings(r *diagnosis.Result) []*diagnosis.Diagnosis {
+	var out []*diagnosis.Diagnosis
+	for i := range r.Diagnoses {
+		d := &r.Diagnoses[i]
+		isCause := d.Role == diagnosis.RootCause || d.Role == diagnosis.Contributing
+		if isCause && d.Severity.Rank() >= diagnosis.Warning.Rank() {
+			out = append(out, d)
+		}
+	}
+	if len(out) == 0 && r.Verdict == diagnosis.Problem && len(r.Diagnoses) > 0 { // a flag filtered out the cause
+		out = append(out, &r.Diagnoses[0])
+	}
+	slices.SortStableFunc(out, func(a, b *diagnosis.Diagnosis) int { return cmp.Compare(markOf(a), markOf(b)) })
+	return out
+}
+
+func markOf(d *diagnosis.Diagnosis) Mark {
+	if d.Status == diagnosis.Over {
+		return Over
+	}
+	return Wrong
+}
+
+// About returns the answer for d as if it were the only finding in r.
+func About(r *diagnosis.Result, d *diagnosis.Diagnosis) *Answer {
+	a := &Answer{Clock: ClockOf(r), Finding: d, Mark: markOf(d), Head: Title(d), Proof: selectEvidence(r, d)}
+	severity := string(d.Severity)
+	if d.Confidence == diagnosis.Possible {
+		severity += ", unconfirmed"
+	}
+	a.Aside = join(" · ", severity, unnamedNodes(d), a.Clock.When(d))
+	a.Why = a.Clock.rewriteTimestamps(paragraph(d.Summary, d.Cause, d.Caveat))
+	if a.Mark == Over {
+		a.Prevent = d.Prevention
+	}
+	if len(d.Remediation) > 0 {
+		a.First, a.More = &d.Remediation[0], len(d.Remediation)-1
+	}
+	a.Steps = collapseProcedures(d.Remediation)
+	return a
+}
+
+// Title returns the headline for d.
+func Title(d *diagnosis.Diagnosis) string {
+	switch {
+	case d.Headline != "":
+		return d.Headline
+	case d.Status == diagnosis.Over && d.Role != diagnosis.Transient:
+		return "Resolved: " + d.Title
+	}
+	return d.Title
+}
+
+// unnamedNodes lists the nodes of d, unless its headline already names them.
+func unnamedNodes(d *diagnosis.Diagnosis) string {
+	unnamed := func(node string) bool { return node != diagnosis.ThisNode && !strings.Contains(Title(d), node) }
+	switch {
+	case !slices.ContainsFunc(d.Nodes, unnamed):
+		return ""
+	case len(d.Nodes) > 3:
+		return fmt.Sprintf("%d nodes", len(d.Nodes))
+	}
+	return strings.Join(d.Nodes, ", ")
+}
+
+// Lead returns the label for First, including the host on which to run it.
+func (a *Answer) Lead() string {
+	lead := "First step"
+	if a.Mark == Over {
+		lead = "To investigate"
+	}
+	return join(", ", lead, a.First.On())
+}
+
+// listFindings adds a row for each finding. If all of them are resolved, the headline says so.
+func (a *Answer) listFindings(r *diagnosis.Result, found []*diagnosis.Diagnosis) {
+	for _, d := range found {
+		row := Row{Finding: d, Mark: markOf(d), Says: cmp.Or(d.Headline, d.Title), When: "now"}
+		if d.Status != diagnosis.Ongoing || d.SeenOnce() {
+			row.When = a.Clock.dayOrTime(startOf(d))
+		}
+		var details []string
+		if len(r.Nodes) > 1 {
+			details = append(details, unnamedNodes(d))
+		}
+		if n := len(d.Occurrences); n > 1 {
+			details = append(details, fmt.Sprintf("%d times", n))
+		} else if row.Mark == Over && d.Headline == "" && d.Until.After(startOf(d).Time) {
+			details = append(details, "lasted "+textutil.Duration(d.Until.Sub(startOf(d).Time)))
+		}
+		if s := join(", ", details...); s != "" {
+			row.Says += " (" + s + ")"
+		}
+		a.List = append(a.List, row)
+	}
+	if a.Mark == Over {
+		a.Head = fmt.Sprintf("No current problems; %d earlier incidents", len(found))
+		a.Aside = a.scope(r)
+	}
+}
+
+// scope describes what was analyzed: "3 controllers · 22 Nov 20:07 to 20:08 · 1,146 lines".
+func (a *Answer) scope(r *diagnosis.Result) string {
+	lines := 0
+	for i := range r.Sources {
+		lines += r.Sources[i].Lines
+	}
+	return join(" · ", describeNodes(r), a.Clock.logSpan(r), textutil.Count(lines, "line", "lines"))
+}
+
+// describeNodes counts the nodes by kind, as in "3 controllers, 2 routers". A single node is named instead.
+func describeNodes(r *diagnosis.Result) string {
+	switch {
+	case len(r.Nodes) == 0:
+		return textutil.Count(len(r.Sources), "log", "logs")
+	case len(r.Nodes) == 1 && r.Nodes[0].Name != diagnosis.ThisNode:
+		return r.Nodes[0].Name
+	}
+	counts := map[diagnosis.Kind]int{}
+	for i := range r.Nodes {
+		counts[r.Nodes[i].Kind]++
+	}
+	var out []string
+	others := len(r.Nodes)
+	for _, kind := range []diagnosis.Kind{diagnosis.Controller, diagnosis.Router, diagnosis.Tunneler, diagnosis.Client} {
+		if n := counts[kind]; n > 0 {
+			out = append(out, textutil.Count(n, string(kind), string(kind)+"s"))
+			others -= n
+		}
+	}
+	if others > 0 {
+		out = append(out, textutil.Count(others, "node", "nodes"))
+	}
+	return strings.Join(out, ", ")
+}

@@ -1,0 +1,230 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
+)
+
+const (
+	maxFindingLines = 28 // a finding gives up optional parts to fit; with a footer, the answer has 30 lines
+	maxNextSteps    = 3
+	maxCauses       = 3
+	maxRows         = 8 // of other findings or unrecognized errors
+	maxNotes        = 5
+)
+
+var marks = map[summary.Mark]span{
+	summary.Wrong: {"✘ ", red}, summary.Over: {"● ", yellow}, summary.Unclear: {"? ", yellow}, summary.Well: {"✔ ", green},
+}
+
+// answer writes the default output: the leading finding in brief, a line for each other one, and what limits the
+// answer.
+func (t *text) answer(a *summary.Answer) {
+	t.opening(a)
+	var omitted string
+	if a.Finding != nil {
+		omitted = t.briefFinding(a)
+	} else {
+		t.paragraph(a.Why)
+	}
+	if a.Mark != summary.Over {
+		t.findingRows("Other findings", a.List, 1)
+	}
+	t.unknownRows(a.Unknown)
+
+	notes := slices.Concat(a.Hidden, a.Notes, a.Doubts)
+	if len(notes) > maxNotes+1 {
+		notes = append(notes[:maxNotes], fmt.Sprintf("%d more notes are not shown.", len(notes)-maxNotes))
+	}
+	footer, indent := t.footer(a, omitted), in(0)
+	if a.Finding == nil {
+		indent = in(2)
+	}
+	if len(notes) > 0 || footer != "" {
+		t.blank()
+	}
+	for _, n := range notes {
+		t.para(indent, n, plain)
+	}
+	if footer != "" {
+		t.para(indent, footer, dim)
+	}
+}
+
+// opening writes everything above the leading finding's paragraph.
+func (t *text) opening(a *summary.Answer) {
+	for _, alert := range a.Alerts {
+		t.para(span{"! ", yellow}, alert, yellow)
+	}
+	t.blank()
+	if a.Mark == summary.Over && len(a.List) > 0 {
+		t.headline(a.Mark, a.Head, a.Aside)
+		t.findingRows("", a.List, 0)
+		t.blank()
+		a = summary.About(t.r, a.Finding)
+	}
+	if a.Mark == summary.Wrong || a.Mark == summary.Over {
+		t.headline(a.Mark, a.Head, a.Aside+" · "+a.Finding.ID)
+		return
+	}
+	t.headline(a.Mark, a.Head, a.Aside)
+}
+
+// headline writes a headline and its status line, which wraps only between its parts.
+func (p *page) headline(m summary.Mark, head, status string) {
+	p.para(marks[m], head, marks[m].style)
+	line := ""
+	for part := range strings.SplitSeq(textutil.Escape(status), " · ") {
+		if line != "" && 2+textutil.Width(line+" · "+part) > min(p.width, p.prose) {
+			p.para(in(2), line, dim)
+			line = ""
+		}
+		if line != "" {
+			line += " · "
+		}
+		line += part
+	}
+	if line != "" {
+		p.para(in(2), line, dim)
+	}
+}
+
+// headlineOnly writes the answer for --quiet.
+func (t *text) headlineOnly(a *summary.Answer) {
+	head := a.Head
+	if a.Aside != "" {
+		head += " (" + a.Aside + ")"
+	}
+	if a.Mark == summary.Wrong && len(a.List) > 1 {
+		head += ", and " + textutil.Count(len(a.List)-1, "other finding", "other findings")
+	}
+	t.para(marks[a.Mark], head, marks[a.Mark].style)
+	notes := slices.Concat(a.Alerts, a.Hidden)
+	if a.Mark == summary.Well {
+		notes = append(notes, a.Doubts...)
+	}
+	for _, n := range notes {
+		t.para(in(2), n, plain)
+	}
+}
+
+func (p *page) paragraph(s string) {
+	if s != "" {
+		p.blank()
+		p.para(in(2), s, plain)
+	}
+}
+
+// briefFinding writes the leading finding below its headline. It drops optional parts until the finding fits in
+// maxFindingLines, and returns what --verbose would add.
+func (t *text) briefFinding(a *summary.Answer) (omitted string) {
+	causes := openCauses(a.Finding)
+	layouts := []struct{ causes, evidence, steps int }{
+		{maxCauses, 5, maxNextSteps}, {maxCauses, 3, maxNextSteps}, {maxCauses, 2, 2},
+		{0, 5, maxNextSteps}, {0, 4, maxNextSteps}, {0, 3, maxNextSteps}, {0, 3, 2}, {0, 2, 2},
+	}
+	const headlineLines = 2
+	var body *text
+	for _, l := range layouts {
+		body = &text{page: newPage(t.o), r: t.r, o: t.o, pl: t.pl}
+		body.filled = true
+		body.paragraph(a.Why)
+		body.briefEvidence(a, l.evidence)
+		body.causeList("Possible causes", causes[:min(len(causes), l.causes)], false)
+		body.stepList("Next steps", a.Steps[:min(len(a.Steps), l.steps)])
+		omitted = "the timeline and all evidence"
+		switch moreSteps, moreCauses := len(a.Finding.Remediation) > min(len(a.Steps), l.steps), len(causes) > 0; {
+		case moreSteps && moreCauses:
+			omitted = "all possible causes and steps"
+		case moreSteps:
+			omitted = "the timeline and the full procedure"
+		case moreCauses:
+			omitted = "the possible causes and how to check them"
+		}
+		if headlineLines+strings.Count(body.buf.String(), "\n") <= maxFindingLines {
+			break
+		}
+	}
+	t.buf.Write(body.buf.Bytes())
+	return omitted
+}
+
+// openCauses returns the possible causes of a finding whose cause the logs do not establish.
+func openCauses(d *diagnosis.Diagnosis) []diagnosis.Rival {
+	if d.Cause != "" {
+		return nil
+	}
+	return d.Rivals
+}
+
+// footer returns the line that says how to get more detail.
+func (t *text) footer(a *summary.Answer, omitted string) string {
+	switch {
+	case len(a.List) > 1:
+		return "Run with --finding N for another finding, or --verbose for everything."
+	case a.Mark == summary.Well && a.Finding != nil:
+		return "To merge them safely, run with --verbose and follow the steps."
+	case a.Finding != nil:
+		return "Run with --verbose for " + omitted + "."
+	case len(a.Notes)+len(a.Unknown) > 0:
+		return "Run with --verbose for details."
+	}
+	return ""
+}
+
+// findingRows writes a line for each finding from index first on, numbered as for --finding.
+func (t *text) findingRows(title string, rows []summary.Row, first int) {
+	if len(rows) <= first {
+		return
+	}
+	if t.blank(); title != "" {
+		t.line(span{title, bold})
+	}
+	last := len(rows)
+	if last-first > maxRows+1 && !t.o.Verbose {
+		last = first + maxRows
+	}
+	whenWidth := 0
+	for _, r := range rows[first:last] {
+		whenWidth = max(whenWidth, textutil.Width(r.When))
+	}
+	for i := first; i < last; i++ {
+		r := rows[i]
+		lead := fmt.Sprintf("  %*d. %s", len(fmt.Sprint(last)), i+1, marks[r.Mark].text)
+		if whenWidth > 0 {
+			lead += textutil.Pad(r.When, whenWidth) + "  "
+		}
+		t.para(span{lead, marks[r.Mark].style}, r.Says, plain)
+	}
+	t.omittedRows(len(rows) - last)
+}
+
+// unknownRows quotes the errors that match no rule.
+func (t *text) unknownRows(all []diagnosis.Unknown) {
+	var rows []evidenceRow
+	for _, u := range all {
+		if u.Level != "warning" {
+			rows = append(rows, evidenceRow{
+				place: t.pl.at(u.Source, u.Line), time: t.pl.clock.At(u.First), message: read(u.Text), count: u.Count,
+			})
+		}
+	}
+	if len(rows) == 0 {
+		return
+	}
+	shown := min(len(rows), maxRows)
+	t.head("Unrecognized errors", "")
+	t.evidenceRows(rows[:shown], 3, "")
+	t.omittedRows(len(rows) - shown)
+}
+
+func (p *page) omittedRows(n int) {
+	if n > 0 {
+		p.line(in(2), span{fmt.Sprintf("… and %d more", n), dim})
+	}
+}

@@ -1,0 +1,269 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
+)
+
+// details writes the output for --verbose: every finding in full, then the timeline and the input.
+func (t *text) details(a *summary.Answer) {
+	t.opening(a)
+	shown := map[*diagnosis.Diagnosis]bool{}
+	if a.Finding != nil {
+		t.fullFinding(a.Finding, a.Why, shown)
+	} else {
+		t.paragraph(a.Why)
+	}
+	for _, d := range summary.Findings(t.r) {
+		if !shown[d] {
+			other := summary.About(t.r, d)
+			t.blank()
+			t.headline(other.Mark, other.Head, other.Aside+" · "+d.ID)
+			t.fullFinding(d, other.Why, shown)
+		}
+	}
+	if notes := slices.Concat(a.Hidden, a.Notes, a.Doubts); len(notes) > 0 {
+		t.head("Notes", "")
+		for _, n := range notes {
+			t.para(in(2), n, plain)
+		}
+	}
+	t.otherEvents(shown)
+	t.timeline()
+	t.messagesWithoutFinding()
+	t.undecided()
+	t.unrecognized()
+	t.wanted()
+	t.sources()
+}
+
+// fullFinding writes everything about d below its headline, and records in shown the diagnoses that it covered.
+func (t *text) fullFinding(d *diagnosis.Diagnosis, why string, shown map[*diagnosis.Diagnosis]bool) {
+	shown[d] = true
+	t.paragraph(why)
+	if len(d.Evidence) > 0 {
+		t.head("Evidence", "")
+		t.allEvidence(d.Evidence)
+	}
+	if causes := openCauses(d); len(causes) > 0 {
+		t.causeList("Possible causes, most likely first", causes, true)
+	} else {
+		t.causeList("Other possible explanations", d.Rivals, true)
+	}
+	t.stepList("Next steps", d.Remediation)
+	if len(d.Confirm) > 0 {
+		t.head("To confirm (read-only)", "")
+	}
+	for _, c := range d.Confirm {
+		t.commandAt(2, c.Command)
+		if c.Expect != "" {
+			t.para(in(4), "Expected: "+sentence(c.Expect), plain)
+		}
+	}
+	if d.Prevention != "" {
+		t.head("Prevention", "")
+		t.para(in(2), d.Prevention, plain)
+	}
+	if len(d.References) > 0 {
+		t.head("References", "")
+	}
+	for _, r := range d.References {
+		t.line(in(2), span{r, plain})
+	}
+	if consequences := t.consequences(d, shown); len(consequences) > 0 {
+		t.head("Consequences", "")
+		for _, c := range consequences {
+			t.minorFinding(c)
+		}
+	}
+}
+
+// consequences returns what d explains, directly or indirectly, and adds it to shown.
+func (t *text) consequences(d *diagnosis.Diagnosis, shown map[*diagnosis.Diagnosis]bool) []*diagnosis.Diagnosis {
+	var out []*diagnosis.Diagnosis
+	for i := range t.r.Diagnoses {
+		if c := &t.r.Diagnoses[i]; c.ExplainedBy == d.ID && c.Cluster == d.Cluster && !shown[c] {
+			shown[c] = true
+			out = append(append(out, c), t.consequences(c, shown)...)
+		}
+	}
+	return out
+}
+
+// minorFinding writes a consequence or an informational event with its evidence.
+func (t *text) minorFinding(d *diagnosis.Diagnosis) {
+	mark, st := look(d.Severity)
+	t.para(span{"  " + mark + " ", st}, fmt.Sprintf("%s (%s)", d.Title, d.ID), plain)
+	t.para(in(4), sentence(d.Summary), plain)
+	t.allEvidence(d.Evidence)
+}
+
+// otherEvents lists the diagnoses that belong to no finding.
+func (t *text) otherEvents(shown map[*diagnosis.Diagnosis]bool) {
+	var informational, recovered []*diagnosis.Diagnosis
+	for i := range t.r.Diagnoses {
+		switch d := &t.r.Diagnoses[i]; {
+		case shown[d]:
+		case d.Role == diagnosis.Transient:
+			recovered = append(recovered, d)
+		default:
+			informational = append(informational, d)
+		}
+	}
+	if len(informational) > 0 {
+		t.head("Also noticed", "")
+	}
+	for _, d := range informational {
+		t.minorFinding(d)
+		for _, s := range d.Remediation {
+			t.step("    - ", s, map[string]bool{})
+		}
+	}
+	if len(recovered) > 0 {
+		t.head("Routine events and brief interruptions", "")
+	}
+	for _, d := range recovered {
+		cite := d.ID
+		if len(d.Evidence) > 0 {
+			cite += ", " + t.pl.at(d.Evidence[0].Source, d.Evidence[0].Line)
+		}
+		t.para(span{"  " + t.pl.time(d.First) + "  ", dim}, sentence(d.Summary)+" ("+cite+")", plain)
+	}
+}
+
+// timeline writes the most important events in time order.
+func (t *text) timeline() {
+	if len(t.r.Story) == 0 {
+		return
+	}
+	t.head("Timeline", t.pl.date)
+	nodeWidth := 0
+	for _, m := range t.r.Story {
+		nodeWidth = min(max(nodeWidth, textutil.Width(textutil.Escape(m.Node))), 20)
+	}
+	for _, m := range t.r.Story {
+		what := m.What
+		if m.Count > 1 {
+			what += fmt.Sprintf(" ×%d", m.Count)
+		}
+		if m.Source != "" {
+			what += " (" + t.pl.at(m.Source, m.Line) + ")"
+		}
+		lead := "  " + textutil.Pad(t.pl.time(m.Time), t.pl.layout) + "  "
+		if nodeWidth > 0 {
+			lead += textutil.Pad(textutil.Clip(textutil.Escape(m.Node), nodeWidth), nodeWidth) + "  "
+		}
+		if t.width-textutil.Width(lead) < 24 {
+			t.line(span{textutil.Clip(lead, t.width), dim})
+			lead = "    "
+		}
+		t.para(span{lead, dim}, what, plain)
+	}
+	if t.r.Untold > 0 {
+		t.para(in(2), "Run zlog timeline for "+textutil.Count(t.r.Untold, "more event", "more events")+".", dim)
+	}
+}
+
+// messagesWithoutFinding lists the known warnings and errors that no diagnosis accounts for.
+func (t *text) messagesWithoutFinding() {
+	cited := map[string]bool{}
+	for i := range t.r.Diagnoses {
+		cited[t.r.Diagnoses[i].ID] = true
+		for _, e := range t.r.Diagnoses[i].Evidence {
+			cited[e.Signature] = true
+		}
+	}
+	var harmless, unexplained []*diagnosis.Signature
+	for i := range t.r.Signatures {
+		switch s := &t.r.Signatures[i]; {
+		case s.AliasOf != "" || s.ExplainedBy != "" || s.Severity.Rank() < diagnosis.Warning.Rank():
+		case s.Normal != "":
+			harmless = append(harmless, s)
+		case !cited[s.ID]:
+			unexplained = append(unexplained, s)
+		}
+	}
+	if len(unexplained) > 0 {
+		t.head("Known messages without a finding", "")
+	}
+	for _, s := range unexplained {
+		mark, st := look(s.Severity)
+		t.para(span{"  " + mark + " ", st}, t.signatureLine(s), plain)
+	}
+	if len(harmless) > 0 {
+		t.head("Messages that are harmless on their own", "")
+	}
+	for _, s := range harmless {
+		t.para(span{"  - ", plain}, t.signatureLine(s), plain)
+		t.para(in(4), s.Normal, dim)
+	}
+}
+
+func (t *text) signatureLine(s *diagnosis.Signature) string {
+	out := fmt.Sprintf("%s ×%s (%s)", s.Title, textutil.Thousands(s.Count), s.ID)
+	if len(s.Nodes) > 0 {
+		out += " on " + list(s.Nodes)
+	}
+	if !s.First.IsZero() {
+		out += ", " + t.pl.time(s.First)
+	}
+	if s.Last.After(s.First.Time) {
+		out += " to " + t.pl.time(s.Last)
+	}
+	return out
+}
+
+// undecided lists the diagnoses that the logs can neither confirm nor rule out.
+func (t *text) undecided() {
+	all := unclear(t.r)
+	if len(all) > 0 {
+		t.head("Not enough data to rule out", "")
+	}
+	for _, u := range all {
+		t.para(span{"  - ", plain}, u.ID+": "+sentence(u.Reason), plain)
+	}
+}
+
+// unclear returns the diagnoses that the logs can neither confirm nor rule out, without the limits of the input.
+func unclear(r *diagnosis.Result) []diagnosis.Unassessed {
+	return slices.DeleteFunc(slices.Clone(r.NotAssessable), diagnosis.Unassessed.Limit)
+}
+
+// unrecognized lists the warnings and errors that match no rule, with an example of each.
+func (t *text) unrecognized() {
+	if len(t.r.Unrecognised) > 0 {
+		t.head("Unrecognized warnings and errors", "")
+	}
+	for _, u := range t.r.Unrecognised {
+		var where []string
+		if u.Source != "" {
+			where = append(where, t.pl.at(u.Source, u.Line))
+		}
+		if !u.First.IsZero() {
+			where = append(where, t.pl.time(u.First))
+		}
+		where = append(where, strings.Join(u.Nodes, ", "))
+		t.line(in(2), span{fmt.Sprintf("%s ×%s  ", u.Level, textutil.Thousands(u.Count)), yellow},
+			span{textutil.Clip(textutil.Escape(strings.Join(where, "  ")), t.width-24), dim})
+		quote := strings.ReplaceAll(u.Template, " | ", ": ")
+		if u.Text != "" {
+			quote = textutil.Clip(textutil.Escape(Message(u.Text)), 1000)
+		}
+		t.para(in(4), quote, plain)
+	}
+}
+
+// wanted lists the input that would improve the answer.
+func (t *text) wanted() {
+	if len(t.r.Wanted) > 0 {
+		t.head("Input that would help", "")
+	}
+	for _, w := range t.r.Wanted {
+		t.para(span{"  - ", plain}, w.What+": "+sentence(w.Why), plain)
+	}
+}

@@ -1,0 +1,151 @@
+package report
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
+)
+
+// evidenceRow is one quoted log line:
+//
+//	ctrl2.log:49  19:32:20  applying log resulted in error (index=11) ×3
+type evidenceRow struct {
+	place, time string
+	node        string // set if place does not show which node wrote the line
+	message     message
+	count       int
+}
+
+// briefEvidence quotes the n most informative lines of the leading finding.
+func (t *text) briefEvidence(a *summary.Answer, n int) {
+	if len(a.Proof) == 0 {
+		return
+	}
+	lines := slices.Clone(a.Proof)
+	for len(lines) > n {
+		lightest := 0
+		for i := range lines {
+			if lines[i].Tells <= lines[lightest].Tells {
+				lightest = i
+			}
+		}
+		lines = slices.Delete(lines, lightest, lightest+1)
+	}
+	clock := t.pl.clock
+	if clock.Date(lines[0].Time) == clock.Date(lines[len(lines)-1].Time) && strings.Contains(a.Aside, clock.Date(lines[0].Time)) {
+		clock.Days = false // the status line already shows the day
+	}
+	rows := make([]evidenceRow, len(lines))
+	for i, l := range lines {
+		rows[i] = evidenceRow{time: clock.At(l.Time), message: message{main: l.Says}}
+		if l.Source != "" {
+			rows[i] = t.evidenceRow(&l.Evidence, clock.At(l.Time))
+		}
+	}
+	maxLines := 2
+	if len(rows) <= 2 {
+		maxLines = 4
+	}
+	context := a.Head + " " + a.Why + " " + strings.Join(a.Finding.Nodes, " ")
+	t.head("Evidence", "")
+	t.evidenceRows(rows, maxLines, context)
+}
+
+// allEvidence quotes every line of evidence, in time order after correcting for clock offsets.
+func (t *text) allEvidence(all []diagnosis.Evidence) {
+	all = slices.Clone(all)
+	slices.SortStableFunc(all, func(a, b diagnosis.Evidence) int {
+		if a.Time.IsZero() || b.Time.IsZero() {
+			return 0
+		}
+		byTime := t.pl.common(a.Node, a.Time).Compare(t.pl.common(b.Node, b.Time))
+		if byTime == 0 && a.Source == b.Source {
+			return cmp.Compare(a.Line, b.Line)
+		}
+		return byTime
+	})
+	rows := make([]evidenceRow, len(all))
+	for i := range all {
+		rows[i] = t.evidenceRow(&all[i], t.pl.time(all[i].Time))
+		rows[i].message = message{main: rows[i].message.within(1000)}
+	}
+	t.evidenceRows(rows, 30, "")
+}
+
+func (t *text) evidenceRow(e *diagnosis.Evidence, at string) evidenceRow {
+	row := evidenceRow{place: t.pl.at(e.Source, e.Line), time: at, message: read(e.Text), count: e.Count}
+	sharesSource := func(n diagnosis.Node) bool { return n.Name != e.Node && slices.Contains(n.Sources, e.Source) }
+	if slices.ContainsFunc(t.r.Nodes, sharesSource) {
+		row.node = e.Node
+	}
+	return row
+}
+
+// evidenceRows writes rows in aligned columns, each in at most maxLines lines. Fields whose value appears in context
+// are quoted with the message.
+func (p *page) evidenceRows(rows []evidenceRow, maxLines int, context string) {
+	placeWidth, timeWidth := 0, 0
+	for _, r := range rows {
+		placeWidth = max(placeWidth, textutil.Width(textutil.Escape(r.place)))
+		timeWidth = max(timeWidth, textutil.Width(r.time))
+	}
+	placeWidth = min(placeWidth, p.width/3)
+	previous := ""
+	for _, r := range rows {
+		lead := "  " + textutil.Pad(textutil.ClipLeft(textutil.Escape(r.place), placeWidth), placeWidth) + "  "
+		if timeWidth > 0 {
+			lead += textutil.Pad(r.time, timeWidth) + "  "
+		}
+		if p.width-textutil.Width(lead) < 36 {
+			p.line(span{textutil.Clip(lead, p.width), dim})
+			lead = "    "
+		}
+		room := p.width - textutil.Width(lead)
+		quote := textutil.Escape(r.message.withDecisiveFields(context))
+		if quote == previous && textutil.Width(quote) > room && !strings.HasPrefix(previous, "(same") {
+			quote = "(same message)"
+		} else {
+			previous = quote
+		}
+		if r.node != "" {
+			quote = textutil.Escape(r.node) + ": " + quote
+		}
+		suffix := ""
+		if r.count > 1 {
+			suffix = " ×" + textutil.Thousands(r.count)
+		}
+		for _, l := range abridge(quote, suffix, room, maxLines) {
+			p.line(span{lead, dim}, span{l, plain})
+			lead = strings.Repeat(" ", textutil.Width(lead))
+		}
+	}
+}
+
+// abridge wraps quote and suffix into at most maxLines lines. It removes words from the middle, because the start of
+// a message names the operation and its end names the error.
+func abridge(quote, suffix string, width, maxLines int) []string {
+	if lines := textutil.Wrap(quote+suffix, width); len(lines) <= maxLines {
+		return lines
+	}
+	words := strings.Fields(quote)
+	for i := range words {
+		words[i] = textutil.Clip(words[i], width)
+	}
+	head, headWidth := 1, textutil.Width(words[0])
+	for head < len(words) && headWidth+1+textutil.Width(words[head]) <= width*maxLines/3 {
+		headWidth += 1 + textutil.Width(words[head])
+		head++
+	}
+	// No more than width*maxLines/2 words can fit, which bounds the search.
+	for tail := max(head+1, len(words)-width*maxLines/2); tail < len(words); tail++ {
+		short := strings.Join(words[:head], " ") + " … " + strings.Join(words[tail:], " ")
+		if lines := textutil.Wrap(short+suffix, width); len(lines) <= maxLines {
+			return lines
+		}
+	}
+	return textutil.Wrap(textutil.Clip(quote, width*maxLines*3/4)+suffix, width)
+}

@@ -1,0 +1,181 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
+)
+
+// sources accounts for every input.
+func (t *text) sources() {
+	t.head("Sources", strings.TrimSpace(t.pl.folder+"  "+t.pl.date))
+	t.sourceTable()
+	for i := range t.r.Sources {
+		t.sourceNotes(&t.r.Sources[i])
+	}
+	t.clockNotes()
+	if total, byKind := takenOut(t.r.Redaction); total != "" {
+		t.para(in(2), total, dim)
+		for _, s := range byKind {
+			t.para(in(4), s, dim)
+		}
+	}
+	z := t.r.Zlog
+	t.para(in(2), fmt.Sprintf("zlog %s, %s, %s", z.Version, count(z.Rules.Signatures, "signature", "signatures"),
+		count(z.Rules.Diagnoses, "diagnosis", "diagnoses")), dim)
+}
+
+// The columns of the source table.
+const (
+	colSource = iota
+	colNode
+	colVersion
+	colFormat
+	colLines
+	colUnparsed
+	colFrom
+	colTo
+)
+
+// sourceTable lists the sources that have lines. It drops the least important columns to fit the width.
+func (t *text) sourceTable() {
+	rows := [][]string{{"source", "node", "version", "format", "lines", "unparsed", "from", "to"}}
+	for _, s := range t.r.Sources {
+		if s.Error == "" || s.Lines > 0 {
+			rows = append(rows, t.sourceRow(&s))
+		}
+	}
+	if len(rows) == 1 {
+		return
+	}
+	columns := []int{colSource, colNode, colVersion, colFormat, colLines, colUnparsed, colFrom, colTo}
+	width := make([]int, len(rows[0]))
+	total := func() int {
+		n := 0
+		for _, c := range columns {
+			n += 2 + width[c]
+		}
+		return n
+	}
+	for _, row := range rows {
+		for c, cell := range row {
+			width[c] = max(width[c], textutil.Width(cell))
+		}
+	}
+	for _, c := range []int{colSource, colNode, colVersion, colFormat} {
+		if over := total() - t.width; over > 0 && width[c] > 20 {
+			width[c] = max(20, width[c]-over)
+		}
+	}
+	for _, drop := range []int{colTo, colFrom, colFormat, colVersion, colNode} {
+		if total() > t.width {
+			columns = slices.DeleteFunc(columns, func(c int) bool { return c == drop })
+		}
+	}
+	for i, row := range rows {
+		var line []span
+		for _, c := range columns {
+			cell := row[c]
+			switch {
+			case c == colLines || c == colUnparsed:
+				cell = strings.Repeat(" ", max(0, width[c]-textutil.Width(cell))) + cell
+			case c == colSource:
+				cell = textutil.Pad(textutil.ClipLeft(cell, width[c]), width[c])
+			default:
+				cell = textutil.Pad(textutil.Clip(cell, width[c]), width[c])
+			}
+			st := plain
+			if i == 0 {
+				st = dim
+			} else if c == colUnparsed && strings.TrimSpace(cell) != "0" {
+				st = yellow
+			}
+			line = append(line, in(2), span{cell, st})
+		}
+		t.line(line...)
+	}
+}
+
+func (t *text) sourceRow(s *diagnosis.Source) []string {
+	version := "-"
+	for _, n := range t.r.Nodes {
+		if n.Name == s.Node && n.Version != "" {
+			version = n.Version
+		}
+	}
+	format := s.Format
+	if s.Wrapper != "" {
+		format += " in " + s.Wrapper
+	}
+	cells := []string{t.pl.source(s.Name), s.Node, version, format,
+		textutil.Thousands(s.Lines), textutil.Thousands(s.Unparsed), t.pl.clock.At(s.First), t.pl.clock.At(s.Last)}
+	for i := range cells {
+		if cells[i] = textutil.Escape(cells[i]); cells[i] == "" {
+			cells[i] = "-"
+		}
+	}
+	return cells
+}
+
+// sourceNotes reports a source's read error, duplicates, gaps and line counts.
+func (t *text) sourceNotes(s *diagnosis.Source) {
+	name := t.pl.source(s.Name)
+	warn := func(format string, args ...any) { t.para(span{"  ! ", yellow}, fmt.Sprintf(format, args...), plain) }
+	if s.Error != "" {
+		warn("%s", summary.Reason(s, t.pl.folder))
+	}
+	if s.Repeats != "" {
+		t.para(span{"  - ", plain}, fmt.Sprintf("%s overlaps %s; duplicate lines were counted once.",
+			name, t.pl.source(s.Repeats)), plain)
+	}
+	if s.CutBytes > 0 {
+		warn("%s: skipped %s of overlong lines", name, Bytes(s.CutBytes))
+	}
+	for _, g := range s.Gaps {
+		warn("%s: gap from %s to %s: %s", name, t.pl.time(g.From), t.pl.time(g.To), g.Reason)
+	}
+	if s.Lines > 0 {
+		t.para(span{"  - ", plain}, fmt.Sprintf("%s: %s, %s = %s + %s continued + %s blank + %s unparsed",
+			name, Bytes(s.Bytes), count(s.Lines, "line", "lines"), count(s.Events, "event", "events"),
+			textutil.Thousands(s.Continuation), textutil.Thousands(s.Blank), textutil.Thousands(s.Unparsed)), dim)
+	}
+}
+
+// clockNotes says how far the timestamps can be trusted.
+func (t *text) clockNotes() {
+	if note := zones(t.r); note != "" {
+		t.para(in(2), note, dim)
+	}
+	for _, n := range t.r.Nodes {
+		offset := time.Duration(n.ClockOffsetMS) * time.Millisecond
+		if offset.Abs() < 500*time.Millisecond {
+			continue
+		}
+		direction := "ahead of"
+		if offset < 0 {
+			direction = "behind"
+		}
+		t.para(span{"  ! ", yellow}, fmt.Sprintf("The clock of %s is %s %s the others. Times are shown as logged.",
+			n.Name, offset.Abs().Round(10*time.Millisecond), direction), plain)
+	}
+}
+
+// Bytes formats a size, such as "12.3 MB".
+func Bytes(n int64) string {
+	f, unit := float64(n), "B"
+	for _, u := range []string{"kB", "MB", "GB", "TB"} {
+		if f < 1000 {
+			break
+		}
+		f, unit = f/1000, u
+	}
+	if unit == "B" {
+		return fmt.Sprintf("%d B", n)
+	}
+	return fmt.Sprintf("%.1f %s", f, unit)
+}

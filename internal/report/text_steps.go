@@ -1,0 +1,79 @@
+package report
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"zlog/internal/diagnosis"
+)
+
+// stepList writes numbered steps under a title.
+func (p *page) stepList(title string, steps []diagnosis.Step) {
+	if len(steps) == 0 {
+		return
+	}
+	p.head(title, "")
+	defined := map[string]bool{}
+	for i, s := range steps {
+		p.step(fmt.Sprintf("  %*d. ", len(fmt.Sprint(len(steps))), i+1), s, defined)
+	}
+}
+
+// step writes a step with its command and warning. defined records the shell variables that earlier steps explained.
+func (p *page) step(lead string, s diagnosis.Step, defined map[string]bool) {
+	command, definitions := shortenVariables(s.Command, defined)
+	instruction := sentence(s.Says())
+	if len(definitions) > 0 {
+		instruction += " Set " + list(definitions) + "."
+	}
+	if command != "" {
+		instruction = strings.TrimRight(instruction, ".:") + ":"
+	}
+	p.para(span{lead, bold}, instruction, plain)
+	p.commandAt(len(lead)+2, command)
+	if s.Danger != "" {
+		p.para(in(len(lead)), "Warning: "+sentence(s.Danger), yellow)
+	}
+}
+
+// requiredVariable matches a shell expansion that fails with a description if the variable is unset.
+var requiredVariable = regexp.MustCompile(`\$\{(\w+):\?([^{}]+)\}`)
+
+// shortenVariables turns ${CERT:?the certificate} into ${CERT:?}, which fails just as safely, and returns a
+// definition for each variable that is not yet in defined.
+func shortenVariables(command string, defined map[string]bool) (short string, definitions []string) {
+	for _, m := range requiredVariable.FindAllStringSubmatch(command, -1) {
+		if !defined[m[0]] {
+			defined[m[0]] = true
+			definitions = append(definitions, m[1]+" to "+m[2])
+		}
+	}
+	return requiredVariable.ReplaceAllString(command, "$${$1:?}"), definitions
+}
+
+// commandAt writes a command of one or more lines without wrapping it.
+func (p *page) commandAt(indent int, command string) {
+	for line := range strings.Lines(command) {
+		if line = strings.TrimSpace(line); line != "" {
+			p.line(in(indent), span{line, cyan})
+		}
+	}
+}
+
+// causeList writes numbered causes under a title, optionally with the way to check each.
+func (p *page) causeList(title string, causes []diagnosis.Rival, withChecks bool) {
+	causes = slices.DeleteFunc(slices.Clone(causes), func(c diagnosis.Rival) bool { return c.Cause == "" })
+	if len(causes) == 0 {
+		return
+	}
+	p.head(title, "")
+	for i, c := range causes {
+		lead := fmt.Sprintf("  %d. ", i+1)
+		p.para(span{lead, plain}, sentence(c.Cause), plain)
+		if withChecks && c.Tell != "" {
+			p.para(in(len(lead)), "Check: "+sentence(c.Tell), plain)
+		}
+	}
+}
