@@ -1,16 +1,15 @@
-# What can be done here. Each target runs the script or the go command that does it; the CI runs check.sh itself and needs
-# no make.
+# Shortcuts for common tasks. CI runs check.sh directly and does not need make.
 
-.PHONY: help build install parts release check quick test lint race pack pictures golden fuzz bench mutate cover release-check clean
+.PHONY: help build install uninstall parts release check quick test lint race pack pictures golden fuzz bench cover release-check clean
 
-help: ## this list
+help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z -]+:.*## / { printf "%-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-build: pack ## the program, ./zlog: one file that needs no other
+build: pack ## build ./zlog, a static binary
 	CGO_ENABLED=0 go build -trimpath -o zlog .
 
 PREFIX = /usr/local
-install: build parts ## program, manual and completion; make install PREFIX=~/.local needs no root
+install: build parts ## install the binary, man pages and completions; PREFIX=~/.local needs no root
 	mkdir -p $(DESTDIR)$(PREFIX)/bin $(DESTDIR)$(PREFIX)/share/man/man1 $(DESTDIR)$(PREFIX)/share/bash-completion/completions \
 		$(DESTDIR)$(PREFIX)/share/zsh/site-functions $(DESTDIR)$(PREFIX)/share/fish/vendor_completions.d
 	install -m 755 zlog $(DESTDIR)$(PREFIX)/bin/zlog
@@ -19,51 +18,52 @@ install: build parts ## program, manual and completion; make install PREFIX=~/.l
 	install -m 644 .release/completions/_zlog $(DESTDIR)$(PREFIX)/share/zsh/site-functions/_zlog
 	install -m 644 .release/completions/zlog.fish $(DESTDIR)$(PREFIX)/share/fish/vendor_completions.d/zlog.fish
 
-parts: ## what goes along with the program, in .release; VERSION=1.2.3 for a release
+uninstall: ## remove what install added; use the same PREFIX
+	cd $(DESTDIR)$(PREFIX) && rm -f bin/zlog share/man/man1/zlog.1 share/man/man1/zlog-*.1 \
+		share/bash-completion/completions/zlog share/zsh/site-functions/_zlog share/fish/vendor_completions.d/zlog.fish
+
+parts: ## build man pages and completions into .release; set VERSION for a release
 	packaging/parts.sh $(VERSION)
 
-check: ## everything that the CI checks
+check: ## run everything that CI runs
 	./check.sh
 
-quick: ## what to run after an edit, in a minute or less
+quick: ## run the fast checks
 	./check.sh $@
 
-test lint race: ## one part of it
+test lint race: ## run one CI step
 	./check.sh $@
 
-fuzz: ## every fuzz target; make fuzz FUZZTIME=60s for longer than 5 s each
+fuzz: ## run every fuzz target for FUZZTIME (default 5s)
 	./check.sh fuzz
 
 pack: ## compile the rule pack; without this, zlog parses the YAML at startup
 	go generate ./...
 
-pictures: parts ## those of README and docs/tui.md, from the program as it is; needs a Chromium
+pictures: parts ## regenerate the pictures in the docs; needs Chromium
 	go test ./cmd -run Picture -update
 	go run . report testdata/logs/two-bootstrapped-join -o "$$PWD/.release/report.html" --time 2026-11-23T08:00:00Z
 	chromium --headless --hide-scrollbars --window-size=900,900 --screenshot=docs/pictures/report.png "file://$$PWD/.release/report.html"
 
-golden: ## rewrite the files that tests compare with, then look at what changed
+golden: ## regenerate golden files and show what changed
 	go test $$(grep -rl --include='*_test.go' 'flag.Bool("update"' . | xargs -n 1 dirname | sort -u) -count=1 -update
 	git diff --stat
 
-bench: pack ## measure the whole job beside other tools, and the parts; ZLOG_BENCH=big.log adds a log of yours
+bench: pack ## run the benchmarks; ZLOG_BENCH=big.log adds your own log
 	go test -run '^$$' -bench . -benchmem $(BENCHFLAGS) ./...
 
-mutate: ## change every text of every signature, and see that a sample notices
-	go test -count=1 -v -run 'EveryTextOfASignature|TestMutate' ./e2e ./rules
-
-cover: ## which lines the tests run: cover.html
+cover: ## write a coverage report to cover.html
 	go test -coverpkg=./... -coverprofile=cover.prof ./...
 	go tool cover -html=cover.prof -o cover.html
 	go tool cover -func=cover.prof | tail -n 1
 
 goreleaser = go run github.com/goreleaser/goreleaser/v2@v2.15.1
-release: pack ## dist/, from a tag: archives, packages, sums, install.sh; RELEASE=--snapshot without a tag
+release: pack ## build archives, packages and checksums into dist/; RELEASE=--snapshot works without a tag
 	set -a && . ./public.env && $(goreleaser) release --clean $(RELEASE) $$(command -v syft >/dev/null || echo --skip=sbom)
 	. ./public.env && sed "s|^ADDRESS=.*|ADDRESS=$$ADDRESS|" install.sh >dist/install.sh
 
-release-check: ## whether the release's configuration is valid; builds goreleaser, which takes minutes
+release-check: ## validate the release configuration; building goreleaser takes minutes
 	$(goreleaser) check
 
 clean:
-	rm -rf zlog dist .release cover.prof cover.html
+	rm -rf zlog dist .release pack/compiled cover.prof cover.html

@@ -1,18 +1,27 @@
 #!/bin/sh
-# Installs zlog with its manual and completion, after checking its sum.
-#
-#   sh install.sh                    the latest release
-#   sh install.sh FOLDER             a release whose files are in a folder
-#   PREFIX=/opt/zlog sh install.sh   elsewhere than ~/.local, or /usr/local for root
+# Verifies a zlog release against its checksum and installs it with its man pages and shell completions.
 set -eu
 
-ADDRESS= # a release writes it here; in a checkout public.env has it
+ADDRESS= # set by "make release"; in a checkout, it comes from public.env
+
+usage() {
+  cat <<END
+Usage: sh install.sh [DIRECTORY]
+
+Install zlog from the release files in DIRECTORY, or download the latest release.
+PREFIX sets the destination. The default is ~/.local, or /usr/local for root.
+END
+}
 
 main() {
+  case ${1:-} in
+  -h | --help) usage && return ;;
+  -*) fail "unknown option $1; see sh install.sh --help" ;;
+  esac
   here=$(dirname "$0")
   [ -n "$ADDRESS" ] || [ ! -f "$here/public.env" ] || . "$here/public.env"
   from=${1:-${ADDRESS:+$ADDRESS/releases/latest/download}}
-  [ -n "$from" ] || fail "there is no public address yet: give the folder that has a release, or run: make install PREFIX=$HOME/.local"
+  [ -n "$from" ] || fail "no download URL is configured; pass a directory with release files, or run: make install PREFIX=$HOME/.local"
   if [ -z "${PREFIX:-}" ]; then
     PREFIX=$HOME/.local
     [ "$(id -u)" != 0 ] || PREFIX=/usr/local
@@ -26,7 +35,7 @@ main() {
   get "$file"
   want=$(awk -v file="$file" '$2 == file { print $1 }' "$work/checksums.txt")
   have=$(sum "$work/$file")
-  [ "$want" = "$have" ] || fail "$file is not what was released: its sum is $have, not $want"
+  [ "$want" = "$have" ] || fail "$file has checksum $have, want $want; download it again"
 
   mkdir "$work/files"
   tar -xzf "$work/$file" -C "$work/files" --strip-components 1
@@ -38,10 +47,10 @@ main() {
   put 644 completions/_zlog share/zsh/site-functions/_zlog
   put 644 completions/zlog.fish share/fish/vendor_completions.d/zlog.fish
 
-  echo "$("$PREFIX/bin/zlog" --version) is in $PREFIX/bin."
+  echo "$("$PREFIX/bin/zlog" --version) is installed in $PREFIX/bin."
   case :$PATH: in
   *:"$PREFIX/bin":*) echo "Try: zlog demo" ;;
-  *) echo "That is not in your PATH. Try: $PREFIX/bin/zlog demo" ;;
+  *) echo "That directory is not in your PATH. Try: $PREFIX/bin/zlog demo" ;;
   esac
 }
 
@@ -50,20 +59,20 @@ fail() {
   exit 1
 }
 
-get() { # file: from the folder or address into the work folder
+get() { # FILE: copies or downloads a release file into the work directory
   case $from in
   http://* | https://*)
     if command -v curl >/dev/null; then
-      curl -fsSL -o "$work/$1" "$from/$1" || fail "$from/$1 cannot be fetched"
+      curl -fsSL -o "$work/$1" "$from/$1" || fail "cannot download $from/$1"
     else
-      wget -qO "$work/$1" "$from/$1" || fail "$from/$1 cannot be fetched"
+      wget -qO "$work/$1" "$from/$1" || fail "cannot download $from/$1"
     fi
     ;;
   *) cp "$from/$1" "$work/$1" || fail "$from has no $1" ;;
   esac
 }
 
-put() { # mode file place: aside and then in place, so that a zlog that runs is not cut off
+put() { # MODE FILE DESTINATION: renames the file into place, so that a running zlog is not disturbed
   mkdir -p "$PREFIX/$(dirname "$3")"
   cp "$work/files/$2" "$PREFIX/$3.new"
   chmod "$1" "$PREFIX/$3.new"

@@ -16,10 +16,10 @@ const helpWidth = 80
 
 // Headings of flags, in their order. -h stops before the log stores, as few need them.
 const (
-	forReading = "Read: a PATH is a file, folder, pattern or archive; - is standard input"
-	forShowing = "Show"
-	forRedact  = "Redact"
-	forScripts = "For scripts"
+	forReading = "Input (PATH is a file, directory, glob or archive; - is standard input)"
+	forShowing = "Output"
+	forRedact  = "Redaction"
+	forScripts = "Scripting"
 	forStores  = "Log stores (zlog help stores)"
 	forRules   = "Rules and limits"
 )
@@ -49,19 +49,16 @@ func oldName(f *pflag.FlagSet, name, old string) {
 	f.AddFlag(&twin)
 }
 
-// purposes are the commands by what they are for, in the order in which the help of zlog and of zlog rules has them.
-var purposes = []struct {
+// commandGroups lists the commands of "zlog" and "zlog rules" in the order in which help shows them.
+var commandGroups = []struct {
 	title    string
 	commands []string
 }{
-	{"Look", []string{"diagnose", "tui", "timeline", "state", "explain", "dial", "preflight"}},
-	{"Hand over", []string{"report", "bundle", "redact"}},
-	{"Watch", []string{"fleet"}},
-	{"Extend", []string{"rules"}},
+	{"Troubleshoot", []string{"diagnose", "collect", "explain", "dial", "timeline", "state", "preflight", "tui", "fleet"}},
+	{"Share", []string{"report", "bundle", "redact", "mcp"}},
 	{"Find", []string{"list", "search", "show"}},
 	{"Write", []string{"new", "check", "test", "trace"}},
-	{"Use", []string{"export"}},
-	{"Maintain", []string{"coverage", "drift"}},
+	{"Maintain", []string{"export", "coverage", "drift"}},
 }
 
 // help prints what a command is for, examples, and its flags. args tell whether -h was typed, or --help.
@@ -99,44 +96,48 @@ func (h *helpText) para(text string) {
 	}
 }
 
-// exitStatus tells what zlog ends with.
-const exitStatus = "0 nothing wrong, 1 something found, 2 cannot say."
+const exitStatus = "0 no problems found, 1 problems found, 2 error or unusable input."
 
 func (h *helpText) root(c *cobra.Command) {
 	h.para(c.Long)
-	h.line("\n%s\n", c.Example)
+	h.line("\nUsage:")
+	h.line("  zlog [flags] [PATH...]   Diagnose files, directories, archives or stdin")
+	h.line("  zlog COMMAND [flags]")
+	h.line("\nExamples:\n%s", c.Example)
 	h.commands(c)
-	h.line("%11scompletion, version, help\n", "")
+	h.line("")
 	h.para("Exit status: " + exitStatus)
-	h.para("zlog COMMAND -h has the usual flags, --help has all, man zlog the rest.")
+	h.para(`Run "zlog COMMAND -h" for common flags or "zlog COMMAND --help" for all flags.`)
 }
 
-// commands lists what is below a command, by purpose. What has none comes first.
+// commands lists the subcommands of c by group.
 func (h *helpText) commands(c *cobra.Command) {
-	listed := map[string]bool{"version": true, "help": true, "completion": true, "demo": true}
-	for _, p := range purposes {
-		title := p.title
-		for _, name := range p.commands {
-			sub := find(c, name)
-			if sub == nil || !sub.IsAvailableCommand() {
+	listed := map[*cobra.Command]bool{}
+	group := func(title string, subs []*cobra.Command) {
+		for _, sub := range subs {
+			if sub == nil || !sub.IsAvailableCommand() || listed[sub] {
 				continue
 			}
-			h.item(title, sub)
-			title, listed[name] = "", true
+			if title != "" {
+				h.line("\n%s:", title)
+			}
+			title, listed[sub] = "", true
+			for _, l := range fold(fmt.Sprintf("  %-11s ", sub.Name()), strings.Repeat(" ", 14), sub.Short, h.width) {
+				h.line("%s", l)
+			}
 		}
 	}
-	for _, sub := range c.Commands() {
-		if sub.IsAvailableCommand() && !listed[sub.Name()] {
-			h.item("", sub)
+	for _, g := range commandGroups {
+		var subs []*cobra.Command
+		for _, name := range g.commands {
+			subs = append(subs, find(c, name))
 		}
+		group(g.title, subs)
 	}
-}
-
-// item writes a command and beside it what it is for.
-func (h *helpText) item(title string, c *cobra.Command) {
-	for _, l := range fold(fmt.Sprintf("%-10s %-11s ", title, c.Name()), strings.Repeat(" ", 23), c.Short, h.width) {
-		h.line("%s", l)
+	if len(listed) == 0 {
+		group("Commands", c.Commands())
 	}
+	group("Other", c.Commands())
 }
 
 func (h *helpText) command(c *cobra.Command) {
@@ -149,10 +150,9 @@ func (h *helpText) command(c *cobra.Command) {
 		h.line("\nUsage: %s", strings.Replace(c.UseLine(), "zlog diagnose", "zlog [diagnose]", 1))
 	}
 	if c.Example != "" {
-		h.line("\n%s", c.Example)
+		h.line("\nExamples:\n%s", c.Example)
 	}
 	if c.HasAvailableSubCommands() {
-		h.line("")
 		h.commands(c)
 	}
 	h.flags(c)
@@ -176,13 +176,13 @@ func (h *helpText) flags(c *cobra.Command) {
 			continue
 		}
 		h.line("")
-		h.para(cmp.Or(title, "Flags"))
+		h.para(cmp.Or(title, "Flags") + ":")
 		for _, f := range list {
 			h.flag(f)
 		}
 	}
 	if left {
-		h.line("\n--help has the other flags.")
+		h.line("\nUse --help to list all flags.")
 	}
 }
 
@@ -222,7 +222,7 @@ func flagTexts(f *pflag.Flag) (value, usage string) {
 func (e *env) helpCommand(root *cobra.Command) *cobra.Command {
 	return &cobra.Command{
 		Use:   "help [COMMAND]",
-		Short: "tell about a command",
+		Short: "Show help for a command",
 		ValidArgsFunction: func(_ *cobra.Command, args []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
 			c, _, err := root.Find(args)
 			if err != nil {
@@ -267,7 +267,7 @@ func flagError(c *cobra.Command, err error) error {
 		}
 	}
 	if wrong, ok := err.(*pflag.InvalidValueError); ok { //nolint:errorlint // as above
-		if want := map[string]string{"int": "a number", "int64": "a number", "duration": "a time such as 90s or 10m"}[wrong.GetFlag().Value.Type()]; want != "" {
+		if want := map[string]string{"int": "a number", "int64": "a number", "duration": "a duration such as 90s or 10m"}[wrong.GetFlag().Value.Type()]; want != "" {
 			return fmt.Errorf("--%s %s: want %s", wrong.GetFlag().Name, wrong.GetValue(), want)
 		}
 	}

@@ -125,11 +125,11 @@ func (e *env) tidy() {
 func rootCommand(e *env) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "zlog",
-		Short: "find out what is wrong in an OpenZiti cluster from its logs",
-		Long:  "Finds out what is wrong in an OpenZiti cluster from its logs.",
-		Example: `  journalctl -u ziti-controller | zlog      the controller on this host
-  zlog ctrl1.log ctrl2.log ctrl3.log        all controllers: the surest answer
-  zlog demo                                 a real incident, if you have no logs`,
+		Short: "Diagnose OpenZiti problems from logs",
+		Long:  "Diagnose OpenZiti problems from controller, router and tunneler logs.",
+		Example: `  journalctl -u ziti-controller | zlog
+  zlog ctrl1.log ctrl2.log ctrl3.log
+  zlog explain 'service 5xTq has no terminators'`,
 		SilenceUsage:      true,
 		SilenceErrors:     true,
 		Version:           version(),
@@ -143,10 +143,10 @@ func rootCommand(e *env) *cobra.Command {
 	c.SetHelpFunc(e.help)
 	c.SetHelpCommand(e.helpCommand(c))
 	f := c.PersistentFlags()
-	f.StringVar(&e.color, "color", "auto", "`WHEN` auto, always or never")
-	f.BoolVar(&e.noPager, "no-pager", false, "print everything at once")
-	f.BoolVar(&e.noColor, "no-color", false, "the same as --color never")
-	f.StringVar(&e.color, "colour", "auto", "the same as --color")
+	f.StringVar(&e.color, "color", "auto", "`WHEN` use color: auto, always or never")
+	f.BoolVar(&e.noPager, "no-pager", false, "do not use a pager")
+	f.BoolVar(&e.noColor, "no-color", false, "same as --color never")
+	f.StringVar(&e.color, "colour", "auto", "same as --color")
 	hide(f, "no-color", "colour")
 	heading(f, forShowing, "color", "no-pager")
 	complete(c, "color", colorModes)
@@ -168,6 +168,8 @@ func rootCommand(e *env) *cobra.Command {
 		demoCommand(e),
 		manCommand(e),
 	)
+	c.InitDefaultCompletionCmd()
+	find(c, "completion").Short = "Generate a shell completion script"
 	tellUsage(c)
 	return c
 }

@@ -1,19 +1,22 @@
 package cmd
 
 import (
+	"cmp"
 	"fmt"
 	"runtime"
 	"runtime/debug"
+	"slices"
 	"strings"
+	"sync"
 
 	"github.com/spf13/cobra"
 )
 
-// release is set by the release build.
+// release is set by the linker in release builds.
 var release = ""
 
-// build is what is known of this program.
-type build struct {
+// buildInfo identifies this binary.
+type buildInfo struct {
 	Version  string `json:"version"`
 	Go       string `json:"go"`
 	Platform string `json:"platform"`
@@ -22,24 +25,22 @@ type build struct {
 	Modified bool   `json:"modified"`
 }
 
-// version is the release, or the module's version that the Go toolchain recorded, or "devel".
-func version() string {
-	if release != "" {
-		return release
-	}
-	if bi, ok := debug.ReadBuildInfo(); ok && bi.Main.Version != "" && bi.Main.Version != "(devel)" {
-		return bi.Main.Version
-	}
-	return "devel"
-}
+// version returns the version that "zlog version" and reports show.
+func version() string { return thisBuild().Version }
 
-func thisBuild() build {
-	b := build{Version: version(), Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH}
-	bi, ok := debug.ReadBuildInfo()
-	if !ok {
-		return b
+var thisBuild = sync.OnceValue(func() buildInfo {
+	var settings []debug.BuildSetting
+	if bi, ok := debug.ReadBuildInfo(); ok {
+		settings = bi.Settings
 	}
-	for _, s := range bi.Settings {
+	return newBuildInfo(release, settings)
+})
+
+// newBuildInfo describes a build. Without a release version, the version is made from the commit's date and hash, as
+// in "devel-20261225-a5a221d". It is plain "devel" if the toolchain recorded no commit, as with "go run".
+func newBuildInfo(release string, settings []debug.BuildSetting) buildInfo {
+	b := buildInfo{Version: cmp.Or(release, "devel"), Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH}
+	for _, s := range settings {
 		switch s.Key {
 		case "vcs.revision":
 			b.Commit = s.Value
@@ -49,25 +50,28 @@ func thisBuild() build {
 			b.Modified = s.Value == "true"
 		}
 	}
+	if release == "" && b.Commit != "" {
+		date, _, _ := strings.Cut(b.Time, "T")
+		b.Version += fmt.Sprintf("-%s-%.7s", strings.ReplaceAll(date, "-", ""), b.Commit)
+		if b.Modified {
+			b.Version += "-dirty"
+		}
+	}
 	return b
 }
 
-// String gives one line: "zlog v0.1.0 (commit 0123456789ab, go1.26.8, linux/amd64)".
-func (b build) String() string {
-	var parts []string
+// String returns a line such as "zlog v0.1.0 (commit 0123456789ab, go1.26.8, linux/amd64)".
+func (b buildInfo) String() string {
+	parts := []string{b.Go, b.Platform}
 	if b.Commit != "" {
-		commit := "commit " + b.Commit[:min(12, len(b.Commit))]
-		if b.Modified {
-			commit += " and changes"
-		}
-		parts = append(parts, commit)
+		parts = slices.Insert(parts, 0, fmt.Sprintf("commit %.12s", b.Commit))
 	}
-	return fmt.Sprintf("zlog %s (%s)", b.Version, strings.Join(append(parts, b.Go, b.Platform), ", "))
+	return fmt.Sprintf("zlog %s (%s)", b.Version, strings.Join(parts, ", "))
 }
 
 func versionCommand(e *env) *cobra.Command {
 	c := &cobra.Command{
-		Use: "version", Short: "the version", Args: cobra.NoArgs,
+		Use: "version", Short: "Print the version", Args: cobra.NoArgs,
 		Example: "  zlog version\n  zlog version -o json",
 	}
 	kind := outputFlag(c, "text", "text", "json")

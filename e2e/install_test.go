@@ -36,7 +36,7 @@ func TestInstallScript(t *testing.T) {
 	}
 	for range 2 {
 		out, err := run("sh " + script + " release")
-		if err != nil || !strings.Contains(out, "zlog 1 is in ") || !strings.Contains(out, "zlog demo") {
+		if err != nil || !strings.Contains(out, "zlog 1 is installed in ") || !strings.Contains(out, "zlog demo") {
 			t.Fatalf("%v: %s", err, out)
 		}
 	}
@@ -45,7 +45,7 @@ func TestInstallScript(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	if out, err := run("rm -r to; for f in release/*.gz; do echo more >>$f; done; sh " + script + " release"); err == nil || !strings.Contains(out, "is not what was released") {
+	if out, err := run("rm -r to; for f in release/*.gz; do echo more >>$f; done; sh " + script + " release"); err == nil || !strings.Contains(out, "has checksum") {
 		t.Errorf("a wrong sum: %v: %s", err, out)
 	}
 	if _, err := os.Stat(filepath.Join(dir, "to")); err == nil {
@@ -53,6 +53,9 @@ func TestInstallScript(t *testing.T) {
 	}
 	if left, _ := filepath.Glob(filepath.Join(dir, "tmp*")); len(left) > 0 {
 		t.Errorf("left behind: %v", left)
+	}
+	if out, err := run("sh " + script + " --help"); err != nil || !strings.HasPrefix(out, "Usage:") {
+		t.Errorf("--help: %v: %s", err, out)
 	}
 	if out, err := run("sh " + script + " nowhere"); err == nil || !strings.Contains(out, "nowhere has no checksums.txt") {
 		t.Errorf("no release: %v: %s", err, out)

@@ -1,8 +1,9 @@
 #!/bin/sh
-# Makes what goes along with the program, in .release: manual, completion, and what distributions want of a package. The program
-# itself is left there, too.
+# Builds the binary, man pages, shell completions and package changelog into .release.
 #
-#   packaging/parts.sh [VERSION]     SOURCE_DATE_EPOCH is the date of the pages; else it is the commit's
+#   packaging/parts.sh [VERSION]
+#
+# SOURCE_DATE_EPOCH sets the date in the man pages. It defaults to the date of the commit.
 set -eu
 cd "$(dirname "$0")/.."
 . ./public.env
@@ -11,7 +12,8 @@ export SOURCE_DATE_EPOCH
 
 rm -rf .release
 mkdir -p .release/completions .release/man.gz
-CGO_ENABLED=0 go build -trimpath -buildvcs=false -ldflags "-s -w -X zlog/cmd.release=${1:-}" -o .release/zlog .
+go generate ./...
+CGO_ENABLED=0 go build -trimpath -ldflags "-s -w -X zlog/cmd.release=${1:-}" -o .release/zlog .
 .release/zlog man .release/man
 .release/zlog completion bash >.release/completions/zlog.bash
 .release/zlog completion zsh >.release/completions/_zlog
@@ -24,7 +26,7 @@ day=$(date -R -u -d "@$SOURCE_DATE_EPOCH" 2>/dev/null || date -u -r "$SOURCE_DAT
 gzip -9nc >.release/changelog.gz <<END
 ziti-zlog (${1:-0}) stable; urgency=medium
 
-  * CHANGELOG.md tells what is new.
+  * See CHANGELOG.md.
 
  -- The zlog authors <${CONTACT:-zlog@example.org}>  $day
 END
