@@ -52,10 +52,10 @@ func golden(t *testing.T, name, got string) {
 	}
 	want, err := os.ReadFile(file)
 	if err != nil {
-		t.Fatalf("%v; go test ./report -update writes it", err)
+		t.Fatalf("%v; go test ./internal/report -update writes it", err)
 	}
 	if got != string(want) {
-		t.Errorf("%s differs; go test ./report -update rewrites it. Got:\n%s", file, got)
+		t.Errorf("%s differs; go test ./internal/report -update rewrites it. Got:\n%s", file, got)
 	}
 }
 
@@ -84,7 +84,8 @@ func TestTextFitsTheWidth(t *testing.T) {
 		whole := map[string]bool{} // lines that are never broken: commands and references
 		for _, d := range r.Diagnoses {
 			for _, s := range d.Remediation {
-				whole[strings.TrimSpace(Safe(s.Command))] = true
+				short, _ := shortenVariables(s.Command, map[string]bool{})
+				whole[strings.TrimSpace(Safe(short))] = true
 			}
 			for _, c := range d.Confirm {
 				whole[strings.TrimSpace(Safe(c.Command))] = true
@@ -143,7 +144,7 @@ func TestTimesHaveTheirDateWhereAClockWasSetInTheMidst(t *testing.T) {
 	}
 	r := &diagnosis.Result{Verdict: diagnosis.Problem, Sources: []diagnosis.Source{{Name: "a.log", First: day("1970-01-01 00:00:07"), Last: day("2026-11-23 08:00:00")}},
 		Story: []diagnosis.Moment{{Time: day("2026-11-22 19:32:10"), What: "leads term 2"}, {Time: day("2026-11-23 07:00:00"), What: "leads term 3"}}}
-	if got := render(t, r, TextOptions{}); !strings.Contains(got, "22 Nov 19:32:10.000  leads term 2") || !strings.Contains(got, "23 Nov 07:00:00.000  leads term 3") {
+	if got := render(t, r, TextOptions{Verbose: true}); !strings.Contains(got, "22 Nov 19:32:10.000  leads term 2") || !strings.Contains(got, "23 Nov 07:00:00.000  leads term 3") {
 		t.Errorf("two days are told as one:\n%s", got)
 	}
 }
@@ -156,11 +157,11 @@ func TestTextSaysWhyItCannotSay(t *testing.T) {
 		name, want string
 		r          *diagnosis.Result
 	}{
-		{"no source", "? Cannot say: there was nothing to read\n", at()},
-		{"an empty file", "? Cannot say: the input is empty\n", at(diagnosis.Source{Name: "a.log"})},
-		{"a missing file", "? Cannot say: nothing could be read\n", at(diagnosis.Source{Name: "a.log", Error: "open a.log: no such file or directory"})},
-		{"no log", "? Cannot say: no log record that zlog knows in 2 lines\n", at(diagnosis.Source{Name: "a.log", Lines: 2, Unparsed: 2})},
-		{"a cut object", "? Cannot say: no log record that zlog knows in 1 line\n", at(diagnosis.Source{Name: "a.log", Lines: 1, Events: 1})},
+		{"no source", "? No logs to analyze\n", at()},
+		{"an empty file", "? The input is empty\n", at(diagnosis.Source{Name: "a.log"})},
+		{"a missing file", "? The input could not be read\n", at(diagnosis.Source{Name: "a.log", Error: "open a.log: no such file or directory"})},
+		{"no log", "? No log records recognized in 2 lines\n", at(diagnosis.Source{Name: "a.log", Lines: 2, Unparsed: 2})},
+		{"a cut object", "? No log records recognized in 1 line\n", at(diagnosis.Source{Name: "a.log", Lines: 1, Events: 1})},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			if got := render(t, c.r, TextOptions{Quiet: true}); got != c.want {

@@ -1,0 +1,75 @@
+package report
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"zlog/internal/diagnosis"
+)
+
+func finding(id string, status diagnosis.Status, minute int) diagnosis.Diagnosis {
+	at := diagnosis.Time{Time: time.Date(2026, 3, 4, 9, minute, 0, 0, time.UTC)}
+	return diagnosis.Diagnosis{
+		ID: id, Title: "Title of " + id, Role: diagnosis.RootCause, Severity: diagnosis.Error, Status: status,
+		First: at, Last: at, Count: 2, Summary: "Summary of " + id + ".",
+	}
+}
+
+func TestText_CurrentFindingLeads(t *testing.T) {
+	r := &diagnosis.Result{Verdict: diagnosis.Problem, Diagnoses: []diagnosis.Diagnosis{
+		finding("earlier", diagnosis.Over, 1), finding("current", diagnosis.Ongoing, 2),
+	}}
+	got := render(t, r, TextOptions{})
+	if !strings.HasPrefix(got, "✘ Title of current\n") || !strings.Contains(got, "2. ● 09:01:00  Title of earlier") {
+		t.Errorf("got:\n%s", got)
+	}
+	r.Diagnoses[1].Status = diagnosis.Over
+	if got := render(t, r, TextOptions{}); !strings.HasPrefix(got, "● No current problems; 2 earlier incidents\n") {
+		t.Errorf("got:\n%s", got)
+	}
+}
+
+func TestText_LongRecipeIsReferencedWithItsWarning(t *testing.T) {
+	recipe := &diagnosis.Recipe{ID: "recipe-reset", Title: "Reset the member"}
+	d := finding("diverged", diagnosis.Ongoing, 0)
+	d.Remediation = []diagnosis.Step{
+		{Do: "Stop it.", Command: "stop-it", Danger: "it goes offline", Takes: diagnosis.TakesProcess, Recipe: recipe},
+		{Do: "Wipe it.", Command: "wipe-it", Danger: "its data is lost", Takes: diagnosis.TakesData, Recipe: recipe},
+		{Do: "Start it.", Command: "start-it", Recipe: recipe},
+	}
+	r := &diagnosis.Result{Verdict: diagnosis.Problem, Diagnoses: []diagnosis.Diagnosis{d}}
+	short, long := render(t, r, TextOptions{}), render(t, r, TextOptions{Verbose: true})
+	if !strings.Contains(short, "zlog rules show recipe-reset\n     Warning: its data is lost.") ||
+		strings.Contains(short, "stop-it") {
+		t.Errorf("default answer:\n%s", short)
+	}
+	if !strings.Contains(long, "wipe-it\n     Warning: its data is lost.") {
+		t.Errorf("verbose answer:\n%s", long)
+	}
+}
+
+func TestAbridge_KeepsOperationAndError(t *testing.T) {
+	quote := "cannot open link: " + strings.Repeat("wrapped by a caller: ", 40) + "connection refused"
+	lines := abridge(quote, " ×3", 50, 2)
+	got := strings.Join(lines, " ")
+	if len(lines) != 2 || !strings.HasPrefix(got, "cannot open link:") || !strings.HasSuffix(got, "connection refused ×3") {
+		t.Errorf("abridge = %q", lines)
+	}
+	if lines := abridge(strings.Repeat("x", 5000), "", 50, 2); len(lines) > 2 {
+		t.Errorf("one long word takes %d lines", len(lines))
+	}
+}
+
+func TestShortenVariables(t *testing.T) {
+	defined := map[string]bool{}
+	const command = `openssl x509 -in "${CERT:?the certificate}"`
+	short, definitions := shortenVariables(command, defined)
+	if short != `openssl x509 -in "${CERT:?}"` || !slices.Equal(definitions, []string{"CERT to the certificate"}) {
+		t.Errorf("got %q, %q", short, definitions)
+	}
+	if _, definitions := shortenVariables(command, defined); len(definitions) > 0 {
+		t.Errorf("defined twice: %q", definitions)
+	}
+}
