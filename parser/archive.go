@@ -118,6 +118,10 @@ func (w *walk) layer(name string, r io.Reader, depth int) {
 	case magicOther, magicCpio, magicJournal:
 		w.fail(name, fmt.Errorf("%s: %s", name, unread[kind]))
 	default:
+		if kind := evidenceKind(name, head); kind != "" {
+			w.evidence(name, kind, br)
+			return
+		}
 		w.more, _ = br.Peek(2 * headBytes)
 		w.lines(name, br, head)
 	}

@@ -6,10 +6,16 @@ import (
 	"strings"
 )
 
-// looksLikeLog decides about a file that the operator did not name: one in a folder or an archive. head is its
-// first bytes.
+// looksLikeLog reports whether a file found in a directory or an archive should be read, as a log or as evidence.
+// head holds its first bytes.
 func looksLikeLog(name string, head []byte) bool {
-	if hidden(name) || notALog(path.Base(name)) || Ours(head) {
+	if hidden(name) || notALog(path.Base(name)) {
+		return false
+	}
+	if evidenceKind(name, head) != "" {
+		return true
+	}
+	if ext := strings.ToLower(path.Ext(name)); ext == ".yaml" || ext == ".yml" || ext == ".pem" || ext == ".crt" || Ours(head) {
 		return false
 	}
 	switch m := magicOf(head); {
@@ -42,7 +48,7 @@ func hidden(name string) bool {
 	return false
 }
 
-// notALog knows the files that lie beside logs.
+// notALog reports whether a file name rules out both a log and evidence. Such files are not opened.
 func notALog(base string) bool {
 	base = strings.ToLower(base)
 	switch base {
@@ -50,7 +56,7 @@ func notALog(base string) bool {
 		return true
 	}
 	switch path.Ext(base) {
-	case ".md", ".yaml", ".yml", ".html", ".svg", ".key", ".pem", ".crt", ".db":
+	case ".md", ".html", ".svg", ".key", ".env", ".db":
 		return true
 	}
 	return false

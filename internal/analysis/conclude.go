@@ -29,17 +29,20 @@ func (x *Reading) conclude(all []diagnosis.Source) *Outcome {
 		}
 	}
 	r.Diagnoses, r.Signatures, r.NotAssessable = f.Diagnoses, f.Signatures, f.NotAssessable
+	checked := x.applyEvidence(r, story)
+	part = append(part, x.uncollected()...)
 	a.fit(r, story)
 	r.Story, r.Untold = brief(story, f.Diagnoses)
 	r.Zlog = diagnosis.Tool{Version: a.Version, Rules: diagnosis.Rules{Files: a.Rules.Files, Signatures: len(a.Rules.Signatures), Diagnoses: len(a.Rules.Diagnoses)}}
 	a.choose(r)
+	x.appendEvidenceSources(r, checked)
 	events := 0
 	for i := range r.Sources {
 		events += r.Sources[i].Known()
 		if r.Sources[i].Error != "" {
 			out.Failed = true
 		}
-		if r.Sources[i].Node == "" {
+		if r.Sources[i].Node == "" && !r.Sources[i].Evidence {
 			r.Sources[i].Node = story.NodeOf(r.Sources[i].Name, "")
 		}
 	}

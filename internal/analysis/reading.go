@@ -10,6 +10,7 @@ import (
 	"zlog/internal/dial"
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/internal/evidence"
 	"zlog/parser"
 	"zlog/rules"
 )
@@ -31,6 +32,9 @@ type Reading struct {
 	warnings int      // records of warnings, errors and crashes so far
 	loud     bool     // there are no others
 	without  *Reading // of the same events, without the folder's rules; nil if these can hide nothing
+
+	evidence        *evidence.Set
+	evidenceSources []diagnosis.Source
 }
 
 // Begin begins to read.
@@ -48,12 +52,17 @@ func (a *Run) Begin() *Reading {
 		first(e)
 		second(e)
 	}
+	r.Options.Evidence = func(file parser.EvidenceFile) {
+		r.addEvidence(file)
+		r.without.addEvidence(file)
+	}
 	return r
 }
 
 func (a *Run) begin() *Reading {
-	r := &Reading{run: a, Story: cluster.NewBuilder(), unknown: rules.NewUnknowns(), network: dial.New()}
+	r := &Reading{run: a, Story: cluster.NewBuilder(), unknown: rules.NewUnknowns(), network: dial.New(), evidence: &evidence.Set{}}
 	r.Options = parser.Options{Limits: a.Limits, Loose: true, Lend: true, Ahead: runtime.GOMAXPROCS(0) > 1}
+	r.Options.Evidence = r.addEvidence
 	if !a.Slow {
 		r.Options.Filter, r.Options.Alarms, r.Options.Told = a.Rules.Filter(parser.PlainAlarms(), r.Story.Enough, effect.Applied), true, true
 	}

@@ -42,6 +42,9 @@ type Result struct {
 	Timeline      Timeline     `json:"timeline"`
 	Redaction     *Redaction   `json:"redaction,omitempty"` // nil if nothing was asked to be taken out
 
+	// CheckedAt is set if certificate dates were compared with the current time, because the input has no time.
+	CheckedAt Time `json:"checked_at,omitzero"`
+
 	// Excerpt is set if the input is too short or too filtered to show whether a symptom stopped.
 	Excerpt *Excerpt `json:"excerpt,omitempty"`
 	// Inconclusive lists the warnings and errors of an excerpt that may be harmless or a symptom of a fault, the most
@@ -106,6 +109,9 @@ type Source struct {
 	Gaps         []Gap  `json:"gaps"`
 	Error        string `json:"error,omitempty"`   // why it could not be read, or not to its end
 	Repeats      string `json:"repeats,omitempty"` // the source that has its lines, too, or some of them; they count once
+
+	Evidence bool   `json:"evidence,omitempty"` // not a log, but a configuration, certificate or list; see Format
+	Notice   string `json:"notice,omitempty"`   // what was deliberately left unread, such as a private key
 
 	Kinds    map[string]Kind   `json:"-"` // of the programs that wrote its streams, where that is known
 	Turned   int               `json:"-"` // its lines, if it was read from its end because its newest line is first; see Result.TurnLines
@@ -240,10 +246,23 @@ type Diagnosis struct {
 	Cluster     string       `json:"cluster,omitempty"` // name of the one in Result.Clusters
 	Defect      *Defect      `json:"defect,omitempty"`  // of OpenZiti, where it is a known one
 
+	RuledOut  []RuledOut `json:"ruled_out,omitempty"`
+	Error     string     `json:"error,omitempty"`     // the innermost error of the decisive line, in the words of the log
+	Unmatched bool       `json:"unmatched,omitempty"` // no rule matches the error, so ID is not a rule ID
+
 	// Headline is Title with the nodes and values of this incident, in the tense of its status. It may be empty.
 	Headline string `json:"headline,omitempty"`
 	// Caveat explains why an excerpt supports the finding only as a possibility.
 	Caveat string `json:"caveat,omitempty"`
+}
+
+// RuledOut is a possible cause of a finding that a configuration, certificate or list excludes.
+type RuledOut struct {
+	ID     string   `json:"id"`
+	Title  string   `json:"title"`
+	Nodes  []string `json:"nodes"`
+	Source string   `json:"source"`
+	Line   int      `json:"line"`
 }
 
 // Status says whether what a diagnosis tells still goes on when the logs end.
@@ -329,6 +348,7 @@ const (
 	LinesTwice        = "lines-twice"        // a log store has lines more than once
 	EventsAlone       = "events-alone"       // the controller's events are here, which tell nothing of the cluster, and not its log
 	WarningsAlone     = "warnings-alone"     // somebody took the warnings and errors out of the logs: most causes stand in other lines
+	NotCollected      = "not-collected"      // "zlog collect" could not read a host or a log
 	NewerRelease      = "newer-release"      // the logs are from a later OpenZiti than zlog knows
 )
 

@@ -1,0 +1,321 @@
+package analysis
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/cluster"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/internal/event/effect"
+	"zlog/internal/evidence"
+	"zlog/parser"
+	"zlog/rules"
+)
+
+// Limits on what one finding from evidence files spells out.
+const (
+	maxSubjects       = 3 // nodes or services that get a sentence in the summary
+	maxQuotedLogLines = 3
+)
+
+// addEvidence parses an evidence file and records it as a source.
+func (r *Reading) addEvidence(file parser.EvidenceFile) {
+	source := diagnosis.Source{Name: file.Name, Format: string(file.Kind), Evidence: true, Bytes: int64(len(file.Data))}
+	if file.Err == nil {
+		file.Err = r.evidence.Add(file.Name, file.Kind, file.Data)
+	}
+	switch {
+	case file.Kind == evidence.KindSecret:
+		source.Notice = "skipped: keys, identity files and environment files are never read"
+	case evidence.HasPrivateKey(file.Data):
+		source.Notice = "the private key in this file was ignored"
+	}
+	if file.Err != nil {
+		source.Error = file.Err.Error()
+	} else if len(file.Data) > 0 {
+		source.Lines = 1 + bytes.Count(bytes.TrimSuffix(file.Data, []byte("\n")), []byte("\n"))
+		source.Continuation = source.Lines
+		if file.Kind != evidence.KindCollection && file.Kind != evidence.KindEmptyList {
+			source.Events, source.Continuation = 1, source.Lines-1
+		}
+	}
+	r.evidenceSources = append(r.evidenceSources, source)
+}
+
+// applyEvidence runs the evidence checks. A failed check becomes a finding, and the root cause of the log findings
+// that it explains. A passed check is recorded on the log findings that it would have explained.
+func (r *Reading) applyEvidence(result *diagnosis.Result, story *cluster.Story) *evidence.Report {
+	if len(r.evidenceSources) == 0 {
+		return nil
+	}
+	report := r.evidence.Check(logsForEvidence(result, story), time.Now)
+	var found []diagnosis.Diagnosis
+	for _, name := range evidence.Facts {
+		rule := r.run.Rules.Diagnosis(name)
+		var failed, passed []evidence.Outcome
+		for _, o := range report.Outcomes {
+			switch {
+			case string(o.Check) != name || rule == nil:
+			case o.Failed:
+				failed = append(failed, o)
+			default:
+				passed = append(passed, o)
+			}
+		}
+		if d := describeAll(r.run.Rules, failed); d != nil {
+			explainFindings(d, rule, failed, result.Diagnoses)
+			quoteLogLines(d, rule, failed, result, story)
+			found = append(found, *d)
+		} else if len(passed) > 0 {
+			ruleOut(rule, passed, result.Diagnoses)
+		}
+	}
+	for i := range found {
+		explainFindings(&found[i], r.run.Rules.Diagnosis(found[i].ID), nil, found[i+1:])
+	}
+	result.Diagnoses = mergeFindings(result.Diagnoses, found)
+	return report
+}
+
+// appendEvidenceSources adds the evidence files to a result's sources.
+func (r *Reading) appendEvidenceSources(result *diagnosis.Result, report *evidence.Report) {
+	for _, source := range r.evidenceSources {
+		if source.Format == string(evidence.KindCertificates) && report.TimeSource == "clock" {
+			result.CheckedAt.Time = report.Time
+		}
+		for _, n := range report.Nodes {
+			if n.Source == source.Name {
+				source.Node = n.Name
+			}
+		}
+		result.Sources = append(result.Sources, source)
+	}
+}
+
+// uncollected returns the hosts and logs that "zlog collect" could not read.
+func (r *Reading) uncollected() []diagnosis.Unassessed {
+	var limits []diagnosis.Unassessed
+	for _, collection := range r.evidence.Collections() {
+		for _, m := range collection.Missed {
+			if m.Required {
+				limits = append(limits, diagnosis.Unassessed{
+					ID: diagnosis.NotCollected, Need: m.What + " from " + m.Target,
+					Reason: fmt.Sprintf("could not collect %s from %s: %s", m.What, m.Target, m.Reason),
+				})
+			}
+		}
+	}
+	return limits
+}
+
+func logsForEvidence(result *diagnosis.Result, story *cluster.Story) evidence.Logs {
+	logs := evidence.Logs{Nodes: result.Nodes}
+	if end := result.End(); end.Year() > 1970 { // relative timestamps count from the epoch
+		logs.End = end
+	}
+	unresolved := func(id string) bool {
+		return slices.ContainsFunc(result.Diagnoses, func(d diagnosis.Diagnosis) bool {
+			return d.ID == id && d.Status != diagnosis.Over
+		})
+	}
+	refused, merged := unresolved("cluster-id-mismatch"), unresolved("two-bootstrapped-clusters-joined")
+	var dialed, refusing, added []string
+	for _, m := range story.Matches {
+		switch m.Effect {
+		case effect.RefusedCluster:
+			if address := m.Capture("address"); refused && address != "" {
+				dialed = append(dialed, address)
+			} else if refused {
+				refusing = append(refusing, m.Node)
+			}
+		case effect.MembersChanged:
+			if merged && m.Capture("address") != "" {
+				added = []string{m.Capture("member"), m.Capture("address")}
+			}
+		case effect.BecameLeader, effect.SeesLeader, effect.Leads:
+			logs.HasLeader = true
+		case effect.BecameFollower:
+			logs.HasLeader = m.Capture("leader") != ""
+		case effect.BecameCandidate, effect.LostLeader, effect.Leaderless, effect.SteppedDown:
+			logs.HasLeader = false
+		case effect.ReadOnly, effect.ReadWrite:
+			logs.Writable = m.Effect == effect.ReadWrite
+		}
+	}
+	// A member dials the controller that it adds. Without the member's log, that is the one that refused.
+	if len(dialed) == 0 {
+		dialed = refusing
+	}
+	logs.Joining = slices.Concat(dialed, added)
+	return logs
+}
+
+// DescribeOutcome returns the pack's diagnosis for a failed check, or nil if that rule is disabled.
+func DescribeOutcome(set *rules.Set, o *evidence.Outcome) *diagnosis.Diagnosis {
+	finding := set.Diagnose(&rules.Case{
+		Facts: []*event.Match{o.Fact()},
+		Nodes: []diagnosis.Node{{Name: o.Nodes[0], Version: o.Version}},
+	})
+	i := slices.IndexFunc(finding.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == string(o.Check) })
+	if i < 0 {
+		return nil
+	}
+	d := &finding.Diagnoses[i]
+	d.Evidence = d.Evidence[:0]
+	return d
+}
+
+// describeAll merges the failures of one check into one diagnosis, whose steps address the first.
+func describeAll(set *rules.Set, failed []evidence.Outcome) *diagnosis.Diagnosis {
+	if len(failed) == 0 {
+		return nil
+	}
+	d := DescribeOutcome(set, &failed[0])
+	if d == nil {
+		return nil
+	}
+	d.Count, d.Nodes = len(failed), nil
+	for i, o := range failed {
+		d.Nodes = append(d.Nodes, o.Nodes...)
+		if i > 0 && i < maxSubjects {
+			if next := DescribeOutcome(set, &o); next != nil && !strings.Contains(d.Summary, next.Summary) {
+				d.Summary += " " + next.Summary
+			}
+		}
+		for _, c := range o.Cited {
+			cited := diagnosis.Evidence{
+				Source: c.Source, Line: c.Line, Node: c.Node, Signature: "evidence:" + string(c.Kind), Text: c.Text, Count: 1,
+			}
+			if len(d.Evidence) < 60 && !slices.Contains(d.Evidence, cited) {
+				d.Evidence = append(d.Evidence, cited)
+			}
+		}
+	}
+	if more := len(failed) - maxSubjects; more > 0 {
+		d.Summary += fmt.Sprintf(" The same check failed in %d cases in total.", len(failed))
+	}
+	slices.Sort(d.Nodes)
+	d.Nodes = slices.Compact(d.Nodes)
+	return d
+}
+
+// concerns reports whether a finding is about the subject of an outcome.
+func concerns(d *diagnosis.Diagnosis, o *evidence.Outcome) bool {
+	if slices.ContainsFunc(d.Nodes, func(node string) bool { return slices.Contains(o.Nodes, node) }) {
+		return true
+	}
+	return mentions(d.Summary, o) ||
+		slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool { return mentions(e.Text, o) })
+}
+
+func mentions(text string, o *evidence.Outcome) bool {
+	return slices.ContainsFunc(o.Mentions, func(word string) bool { return evidence.ContainsWord(text, word) })
+}
+
+// mayExplain reports whether a rule lists a finding among its consequences, and the finding is not resolved.
+func mayExplain(rule *rules.Diagnosis, d *diagnosis.Diagnosis) bool {
+	return (slices.Contains(rule.Explains, d.ID) || slices.Contains(rule.Shows, d.ID)) && d.Status != diagnosis.Over
+}
+
+// explainFindings makes cause the root cause of the findings that its rule explains, and gives it their timing.
+func explainFindings(cause *diagnosis.Diagnosis, rule *rules.Diagnosis, failed []evidence.Outcome, findings []diagnosis.Diagnosis) {
+	subjects := append(slices.Clone(failed), evidence.Outcome{Nodes: cause.Nodes})
+	for i := range findings {
+		d := &findings[i]
+		if !mayExplain(rule, d) || !slices.ContainsFunc(subjects, func(o evidence.Outcome) bool { return concerns(d, &o) }) {
+			continue
+		}
+		if d.Role == diagnosis.RootCause || d.Role == diagnosis.Contributing {
+			d.Role = diagnosis.Consequence
+		}
+		d.ExplainedBy = cmp.Or(d.ExplainedBy, cause.ID)
+		cause.Explains = append(cause.Explains, d.ID)
+		if cause.First.IsZero() && !d.First.IsZero() {
+			cause.First, cause.Last, cause.From, cause.Status = d.First, d.Last, d.From, d.Status
+			cause.Occurrences = slices.Clone(d.Occurrences)
+			cause.Evidence = append(cause.Evidence, d.Evidence[:min(len(d.Evidence), maxQuotedLogLines)]...)
+		}
+	}
+}
+
+// quoteLogLines adds the latest log lines that a rule accounts for, unless the finding already quotes some.
+func quoteLogLines(d *diagnosis.Diagnosis, rule *rules.Diagnosis, failed []evidence.Outcome, result *diagnosis.Result, story *cluster.Story) {
+	var quoted []diagnosis.Evidence
+	for _, m := range slices.Backward(story.Matches) {
+		if !slices.Contains(rule.Shows, m.Signature) || !slices.ContainsFunc(failed, func(o evidence.Outcome) bool {
+			return slices.Contains(o.Nodes, m.Node) || mentions(m.Text, &o)
+		}) {
+			continue
+		}
+		for i := range result.Signatures {
+			if s := &result.Signatures[i]; s.ID == m.Signature {
+				s.ExplainedBy = cmp.Or(s.ExplainedBy, d.ID)
+			}
+		}
+		if len(quoted) < maxQuotedLogLines &&
+			!slices.ContainsFunc(quoted, func(e diagnosis.Evidence) bool { return e.Source == m.Source && e.Line == m.Line }) {
+			quoted = append(quoted, diagnosis.Evidence{
+				Source: m.Source, Line: m.Line, Node: m.Node, Signature: m.Signature, Text: m.Text, Count: m.Count,
+				Time: diagnosis.Time{Time: m.Time}, Last: diagnosis.Time{Time: m.Last},
+			})
+		}
+	}
+	if d.First.IsZero() && len(quoted) > 0 {
+		slices.Reverse(quoted)
+		d.Evidence = append(d.Evidence, quoted...)
+		d.First, d.Last = quoted[0].Time, quoted[len(quoted)-1].Last
+	}
+}
+
+// ruleOut records a passed check on the findings that it would have explained. It requires the check to have passed
+// for every node of the finding.
+func ruleOut(rule *rules.Diagnosis, passed []evidence.Outcome, findings []diagnosis.Diagnosis) {
+	for i := range findings {
+		d := &findings[i]
+		if !mayExplain(rule, d) {
+			continue
+		}
+		excluded := diagnosis.RuledOut{ID: rule.ID, Title: rule.Title}
+		for _, o := range passed {
+			if !slices.Contains(d.Nodes, o.Nodes[0]) {
+				continue
+			}
+			excluded.Nodes = append(excluded.Nodes, o.Nodes[0])
+			if excluded.Source == "" {
+				excluded.Source, excluded.Line = o.Cited[0].Source, o.Cited[0].Line
+			}
+		}
+		slices.Sort(excluded.Nodes)
+		if excluded.Nodes = slices.Compact(excluded.Nodes); len(excluded.Nodes) == len(d.Nodes) && len(d.Nodes) > 0 {
+			d.RuledOut = append(d.RuledOut, excluded)
+		}
+	}
+}
+
+// mergeFindings inserts findings from evidence files into the ranked log findings. They describe the present state
+// and are certain, so only a more severe root cause that is not resolved stays ahead of them.
+func mergeFindings(logged, found []diagnosis.Diagnosis) []diagnosis.Diagnosis {
+	if len(found) == 0 {
+		return logged
+	}
+	slices.SortStableFunc(found, func(a, b diagnosis.Diagnosis) int { return b.Severity.Rank() - a.Severity.Rank() })
+	var merged []diagnosis.Diagnosis
+	for _, d := range found {
+		for len(logged) > 0 && logged[0].Severity.Rank() > d.Severity.Rank() &&
+			(logged[0].Status != diagnosis.Over || d.Severity == diagnosis.Info) {
+			merged, logged = append(merged, logged[0]), logged[1:]
+		}
+		merged = append(merged, d)
+	}
+	merged = append(merged, logged...)
+	secondary := func(d diagnosis.Diagnosis) int {
+		return slices.Index([]diagnosis.Role{diagnosis.Consequence, diagnosis.Transient}, d.Role)
+	}
+	slices.SortStableFunc(merged, func(a, b diagnosis.Diagnosis) int { return secondary(a) - secondary(b) })
+	return merged
+}

@@ -1,0 +1,266 @@
+package evidence
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"slices"
+	"time"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+)
+
+// Check names a check. It is also the name of the fact that a failure produces, and the ID of the diagnosis in the
+// pack that describes it.
+type Check string
+
+// The checks, in the order in which failures of equal severity are reported.
+const (
+	SelfBootstrap     Check = "joining-controller-bootstraps-itself"
+	SeparateClusters  Check = "member-lists-show-separate-clusters"
+	SectionIgnored    Check = "cluster-section-ignored"
+	SettingMissing    Check = "cluster-setting-missing"
+	APIAddress        Check = "edge-api-address-not-bound"
+	DuplicateID       Check = "controllers-share-id"
+	Expired           Check = "certificate-file-expired"
+	NotYetValid       Check = "certificate-file-not-yet-valid"
+	SPIFFEID          Check = "certificate-file-spiffe-id-invalid"
+	Untrusted         Check = "certificate-chain-untrusted"
+	HostNotInSANs     Check = "advertised-host-not-in-sans"
+	Fingerprint       Check = "router-fingerprint-differs"
+	NoLeader          Check = "member-list-has-no-leader"
+	MixedVersions     Check = "member-list-has-mixed-versions"
+	VoterDisconnected Check = "voter-not-connected"
+	OfflineRouters    Check = "terminators-on-offline-routers"
+	TrustDomains      Check = "trust-domains-differ"
+)
+
+// Facts lists the name of every check.
+var Facts = []string{
+	string(SelfBootstrap), string(SeparateClusters), string(SectionIgnored), string(SettingMissing), string(APIAddress),
+	string(DuplicateID), string(Expired), string(NotYetValid), string(SPIFFEID), string(Untrusted),
+	string(HostNotInSANs), string(Fingerprint), string(NoLeader), string(MixedVersions), string(VoterDisconnected),
+	string(OfflineRouters), string(TrustDomains),
+}
+
+// Logs is what the checks need to know about the logs of the same run. The zero value means that there are none.
+type Logs struct {
+	Nodes []diagnosis.Node
+	End   time.Time // the last timestamp that has a date
+
+	// Joining holds the names, IDs or addresses of controllers that had their own cluster when they were added.
+	Joining []string
+	// HasLeader and Writable report that the logs end with a leader, and with read-only mode lifted.
+	HasLeader, Writable bool
+}
+
+// Outcome is the result of one check for one subject.
+type Outcome struct {
+	Check  Check
+	Failed bool
+	Nodes  []string      // the nodes at fault, or those that passed
+	Values []event.Field // for the text in the pack
+	Cited  []Citation
+	// Mentions are the names, IDs and hosts by which a log line would refer to the subject.
+	Mentions []string
+	Version  string // of the first node, if known
+}
+
+// Citation is a line of evidence. Text is built from the parsed values, never copied from the file.
+type Citation struct {
+	Position
+	Kind Kind
+	Node string
+	Text string
+}
+
+// Report holds the outcomes of all checks.
+type Report struct {
+	Outcomes []Outcome
+	Nodes    []*Node
+
+	// Time is when certificate dates were judged. TimeSource is "logs", "collection" or "clock".
+	Time       time.Time
+	TimeSource string
+
+	set  *Set
+	logs Logs
+}
+
+// Node is a controller or router whose configuration was provided.
+type Node struct {
+	*Config
+	Name    string // the name of its log's node, if there is one
+	ID      string // empty if its certificates were not provided
+	Version string // empty if unknown
+}
+
+// Check runs every check for which there is input. It calls now only if neither the logs nor a collection has a time.
+func (s *Set) Check(logs Logs, now func() time.Time) *Report {
+	s.link()
+	r := &Report{set: s, logs: logs, Time: logs.End, TimeSource: "logs"}
+	if collected := s.collected(); !collected.IsZero() && !collected.Before(r.Time) {
+		r.Time, r.TimeSource = collected, "collection"
+	}
+	if r.Time.IsZero() && (len(s.certificates) > 0 || len(s.configs) > 0) {
+		r.Time, r.TimeSource = now(), "clock"
+	}
+	r.identifyNodes()
+	r.checkMemberLists()
+	for _, n := range r.Nodes {
+		r.checkConfig(n)
+		r.checkCertificates(n)
+	}
+	r.checkSelfBootstrap()
+	r.checkUnusedCertificates()
+	r.checkDuplicateIDs()
+	r.checkTrust()
+	r.checkTrustDomains()
+	r.checkFingerprints()
+	r.checkTerminators()
+	slices.SortStableFunc(r.Outcomes, func(a, b Outcome) int {
+		return slices.Index(Facts, string(a.Check)) - slices.Index(Facts, string(b.Check))
+	})
+	return r
+}
+
+// Fact returns a failed outcome in the form that diagnoses match. It rests on one line of name=value pairs, which the
+// conditions of steps can test.
+func (o *Outcome) Fact() *event.Match {
+	values := &event.Match{Node: o.Nodes[0], Count: 1}
+	for _, v := range o.Values {
+		values.Text += v.Key + "=" + v.Value + " "
+	}
+	return &event.Match{
+		Signature: "fact:" + string(o.Check), Node: o.Nodes[0], Captures: o.Values, Count: 1,
+		Because: []*event.Match{values},
+	}
+}
+
+// identifyNodes names the node of each configuration and finds its version.
+func (r *Report) identifyNodes() {
+	uses := map[string]int{}
+	for _, c := range r.set.configs {
+		n := &Node{Config: c, ID: c.id(), Version: c.Version}
+		n.Name = cmp.Or(c.Node, defaultName(c))
+		uses[n.Name]++
+		r.Nodes = append(r.Nodes, n)
+	}
+	for _, n := range r.Nodes {
+		if uses[n.Name] > 1 && n.Config.Node == "" {
+			n.Name = n.Source
+		}
+		if logged := r.logOf(n); logged != nil {
+			n.Name, n.Version = logged.Name, cmp.Or(n.Version, logged.Version)
+		}
+		for _, list := range r.set.memberLists {
+			if row := list.find(n.is); row != nil {
+				n.Version = cmp.Or(n.Version, row.Version)
+			}
+		}
+	}
+}
+
+func defaultName(c *Config) string {
+	name := stem(c.Source)
+	if !genericName().MatchString(name) && name != "-" {
+		return name
+	}
+	id := c.id()
+	if c.Kind == diagnosis.Router { // a router's ID is random
+		id = ""
+	}
+	if dir := path.Base(dirOf(c.Source)); dir != "." && !genericName().MatchString(dir) {
+		name = dir
+	}
+	return cmp.Or(id, firstLabel(c.host()), name)
+}
+
+// logOf returns the node in the logs that a configuration belongs to, or nil.
+func (r *Report) logOf(n *Node) *diagnosis.Node {
+	var candidates []*diagnosis.Node
+	for i := range r.logs.Nodes {
+		if logged := &r.logs.Nodes[i]; logged.Kind == n.Kind || logged.Kind == diagnosis.UnknownKind {
+			candidates = append(candidates, logged)
+		}
+	}
+	alone := r.set.configIn(dirOf(n.Source)) == n.Config
+	for _, match := range []func(*diagnosis.Node) bool{
+		func(l *diagnosis.Node) bool { return l.Address != "" && l.Address == n.Advertise.Value },
+		func(l *diagnosis.Node) bool { return l.Name == n.Name },
+		func(l *diagnosis.Node) bool {
+			return slices.ContainsFunc(l.Sources, func(s string) bool {
+				return dirOf(s) == dirOf(n.Source) && stem(s) == stem(n.Source)
+			})
+		},
+		func(l *diagnosis.Node) bool { return l.ID != "" && l.ID == n.ID && l.Address == "" },
+		func(l *diagnosis.Node) bool {
+			// One configuration and one log in a directory belong together, unless they contradict each other.
+			return alone && (l.ID == "" || n.ID == "" || l.ID == n.ID) && (l.Address == "" || n.Advertise.variable()) &&
+				(r.set.inCollection(n.Source) || genericName().MatchString(stem(n.Source))) &&
+				slices.ContainsFunc(l.Sources, func(s string) bool { return dirOf(s) == dirOf(n.Source) })
+		},
+	} {
+		if logged := only(candidates, match); logged != nil {
+			return logged
+		}
+	}
+	return nil
+}
+
+// is reports whether a row of a member list describes the node.
+func (n *Node) is(m Member) bool {
+	if n.Kind != diagnosis.Controller {
+		return false
+	}
+	if n.Advertise.Value != "" && !n.Advertise.variable() {
+		return m.Address == n.Advertise.Value
+	}
+	return m.ID == cmp.Or(n.ID, n.Name)
+}
+
+// Called reports whether name is the node's name, ID or advertised address.
+func (n *Node) Called(name string) bool {
+	return name != "" && (name == n.Name || name == n.ID || name == n.Advertise.Value)
+}
+
+// outcome starts an outcome about the node.
+func (n *Node) outcome(check Check, cited ...Citation) Outcome {
+	o := Outcome{Check: check, Nodes: []string{n.Name}, Cited: cited, Version: n.Version}
+	o.Mentions = []string{n.ID, n.host()}
+	o.set("node", n.Name, "kind", string(n.Kind), "config", last(splitPath(n.Source)), "id", n.ID)
+	return o
+}
+
+func (n *Node) cite(s Setting) Citation {
+	return Citation{Position{n.Source, s.Line}, KindConfig, n.Name, s.Key + ": " + s.Value}
+}
+
+// set adds values, given as alternating names and values.
+func (o *Outcome) set(pairs ...string) {
+	for i := 0; i < len(pairs); i += 2 {
+		o.Values = append(o.Values, event.Field{Key: pairs[i], Value: pairs[i+1]})
+	}
+}
+
+// fail marks the outcome as failed and adds values.
+func (o *Outcome) fail(pairs ...string) {
+	o.Failed = true
+	o.set(pairs...)
+}
+
+func (r *Report) add(o Outcome) { r.Outcomes = append(r.Outcomes, o) }
+
+// release returns the major and minor version as one comparable number, such as 104 for v1.4.2. It returns 0 for an
+// unknown version and for local builds, which report v0.0.0.
+func release(version string) int {
+	var major, minor int
+	if len(version) > 0 && version[0] == 'v' {
+		version = version[1:]
+	}
+	if _, err := fmt.Sscanf(version, "%d.%d", &major, &minor); err != nil {
+		return 0
+	}
+	return major*100 + minor
+}

@@ -1,0 +1,356 @@
+package evidence
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
+)
+
+// presented is a certificate chain that a node presents to others.
+type presented struct {
+	*Location
+	role string // "server" or "client"
+	ca   []*Certificate
+}
+
+// chains returns the provided chains of an identity, server certificates first.
+func (id *Identity) chains() []presented {
+	var chains []presented
+	for _, l := range append([]*Location{id.Server}, id.Alternates...) {
+		if l.leaf() != nil {
+			chains = append(chains, presented{l, "server", id.CA.certificates()})
+		}
+	}
+	if leaf := id.Client.leaf(); leaf != nil && (id.Server.leaf() == nil || id.Server.leaf().Fingerprint != leaf.Fingerprint) {
+		chains = append(chains, presented{id.Client, "client", id.CA.certificates()})
+	}
+	return chains
+}
+
+// meshChains returns the provided chains that a controller presents to its peers.
+func (n *Node) meshChains() []presented {
+	id := n.Identities[0]
+	return slices.DeleteFunc(id.chains(), func(p presented) bool { return slices.Contains(id.Alternates, p.Location) })
+}
+
+func citeCertificate(c *Certificate, node, detail string) Citation {
+	return Citation{c.Position, KindCertificates, node, "CN=" + c.CommonName + " " + detail}
+}
+
+func (c *Certificate) file() string { return last(splitPath(c.Source)) }
+
+func (r *Report) checkCertificates(n *Node) {
+	checked := map[string]bool{}
+	for _, id := range n.Identities {
+		for _, chain := range id.chains() {
+			if leaf := chain.leaf(); !checked[leaf.Fingerprint] {
+				checked[leaf.Fingerprint] = true
+				o := n.outcome(Expired)
+				o.set("path", chain.Value)
+				r.checkDates(o, chain)
+			}
+		}
+		r.checkSANs(n, id)
+	}
+	if n.clustered() {
+		r.checkSPIFFEID(n)
+	}
+}
+
+// checkDates checks a leaf and the CA certificates that it needs. Other certificates in a bundle do not matter.
+func (r *Report) checkDates(o Outcome, chain presented) {
+	valid := func(c *Certificate) bool { return c.validAt(r.Time) }
+	leaf := chain.leaf()
+	needed := pathToAnchor(leaf, chain.Certificates, chain.ca, valid)
+	if needed == nil {
+		needed = pathToAnchor(leaf, chain.Certificates, chain.ca, anyCertificate)
+	}
+	if needed == nil { // without an anchor, only the leaf and its direct issuer are known to be needed
+		needed = []*Certificate{leaf}
+		issuers := slices.DeleteFunc(slices.Clone(chain.Certificates), func(c *Certificate) bool {
+			return c.KeyID != leaf.SignedBy || c.SignedBy == c.KeyID
+		})
+		if len(issuers) > 0 && !slices.ContainsFunc(issuers, valid) {
+			needed = append(needed, issuers[0])
+		}
+	}
+	invalid := slices.IndexFunc(needed, func(c *Certificate) bool { return !valid(c) })
+	c := needed[max(invalid, 0)]
+	const layout = "2006-01-02 15:04 UTC"
+	date, detail := c.NotAfter.UTC(), "notAfter="
+	if r.Time.Before(c.NotBefore) {
+		o.Check, date, detail = NotYetValid, c.NotBefore.UTC(), "notBefore="
+	}
+	o.Cited = []Citation{citeCertificate(c, o.Nodes[0], detail+date.Format(time.RFC3339))}
+	if invalid < 0 {
+		r.add(o)
+		o.Check = NotYetValid
+		r.add(o)
+		return
+	}
+	role := chain.role
+	if invalid > 0 {
+		role = "CA"
+	}
+	when := map[string]string{
+		"logs": "the end of the logs", "collection": "the time of collection", "clock": "the current time",
+	}[r.TimeSource]
+	o.fail("role", role, "subject", c.CommonName, "file", c.file(), "date", date.Format(layout),
+		"when", when, "time", r.Time.UTC().Format(layout))
+	r.add(o)
+}
+
+// checkUnusedCertificates checks the dates of leaves that no configuration names, unless one has been superseded.
+func (r *Report) checkUnusedCertificates() {
+	type use struct {
+		name   string
+		server bool
+	}
+	useOf := func(c *Certificate) use { return use{c.CommonName, len(c.Hosts) > 0} }
+	var authorities []*Certificate
+	current := map[use]*Certificate{}
+	for _, file := range r.set.certificates {
+		leaf := leafOf(file.Certificates)
+		if leaf.CA {
+			authorities = append(authorities, file.Certificates...)
+		} else if file.Used || leaf.validAt(r.Time) {
+			current[useOf(leaf)] = leaf
+		}
+	}
+	for _, file := range r.set.certificates {
+		leaf := leafOf(file.Certificates)
+		if newer := current[useOf(leaf)]; file.Used || leaf.CA || newer != nil && newer != leaf {
+			continue
+		}
+		o := Outcome{Check: Expired, Nodes: []string{r.subjectName(leaf)}}
+		o.Mentions = append([]string{leaf.CommonName}, leaf.Hosts...)
+		o.set("node", o.Nodes[0])
+		if _, id := leaf.controllerID(); id != "" {
+			o.set("kind", string(diagnosis.Controller))
+		}
+		chain := presented{&Location{Certificates: file.Certificates}, "client", authorities}
+		if useOf(leaf).server {
+			chain.role = "server"
+		}
+		r.checkDates(o, chain)
+	}
+}
+
+// subjectName returns the name of the node that a certificate was issued to.
+func (r *Report) subjectName(c *Certificate) string {
+	if router, ok := r.set.routers.get(c.CommonName); ok {
+		return router.Name
+	}
+	_, id := c.controllerID()
+	return cmp.Or(id, c.CommonName, stem(c.Source))
+}
+
+func (r *Report) checkSANs(n *Node, id *Identity) {
+	servers := append([]*Location{id.Server}, id.Alternates...)
+	if slices.ContainsFunc(servers, func(l *Location) bool { return l.leaf() == nil }) {
+		return
+	}
+	var leaves []*Certificate
+	for _, l := range append(servers, id.Client) {
+		for _, c := range l.certificates() {
+			if !c.CA || c == l.leaf() {
+				leaves = append(leaves, c)
+			}
+		}
+	}
+	leaf := id.Server.leaf()
+	o := n.outcome(HostNotInSANs)
+	var uncovered []string
+	known := false
+	for _, address := range id.Addresses {
+		host := address.host()
+		known = known || host != ""
+		if host != "" && !slices.Contains(uncovered, host) &&
+			!slices.ContainsFunc(leaves, func(c *Certificate) bool { return c.covers(host) }) {
+			uncovered = append(uncovered, host)
+			o.Cited = append(o.Cited, n.cite(address))
+		}
+	}
+	if !known {
+		return
+	}
+	o.Cited = append(o.Cited, citeCertificate(leaf, n.Name, "SANs="+strings.Join(leaf.Hosts, ",")))
+	if len(uncovered) > 0 {
+		o.Mentions = append(o.Mentions, uncovered...)
+		o.fail("host", textutil.And(uncovered), "file", leaf.file(), "sans", textutil.And(leaf.Hosts), "path", id.Server.Value)
+	}
+	r.add(o)
+}
+
+func (r *Report) checkSPIFFEID(n *Node) {
+	client := n.Identities[0].Client.leaf()
+	var o Outcome
+	for _, chain := range n.meshChains() {
+		leaf := chain.leaf()
+		ids := strings.Join(leaf.SPIFFEIDs, ",")
+		o = n.outcome(SPIFFEID, citeCertificate(leaf, n.Name, "URI SANs="+cmp.Or(ids, "none")))
+		o.set("role", chain.role, "file", leaf.file(), "spiffe", ids)
+		switch _, id := leaf.controllerID(); {
+		case ids == "":
+			o.fail("problem", "missing")
+		case id == "":
+			o.fail("problem", "malformed")
+		case client != nil && id != client.CommonName:
+			o.fail("problem", "mismatch")
+		}
+		if o.Failed {
+			break
+		}
+	}
+	if o.Failed || client != nil && n.Identities[0].Server.leaf() != nil {
+		r.add(o)
+	}
+}
+
+// peers returns the other clustered controllers, except those that the member lists place in another cluster.
+func (r *Report) peers(n *Node) []*Node {
+	return slices.DeleteFunc(slices.Clone(r.Nodes), func(p *Node) bool {
+		if p == n || !n.clustered() || !p.clustered() || p.Advertise.Value == n.Advertise.Value && !n.Advertise.variable() {
+			return true
+		}
+		together := func(l *MemberList) bool { return l.find(n.is) != nil && l.find(p.is) != nil }
+		return r.established(n) && r.established(p) && !slices.ContainsFunc(r.set.memberLists, together)
+	})
+}
+
+func (n *Node) citeID() Citation {
+	leaf := cmp.Or(n.Identities[0].Client.leaf(), n.Identities[0].Server.leaf())
+	return citeCertificate(leaf, n.Name, "URI SANs="+cmp.Or(strings.Join(leaf.SPIFFEIDs, ","), "none"))
+}
+
+// meshID returns the ID by which peers know a controller.
+func (n *Node) meshID() string {
+	_, id := cmp.Or(n.Identities[0].Client.leaf(), n.Identities[0].Server.leaf()).controllerID()
+	return cmp.Or(id, n.ID)
+}
+
+func (r *Report) checkDuplicateIDs() {
+	addressed := func(n *Node) bool { return n.ID != "" && n.Advertise.Value != "" && !n.Advertise.variable() }
+	for i, n := range r.Nodes {
+		for _, p := range r.peers(n) {
+			if slices.Index(r.Nodes, p) > i || !addressed(n) || !addressed(p) || n.meshID() != p.meshID() {
+				continue
+			}
+			o := n.outcome(DuplicateID, p.citeID(), p.cite(p.Advertise), n.citeID(), n.cite(n.Advertise))
+			o.Nodes = append(o.Nodes, p.Name)
+			o.fail("shared", n.meshID(), "other", p.Name, "address", n.Advertise.Value, "other-address", p.Advertise.Value)
+			r.add(o)
+			break
+		}
+	}
+}
+
+// verifiers returns the nodes that verify a controller's chain and whose CA bundle was provided.
+func (r *Report) verifiers(n *Node) []*Node {
+	verifiers := r.peers(n)
+	for _, router := range r.Nodes {
+		if n.Kind == diagnosis.Controller && n.Advertise.host() != "" &&
+			slices.ContainsFunc(router.Endpoints, func(e Setting) bool { return e.Value == n.Advertise.Value }) {
+			verifiers = append(verifiers, router)
+		}
+	}
+	return slices.DeleteFunc(verifiers, func(v *Node) bool { return v.Identities[0].CA.certificates() == nil })
+}
+
+// checkTrust verifies each controller's chains against the CA bundles of its peers and routers.
+func (r *Report) checkTrust() {
+	rejectedBy := map[*Node][]*Node{}
+	var failures []Outcome
+	var owners []*Node
+	for _, n := range r.Nodes {
+		verifiers := r.verifiers(n)
+		if len(verifiers) == 0 && n.clustered() && n.Identities[0].CA.certificates() != nil {
+			verifiers = []*Node{n} // peers normally use the same bundle
+		}
+		if len(verifiers) == 0 || len(n.meshChains()) == 0 {
+			continue
+		}
+		o, rejecting := n.verifyChains(verifiers)
+		switch {
+		case o.Failed:
+			rejectedBy[n], failures, owners = rejecting, append(failures, o), append(owners, n)
+		case verifiers[0] != n:
+			r.add(o)
+		}
+	}
+	// When controllers reject each other, report the one that more nodes reject. On a tie, report the one that is
+	// not a member, or else the last.
+	blame := func(n *Node) []int {
+		outsider := 1
+		if r.isVoter(n) {
+			outsider = 0
+		}
+		return []int{len(rejectedBy[n]), outsider, slices.Index(r.Nodes, n)}
+	}
+	for i, n := range owners {
+		if slices.ContainsFunc(rejectedBy[n], func(v *Node) bool {
+			return !slices.Contains(rejectedBy[v], n) || slices.Compare(blame(n), blame(v)) >= 0
+		}) {
+			r.add(failures[i])
+		}
+	}
+}
+
+func (n *Node) verifyChains(verifiers []*Node) (o Outcome, rejecting []*Node) {
+	for _, chain := range n.meshChains() {
+		leaf := chain.leaf()
+		o = n.outcome(Untrusted, citeCertificate(leaf, n.Name, "(leaf)"))
+		var names []string
+		for _, v := range verifiers {
+			bundle := v.Identities[0].CA.certificates()
+			if (v.Kind == diagnosis.Controller || chain.role == "server") &&
+				pathToAnchor(leaf, chain.Certificates, bundle, anyCertificate) == nil {
+				rejecting, names = append(rejecting, v), append(names, v.Name)
+				o.Cited = append(o.Cited, citeCertificate(bundle[0], v.Name, "(first of "+strconv.Itoa(len(bundle))+" in the CA bundle)"))
+			}
+		}
+		if len(rejecting) == 0 {
+			continue
+		}
+		if other := rejecting[0].trustDomain(); other != "" && n.trustDomain() != "" && other != n.trustDomain() {
+			o.set("domain", n.trustDomain(), "other-domain", other)
+		}
+		o.Nodes = append(o.Nodes, slices.DeleteFunc(slices.Clone(names), n.Called)...)
+		o.fail("role", chain.role, "file", leaf.file(), "verifiers", textutil.And(names), "verifier", names[0])
+		break
+	}
+	return o, rejecting
+}
+
+func (n *Node) trustDomain() string {
+	domain, _ := cmp.Or(n.Identities[0].Server.leaf(), n.Identities[0].Client.leaf()).controllerID()
+	return domain
+}
+
+// checkTrustDomains notes controllers in different trust domains. Peers never compare them (controller/raft/mesh).
+func (r *Report) checkTrustDomains() {
+	for _, n := range r.Nodes {
+		for _, p := range r.peers(n) {
+			if a, b := n.trustDomain(), p.trustDomain(); a != "" && b != "" && a != b {
+				o := n.outcome(TrustDomains, n.citeID(), p.citeID())
+				o.Nodes = append(o.Nodes, p.Name)
+				o.fail("domain", a, "other", p.Name, "other-domain", b)
+				r.add(o)
+				return
+			}
+		}
+	}
+}
+
+// isVoter reports whether any member list has the node as a voter.
+func (r *Report) isVoter(n *Node) bool {
+	return slices.ContainsFunc(r.set.memberLists, func(list *MemberList) bool {
+		row := list.find(n.is)
+		return row != nil && row.Voter
+	})
+}

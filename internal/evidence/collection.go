@@ -1,0 +1,55 @@
+package evidence
+
+import (
+	"encoding/json"
+	"fmt"
+	"path"
+	"path/filepath"
+	"time"
+)
+
+// CollectionSchema identifies the manifest of an archive written by "zlog collect".
+const CollectionSchema = "zlog.collection/v1"
+
+// Collection is the manifest of an archive written by "zlog collect".
+type Collection struct {
+	Schema string    `json:"schema"`
+	Time   time.Time `json:"time"`
+	// Versions maps the directory of each instance, relative to the manifest, to its OpenZiti version.
+	Versions map[string]string `json:"versions,omitempty"`
+	Files    []CollectedFile   `json:"files,omitempty"`
+	Missed   []Missed          `json:"missed,omitempty"`
+
+	dir string
+}
+
+// CollectedFile records the command that produced a file.
+type CollectedFile struct {
+	Name    string `json:"name"`
+	Command string `json:"command"`
+}
+
+// Missed records something that could not be collected, or only in part.
+type Missed struct {
+	Target  string `json:"target"` // a host, a pod, or host/instance
+	What    string `json:"what"`
+	Reason  string `json:"reason"`
+	Command string `json:"command,omitempty"`
+	// Required is set for hosts and logs. Without them, finding no problem does not show that there is none.
+	Required bool `json:"required,omitempty"`
+}
+
+func (s *Set) addCollection(name string, data []byte) error {
+	data, err := firstJSONValue(data)
+	if err != nil {
+		return err
+	}
+	c := &Collection{dir: dirOf(name)}
+	if err := json.Unmarshal(data, c); err != nil {
+		return fmt.Errorf("invalid collection manifest: %w", err)
+	}
+	s.collections = append(s.collections, c)
+	return nil
+}
+
+func dirOf(source string) string { return path.Dir(filepath.ToSlash(source)) }

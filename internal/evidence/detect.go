@@ -1,0 +1,160 @@
+package evidence
+
+import (
+	"bytes"
+	"path"
+	"regexp"
+	"strings"
+	"sync"
+)
+
+// Kind is a type of evidence file. It appears as a source's format in reports.
+type Kind string
+
+// The kinds of evidence.
+const (
+	KindConfig       Kind = "configuration"
+	KindCertificates Kind = "certificates"
+	KindMembers      Kind = "member-list"
+	KindTerminators  Kind = "terminator-list"
+	KindRouters      Kind = "edge-router-list"
+	KindEmptyList    Kind = "empty-list"
+	KindCollection   Kind = "collection"
+	KindSummary      Kind = "evidence-summary"
+	KindSecret       Kind = "secret" // a private key, an identity or an environment file; never parsed or copied
+)
+
+// MaxBytes returns the size limit for a file of this kind.
+func (k Kind) MaxBytes() int64 {
+	switch k {
+	case KindTerminators, KindRouters, KindSummary:
+		return 64 << 20
+	}
+	return 1 << 20
+}
+
+func lazyRegexp(pattern string) func() *regexp.Regexp {
+	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(pattern) })
+}
+
+var (
+	// │ ID    │ ADDRESS │ VOTER │ LEADER │ VERSION │ CONNECTED │
+	memberHeader = lazyRegexp(`(?i)^[│|] *ID *[│|] *ADDRESS *[│|] *VOTER *[│|]`)
+	// -----BEGIN EC PRIVATE KEY-----
+	pemHeader = lazyRegexp(`(?m)^[ \t]*-----BEGIN ([A-Z0-9 ]*(?:CERTIFICATE|PRIVATE KEY))-----`)
+	// The lines that openssl writes before a PEM block.
+	pemPreamble   = lazyRegexp(`^(?:-----BEGIN |Certificate:$|Bag Attributes|subject=|issuer=|CONNECTED\(|depth=)`)
+	configVersion = lazyRegexp(`(?m)^["']?v["']?: *["']?\d`)
+	configSection = lazyRegexp(`(?m)^(identity|ctrl):`)
+	yamlStart     = lazyRegexp(`^(?:---|["']?\w+["']?:(?:\s|$))`)
+	jsonFirstKey  = lazyRegexp(`^\{\s*"(\w+)"\s*:\s*("[^"]*"|\[\s*\]|\[|\{)`)
+	ansiColor     = lazyRegexp(`\x1b\[[0-9;]*m`)
+)
+
+// Detect returns the kind of a file, given its name and its first few kilobytes as UTF-8. It returns "" for
+// anything else, including a log that quotes evidence.
+func Detect(name string, head []byte) Kind {
+	ext := strings.ToLower(path.Ext(name))
+	head = bytes.TrimSpace(head)
+	first := leadingLines(head, 5)
+	switch {
+	case ext == ".env" || ext == ".key":
+		return KindSecret
+	case len(first) == 0:
+		return ""
+	case head[0] == '{':
+		return detectJSON(head)
+	case yamlStart().MatchString(first[0]) && isConfig(ext, head):
+		return KindConfig
+	case bytes.Contains(head, []byte("-----BEGIN ")) && (pemPreamble().MatchString(first[0]) || IsCertificateName(name)):
+		return detectPEM(head)
+	}
+	for _, line := range first {
+		if strings.Contains(line, "VOTER") && memberHeader().MatchString(ansiColor().ReplaceAllString(line, "")) {
+			return KindMembers
+		}
+	}
+	return ""
+}
+
+// IsCertificateName reports whether a file has an extension that is usual for PEM certificates.
+func IsCertificateName(name string) bool {
+	switch strings.ToLower(path.Ext(name)) {
+	case ".pem", ".crt", ".cert", ".cer", ".cas":
+		return true
+	}
+	return false
+}
+
+// leadingLines returns up to n trimmed lines that are neither blank nor comments.
+func leadingLines(text []byte, n int) []string {
+	var lines []string
+	for line := range bytes.Lines(text) {
+		if line = bytes.TrimSpace(line); len(line) > 0 && line[0] != '#' {
+			if lines = append(lines, string(line[:min(len(line), 200)])); len(lines) == n {
+				break
+			}
+		}
+	}
+	return lines
+}
+
+func isConfig(ext string, head []byte) bool {
+	sections := len(configSection().FindAll(head, 2))
+	if configVersion().Match(head) {
+		return sections > 0 || ext == ".yml" || ext == ".yaml"
+	}
+	return sections == 2
+}
+
+func detectPEM(head []byte) Kind {
+	var kind Kind
+	for _, block := range pemHeader().FindAllSubmatch(head, -1) {
+		if string(block[1]) == "CERTIFICATE" {
+			return KindCertificates
+		}
+		if bytes.HasSuffix(block[1], []byte("KEY")) {
+			kind = KindSecret
+		}
+	}
+	return kind
+}
+
+func detectJSON(head []byte) Kind {
+	first := jsonFirstKey().FindSubmatch(head[:min(len(head), 256)])
+	if first == nil {
+		return ""
+	}
+	has := func(text string) bool { return bytes.Contains(head, []byte(text)) }
+	switch key, value := string(first[1]), string(first[2]); {
+	case key == "schema" && value == `"`+CollectionSchema+`"`:
+		return KindCollection
+	case key == "schema" && value == `"`+summarySchema+`"`:
+		return KindSummary
+	case key == "ztAPI", key == "ztAPIs", key == "edgeIdentities", key == "id" && value == "{" && has("PRIVATE KEY"):
+		return KindSecret
+	case key == "data" && value[0] == '[', key == "meta" && has(`"data"`):
+		return detectList(head, key == "data" && value != "[")
+	}
+	return ""
+}
+
+// detectList recognizes the output of "ziti ... list -j" by the fields of its first row.
+func detectList(head []byte, empty bool) Kind {
+	has := func(text string) bool { return bytes.Contains(head, []byte(text)) }
+	switch {
+	case empty && has(`"pagination"`):
+		return KindEmptyList
+	case empty && len(bytes.Join(bytes.Fields(head), nil)) == len(`{"data":[]}`), has(`"voter"`),
+		has(`"address"`) && has(`"leader"`):
+		return KindMembers
+	case has(`"./terminators/`) && !has(`"./circuits/`), has(`"routerId"`) && has(`"serviceId"`) && has(`"binding"`):
+		return KindTerminators
+	case has(`"./edge-routers/`), has(`"isOnline"`):
+		return KindRouters
+	}
+	return ""
+}
+
+// HasPrivateKey reports whether text contains a PEM private key.
+func HasPrivateKey(text []byte) bool { return bytes.Contains(text, []byte("PRIVATE KEY-----")) }

@@ -1,0 +1,158 @@
+package evidence
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/tidwall/gjson"
+	"go.yaml.in/yaml/v3"
+)
+
+// removed replaces a secret.
+const removed = "REMOVED"
+
+// Scrub returns a copy of a file without its secrets. Lines of configurations and lists keep their numbers, so a
+// citation of the copy also applies to the original. A file that cannot be parsed cannot be scrubbed.
+func Scrub(kind Kind, data []byte) ([]byte, error) {
+	switch kind {
+	case KindConfig:
+		return scrubConfig(data)
+	case KindCertificates:
+		certificates, err := parseCertificates("", data)
+		return encodePEM(certificates), err
+	case KindTerminators, KindRouters:
+		return scrubList(data)
+	case KindSecret:
+		return nil, nil
+	}
+	return data, nil
+}
+
+var (
+	secretKey = lazyRegexp(`(?i)pass|pwd|secret|token|jwt|credential|authoriz|^auth$|header|cookie|pin$|dsn|` +
+		`connection_?string|^env`)
+	keySetting = lazyRegexp(`(?i)key$`)
+	keyPath    = lazyRegexp(`^[^=+]*\.\w{1,4}$`)
+	// A private key or a JWT under any key.
+	secretValue = lazyRegexp(`PRIVATE KEY|eyJ[\w-]{8,}\.|(?i:bearer |password=|secret=|token=)`)
+	// amqp://user:password@host/path?query
+	urlPattern = lazyRegexp(`(?s)^([a-zA-Z][\w+.-]*://)(?:.*@)?([^/?#]*).*$`)
+)
+
+// scrubConfig removes comments, which often hold old values, and every value that could be a secret.
+func scrubConfig(data []byte) ([]byte, error) {
+	root, err := parseYAML(data)
+	if err != nil {
+		return nil, err
+	}
+	scrubNode(root, "", false)
+	var encoded bytes.Buffer
+	encoder := yaml.NewEncoder(&encoded)
+	encoder.SetIndent(2)
+	if err := encoder.Encode(root); err != nil {
+		return nil, fmt.Errorf("encode YAML: %w", err)
+	}
+	copied, err := parseYAML(encoded.Bytes())
+	if err != nil {
+		return nil, err
+	}
+	original := map[int]int{}
+	mapLines(copied, root, original)
+	var out []byte
+	number, written := 0, 0
+	for line := range bytes.Lines(encoded.Bytes()) {
+		number++
+		for written++; written < original[number]; written++ {
+			out = append(out, '\n')
+		}
+		out = append(out, line...)
+	}
+	return out, nil
+}
+
+func scrubNode(n *yaml.Node, key string, secret bool) {
+	n.HeadComment, n.LineComment, n.FootComment = "", "", ""
+	secret = secret || secretKey().MatchString(key)
+	switch n.Kind {
+	case yaml.MappingNode:
+		for i := 0; i+1 < len(n.Content); i += 2 {
+			scrubNode(n.Content[i], "", false)
+			scrubNode(n.Content[i+1], n.Content[i].Value, secret)
+		}
+	case yaml.SequenceNode:
+		for _, item := range n.Content {
+			scrubNode(item, key, secret)
+		}
+	case yaml.AliasNode:
+		// The value is stored at its anchor, whose own key may look harmless.
+		if n.Alias.Kind == yaml.ScalarNode {
+			scrubNode(n.Alias, key, secret)
+		}
+	case yaml.ScalarNode:
+		if value := scrubValue(key, n.Value, secret); value != n.Value {
+			n.Value, n.Tag, n.Style = value, "!!str", 0
+		}
+	}
+}
+
+func scrubValue(key, value string, secret bool) string {
+	switch {
+	case value == "" || value == "true" || value == "false":
+		return value
+	case secret, keySetting().MatchString(key) && !(isFileName(value) && keyPath().MatchString(value)):
+		return removed
+	case strings.Contains(value, certificateBegin):
+		if certificates, err := parseCertificates("", []byte(value)); err == nil {
+			return "pem:" + string(encodePEM(certificates))
+		}
+		return removed
+	case secretValue().MatchString(value):
+		return removed
+	case !strings.HasPrefix(value, "file:") && !strings.HasPrefix(value, "spiffe:"):
+		// Credentials can be in the user information, the path or the query of a URL.
+		return urlPattern().ReplaceAllString(value, "$1$2")
+	}
+	return value
+}
+
+// mapLines records the original line of the first node on each line of a re-encoded copy.
+func mapLines(copied, original *yaml.Node, lines map[int]int) {
+	if _, ok := lines[copied.Line]; !ok {
+		lines[copied.Line] = original.Line
+	}
+	for i := range min(len(copied.Content), len(original.Content)) {
+		mapLines(copied.Content[i], original.Content[i], lines)
+	}
+}
+
+// listFields are the fields of terminators and edge routers that are known to hold no secret.
+var listFields = []string{
+	"_links", "id", "name", "createdAt", "updatedAt", "cost",
+	"serviceId", "service", "routerId", "router", "binding", "address", "identity", "precedence", "dynamicCost",
+	"hostname", "isOnline", "isVerified", "isTunnelerEnabled", "disabled", "noTraversal", "syncStatus",
+	"fingerprint", "unverifiedFingerprint", "roleAttributes", "supportedProtocols", "versionInfo",
+}
+
+// scrubList sets every other field to null, including enrollment tokens, tags and application data.
+func scrubList(data []byte) ([]byte, error) {
+	data, err := firstJSONValue(data)
+	if err != nil {
+		return nil, err
+	}
+	var out []byte
+	copied := 0
+	gjson.GetBytes(data, "data").ForEach(func(_, row gjson.Result) bool {
+		row.ForEach(func(key, value gjson.Result) bool {
+			if !slices.Contains(listFields, key.Str) {
+				out = append(append(out, data[copied:value.Index]...), "null"...)
+				out = append(out, strings.Repeat("\n", strings.Count(value.Raw, "\n"))...)
+				copied = value.Index + len(value.Raw)
+			}
+			return true
+		})
+		return true
+	})
+	return append(append(out, data[copied:]...), '\n'), nil
+}

@@ -1,0 +1,214 @@
+# Findings from certificate files. See members.yaml.
+version: 1
+
+diagnoses:
+  - id: controllers-share-id
+    title: Two controllers have certificates with the same ID
+    headline: "{f.node} and {f.other} have the same controller ID, {f.shared}"
+    kind: fault
+    severity: critical
+    summary: >-
+      The certificates of {f.other} ({f.other-address}) and {f.node} ({f.address}) both have the ID {f.shared}.
+    cause: >-
+      Raft identifies a member by this ID, so adding one of the two controllers removes the other from the cluster.
+      The certificates were probably copied from one host to the other.
+    remedy:
+      - do: "List the members to see which address currently holds the ID."
+        command: ziti agent cluster list
+        machine: the leader, as root
+      - do: >-
+          Issue new client and server certificates for the other controller, with a unique common name and a matching
+          SPIFFE ID.
+        command: zlog rules show recipe-controller-certificate
+        danger: Use the same root CA, or the other controllers will reject the certificates.
+      - do: "Reset that controller and add it to the cluster under its new ID."
+        command: zlog rules show recipe-fresh-data
+        danger: Do not remove the shared ID from the cluster; that would remove the working member.
+    confirm:
+      - command: 'sudo openssl x509 -noout -subject -in "${CERT:?the identity.cert path}"'
+        expect: the same common name on both controllers
+    rivals: [{cause: The two configurations belong to different networks, tell: their member lists have no address in common}]
+    references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
+    explains: [duplicate-controller-id, duplicate-controller-name, advertise-address-changed, removed-member-still-running, not-initialized]
+    when: [{confidence: certain, steps: [{see: "fact:controllers-share-id", as: f}]}]
+
+  - id: certificate-file-expired
+    title: A certificate has expired
+    headline: "{f.node}'s {f.role} certificate has expired"
+    kind: fault
+    severity: critical
+    summary: >-
+      The {f.role} certificate of {f.node} in {f.file} expired on {f.date}, before {f.when} ({f.time}).
+    cause: >-
+      Peers reject new TLS connections that depend on it. Established connections stay up, which can hide the problem
+      until a restart.
+    remedy:
+      - do: "Check that the file on the host has not been renewed since."
+        command: "sudo openssl x509 -noout -subject -dates -in {f.path|the path of the certificate}"
+        machine: "{f.node}"
+      - do: "Reissue the certificate and replace {f.file}."
+        command: zlog rules show recipe-controller-certificate
+        danger: Keep the same root CA, SANs and SPIFFE ID, or peers will reject the new certificate.
+        if: {not-text: [kind=router]}
+      - do: "Re-enroll the router to get new certificates."
+        command: zlog rules show recipe-enrol-router
+        danger: Re-enrolling invalidates the current certificates, and the router is offline until it completes.
+        if: {not-text: [kind=controller]}
+      - do: "Restart {f.node} to load the new certificate."
+        danger: Restart one controller at a time, to preserve quorum.
+    confirm:
+      - command: "sudo openssl x509 -noout -dates -in {f.path|the path of the certificate}"
+        expect: notAfter is in the past
+    rivals: [{cause: The file is an old copy, tell: the file on the host has a later notAfter}]
+    references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
+    explains: [certificate-expired, router-certificate-expired, start-certificate-not-valid, certificate-refused-by-many, join-unreachable, voter-not-connected, member-list-has-no-leader, terminators-on-offline-routers]
+    shows: [cert-bad-remote, cert-remote-expired, cert-expired, peer-cert-expired]
+    when:
+      - confidence: certain
+        steps: [{see: "fact:certificate-file-expired", as: f, where: {role: "!CA"}}]
+      - confidence: certain
+        headline: "A CA certificate in {f.node}'s chain has expired"
+        summary: >-
+          The CA certificate "{f.subject}" in {f.file} expired on {f.date}, before {f.when} ({f.time}). {f.node}'s
+          chain depends on this intermediate or root.
+        steps: [{see: "fact:certificate-file-expired", as: f, where: {role: CA}}]
+
+  - id: certificate-file-not-yet-valid
+    title: A certificate is not yet valid
+    headline: "{f.node}'s {f.role} certificate is not yet valid"
+    kind: fault
+    severity: error
+    summary: >-
+      The {f.role} certificate of {f.node} in {f.file} is not valid before {f.date}, which is after {f.when}
+      ({f.time}).
+    cause: >-
+      Peers reject it until then. If the certificate was issued after the logs were written, they do not show its
+      effect.
+    remedy:
+      - do: "Check the clock on {f.node} and on the host that issued the certificate."
+        command: timedatectl
+        machine: both hosts
+      - do: "If the issuing host's clock was ahead, correct it and reissue the certificate."
+        command: zlog rules show recipe-controller-certificate
+        danger: Keep the same root CA, SANs and SPIFFE ID, or peers will reject the new certificate.
+    confirm:
+      - command: "sudo openssl x509 -noout -dates -in {f.path|the path of the certificate}"
+        expect: notBefore is in the future
+    rivals: [{cause: The certificate was replaced after the logs ended, tell: notBefore is now in the past}]
+    references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
+    explains: [certificate-not-yet-valid, start-certificate-not-valid, certificate-refused-by-many, join-unreachable, voter-not-connected]
+    shows: [cert-bad-remote]
+    when: [{confidence: certain, steps: [{see: "fact:certificate-file-not-yet-valid", as: f}]}]
+
+  - id: certificate-file-spiffe-id-invalid
+    title: A controller's certificate has no valid SPIFFE ID
+    kind: fault
+    severity: critical
+    summary: "The {f.role} certificate in {f.file} has no SPIFFE ID among its URI SANs, so it does not identify {f.node}."
+    cause: >-
+      A clustered controller needs spiffe://DOMAIN/controller/ID in both its client and server certificates, where ID
+      is the common name of identity.cert. Otherwise it fails at startup or its peers reject it.
+    remedy:
+      - do: "Reissue the {f.role} certificate with --spiffe-id controller/{f.id|ID} and replace {f.file}."
+        command: zlog rules show recipe-controller-certificate
+        danger: Keep the same root CA and SANs. An existing member must also keep the ID that the member list shows.
+    confirm:
+      - command: 'sudo openssl x509 -noout -subject -ext subjectAltName -in "${CERT:?the path of the certificate}"'
+        expect: no URI of the form spiffe://DOMAIN/controller/ID that matches the common name
+    rivals: [{cause: The file is an old copy, tell: the file on the host has the SPIFFE ID}]
+    references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
+    explains: [certificate-no-spiffe-id, certificate-id-mismatch, controller-panic, restart-loop, join-unreachable, voter-not-connected]
+    shows: [no-spiffe-peer, no-spiffe-self, spiffe-bad-path, spiffe-subject-mismatch]
+    when:
+      - confidence: certain
+        headline: "{f.node}'s {f.role} certificate is missing its SPIFFE ID"
+        steps: [{see: "fact:certificate-file-spiffe-id-invalid", as: f, where: {problem: missing}}]
+      - confidence: certain
+        headline: "{f.node}'s {f.role} certificate has a malformed SPIFFE ID"
+        summary: "The {f.role} certificate of {f.node} in {f.file} has {f.spiffe}, which is not a single controller SPIFFE ID."
+        steps: [{see: "fact:certificate-file-spiffe-id-invalid", as: f, where: {problem: malformed}}]
+      - confidence: certain
+        headline: "{f.node}'s SPIFFE ID does not match its common name"
+        summary: >-
+          The {f.role} certificate of {f.node} in {f.file} has the SPIFFE ID {f.spiffe}, which does not match the common
+          name of its identity.cert, {f.id}.
+        steps: [{see: "fact:certificate-file-spiffe-id-invalid", as: f, where: {problem: mismatch}}]
+
+  - id: certificate-chain-untrusted
+    title: A certificate chain does not lead to a trusted CA
+    headline: "{f.node}'s {f.role} certificate is not trusted by {f.verifiers}"
+    kind: fault
+    severity: critical
+    summary: >-
+      The chain of {f.node} in {f.file} is not signed by any CA in the identity.ca bundle of {f.verifiers}.
+    cause: >-
+      TLS connections between them fail. Either the certificate was issued under a different root CA, or the file is
+      missing an intermediate certificate.
+    remedy:
+      - do: "Set CERT to a copy of {f.file} and CA to the identity.ca path, and check which issuer is missing."
+        command: 'openssl verify -partial_chain -CAfile "${CA:?}" -untrusted "${CERT:?}" "$CERT"'
+        machine: "{f.verifier}"
+      - do: "If it is an intermediate CA, append that certificate to {f.file} and restart {f.node}."
+      - do: "If it is a different root, reissue the certificates under the network's root CA."
+        command: zlog rules show recipe-controller-certificate
+        danger: Do not replace the root CA of a working network. Every router and identity would have to re-enroll.
+    confirm:
+      - command: 'openssl verify -partial_chain -CAfile "${CA:?the CA bundle}" -untrusted "${CERT:?the chain file}" "$CERT"'
+        expect: unable to get local issuer certificate
+    rivals: [{cause: The two nodes belong to different networks, tell: they are not meant to connect}]
+    references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
+    explains: [certificate-wrong-ca, start-certificate-not-valid, certificate-refused-by-many, join-unreachable, not-initialized, voter-not-connected, trust-domains-differ]
+    shows: [cert-bad-remote, cert-unknown-authority, peer-cert-unknown-authority]
+    when:
+      - confidence: certain
+        steps: [{see: "fact:certificate-chain-untrusted", as: f, where: {domain: ""}}]
+      - confidence: certain
+        summary: >-
+          The chain of {f.node} in {f.file} is not signed by any CA in the identity.ca bundle of {f.verifiers}. The
+          trust domains also differ ({f.domain} and {f.other-domain}), which suggests a separately created PKI.
+        steps: [{see: "fact:certificate-chain-untrusted", as: f, where: {domain: "!"}}]
+
+  - id: advertised-host-not-in-sans
+    title: An advertised hostname is not in the server certificate's SANs
+    headline: "{f.node} advertises {f.host}, which is not in its certificate's SANs"
+    kind: fault
+    severity: error
+    summary: "{f.node} advertises {f.host}, but the SANs of its server certificate in {f.file} cover {f.sans|no hosts}."
+    cause: >-
+      Peers and clients that dial the advertised address reject the certificate. In 1.4.0 and later, the {f.kind} also
+      refuses to start.
+    remedy:
+      - do: "If the advertised address is a mistake, change it in {f.config} to a name that the certificate covers."
+        machine: "{f.node}"
+      - do: "Otherwise, reissue the server certificate with {f.host} added to its SANs."
+        command: zlog rules show recipe-controller-certificate
+        danger: Keep the existing SANs, or nodes and clients that still use them will be unable to connect.
+        if: {not-text: [kind=router]}
+      - do: "Otherwise, add {f.host} under edge.csr.sans and re-enroll the router."
+        command: zlog rules show recipe-enrol-router
+        danger: Re-enrolling invalidates the current certificates, and the router is offline until it completes.
+        if: {not-text: [kind=controller]}
+      - do: "Restart {f.node} to apply the change."
+        danger: Its existing connections will be dropped.
+    confirm:
+      - command: "sudo openssl x509 -noout -ext subjectAltName -in {f.path|the identity.server_cert path}"
+        expect: "{f.host} is not listed"
+    rivals: [{cause: A proxy terminates TLS for this name, tell: the name resolves to a proxy with its own certificate}]
+    references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
+    explains: [certificate-hostname-mismatch, start-certificate-not-valid, certificate-refused-by-many, join-unreachable, restart-loop, voter-not-connected]
+    shows: [cert-bad-remote, cert-name-mismatch, peer-cert-wrong-name, web-address-not-in-certificate, router-address-not-in-certificate]
+    when: [{confidence: certain, steps: [{see: "fact:advertised-host-not-in-sans", as: f}]}]
+
+  - id: trust-domains-differ
+    title: Controllers are in different trust domains
+    kind: fault
+    severity: info
+    summary: "{f.node} is in the trust domain {f.domain}, and {f.other} is in {f.other-domain}."
+    cause: OpenZiti's documentation asks for one trust domain per cluster, but controllers do not enforce it.
+    remedy: [{do: Use one trust domain the next time you issue controller certificates.}]
+    confirm:
+      - command: 'sudo openssl x509 -noout -ext subjectAltName -in "${CERT:?the identity.server_cert path}"'
+        expect: different domains after spiffe:// on the two controllers
+    rivals: [{cause: A migration to a new trust domain is in progress, tell: additionalTrustDomains is set}]
+    references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
+    when: [{confidence: certain, steps: [{see: "fact:trust-domains-differ", as: f}]}]

@@ -1,0 +1,138 @@
+# Findings from controller configurations. See members.yaml.
+version: 1
+
+diagnoses:
+  - id: joining-controller-bootstraps-itself
+    title: The joining controller is configured to bootstrap its own cluster
+    kind: fault
+    severity: critical
+    summary: >-
+      {f.config} sets db in addition to {f.section}. Whenever {f.node} starts with an empty data directory, it
+      bootstraps a separate cluster from that database.
+    cause: >-
+      A controller that has its own cluster cannot join {f.other|another one} safely, and emptying its data directory
+      does not help until the setting is changed.
+    remedy:
+      - do: "Remove the db setting from {f.config}."
+        machine: "{f.node}"
+        if: {text: [setting=db]}
+      - do: "Set raft.minClusterSize to 2 or more in {f.config}."
+        machine: "{f.node}"
+        if: {text: [setting=minClusterSize]}
+      - do: "If it has already bootstrapped, back up its database."
+        command: ziti agent controller snapshot-db
+        machine: "{f.node}, as root"
+      - do: "Reset the data directory of the controller that is to join, then add it from the leader."
+        command: zlog rules show recipe-rejoin-node
+        danger: >-
+          Anything that exists only on that controller will be lost. Do not initialize it after the reset; that would
+          bootstrap a second cluster again.
+    prevention: Run zlog preflight on the configurations before adding a controller.
+    confirm: [{command: ziti agent cluster list, expect: "on {f.node}, it is the only voter and the leader"}]
+    rivals: [{cause: The controller was also initialized manually, tell: its shell history has an init command}]
+    references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
+    explains: [cluster-id-mismatch, two-bootstrapped-clusters-joined, clusters-never-joined, member-lists-show-separate-clusters]
+    when:
+      - confidence: certain
+        headline: "{f.node} bootstraps its own cluster because its configuration sets db"
+        steps: [{see: "fact:joining-controller-bootstraps-itself", as: f, where: {setting: db}}]
+      - confidence: certain
+        headline: "{f.node} bootstraps its own cluster because minClusterSize is {f.size}"
+        summary: >-
+          {f.config} sets raft.minClusterSize to {f.size}. With a value below 2, {f.node} bootstraps a separate cluster
+          whenever it starts with an empty data directory.
+        steps: [{see: "fact:joining-controller-bootstraps-itself", as: f, where: {size: "!"}}]
+      - confidence: certain
+        headline: "{f.node} bootstraps its own cluster because minClusterSize is not set"
+        summary: >-
+          {f.config} does not set raft.minClusterSize. Without it, {f.node} bootstraps a separate cluster whenever it
+          starts with an empty data directory.
+        steps: [{see: "fact:joining-controller-bootstraps-itself", as: f, where: {setting: minClusterSize, size: ""}}]
+
+  - id: cluster-section-ignored
+    title: The controller ignores its cluster configuration because the section has the wrong name
+    kind: fault
+    severity: critical
+    summary: >-
+      {f.config} has a {f.section} section, but OpenZiti {f.version} reads only {f.expected}. With neither that section
+      nor a db setting, {f.node} cannot start.
+    cause: The raft section was renamed to cluster in 1.4.0. The other name is ignored without a warning.
+    remedy:
+      - do: "Rename the {f.section} section to {f.expected} in {f.config}."
+        machine: "{f.node}"
+        danger: >-
+          Changes made while the controller ran standalone exist only in the db file. If the data directory is empty
+          and db is set, the controller bootstraps its own cluster; remove db first if it is to join an existing one.
+      - do: Restart the controller.
+        command: sudo systemctl restart ziti-controller
+        machine: "{f.node}"
+        danger: Its routers and clients must reconnect.
+        takes: stop
+        member: "{f.node}"
+    confirm: [{command: ziti agent cluster list, expect: an error instead of a member list}]
+    rivals: [{cause: The controller uses a different configuration file, tell: "`systemctl cat ziti-controller` names it"}]
+    references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
+    explains: [config-wrong-section, restart-loop, voter-not-connected]
+    shows: [no-db-section, cli-not-clustered]
+    when:
+      - confidence: certain
+        headline: "{f.node} cannot start: {f.version} ignores the {f.section} section"
+        steps: [{see: "fact:cluster-section-ignored", as: f, where: {db: ""}}]
+      - confidence: certain
+        headline: "{f.node} runs standalone: {f.version} ignores the {f.section} section"
+        summary: >-
+          {f.config} has a {f.section} section, but OpenZiti {f.version} reads only {f.expected}. Because db is set,
+          {f.node} runs standalone on that database and is not part of the cluster.
+        steps: [{see: "fact:cluster-section-ignored", as: f, where: {db: "!"}}]
+
+  - id: cluster-setting-missing
+    title: A setting that clustered controllers require is missing
+    headline: "{f.node}'s configuration is missing {f.settings}"
+    kind: fault
+    severity: critical
+    summary: "{f.config} has a {f.section} section but does not set {f.missing}, so {f.node} cannot start."
+    cause: A clustered controller needs a directory for its Raft data and an address at which its peers can reach it.
+    remedy:
+      - do: "Set {f.settings} in {f.config}."
+        machine: "{f.node}"
+        danger: >-
+          If the controller has been a member before, use its previous data directory and address, or the cluster will
+          not recognize it.
+      - do: Start the controller.
+        command: sudo systemctl start ziti-controller
+        machine: "{f.node}"
+    confirm: [{command: systemctl status ziti-controller, expect: the service exits at startup}]
+    rivals: [{cause: The file is an excerpt, tell: the file on the host has the setting}]
+    references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
+    explains: [config-wrong-section, config-missing-advertise-address, config-malformed, controller-panic, restart-loop, voter-not-connected]
+    shows: [no-datadir, no-advertise-config]
+    when: [{confidence: certain, steps: [{see: "fact:cluster-setting-missing", as: f}]}]
+
+  - id: edge-api-address-not-bound
+    title: edge.api.address does not match any edge-client bind point
+    headline: "{f.node} cannot start: edge.api.address matches no edge-client bind point"
+    kind: fault
+    severity: critical
+    summary: >-
+      {f.config} sets edge.api.address to {f.address}, but the web listeners that serve edge-client have the address
+      {f.bound}.
+    cause: The controller requires an exact match of host and port, and exits at startup without one.
+    remedy:
+      - do: >-
+          Set edge.api.address and the address of an edge-client bind point under web to the same value: the host and
+          port that clients use.
+        machine: "{f.node}"
+      - do: Start the controller.
+        command: sudo systemctl start ziti-controller
+        machine: "{f.node}"
+    confirm: [{command: systemctl status ziti-controller, expect: the service exits at startup}]
+    rivals: [{cause: The controller uses a different configuration file, tell: "`systemctl cat ziti-controller` names it"}]
+    references: ["https://netfoundry.io/docs/openziti/reference/configuration/controller"]
+    explains: [config-malformed, controller-panic, restart-loop, voter-not-connected]
+    shows: [edge-address-not-found]
+    when:
+      - confidence: certain
+        steps: [{see: "fact:edge-api-address-not-bound", as: f, where: {bound: "!"}}]
+      - confidence: certain
+        summary: "{f.config} sets edge.api.address to {f.address}, but no web bind point serves the edge-client API."
+        steps: [{see: "fact:edge-api-address-not-bound", as: f, where: {bound: ""}}]

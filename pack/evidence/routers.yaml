@@ -1,0 +1,57 @@
+# Findings from terminator and edge router lists. See members.yaml.
+version: 1
+
+diagnoses:
+  - id: router-fingerprint-differs
+    title: A router's client certificate does not match its enrolled fingerprint
+    headline: "Router {f.router}'s certificate does not match its enrolled fingerprint"
+    kind: fault
+    severity: error
+    summary: >-
+      The client certificate in {f.file} has the ID of router {f.router}, but its fingerprint differs from the one that
+      the controller has on record.
+    cause: >-
+      The controller closes the router's control channel, so the router stays offline. This happens when the router's
+      files or the controller's database are restored from before a renewal or re-enrollment.
+    remedy:
+      - do: "If another host holds a newer certificate and key for this router, use those files."
+      - do: "Otherwise, re-enroll {f.router}."
+        command: zlog rules show recipe-enrol-router
+        danger: Re-enrolling invalidates the enrolled certificate, and locks out any host that is using it.
+    confirm:
+      - command: 'sudo openssl x509 -noout -fingerprint -sha1 -in "${CERT:?the identity.cert path}"'
+        expect: a different fingerprint from the one in the edge router list
+    rivals: [{cause: The router renewed its certificate after one of the files was saved, tell: the router is online}]
+    references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/enrollment"]
+    explains: [router-unknown, router-connection-unsteady, terminators-on-offline-routers]
+    shows: [router-fp-mismatch]
+    when: [{confidence: certain, steps: [{see: "fact:router-fingerprint-differs", as: f}]}]
+
+  - id: terminators-on-offline-routers
+    title: A service has terminators only on offline routers
+    headline: "No online terminators for {f.services}"
+    kind: fault
+    severity: error
+    summary: "Every terminator of {f.services} is on {f.routers}, which is offline."
+    cause: Dials fail until one of the terminating routers reconnects to the controller.
+    remedy:
+      - do: "Check that the router is running."
+        command: systemctl status ziti-router
+        machine: "{f.routers}"
+      - do: "If it is running, check its log for control channel errors."
+        command: sudo journalctl -u ziti-router -n 200
+        machine: "{f.routers}"
+      - do: "Confirm that the router is online again."
+        command: ziti edge list edge-routers
+        machine: a host with the ziti CLI
+    prevention: Host each service through at least two routers.
+    confirm: [{command: ziti edge list edge-routers, expect: "ONLINE is false for {f.routers}"}]
+    rivals: [{cause: The router is connected only to other controllers, tell: a list from another controller shows it as online}]
+    references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
+    explains: [dial-egress-offline, dial-nobody-hosts]
+    when:
+      - confidence: certain
+        steps: [{see: "fact:terminators-on-offline-routers", as: f, where: {router-count: "1"}}]
+      - confidence: certain
+        summary: "Every terminator of {f.services} is on one of the offline routers {f.routers}."
+        steps: [{see: "fact:terminators-on-offline-routers", as: f, where: {router-count: ">1"}}]

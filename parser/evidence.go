@@ -1,0 +1,65 @@
+package parser
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+
+	"zlog/internal/evidence"
+)
+
+// EvidenceFile is an input that is not a log, such as a configuration or a certificate.
+type EvidenceFile struct {
+	Name string
+	Kind evidence.Kind
+	Data []byte // UTF-8; nil for a secret, which is not read
+	Err  error  // set if the file could not be read or is too large
+}
+
+// evidenceKind returns the kind of evidence that a file holds, or "" for a log.
+func evidenceKind(name string, head []byte) evidence.Kind {
+	head = UTF8(head)
+	kind := evidence.Detect(name, head)
+	if (kind == evidence.KindMembers || kind == evidence.KindConfig) && head[0] != '{' && hasRecord(head) {
+		return "" // a terminal session that also has log lines
+	}
+	return kind
+}
+
+// evidence reads an evidence file. Read passes it to Options.Evidence; Raw returns its lines without secrets.
+func (w *walk) evidence(name string, kind evidence.Kind, r io.Reader) {
+	if w.opt.Evidence == nil && w.tap == nil {
+		return
+	}
+	file := EvidenceFile{Name: name, Kind: kind}
+	if kind != evidence.KindSecret {
+		data, err := io.ReadAll(io.LimitReader(r, kind.MaxBytes()+1))
+		switch {
+		case err != nil:
+			file.Err = fmt.Errorf("read %s: %w", name, err)
+		case int64(len(data)) > kind.MaxBytes():
+			file.Err = fmt.Errorf("%s: larger than %d MiB, the limit for this type of file (%s); provide a smaller file",
+				name, kind.MaxBytes()>>20, kind)
+		default:
+			file.Data = UTF8(data)
+		}
+	}
+	if w.opt.Evidence != nil {
+		w.opt.Evidence(file)
+	}
+	if w.tap == nil || kind == evidence.KindSecret || kind == evidence.KindCertificates || kind == evidence.KindCollection {
+		return
+	}
+	if file.Err != nil {
+		w.fail(name, file.Err)
+		return
+	}
+	scrubbed, err := evidence.Scrub(kind, file.Data)
+	if err != nil {
+		w.fail(name, fmt.Errorf("%s: %w", name, err))
+		return
+	}
+	w.inEvidence = true
+	w.lines(name, bytes.NewReader(scrubbed), nil)
+	w.inEvidence = false
+}
