@@ -150,6 +150,14 @@ func (l *Location) certificates() []*Certificate {
 	return l.Certificates
 }
 
+// absolutePath returns the location's path if a command can use it from any directory, and otherwise "".
+func (l *Location) absolutePath() string {
+	if !strings.HasPrefix(l.Value, "/") || l.variable() {
+		return ""
+	}
+	return l.Value
+}
+
 // leaf returns the end-entity certificate, or nil if the file was not provided.
 func (l *Location) leaf() *Certificate { return leafOf(l.certificates()) }
 

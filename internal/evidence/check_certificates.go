@@ -51,7 +51,7 @@ func (r *Report) checkCertificates(n *Node) {
 			if leaf := chain.leaf(); !checked[leaf.Fingerprint] {
 				checked[leaf.Fingerprint] = true
 				o := n.outcome(Expired)
-				o.set("path", chain.Value)
+				o.set("path", chain.absolutePath())
 				r.checkDates(o, chain)
 			}
 		}
@@ -179,10 +179,10 @@ func (r *Report) checkSANs(n *Node, id *Identity) {
 	if !known {
 		return
 	}
-	o.Cited = append(o.Cited, citeCertificate(leaf, n.Name, "SANs="+strings.Join(leaf.Hosts, ",")))
+	o.Cited = append(o.Cited, citeCertificate(leaf, n.Name, "SANs="+strings.Join(leaf.Hosts, ", ")))
 	if len(uncovered) > 0 {
 		o.Mentions = append(o.Mentions, uncovered...)
-		o.fail("host", textutil.And(uncovered), "file", leaf.file(), "sans", textutil.And(leaf.Hosts), "path", id.Server.Value)
+		o.fail("host", textutil.And(uncovered), "file", leaf.file(), "sans", textutil.And(leaf.Hosts), "path", id.Server.absolutePath())
 	}
 	r.add(o)
 }

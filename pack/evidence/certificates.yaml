@@ -43,9 +43,6 @@ diagnoses:
       Peers reject new TLS connections that depend on it. Established connections stay up, which can hide the problem
       until a restart.
     remedy:
-      - do: "Check that the file on the host has not been renewed since."
-        command: "sudo openssl x509 -noout -subject -dates -in {f.path|the path of the certificate}"
-        machine: "{f.node}"
       - do: "Reissue the certificate and replace {f.file}."
         command: zlog rules show recipe-controller-certificate
         danger: Keep the same root CA, SANs and SPIFFE ID, or peers will reject the new certificate.

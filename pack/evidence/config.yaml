@@ -19,7 +19,7 @@ diagnoses:
       - do: "Set raft.minClusterSize to 2 or more in {f.config}."
         machine: "{f.node}"
         if: {text: [setting=minClusterSize]}
-      - do: "If it has already bootstrapped, back up its database."
+      - do: "Back up the database."
         command: ziti agent controller snapshot-db
         machine: "{f.node}, as root"
       - do: "Reset the data directory of the controller that is to join, then add it from the leader."

@@ -10,13 +10,13 @@ diagnoses:
     kind: fault
     severity: critical
     summary: >-
-      The member lists disagree: {f.leader} is the leader of a cluster of {f.voters}, and {f.other} is the leader of
-      a cluster of {f.other-voters}.
+      The member lists disagree: {f.leader} is the leader of one cluster (voters: {f.voters}), and {f.other} is the
+      leader of another (voters: {f.other-voters}).
     cause: >-
       Each side bootstrapped its own Raft cluster and has its own database. Raft cannot merge them, so a change made
       on one side never reaches the other.
     remedy:
-      - do: "Back up the database on both leaders."
+      - do: "Back up the database."
         command: ziti agent controller snapshot-db
         machine: "{f.leader} and {f.other}, as root"
       - do: "Choose which cluster's data to keep. Log in to each leader and compare the identities."

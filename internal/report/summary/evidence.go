@@ -22,6 +22,7 @@ const (
 	maxEvidence   = 5
 	minWeight     = 2                // lighter rows are shown only if there are hardly any others
 	silentWeight  = 3                // of an event without a line
+	fileWeight    = 5                // of a line from a configuration, certificate or list
 	incidentSlack = 10 * time.Minute // how far outside an occurrence a line may be and still belong to it
 )
 
@@ -49,6 +50,10 @@ func mergeRepeats(r *diagnosis.Result, d *diagnosis.Diagnosis) []Line {
 	for i := range d.Evidence {
 		e := &d.Evidence[i]
 		if !inOccurrence(d, e.Time) {
+			continue
+		}
+		if strings.HasPrefix(e.Signature, "evidence:") { // a setting, certificate or row, which decides the finding
+			rows = append(rows, Line{Evidence: *e, Tells: fileWeight})
 			continue
 		}
 		k := key{signature: e.Signature, node: e.Node}
