@@ -68,7 +68,8 @@ func TestWhatIsExpectedIsLearned(t *testing.T) {
 
 // asClasses leaves out the numbers of stand-ins, which follow the order in which names are met.
 func asClasses(s string) string {
-	for class := range tokenWord {
+	for _, c := range append([]Class{"net"}, builtinClasses...) {
+		class := string(c)
 		parts := strings.Split(s, class+"-")
 		for i := range parts[1:] {
 			parts[i+1] = strings.TrimLeft(parts[i+1], "0123456789")

@@ -288,10 +288,12 @@ func (r *Redactor) address(dst []byte, v string, certain bool) ([]byte, bool) {
 	return append(append(dst, host...), tail...), true
 }
 
-// path adds a path: folders and files that every installation has stay, and the endings of files.
+// path appends a redacted path. File extensions, and names that every installation has, are kept.
 func (r *Redactor) path(dst []byte, v string) []byte {
 	if r.mode >= Strict && strings.ContainsAny(v, `/\`) {
-		return append(dst, r.strict(v)...)
+		if out := r.strict(v); out != v {
+			return append(dst, out...)
+		}
 	}
 	for i := 0; i < len(v); {
 		end := i

@@ -79,8 +79,24 @@ func secretKey(f string) Class {
 	return Secret
 }
 
-// classOf gives the class that a data key's values have, "" for none.
+// keyAtLevel identifies a cached result of classOf.
+type keyAtLevel struct {
+	key  string
+	mode Mode
+}
+
+// classOf returns the class of a data key's values, or "" if the key does not imply one.
 func (r *Redactor) classOf(key string) Class {
+	c, ok := r.keyClasses[keyAtLevel{key, r.mode}]
+	if !ok {
+		if c = r.classifyKey(key); len(r.keyClasses) < mostFields {
+			r.keyClasses[keyAtLevel{strings.Clone(key), r.mode}] = c
+		}
+	}
+	return c
+}
+
+func (r *Redactor) classifyKey(key string) Class {
 	f := fold(key)
 	if c, ok := r.keys[f]; ok {
 		if (c == Pod || c == Namespace) && r.mode < Strict {

@@ -126,13 +126,13 @@ func escaped(s string, i int) bool {
 	return i >= 2 && s[i-2] == '\\' && strings.IndexByte("nrt", s[i-1]) >= 0 || i >= 6 && s[i-6] == '\\' && s[i-5] == 'u'
 }
 
-// inToken: s[i:end] is the word of a token such as secret-4.
+// inToken reports whether s[i:end] is the class in an alias such as secret-4.
 func inToken(s string, i, end int) bool {
-	return end+1 < len(s) && s[end] == '-' && s[end+1] >= '0' && s[end+1] <= '9' && tokenWord[s[i:end]]
+	if end+1 >= len(s) || s[end] != '-' || s[end+1] < '0' || s[end+1] > '9' {
+		return false
+	}
+	return s[i:end] == "net" || slices.Contains(builtinClasses, Class(s[i:end]))
 }
-
-var tokenWord = map[string]bool{"secret": true, "ip": true, "net": true, "host": true, "email": true, "user": true, "identity": true,
-	"service": true, "router": true, "name": true, "id": true, "fingerprint": true, "path": true, "node": true, "pod": true, "namespace": true, "word": true, "phone": true, "device": true}
 
 func lower(c byte) byte {
 	if c >= 'A' && c <= 'Z' {

@@ -14,6 +14,7 @@ func (r *Redactor) whole(dst []byte, s string) []byte {
 	if r.mode < Standard || len(s) < 3 {
 		return append(dst, r.settled(s, 0)...)
 	}
+	s = r.withoutSecrets(s)
 	at, h := recordAt(s)
 	if h.Tag != "" { // any program's
 		dst, s = append(dst, r.settled(s[:at+h.End], 0)...), s[at+h.End:]

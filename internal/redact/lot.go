@@ -146,6 +146,7 @@ func (r *Redactor) newLane(learn bool) *Redactor {
 	x := *r
 	x.fields, x.fronts, x.left, x.seen = map[string]*key{}, map[string]string{}, map[string]int{}, memory{}
 	x.marks, x.members, x.out, x.counted, x.lot, x.sent, x.lanes, x.studied = nil, nil, nil, nil, nil, nil, nil, nil
+	x.seenSecrets, x.keyClasses = memory{}, map[keyAtLevel]Class{}
 	x.room = mostRemembered / lanes
 	x.known.low = nil
 	x.lane = lane{side: learn}

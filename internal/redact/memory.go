@@ -27,6 +27,7 @@ const (
 // forget drops what was made of texts: it may be another thing from now on.
 func (r *Redactor) forget() {
 	clear(r.seen)
+	clear(r.seenSecrets)
 	clear(r.fronts)
 	r.age++
 	r.room = mostRemembered

@@ -60,7 +60,15 @@ const (
 	Word        Class = "word"      // that zlog does not know: it may be a name
 	Phone       Class = "phone"
 	Device      Class = "device" // by its hardware address
+	Controller  Class = "controller"
+	Tunneler    Class = "tunneler"
+	Client      Class = "client"
 )
+
+var builtinClasses = []Class{
+	Secret, IP, Host, Email, User, Identity, Service, Router, Name, ID, Fingerprint, Path, Node, Pod, Namespace, Word,
+	Phone, Device, Controller, Tunneler, Client,
+}
 
 // from is the mode from which on a class is taken out.
 func (c Class) from() Mode {

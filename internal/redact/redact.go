@@ -44,13 +44,22 @@ type Redactor struct {
 	sent    *lot     // lines that the lanes have
 	lanes   []*Redactor
 	lane    // if it is one
+
+	secretsPass bool                 // withoutSecrets has lowered mode temporarily
+	seenSecrets memory               // the counterpart of seen for withoutSecrets
+	keyClasses  map[keyAtLevel]Class // cache of classOf
 }
 
-// New makes a redactor with the built-in configuration and those given.
+// New returns a Redactor that uses the built-in configuration, extended by configs.
 func New(mode Mode, configs ...*Config) (*Redactor, error) {
-	r := &Redactor{lot: &lot{}, sent: &lot{}, mode: mode, book: newBook(), keys: map[string]Class{}, classes: map[Class]bool{}, hosts: map[string]bool{}, keep: map[string]bool{},
-		common: map[string]bool{}, own: map[string]bool{}, fields: map[string]*key{}, fronts: map[string]string{}, left: map[string]int{}, seen: memory{}, room: mostRemembered}
-	for _, c := range []Class{Secret, IP, Host, Email, User, Identity, Service, Router, Name, ID, Fingerprint, Path, Node, Pod, Namespace, Word, Phone, Device} {
+	r := &Redactor{
+		lot: &lot{}, sent: &lot{}, mode: mode, book: newBook(), room: mostRemembered,
+		keys: map[string]Class{}, keyClasses: map[keyAtLevel]Class{}, classes: map[Class]bool{},
+		hosts: map[string]bool{}, keep: map[string]bool{}, common: map[string]bool{}, own: map[string]bool{},
+		fields: map[string]*key{}, fronts: map[string]string{}, left: map[string]int{},
+		seen: memory{}, seenSecrets: memory{},
+	}
+	for _, c := range builtinClasses {
 		r.classes[c] = true
 	}
 	base, err := base()
@@ -103,7 +112,7 @@ func (r *Redactor) Mode() Mode { return r.mode }
 // Keep names values that stay unless the mode is strict: the nodes' short names. What is seen to be a secret, or a host
 // with dots, does not stay for that.
 func (r *Redactor) Keep(names ...string) {
-	if r.mode >= Strict {
+	if r.mode >= Strict || r.secretsPass {
 		return
 	}
 	for _, n := range names {

@@ -1,11 +1,14 @@
 package redact
 
 import (
+	"fmt"
 	"path"
+	"reflect"
 	"slices"
 	"strings"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
 )
 
 // ending is what logs' names end in: ctrl1.log, ctrl1.log.2.gz, ctrl1.json-20261122.zst. All else may be a host's.
@@ -36,104 +39,217 @@ func Stem(name string) string {
 	return stem
 }
 
-// Result redacts all that a result says. Titles, ids and what rules wrote by themselves are touched only where they
-// repeat a value of the logs.
+// AssignRoles makes the aliases of nodes follow their roles, as in router-1 and client-1. Call it before learning. A
+// name that already has an alias from an earlier map keeps it.
+func (r *Redactor) AssignRoles(nodes []diagnosis.Node) {
+	for _, n := range nodes {
+		class, ok := roleClasses[n.Kind]
+		switch {
+		case r.isToken(n.Name): // a real name that looks like an alias stays, so no other value may get it
+			c := Class(n.Name[:strings.LastIndexByte(n.Name, '-')])
+			r.book.next[c] = max(r.book.next[c], number(n.Name))
+		case ok && shortName(n.Name) && hostShape(n.Name) && !r.stays(class, n.Name) && !r.isCommon(n.Name):
+			r.book.entry(class, n.Name)
+		}
+	}
+}
+
+var roleClasses = map[diagnosis.Kind]Class{
+	diagnosis.Controller: Controller, diagnosis.Router: Router, diagnosis.Tunneler: Tunneler, diagnosis.Client: Client,
+}
+
+// treatment says how a string field of a result is redacted.
+type treatment uint8
+
+const (
+	asText     treatment = iota // anything from the logs; the default
+	asIs                        // written by zlog or a rule, never taken from the logs
+	asNode                      // the name of a node or cluster
+	asSource                    // a file name
+	asRuleText                  // written by a rule, with captured values filled in
+	asQuoting                   // written by a rule, and may also quote log text
+	asCommand                   // a shell command
+	asRecord                    // a log record, possibly clipped
+	asID                        // a generated ID
+	asNumber                    // a number or version
+)
+
+// treatments maps TYPE.FIELD to its treatment. A field that is not listed is treated as log text, so that a new field
+// cannot leak.
+var treatments = func() map[string]treatment {
+	byField := map[string]treatment{}
+	for t, fields := range map[treatment]string{
+		asIs: `Result.Schema Tool.Version Source.Format Source.Wrapper Node.LastState Node.Installation Diagnosis.ID
+			Diagnosis.Explains Diagnosis.ExplainedBy Diagnosis.References Defect.Issue Defect.FixedIn
+			Evidence.Signature Signature.ID Signature.ExplainedBy Signature.AliasOf Unassessed.ID Unknown.Level
+			HiddenFinding.ID Span.State DownLink.Why Step.Versions Recipe.ID`,
+		asNode: `Question.Node Moment.Node Source.Node Node.Name Node.ID Node.Cluster Cluster.Name Cluster.Nodes
+			Diagnosis.Nodes Diagnosis.Cluster Occurrence.Nodes Step.Member Evidence.Node Signature.Nodes Unknown.Nodes
+			Wanted.Node HiddenFinding.Nodes Lane.Node DownLink.Peer`,
+		asSource: `Moment.Source Source.Name Source.Repeats Node.Sources Evidence.Source Unknown.Source`,
+		asRuleText: `Diagnosis.Prevention Step.Do Step.Machine Step.Danger Confirm.Expect Rival.Cause Rival.Tell
+			Signature.Normal Unknown.Because Diagnosis.Caveat Wanted.Why Recipe.Title`,
+		asQuoting: `Diagnosis.Title Diagnosis.Headline Diagnosis.Cause Signature.Title HiddenFinding.Title`,
+		asCommand: `Step.Command Confirm.Command`,
+		asRecord:  `Diagnosis.Error Evidence.Text Unknown.Text Unknown.Template`,
+		asID:      `Node.ClusterID Cluster.ClusterID`,
+		asNumber:  `Node.Version Span.Term`,
+	} {
+		for field := range strings.FieldsSeq(fields) {
+			byField[field] = t
+		}
+	}
+	return byField
+}()
+
+// Result redacts every string in res, in place.
 func (r *Redactor) Result(res *diagnosis.Result) {
 	if r.mode == Off {
 		return
 	}
 	r.settle()
-	name := r.nodeName
-	for _, n := range res.Nodes { // before the texts in which they stand
-		name(n.Name)
+	for _, n := range res.Nodes { // first, so that texts which mention a node find its alias
+		r.nodeName(n.Name)
 	}
-	names := func(list []string) {
-		for i := range list {
-			list[i] = name(list[i])
+	r.Struct(res)
+}
+
+// Struct redacts every string in the value that p points to, in place. Strings of named types are enumerations and
+// are left alone.
+func (r *Redactor) Struct(p any) {
+	if r.mode != Off {
+		r.settle()
+		r.walk(reflect.ValueOf(p), asText)
+	}
+}
+
+func (r *Redactor) walk(v reflect.Value, t treatment) {
+	switch v.Kind() {
+	case reflect.String:
+		if v.Type() == reflect.TypeFor[string]() && v.Len() > 0 {
+			v.SetString(r.treat(v.String(), t))
+		}
+	case reflect.Pointer:
+		if !v.IsNil() {
+			r.walk(v.Elem(), t)
+		}
+	case reflect.Slice, reflect.Array:
+		for i := range v.Len() {
+			r.walk(v.Index(i), t)
+		}
+	case reflect.Map:
+		keys := v.MapKeys()
+		slices.SortFunc(keys, func(a, b reflect.Value) int { return strings.Compare(a.String(), b.String()) })
+		for _, key := range keys {
+			elem := reflect.New(v.Type().Elem()).Elem()
+			elem.Set(v.MapIndex(key))
+			r.walk(elem, t)
+			v.SetMapIndex(key, elem)
+		}
+	case reflect.Struct:
+		r.walkStruct(v)
+	}
+}
+
+func (r *Redactor) walkStruct(v reflect.Value) {
+	switch x := v.Addr().Interface().(type) {
+	case *diagnosis.Redaction: // built from redacted values
+		return
+	case *diagnosis.Source:
+		x.Error = strings.ReplaceAll(x.Error, x.Name, r.Name(x.Name))
+	}
+	for i := range v.NumField() {
+		if f := v.Type().Field(i); f.IsExported() {
+			r.walk(v.Field(i), treatments[v.Type().Name()+"."+f.Name])
 		}
 	}
-	for i := range res.Zlog.Rules.Files {
-		res.Zlog.Rules.Files[i] = r.Text(res.Zlog.Rules.Files[i])
-	}
-	for i := range res.Hidden.Files {
-		res.Hidden.Files[i] = r.Text(res.Hidden.Files[i])
-	}
-	for i := range res.Hidden.Findings {
-		f := &res.Hidden.Findings[i]
-		f.Title, f.File = r.Known(f.Title), r.Text(f.File)
-		names(f.Nodes)
-	}
-	res.Asked.Node = name(res.Asked.Node)
-	for _, list := range [][]string{res.Asked.Only, res.Asked.Skip} {
-		for i := range list {
-			list[i] = r.Text(list[i])
+	switch x := v.Addr().Interface().(type) {
+	case *diagnosis.Step:
+		x.Do = r.noteAliases(x.Do, x.Command)
+	case *diagnosis.Confirm:
+		x.Expect = r.noteAliases(x.Expect, x.Command)
+	case *diagnosis.Unknown:
+		if r.mode >= Standard { // a template may contain only part of a name
+			x.Template = r.words(x.Template, true)
 		}
 	}
-	for i := range res.Story {
-		m := &res.Story[i]
-		m.Node, m.What, m.Source = name(m.Node), r.Text(m.What), r.Name(m.Source)
+}
+
+func (r *Redactor) treat(s string, t treatment) string {
+	switch t {
+	case asIs:
+		return s
+	case asNode:
+		return r.nodeName(s)
+	case asSource:
+		return r.Name(s)
+	case asRuleText:
+		return r.Known(s)
+	case asQuoting:
+		return r.quotingText(s)
+	case asCommand:
+		return r.command(s)
+	case asRecord:
+		return r.seam(s)
+	case asID:
+		return r.drawnID(s)
+	case asNumber:
+		return r.figures(s)
 	}
-	for i := range res.Sources {
-		s := &res.Sources[i]
-		s.Error = r.Text(strings.ReplaceAll(s.Error, s.Name, r.Name(s.Name)))
-		s.Name, s.Node = r.Name(s.Name), name(s.Node)
-		if s.Repeats != "" {
-			s.Repeats = r.Name(s.Repeats)
-		}
-		for j := range s.Gaps {
-			s.Gaps[j].Reason = r.Text(s.Gaps[j].Reason)
-		}
+	return r.Text(s)
+}
+
+// quotingText redacts a rule's prose that may quote log text. Unlike Text, it does not guess at unfamiliar words,
+// which here are mostly the rule's own. It replaces those that were replaced in the logs, and those that were cut short
+// and so cannot be looked up.
+func (r *Redactor) quotingText(s string) string {
+	r.hear(s)
+	s = r.Known(r.withoutSecrets(s))
+	if r.mode < Standard {
+		return s
 	}
-	for i := range res.Nodes {
-		n := &res.Nodes[i]
-		n.Name, n.ID, n.Address, n.Clock = name(n.Name), name(n.ID), r.Text(n.Address), r.Text(n.Clock)
-		n.Cluster = name(n.Cluster)
-		n.ClusterID, n.Version = r.drawnID(n.ClusterID), r.figures(n.Version)
-		for j := range n.Sources {
-			n.Sources[j] = r.Name(n.Sources[j])
-		}
-	}
-	for i := range res.Clusters { // called by folders, which may be customers' names
-		c := &res.Clusters[i]
-		c.Name = name(c.Name)
-		names(c.Nodes)
-		c.ClusterID = r.drawnID(c.ClusterID)
-	}
-	for i := range res.Diagnoses {
-		r.diagnosis(&res.Diagnoses[i])
-	}
-	for i := range res.Signatures {
-		names(res.Signatures[i].Nodes)
-		res.Signatures[i].Title = r.Known(res.Signatures[i].Title)
-		res.Signatures[i].Normal = r.Known(res.Signatures[i].Normal)
-	}
-	for i := range res.NotAssessable {
-		res.NotAssessable[i].Reason = r.Text(res.NotAssessable[i].Reason)
-		res.NotAssessable[i].Need = r.Text(res.NotAssessable[i].Need)
-	}
-	for i := range res.Unrecognised {
-		u := &res.Unrecognised[i]
-		u.Template, u.Text, u.Source = r.seam(u.Template), r.seam(u.Text), r.Name(u.Source)
-		if r.mode >= Standard { // of Petra's laptop a template may have the end alone
-			u.Template = r.words(u.Template, true)
-		}
-		names(u.Nodes)
-		u.Because = r.Known(u.Because)
-	}
-	for i := range res.Timeline.Lanes {
-		l := &res.Timeline.Lanes[i]
-		l.Node = name(l.Node)
-		for j := range l.Links {
-			l.Links[j].Peer = name(l.Links[j].Peer)
-		}
-		for j := range l.Spans {
-			l.Spans[j].Term = r.figures(l.Spans[j].Term)
+	var b strings.Builder
+	last := 0
+	for from, to := range r.unknownWords(s) {
+		v := r.book.find(s[from:to])
+		if v != nil && v.token != "" || strings.HasPrefix(s[to:], "…") {
+			b.WriteString(s[last:from])
+			b.WriteString(r.put(Word, s[from:to]))
+			last = to
 		}
 	}
-	for i := range res.Wanted {
-		w := &res.Wanted[i]
-		w.What, w.Why, w.Node = r.Text(w.What), r.Known(w.Why), name(w.Node)
+	return b.String() + s[last:]
+}
+
+// nodeName redacts the name of a node. Below level Strict, short names are kept unless they identify a host.
+func (r *Redactor) nodeName(n string) string {
+	if n == "" || n == diagnosis.ThisNode {
+		return n
 	}
+	if r.mode >= Strict {
+		return r.put(Node, n)
+	}
+	return r.Text(n)
+}
+
+// noteAliases appends to the text beside a command which of its arguments are aliases. Run as is, the command would
+// fail or act on the wrong entity.
+func (r *Redactor) noteAliases(text, command string) string {
+	var aliases []string
+	separator := func(c rune) bool { return c >= 0x80 || !wordByte(byte(c)) && c != '-' && c != '.' }
+	for word := range strings.FieldsFuncSeq(command, separator) {
+		if word = strings.Trim(word, ".-"); r.isToken(word) && !slices.Contains(aliases, word) {
+			aliases = append(aliases, word)
+		}
+	}
+	if aliases == nil {
+		return text
+	}
+	if text != "" && strings.TrimRight(text, ".!?:") == text {
+		text += "."
+	}
+	values := textutil.Plural(len(aliases), "value", "values")
+	return strings.TrimSpace(fmt.Sprintf("%s Replace %s with the real %s.", text, textutil.And(aliases), values))
 }
 
 // drawnID redacts an id that a program draws; if it was not drawn, it may be somebody's.
@@ -152,48 +268,6 @@ func (r *Redactor) figures(s string) string {
 	return string(r.harmless(nil, s))
 }
 
-// nodeName redacts a node's name: it stays, unless it is a host's or the mode is strict.
-func (r *Redactor) nodeName(n string) string {
-	if n == "" || n == diagnosis.ThisNode {
-		return n
-	}
-	if r.mode >= Strict {
-		return r.put(Node, n)
-	}
-	return r.Text(n)
-}
-
-func (r *Redactor) diagnosis(d *diagnosis.Diagnosis) {
-	for i := range d.Occurrences {
-		for j := range d.Occurrences[i].Nodes {
-			d.Occurrences[i].Nodes[j] = r.nodeName(d.Occurrences[i].Nodes[j])
-		}
-	}
-	d.Cluster = r.nodeName(d.Cluster)
-	for i := range d.Nodes {
-		d.Nodes[i] = r.nodeName(d.Nodes[i])
-	}
-	d.Title, d.Summary, d.Cause, d.Prevention = r.Known(d.Title), r.Text(d.Summary), r.Known(d.Cause), r.Known(d.Prevention)
-	d.Headline = r.Text(d.Headline)
-	for i := range d.Remediation {
-		s := &d.Remediation[i]
-		s.Member = r.nodeName(s.Member)
-		s.Do, s.Command, s.Machine, s.Danger = r.Known(s.Do), r.command(s.Command), r.Known(s.Machine), r.Known(s.Danger)
-		s.Do = r.beside(s.Do, s.Command)
-	}
-	for i := range d.Confirm {
-		d.Confirm[i].Command, d.Confirm[i].Expect = r.command(d.Confirm[i].Command), r.Known(d.Confirm[i].Expect)
-		d.Confirm[i].Expect = r.beside(d.Confirm[i].Expect, d.Confirm[i].Command)
-	}
-	for i := range d.Rivals {
-		d.Rivals[i].Cause, d.Rivals[i].Tell = r.Known(d.Rivals[i].Cause), r.Known(d.Rivals[i].Tell)
-	}
-	for i := range d.Evidence {
-		e := &d.Evidence[i]
-		e.Source, e.Node, e.Says, e.Text = r.Name(e.Source), r.nodeName(e.Node), r.Text(e.Says), r.seam(e.Text)
-	}
-}
-
 // command is Known for a command of a shell, in which a name with an apostrophe is written 'Petra'\”s laptop'.
 func (r *Redactor) command(s string) string {
 	const apostrophe = `'\''`
@@ -207,26 +281,3 @@ func (r *Redactor) command(s string) string {
 }
 
 var inQuotes = later(`'(?:[^']|'\\'')*'`)
-
-// beside adds to the text beside a command which of its words are stand-ins: as it is, it would fail, or do something to another.
-func (r *Redactor) beside(text, command string) string {
-	var tokens []string
-	for word := range strings.FieldsFuncSeq(command, func(c rune) bool { return !(c < 0x80 && (wordByte(byte(c)) || c == '-' || c == '.')) }) {
-		if word = strings.Trim(word, ".-"); r.isToken(word) && !slices.Contains(tokens, word) {
-			tokens = append(tokens, word)
-		}
-	}
-	switch {
-	case tokens == nil:
-		return text
-	case strings.TrimRight(text, ".!?") == text && text != "":
-		text += "."
-	}
-	switch {
-	case len(tokens) == 1:
-		text += " Redacted: put in the real value for "
-	default:
-		text += " Redacted: put in the real values for "
-	}
-	return strings.TrimSpace(text + strings.Join(tokens, ", ") + ".")
-}

@@ -15,7 +15,8 @@ func TestEveryTextOfAResultIsRedacted(t *testing.T) {
 	const planted = "10.42.7.19 and zc1.acme.com"
 	own := map[string]bool{"Schema": true, "Verdict": true, "ID": true, "Role": true, "Severity": true, "Confidence": true, "Format": true, "Wrapper": true,
 		"State": true, "Term": true, "Why": true, "Signature": true, "Level": true, "Versions": true, "Explains": true, "ExplainedBy": true, "References": true,
-		"Version": true, "LastState": true, "ClusterID": true, "Mode": true, "Class": true, "Kind": true, "Status": true, "Takes": true, "ShownAs": true, "Installation": true}
+		"Version": true, "LastState": true, "ClusterID": true, "Mode": true, "Class": true, "Kind": true, "Status": true, "Takes": true, "ShownAs": true, "Installation": true,
+		"AliasOf": true}
 	var fill func(v reflect.Value, name string)
 	fill = func(v reflect.Value, name string) {
 		switch v.Kind() {
@@ -148,6 +149,44 @@ func TestANameWithAnApostropheIsReplacedInACommand(t *testing.T) {
 	} {
 		if got := r.command(command); got != want {
 			t.Errorf("%s\nwant %s", got, want)
+		}
+	}
+}
+
+func TestResult_TitleAndCauseMayQuoteLogText(t *testing.T) {
+	r, err := New(Standard, statementsOf(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	r.Source("a").Learn([]byte(`{"level":"error","msg":"cannot reach the quokkaworks tenant"}`))
+	const quote = `Grafana shows "cannot reach the quokkaworks tenant: token=9d1c44e07ab2 for zephyrco…".`
+	res := &diagnosis.Result{Diagnoses: []diagnosis.Diagnosis{{Title: quote, Cause: quote}}}
+	r.Result(res)
+	const want = `Grafana shows "cannot reach the word-1 tenant: token=secret-1 for word-2…".`
+	if d := res.Diagnoses[0]; d.Title != want || d.Cause != want {
+		t.Errorf("got title %q and cause %q, want %q", d.Title, d.Cause, want)
+	}
+}
+
+func TestAssignRoles(t *testing.T) {
+	r, err := New(Strict, statementsOf(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := r.Continue([]Entry{{Token: "host-4", Class: Host, Value: "nb-old"}}); err != nil {
+		t.Fatal(err)
+	}
+	res := &diagnosis.Result{Nodes: []diagnosis.Node{
+		{Name: "er-west", Kind: diagnosis.Router}, {Name: "router-1", Kind: diagnosis.Router},
+		{Name: "nb-ines", Kind: diagnosis.Client}, {Name: "nb-old", Kind: diagnosis.Client},
+		{Name: "zc1", Kind: diagnosis.Controller}, {Name: "srv-erp", Kind: diagnosis.Tunneler},
+	}}
+	r.AssignRoles(res.Nodes)
+	r.Source("a").Learn([]byte(`{"level":"info","msg":"connected","hostname":"nb-ines"}`))
+	r.Result(res)
+	for i, want := range []string{"router-2", "router-1", "client-1", "host-4", "controller-1", "tunneler-1"} {
+		if got := res.Nodes[i].Name; got != want {
+			t.Errorf("node %d is %s, want %s", i, got, want)
 		}
 	}
 }

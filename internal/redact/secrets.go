@@ -1,8 +1,6 @@
 package redact
 
-import (
-	"strings"
-)
+import "strings"
 
 var awsKey = later(`\b(?:AKIA|ASIA|ABIA|AROA|AIDA)[A-Z0-9]{16}\b`)
 
@@ -73,6 +71,10 @@ var shapes = []struct {
 	{"secret", looksDrawn, later(`(?i)\bsecret[ :=]+(?:is |was )?([A-Za-z0-9+/=_.~\-]{16,})`)},
 	{"code", shape, later(`(?i)\b(?:recovery|backup)[ _-]?codes?\b[^\[\n]{0,12}\[([^\]\n]{4,})\]`)},
 	{"code=", shape, later(`[?&]code=([\w\-./~%]{8,})`)},
+	// ziti edge create authenticator updb IDENTITY USER PASSWORD
+	{"updb", shape, later(`\bcreate authenticator updb(?: [^\s-]\S*){2} ['"]?([^\s'"-][^\s'"]*)`)},
+	// openssl pkcs12 -passout pass:PASSWORD
+	{"pass:", shape, later(`-(?:pass(?:in|out|word)?|secret)[ =]+['"]?pass:([^\s'"]+)`)},
 	// curl -u admin:…
 	{"-u", shape, later(`(?:^|\s)(?:-u|--user|--proxy-user)[ =]?['"]?[^\s:'"]+:([^\s'"]+)`)},
 	// <password>…</password>, <add key="password" value="…"/>
@@ -106,6 +108,25 @@ func (r *Redactor) secrets(s string) string {
 		}
 	}
 	return s
+}
+
+// oneTimeCode matches a TOTP or recovery code in a field that is just called "code":
+//
+//	{"Command":"SubmitMFA","Data":{"Identifier":"a.json","Code":"915370"}}
+var oneTimeCode = later(`(?i)(?:mfa|totp).*?\bcode\\*"\s*:\s*\\*"([a-z0-9]{6,8})\\*"` +
+	`|\bcode\\*"\s*:\s*\\*"(\d{6})\\*"`)
+
+// oneTimeCodes replaces MFA codes.
+func (r *Redactor) oneTimeCodes(s string) string {
+	if !strings.Contains(s, `ode"`) && !strings.Contains(s, `ode\`) {
+		return s
+	}
+	return r.replace(s, oneTimeCode, func(v string) string {
+		if !strings.ContainsAny(v, "0123456789") && r.prose(v) {
+			return v
+		}
+		return r.put(Secret, v)
+	})
 }
 
 // plainUser: what stands before the @ is a token of ours, or a scheme's like in user:pw.

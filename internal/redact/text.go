@@ -1,8 +1,6 @@
 package redact
 
-import (
-	"strings"
-)
+import "strings"
 
 // text redacts a text: what is JSON in it, what is encoded in it, key=value pairs, patterns, and values known from
 // elsewhere.
@@ -26,8 +24,9 @@ func (r *Redactor) text(s string, depth int) string {
 	return out
 }
 
-// fresh redacts a text that was not seen before.
+// fresh redacts a text that is not in the cache.
 func (r *Redactor) fresh(s string, depth int) string {
+	s = r.oneTimeCodes(s) // before JSON is split into members, because the context is in another member
 	if at := strings.Index(s, `{"`); at >= 0 || len(s) > 1 && (s[0] == '{' || s[0] == '[') {
 		if out, ok := r.embedded(s, depth); ok {
 			return out

@@ -65,3 +65,11 @@ func twoUnits(d, major time.Duration, majorName string, minor time.Duration, min
 	}
 	return s
 }
+
+// Size formats a number of bytes in decimal units: "46 KB", "2.5 MB".
+func Size(n int64) string {
+	if n < 1_000_000 {
+		return strconv.FormatInt((n+999)/1000, 10) + " KB"
+	}
+	return strconv.FormatFloat(float64(n)/1e6, 'f', 1, 64) + " MB"
+}

@@ -1,0 +1,99 @@
+package redact
+
+import (
+	"encoding/base64"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// recordShapes wraps a text in the ways that programs log it.
+func recordShapes(text string) []string {
+	return []string{
+		text,
+		`{"level":"error","msg":"unhandled error returned to REST API","uri":` + line(text) + `}`,
+		`{"level":"error","msg":"request failed","circuitId":` + line(text) + `}`,
+		`{"level":"error","msg":` + line(`enrollment failure: (Post "https://ctrl.corp.example`+text+`": EOF)`) + `}`,
+		`[  12.031]   ERROR ziti/router/enroll.Enroll: {url=[` + text + `]} request failed`,
+		`time="2026-01-05T10:00:00Z" level=error msg="request failed" path=` + line(text),
+		`(77)[        1.500]   ERROR ziti-sdk:ziti_ctrl.c:522 ctrl_body_cb() ctrl[ctrl.corp.example] API request[` + text +
+			`] failed code[UNAUTHORIZED] message[no]`,
+	}
+}
+
+func TestLevels_SecretsThatLookLikeIDsAreRemoved(t *testing.T) {
+	for _, key := range []string{"token", "password", "access_token", "client_secret"} {
+		for _, value := range []string{"0d4be1f6-72a9-4c35-b8e0-91f3a6c27d58", "70315529", "k3Jd0sUqA"} {
+			query := fmt.Sprintf("/enroll?method=ott&%s=%s", key, value)
+			lines := append(recordShapes(query), recordShapes(base64.StdEncoding.EncodeToString([]byte(query)))[:3]...)
+			for _, mode := range []Mode{Secrets, Standard, Strict} {
+				for _, l := range lines { // one at a time, so that no line learns from another
+					if out := redactLines(t, mode, []string{l})[0]; leak(out, value) != "" {
+						t.Errorf("level %s: %s", mode, out)
+					}
+				}
+			}
+		}
+	}
+}
+
+func TestLevels_CommandsAndOneTimeCodes(t *testing.T) {
+	for in, secret := range map[string]string{
+		`+ ziti edge create authenticator updb deploy marta Otter7Lantern`:                            "Otter7Lantern",
+		`openssl rsa -passin pass:Cedar2Tram -in k.pem`:                                               "Cedar2Tram",
+		`(1)[ 1.0]   DEBUG x:ipc.c:1 on_cmd() cmd <{"Command":"SubmitMFA","Data":{"Code":"408116"}}>`: "408116",
+		`{"level":"info","msg":"mfa","body":"{\"code\":\"QX4TZB\"}"}`:                                 "QX4TZB",
+	} {
+		for _, mode := range []Mode{Secrets, Standard, Strict} {
+			if out := redactLines(t, mode, []string{in})[0]; strings.Contains(out, secret) {
+				t.Errorf("level %s: %s", mode, out)
+			}
+		}
+	}
+}
+
+// TestLevels_EachRemovesWhatTheOneBelowRemoves checks, line by line, that a word which one level removes does not
+// reappear at the next.
+func TestLevels_EachRemovesWhatTheOneBelowRemoves(t *testing.T) {
+	var planted []string
+	for _, c := range canaries() {
+		planted = append(planted, recordShapes(oneLine(c.text))...)
+	}
+	inputs := map[string][]string{"canaries": planted}
+	files, _ := filepath.Glob("../../testdata/logs/*/*.log")
+	for i, name := range files {
+		if testing.Short() && i%10 != 0 {
+			continue
+		}
+		data, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		inputs[name] = strings.Split(string(data), "\n")
+	}
+	wordsOf := func(s string) map[string]bool {
+		words := map[string]bool{}
+		for from, to := range runs(s) {
+			words[s[from:to]] = true
+		}
+		return words
+	}
+	for name, lines := range inputs {
+		lower := redactLines(t, Secrets, lines)
+		for _, mode := range []Mode{Standard, Strict} {
+			higher := redactLines(t, mode, lines)
+			for i := range lines {
+				original, kept := wordsOf(lines[i]), wordsOf(lower[i])
+				for word := range wordsOf(higher[i]) {
+					isAliasPart := len(word) < 4 || inToken(word+"-1", 0, len(word))
+					if original[word] && !kept[word] && !isAliasPart {
+						t.Fatalf("%s: level %s keeps %q:\n%s\n%s", name, mode, word, lower[i], higher[i])
+					}
+				}
+			}
+			lower = higher
+		}
+	}
+}
