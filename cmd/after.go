@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"zlog/internal/analysis"
+	"zlog/internal/bundle"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/fileio"
@@ -69,13 +70,8 @@ func (e *env) earlierReport(name string) (*diagnosis.Result, error) {
 	}
 	r := &diagnosis.Result{}
 	if err != nil || json.Unmarshal(data, r) != nil {
-		b, done, err := e.bundleAt(name)
-		if err != nil {
-			return nil, err
-		}
-		defer done()
-		got, err := unpack(b)
-		if err != nil || len(got.said["report.json"]) == 0 || json.Unmarshal(got.said["report.json"], r) != nil {
+		data, err := bundle.ReadReport(name)
+		if err != nil || json.Unmarshal(data, r) != nil {
 			return nil, fmt.Errorf("neither a JSON report nor a ticket of zlog; make one with zlog report -o report.json: %w", cmp.Or(err, fs.ErrInvalid))
 		}
 	}

@@ -16,9 +16,9 @@ import (
 	"strings"
 	"testing"
 
+	"zlog/internal/bundle"
 	"zlog/internal/diagnosis"
 	"zlog/internal/redact"
-	"zlog/parser"
 )
 
 // zlog runs a command line as a user would, and gives what it wrote and its exit code.
@@ -246,7 +246,7 @@ func TestNothingSecretLeaves(t *testing.T) {
 		if err != nil || d.IsDir() {
 			return err
 		}
-		if info, _ := d.Info(); info.Mode().Perm() != 0o600 || strings.HasPrefix(d.Name(), ".") && d.Name() != copiesFile {
+		if info, _ := d.Info(); info.Mode().Perm() != 0o600 || strings.HasPrefix(d.Name(), ".") && d.Name() != bundle.CopiesFile {
 			t.Errorf("%s has mode %v", d.Name(), info.Mode())
 		}
 		data, err := os.ReadFile(path)
@@ -374,27 +374,12 @@ func TestHandedOverFilesAreTheSameTwice(t *testing.T) {
 	}
 }
 
-// TestCopiesOfLogsThatAreCalledAlikeKeepTheirFolders: so that a copy is of the same node as its log.
-func TestCopiesOfLogsThatAreCalledAlikeKeepTheirFolders(t *testing.T) {
-	for _, x := range []struct{ logs, want []string }{
-		{[]string{"host1/ziti.log", "host2/ziti.log", "host3/ctrl.log"}, []string{"host1/ziti.log", "host2/ziti.log", "ctrl.log"}},
-		{[]string{"node-3.log", "node-3.log", "-"}, []string{"node-3.log", "2-node-3.log", "stdin.log"}},
-		{[]string{"a/ziti.log.gz", `b\ziti.log`}, []string{"a/ziti.log", "b/ziti.log"}},
-		{[]string{"../../etc/passwd", "/etc/passwd", "...", "--"}, []string{"etc/passwd", "2-passwd", "log", "2-log"}},
-	} {
-		names := copyNames([]*parser.Source{{}}, map[string][]string{"": x.logs}, func(name string) string { return name })
-		if got := names[""]; !slices.Equal(got, x.want) {
-			t.Errorf("%q gives %q, want %q", x.logs, got, x.want)
-		}
-	}
-}
-
 // TestReportsNameTheRulesThatWereUsed: the pack's own files are nobody's.
 func TestReportsNameTheRulesThatWereUsed(t *testing.T) {
 	for _, level := range []string{"standard", "strict"} {
 		file := filepath.Join(t.TempDir(), "r.json")
 		zlog(t, "", "report", "../testdata/logs/quorum-loss/ctrl1.log", "-o", file, "--level", level)
-		if data, err := os.ReadFile(file); err != nil || !bytes.Contains(data, []byte(`"defects-clients.yaml"`)) {
+		if data, err := os.ReadFile(file); err != nil || !bytes.Contains(data, []byte(`"controller/quorum.yaml"`)) {
 			t.Errorf("%s: the names of the rule files are gone: %v", level, err)
 		}
 	}

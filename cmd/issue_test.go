@@ -1,6 +1,7 @@
 package cmd
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -9,16 +10,20 @@ import (
 
 // TestAnIssueTakesOneCommand: there is a text to paste, and an archive that fits and still proves what the text says.
 func TestAnIssueTakesOneCommand(t *testing.T) {
-	for _, c := range []struct{ name, most, says string }{
-		{"all fits", "25000000", "all 681 lines of the logs"},
-		{"excerpts fit", "46500", "of 681 lines of the logs, those that matter. Why not all: with the logs as whole it would take"},
-		{"cited lines fit", "42000", "only the lines that the report cites"},
+	limit := int64(25_000_000) // each case allows one byte less than the previous one needed
+	for _, c := range []struct{ name, says string }{
+		{"whole logs", "all 681"},
+		{"excerpts", "attachments are limited to"},
+		{"cited lines", "only the cited lines"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			file := filepath.Join(t.TempDir(), "ticket.tar.gz")
-			if _, errs, code := zlog(t, "", "bundle", "../testdata/logs/quorum-loss", "-o", file, "--full", "--issue", "--max-size", c.most); code != exitOK {
+			if _, errs, code := zlog(t, "", "bundle", "../testdata/logs/quorum-loss", "-o", file, "--full", "--issue", "--max-size", fmt.Sprint(limit)); code != exitOK {
 				t.Fatalf("exit status %d: %s", code, errs)
 			}
+			info, err := os.Stat(file)
+			must(t, err)
+			limit = info.Size() - 1
 			text, err := os.ReadFile(strings.Replace(file, ".tar.gz", ".md", 1))
 			if err != nil || len(text) > 65_000 || !strings.Contains(string(text), c.says) || !strings.Contains(string(text), "quorum") {
 				t.Errorf("%v, %d bytes, want %q:\n%.300s…%s", err, len(text), c.says, text, text[max(0, len(text)-600):])

@@ -39,7 +39,7 @@ func TestALineThatIsTooLongToBeRedactedIsNotHandedOver(t *testing.T) {
 	t.Run("redact", func(t *testing.T) {
 		to := t.TempDir()
 		_, errOut, code := zlog(t, "", "redact", dir, "-o", to)
-		if code != 0 || !strings.Contains(errOut, "ctrl1.log: 1 line of more than 1048576 bytes left out") {
+		if code != 0 || !strings.Contains(errOut, "ctrl1.log: omitted 1 line longer than 1048576 bytes") {
 			t.Fatalf("exit code %d: %s", code, errOut)
 		}
 		for _, name := range []string{"ctrl1.log", "ctrl2.log"} {

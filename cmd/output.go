@@ -28,8 +28,8 @@ var kinds = map[string]func(io.Writer, report.Page, report.TextOptions) error{
 	"text":     func(w io.Writer, p report.Page, o report.TextOptions) error { return report.Text(w, p.Result, o) },
 }
 
-// handed is how a report in text looks that is made to be handed over.
-var handed = report.TextOptions{Width: 100, Verbose: true}
+// sharedText is the layout of a text report that is meant to be shared.
+var sharedText = report.TextOptions{Width: 100, Verbose: true}
 
 // kindNames gives the kinds in order.
 func kindNames() []string { return slices.Sorted(maps.Keys(kinds)) }

@@ -9,22 +9,6 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// renameSources gives the sources of a result other names, wherever they stand.
-func renameSources(r *diagnosis.Result, to func(string) string) {
-	rename := func(s *string) { *s = to(*s) }
-	r.Cites(func(source *string, _ *int) { rename(source) })
-	for i := range r.Sources {
-		s := &r.Sources[i]
-		s.Error = strings.ReplaceAll(s.Error, s.Name, to(s.Name))
-		rename(&s.Name)
-	}
-	for i := range r.Nodes {
-		for j := range r.Nodes[i].Sources {
-			rename(&r.Nodes[i].Sources[j])
-		}
-	}
-}
-
 // descriptor is how a shell calls what it reads from a command: zlog <(ssh ctrl1 …) <(ssh ctrl2 …).
 var descriptor = regexp.MustCompile(`^/(?:dev|proc/self)/fd/\d+$`)
 
@@ -39,6 +23,6 @@ func nameDescriptors(r *diagnosis.Result) {
 		}
 	}
 	if len(names) > 0 {
-		renameSources(r, func(name string) string { return cmp.Or(names[name], name) })
+		r.RenameSources(func(name string) string { return cmp.Or(names[name], name) })
 	}
 }

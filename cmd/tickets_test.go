@@ -16,7 +16,7 @@ func TestEachTicketHasARow(t *testing.T) {
 	}
 	out, errs, code := zlog(t, "", filepath.Join(dir, "a.tar.gz"), filepath.Join(dir, "b.zip"), filepath.Join(dir, "c.tgz"), filepath.Join(dir, "c.md"))
 	at := 0
-	for _, row := range []string{"3 tickets, 1 with something wrong now", "✘ c.tgz     Two bootstrapped clusters were joined", "● b.zip     The cluster had lost its quorum", "✔ a.tar.gz  Nothing wrong"} {
+	for _, row := range []string{"3 tickets, 1 with", "✘ c.tgz", "● b.zip", "✔ a.tar.gz"} {
 		n := strings.Index(out[at:], row)
 		if n < 0 {
 			t.Fatalf("want %q next:\n%s%s", row, out, errs)

@@ -102,6 +102,7 @@ func (e *env) screen(c *cobra.Command, in *input, sf *screenFlags, paths []strin
 	opt := tui.Options{Updates: l.updates, Log: l.index, Meaning: l.meaning, RuleLines: l.ruleLines, Report: e.reportAs, Kinds: kindsForPeople(),
 		Load: func(path string) (*tui.Update, error) { return quiet.other(ctx, c, *in, path) }, Args: reopening(e.typed), At: sf.at, Filter: sf.filter,
 		Env: os.Getenv, Dir: ".", Rest: 60 * time.Millisecond, ASCII: sf.ascii || plainSigns(), Color: e.colored(e.out), Width: columns(e.out)}
+	opt.Redacted = func(kind string, w io.Writer, r *diagnosis.Result) error { return l.redactedReport(ctx, kind, w, r) }
 	if !in.noIgnore {
 		opt.Accept = l.taken.accept
 	}
@@ -181,9 +182,9 @@ func (e *env) keyboard() (io.Reader, func(), error) {
 func (e *env) reportAs(kind string, w io.Writer, r *diagnosis.Result) error {
 	write := kinds[kind]
 	if write == nil {
-		return fmt.Errorf("no kind of report is called %q; there are %s", kind, list(kindNames()))
+		return fmt.Errorf("unknown report format %q; want %s", kind, list(kindNames()))
 	}
-	return write(w, report.Page{Result: r}, handed)
+	return write(w, report.Page{Result: r}, sharedText)
 }
 
 // kindsForPeople gives the kinds of report, the one that people read best first.

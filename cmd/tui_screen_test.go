@@ -19,6 +19,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"github.com/spf13/cobra"
 
+	"zlog/internal/diagnosis"
 	"zlog/parser"
 	"zlog/tui"
 )
@@ -111,6 +112,9 @@ func newTerminal(t *testing.T, l *loader, last tui.Update, opt tui.Options) *ter
 	updates <- last
 	close(updates)
 	opt.Updates, opt.Log, opt.Meaning, opt.RuleLines, opt.Report = updates, l.index, l.meaning, l.ruleLines, l.e.reportAs
+	opt.Redacted = func(kind string, w io.Writer, r *diagnosis.Result) error {
+		return l.redactedReport(t.Context(), kind, w, r)
+	}
 	opt.Kinds = []string{"text", "json"}
 	if opt.Dir == "" {
 		opt.Dir = t.TempDir()

@@ -5,13 +5,14 @@ import (
 	"bytes"
 	"compress/gzip"
 	"encoding/json"
+	"errors"
+	"io"
 	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"zlog/internal/diagnosis"
 )
@@ -34,14 +35,15 @@ func aBundle(t *testing.T) map[string]string {
 // pack writes files into an archive, in order of name.
 func pack(t *testing.T, files map[string]string) string {
 	t.Helper()
-	var all []entry
-	for _, name := range slices.Sorted(maps.Keys(files)) {
-		all = append(all, textEntry(strings.TrimPrefix(name, "ticket/"), []byte(files[name])))
-	}
 	var data bytes.Buffer
-	if err := tarball(&data, all, time.Time{}); err != nil {
-		t.Fatal(err)
+	z := gzip.NewWriter(&data)
+	w := tar.NewWriter(z)
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		must(t, w.WriteHeader(&tar.Header{Name: name, Mode: 0o600, Size: int64(len(files[name]))}))
+		_, err := io.WriteString(w, files[name])
+		must(t, err)
 	}
+	must(t, errors.Join(w.Close(), z.Close()))
 	file := filepath.Join(t.TempDir(), "t.tar.gz")
 	if err := os.WriteFile(file, data.Bytes(), 0o600); err != nil {
 		t.Fatal(err)
@@ -78,7 +80,7 @@ func TestBundleVerifyFindsWhatWasChanged(t *testing.T) {
 		files[name] = strings.Replace(files[name], from, to, 1)
 	}
 	whole := aBundle(t)
-	if out, errOut, code := zlog(t, "", "bundle", "verify", pack(t, whole)); code != 0 || !strings.Contains(out, "cited lines are where the report says") {
+	if out, errOut, code := zlog(t, "", "bundle", "verify", pack(t, whole)); code != 0 || !strings.Contains(out, "verified") {
 		t.Fatalf("an untouched bundle: exit code %d: %s", code, errOut)
 	}
 	var r diagnosis.Result
@@ -98,7 +100,7 @@ func TestBundleVerifyFindsWhatWasChanged(t *testing.T) {
 		{"a log whose lines moved, its hash made right", func(t *testing.T, f map[string]string) {
 			f[log] = "\n" + f[log]
 			sign(t, f, log)
-		}, "where something else stands"},
+		}, "does not match the report"},
 		{"a claim that points elsewhere, its hash made right", func(t *testing.T, f map[string]string) {
 			var r diagnosis.Result
 			if err := json.Unmarshal([]byte(f[report]), &r); err != nil {
@@ -111,7 +113,7 @@ func TestBundleVerifyFindsWhatWasChanged(t *testing.T) {
 			}
 			f[report] = string(data)
 			sign(t, f, report)
-		}, "where something else stands"},
+		}, "does not match the report"},
 		{"a claim about a log that is not there", func(t *testing.T, f map[string]string) {
 			edit(t, f, report, `"source": "`+e.Source+`",
           "line": `, `"source": "other.log",
@@ -121,11 +123,11 @@ func TestBundleVerifyFindsWhatWasChanged(t *testing.T) {
 		{"another verdict", func(t *testing.T, f map[string]string) {
 			edit(t, f, report, `"verdict": "problem"`, `"verdict": "healthy"`)
 			sign(t, f, report)
-		}, "another verdict"},
+		}, "differ from those in the manifest"},
 		{"a report that is none", func(t *testing.T, f map[string]string) {
 			f[report] = "[]"
 			sign(t, f, report)
-		}, "report.json cannot be read"},
+		}, "report.json is invalid"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			files := map[string]string{}
@@ -169,7 +171,7 @@ func TestABundleVerifiesHoweverItWasPacked(t *testing.T) {
 		t.Fatalf("exit code %d: %s", code, errOut)
 	}
 	for _, path := range []string{root, filepath.Dir(root), packed, zipped} {
-		if out, errOut, code := zlog(t, "", "bundle", "verify", path); code != 0 || !strings.Contains(out, "cited lines are where the report says") {
+		if out, errOut, code := zlog(t, "", "bundle", "verify", path); code != 0 || !strings.Contains(out, "verified") {
 			t.Errorf("%s: exit code %d: %s", path, code, errOut)
 		}
 	}
@@ -209,16 +211,16 @@ func TestHostileBundlesAreRefused(t *testing.T) {
 		{"nothing", nil, "EOF"},
 		{"no archive", []byte("hello, this is a log\n"), "gzip"},
 		{"cut", good[:len(good)-12], "unexpected EOF"},
-		{"a way out of the folder", archive(file("ticket/../../x", 1)), "has no place in a bundle"},
-		{"an absolute name", archive(file("/etc/passwd", 1)), "has no place in a bundle"},
-		{"a name of another system", archive(file(`ticket/..\x`, 1)), "has no place in a bundle"},
-		{"a link", archive(tar.Header{Typeflag: tar.TypeSymlink, Name: "ticket/report.json", Linkname: "/etc/passwd"}), "is not a file"},
-		{"a device", archive(tar.Header{Typeflag: tar.TypeChar, Name: "ticket/report.json"}), "is not a file"},
-		{"the same name twice", archive(file("ticket/report.json", 1), file("ticket/report.json", 1)), "is there twice"},
-		{"an empty name twice", archive(file("ticket/a", 0), file("ticket/a", 0)), "is there twice"},
+		{"a way out of the folder", archive(file("ticket/../../x", 1)), "is outside the bundle"},
+		{"an absolute name", archive(file("/etc/passwd", 1)), "is outside the bundle"},
+		{"a name of another system", archive(file(`ticket/..\x`, 1)), "is outside the bundle"},
+		{"a link", archive(tar.Header{Typeflag: tar.TypeSymlink, Name: "ticket/report.json", Linkname: "/etc/passwd"}), "is not a regular file"},
+		{"a device", archive(tar.Header{Typeflag: tar.TypeChar, Name: "ticket/report.json"}), "is not a regular file"},
+		{"the same name twice", archive(file("ticket/report.json", 1), file("ticket/report.json", 1)), "appears twice"},
+		{"an empty name twice", archive(file("ticket/a", 0), file("ticket/a", 0)), "appears twice"},
 		{"a bomb", archive(file("ticket/report.json", 64<<20)), "decompresses to more than"},
-		{"no manifest", archive(file("ticket/report.json", 1)), "no manifest.json"},
-		{"a manifest that is none", good, "no manifest.json that can be read"},
+		{"no manifest", archive(file("ticket/report.json", 1)), "manifest.json is missing"},
+		{"a manifest that is none", good, "manifest.json is missing or invalid"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			dir := t.TempDir()

@@ -150,6 +150,13 @@ func newScreen(t *testing.T, w, h int) *screen {
 			_, err := io.WriteString(w, kind)
 			return err
 		},
+		Redacted: func(kind string, w io.Writer, r *diagnosis.Result) error {
+			if kind == "markdown" {
+				kind = fmt.Sprintf("## %s\n\n%d finding\n", r.Diagnoses[0].Title, len(r.Diagnoses))
+			}
+			_, err := io.WriteString(w, kind)
+			return err
+		},
 		RuleLines: func(_ context.Context, _ string, found func(string, int)) error {
 			found("logs/ctrl1.log", 10)
 			return nil

@@ -22,7 +22,7 @@ func (m *Model) save() tea.Cmd {
 		}
 		return func() tea.Msg {
 			name, err := fresh(dir, "zlog-view", ext, func(w io.Writer) error { return writeLines(w, texts) })
-			return saved("the view", name, err)
+			return saved("unredacted view", name, err)
 		}
 	}
 	n, log := m.log.count(m), m.opt.Log
@@ -53,7 +53,7 @@ func (m *Model) save() tea.Cmd {
 			}
 			return b.Flush()
 		})
-		return saved(plural(n, "line"), name, err)
+		return saved(plural(n, "unredacted line"), name, err)
 	}
 }
 
@@ -73,7 +73,7 @@ func saved(what, name string, err error) tea.Msg {
 	return noteMsg{text: what + " saved in " + name}
 }
 
-// writeReport writes the report in a kind, the preferred one for "".
+// writeReport saves a redacted report in the given format, or in the preferred one if kind is empty.
 func (m *Model) writeReport(kind string) tea.Cmd {
 	if m.changes == 0 {
 		return m.refuse("there is no answer to report yet")
@@ -85,9 +85,9 @@ func (m *Model) writeReport(kind string) tea.Cmd {
 	if ext == "" {
 		ext = "." + kind
 	}
-	result, dir, write := m.result, m.opt.Dir, m.opt.Report
+	result, dir, write := m.result, m.opt.Dir, m.opt.Redacted
 	return func() tea.Msg {
 		name, err := fresh(dir, "zlog-report", ext, func(w io.Writer) error { return write(kind, w, result) })
-		return saved("report", name, err)
+		return saved("redacted report", name, err)
 	}
 }

@@ -88,6 +88,7 @@ type Options struct {
 	// RuleLines finds every line that a signature whose id matches the pattern (* allowed) matched.
 	RuleLines func(ctx context.Context, pattern string, found func(source string, line int)) error
 	Report    func(kind string, w io.Writer, r *diagnosis.Result) error // kinds as in ReportKinds
+	Redacted  func(kind string, w io.Writer, r *diagnosis.Result) error // like Report, but redacted and slow
 	Kinds     []string                                                  // kinds of report, the preferred first
 	// Accept leaves a finding or a kind of line out of a result, and of those to come; undo takes it back.
 	Accept func(r *diagnosis.Result, pattern, reason string) (left *diagnosis.Result, undo func() error, err error)

@@ -1,0 +1,174 @@
+package bundle
+
+import (
+	"context"
+	"maps"
+	"sort"
+	"strings"
+	"time"
+
+	"zlog/internal/analysis"
+	"zlog/internal/event"
+	"zlog/parser"
+)
+
+// excerptContext is the number of lines that an excerpt keeps before and after each line of evidence, and around the
+// same moment in the other logs.
+const excerptContext = 20
+
+// maxExcerptGap is the longest time that an excerpt skips. It is shorter than what the parser treats as a silence, so an
+// excerpt has the same silences as its log.
+const maxExcerptGap = 2 * time.Second
+
+// lineSet holds line numbers by log name.
+type lineSet map[string]map[int]bool
+
+func (k lineSet) add(source string, from, to int) {
+	m := k[source]
+	if m == nil {
+		m = map[int]bool{}
+		k[source] = m
+	}
+	for l := max(from, 1); l <= to; l++ {
+		m[l] = true
+	}
+}
+
+// inSource returns the line numbers of all logs in a source.
+func (k lineSet) inSource(source string) map[int]bool {
+	out := map[int]bool{}
+	for name, lines := range k {
+		if belongsTo(name, source) {
+			maps.Copy(out, lines)
+		}
+	}
+	return out
+}
+
+// selectExcerpt chooses the lines needed to reproduce the diagnosis: those behind the story and the findings, the context
+// of the evidence on every node, both ends of each log, and enough of the rest to avoid artificial silences.
+func (rep *Report) selectExcerpt(ctx context.Context) lineSet {
+	o, original := rep.outcome, rep.original
+	keep := lineSet{}
+	ends := map[string]map[int64]bool{} // when runs of repeated matches end; the story has only their first lines
+	for _, m := range o.Story.Matches {
+		keep.add(m.Source, m.Line, m.Line)
+		if m.Last.After(m.Time) {
+			if ends[m.Source] == nil {
+				ends[m.Source] = map[int64]bool{}
+			}
+			ends[m.Source][m.Last.UnixNano()] = true
+		}
+	}
+	for _, f := range o.Story.Facts {
+		for _, m := range f.Because {
+			keep.add(m.Source, m.Line, m.Line)
+		}
+	}
+	var times []time.Time // of the evidence, on the common clock
+	offset := map[string]time.Duration{}
+	for _, n := range original.Nodes {
+		for _, s := range n.Sources {
+			offset[s] = time.Duration(n.ClockOffsetMS) * time.Millisecond
+		}
+	}
+	for e := range evidence(original) {
+		keep.add(e.Source, e.Line-excerptContext, e.Line+excerptContext)
+		if !e.Time.IsZero() {
+			times = append(times, e.Time.Add(-offset[e.Source]))
+		}
+	}
+	for _, u := range original.Unrecognised {
+		keep.add(u.Source, u.Line, u.Line)
+	}
+	sort.Slice(times, func(i, j int) bool { return times[i].Before(times[j]) })
+	for _, src := range rep.input.Open() {
+		selectors := map[string]*selector{}
+		got := src.Read(ctx, parser.Options{Limits: rep.input.Limits, Lend: true, Ahead: true}, func(e *event.Event) {
+			s := selectors[e.Source]
+			if s == nil {
+				name := strings.Clone(e.Source)
+				s = &selector{
+					keep: keep, source: name, times: times, ends: ends[name], offset: offset[name],
+					streams: map[string]*streamState{},
+				}
+				selectors[name] = s
+			}
+			s.add(e)
+		})
+		for _, s := range got {
+			keep.add(s.Name, 1, 5)
+			keep.add(s.Name, s.Lines-4, s.Lines)
+		}
+	}
+	keep.addRaftEntries(o)
+	return keep
+}
+
+// addRaftEntries adds every node's line for each Raft entry that is already kept for one node. Otherwise the excerpt
+// would suggest that the other nodes never applied it.
+func (k lineSet) addRaftEntries(o *analysis.Outcome) {
+	kept := map[uint64]bool{}
+	for e := range o.Story.Entries {
+		if k[e.Source][e.Line] {
+			kept[e.Index] = true
+		}
+	}
+	for e := range o.Story.Entries {
+		if kept[e.Index] {
+			k.add(e.Source, e.Line, e.Line)
+		}
+	}
+}
+
+// selector chooses lines from one log as its records are read.
+type selector struct {
+	keep    lineSet
+	source  string
+	times   []time.Time
+	ends    map[int64]bool
+	offset  time.Duration
+	next    int // index into times
+	streams map[string]*streamState
+}
+
+// streamState describes a stream's previous record, and the time of the last one that was kept.
+type streamState struct {
+	line, lines int
+	at          time.Time
+	kept        time.Time
+}
+
+func (s *selector) add(e *event.Event) {
+	end := e.Line + max(e.Lines, 1) - 1
+	if s.keep[s.source][e.Line] {
+		s.keep.add(s.source, e.Line, end)
+	}
+	if e.Time.IsZero() {
+		return
+	}
+	if s.ends[e.Time.UnixNano()] {
+		s.keep.add(s.source, e.Line, end)
+	}
+	common := e.Time.Add(-s.offset)
+	for s.next < len(s.times) && !common.Before(s.times[s.next]) {
+		s.next++
+		s.keep.add(s.source, e.Line-excerptContext, end+excerptContext)
+	}
+	p := s.streams[e.Stream]
+	if p == nil {
+		p = &streamState{}
+		s.streams[strings.Clone(e.Stream)] = p
+		s.keep.add(s.source, e.Line, end)
+		p.kept = e.Time
+	}
+	// Keep both sides of a gap, a silence or a backward clock step.
+	if p.line > 0 && (e.Time.Sub(p.kept) >= maxExcerptGap || p.at.Sub(e.Time) >= maxExcerptGap || e.Silence > 0) {
+		s.keep.add(s.source, p.line, p.line+p.lines-1)
+		s.keep.add(s.source, e.Line, end)
+		p.kept = e.Time
+	} else if s.keep[s.source][e.Line] {
+		p.kept = e.Time
+	}
+	p.line, p.lines, p.at = e.Line, max(e.Lines, 1), e.Time
+}

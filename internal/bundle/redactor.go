@@ -1,0 +1,186 @@
+package bundle
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"strings"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/fileio"
+	"zlog/internal/redact"
+	"zlog/parser"
+)
+
+const (
+	statementsFile = "pack/redaction/statements.txt" // the texts of OpenZiti's log statements
+	maxConfigBytes = 8 << 20
+	maxMapBytes    = 1 << 30
+)
+
+// RedactOptions configures NewRedactor.
+type RedactOptions struct {
+	Level   redact.Mode
+	Configs []string // files with the user's patterns, keys and exceptions
+	MapFile string   // an alias map to continue; it need not exist
+}
+
+// NewRedactor returns a redactor for sources that knows the log statements in pack. Node names that appear as file
+// names are kept, except at level Strict.
+func NewRedactor(pack fs.FS, sources []*parser.Source, opts RedactOptions) (*redact.Redactor, error) {
+	data, err := fs.ReadFile(pack, statementsFile)
+	if err != nil {
+		return nil, err
+	}
+	known, err := redact.Statements(statementsFile, data)
+	if err != nil {
+		return nil, err
+	}
+	files, _ := fs.Glob(pack, "pack/*/*.yaml") // reports list the rule files, whose names are not private
+	for _, f := range files {
+		known.Common = append(known.Common, strings.FieldsFunc(f, func(c rune) bool { return c < 'a' || c > 'z' })...)
+	}
+	configs := []*redact.Config{known}
+	for _, name := range opts.Configs {
+		data, err := fileio.ReadText(name, maxConfigBytes)
+		if err != nil {
+			return nil, fmt.Errorf("--redact-config: %w", err)
+		}
+		c, err := redact.Load(name, data)
+		if err != nil {
+			return nil, err
+		}
+		configs = append(configs, c)
+	}
+	r, err := redact.New(opts.Level, configs...)
+	if err != nil {
+		return nil, err
+	}
+	if err := loadMap(r, opts.MapFile); err != nil {
+		return nil, fmt.Errorf("--map %s: cannot continue the existing map: %w; remove it or choose another file",
+			opts.MapFile, err)
+	}
+	for _, s := range sources {
+		r.Keep(redact.Stem(s.Name))
+	}
+	return r, nil
+}
+
+// loadMap makes r reuse the aliases of an earlier run. A missing or empty file is not an error.
+func loadMap(r *redact.Redactor, name string) error {
+	if name == "" {
+		return nil
+	}
+	data, err := fileio.ReadText(name, maxMapBytes)
+	if errors.Is(err, fs.ErrNotExist) || err == nil && len(bytes.TrimSpace(data)) == 0 {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	var entries []redact.Entry
+	if err := json.Unmarshal(data, &entries); err != nil {
+		return err
+	}
+	return r.Continue(entries)
+}
+
+// WriteMap writes r's aliases and their real values to a private file. It does nothing if name is empty.
+func WriteMap(name string, r *redact.Redactor) error {
+	if name == "" {
+		return nil
+	}
+	data, err := json.MarshalIndent(r.Map(), "", "  ")
+	if err != nil {
+		return err
+	}
+	return fileio.WritePrivate(name, bytes.NewReader(append(data, '\n')))
+}
+
+// logIndex describes the logs found during learning. A source is one log, unless it is an archive.
+type logIndex struct {
+	members   map[string][]string    // log names by source name
+	longLines map[string]map[int]int // sizes of lines that are too long to redact, by log name and line number
+}
+
+// learn shows every line to r. The logs are registered with r under their names relative to dir.
+func learn(ctx context.Context, in Input, r *redact.Redactor, dir string) logIndex {
+	index := logIndex{members: map[string][]string{}, longLines: map[string]map[int]int{}}
+	for _, src := range in.Open() {
+		member := -1
+		var stream *redact.Stream
+		long := map[int]map[int]int{}
+		logs := src.Raw(ctx, in.Limits, func(l parser.RawLine) {
+			if l.Member != member {
+				member, stream = l.Member, r.Source(memberKey(src.Name, l.Member))
+			}
+			if l.Cut == 0 {
+				stream.Learn(l.Text)
+				return
+			}
+			stream.TooLong(l.Text, len(l.Text)+l.Cut)
+			if long[member] == nil {
+				long[member] = map[int]int{}
+			}
+			long[member][l.Number] = len(l.Text) + l.Cut
+		})
+		for i, log := range logs {
+			r.Rename(memberKey(src.Name, i), strings.TrimPrefix(log.Name, dir))
+			r.Keep(redact.Stem(log.Name))
+			index.members[src.Name] = append(index.members[src.Name], log.Name)
+			index.longLines[log.Name] = long[i]
+		}
+	}
+	return index
+}
+
+// memberKey identifies a log within a source. An archive member's name is known only after it has been read.
+func memberKey(source string, member int) string { return fmt.Sprintf("%s\x00%d", source, member) }
+
+// omitLongLines replaces quotations of lines that are too long to redact with a notice.
+func (x logIndex) omitLongLines(r *diagnosis.Result) {
+	omit := func(source string, line int, text *string) {
+		for n := line; n <= line+strings.Count(*text, "\n"); n++ {
+			if size := x.longLines[source][n]; size > 0 {
+				*text = redact.Notice(size)
+				return
+			}
+		}
+	}
+	for e := range evidence(r) {
+		omit(e.Source, e.Line, &e.Text)
+	}
+	for i := range r.Unrecognised {
+		u := &r.Unrecognised[i]
+		omit(u.Source, u.Line, &u.Text)
+	}
+}
+
+// holdLine saves a line for redaction after learning.
+func holdLine(s *redact.Stream, l parser.RawLine) *redact.Held {
+	if l.Cut > 0 {
+		return s.HoldNote(l.Text, len(l.Text)+l.Cut)
+	}
+	return s.Hold(l.Text)
+}
+
+// copyLine queues a line for redaction. The result is passed to write, at the latest when the redactor is flushed.
+func copyLine(s *redact.Stream, l parser.RawLine, write func([]byte)) {
+	if l.Cut > 0 {
+		s.Put(s.TooLong(l.Text, len(l.Text)+l.Cut), l.Ended, write)
+		return
+	}
+	s.Copy(l.Text, l.Ended, write)
+}
+
+// skipLine advances s past a line that is not shared. The line may still open or close a PEM block.
+func skipLine(s *redact.Stream, l parser.RawLine) {
+	if l.Cut > 0 {
+		s.TooLong(l.Text, len(l.Text)+l.Cut)
+		return
+	}
+	s.Skip(l.Text)
+}

@@ -1,0 +1,139 @@
+// Package bundle prepares logs and diagnoses for sharing: redacted reports, redacted copies of logs, and support
+// bundles, which are archives of both with a manifest.
+//
+//	Input + analysis.Outcome ─► Redact ─► Report ─► Build ─► Archive ─► Reader ─► Verify
+//	Input ─► CopyLogs
+package bundle
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"zlog/internal/analysis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/redact"
+	"zlog/internal/report"
+	"zlog/internal/report/summary"
+	"zlog/parser"
+)
+
+// Input is a set of logs that can be read repeatedly. Redaction needs several passes, because a value that is
+// recognized as private in one line must also be removed from earlier lines.
+type Input struct {
+	Open   func() []*parser.Source // returns the sources, positioned at their start
+	Limits parser.Limits
+}
+
+// Scope says how much of the logs is shared with a report. The less is shared, the fewer values the redactor has to
+// remember.
+type Scope int
+
+// The scopes.
+const (
+	CitedLines Scope = iota // the lines that the report cites, with a few lines of context
+	Excerpts                // enough to reproduce the diagnosis
+	WholeLogs
+)
+
+// Report is a redacted diagnosis, ready to be rendered or bundled.
+type Report struct {
+	Page     report.Page
+	Redactor *redact.Redactor
+
+	input    Input
+	scope    Scope
+	outcome  *analysis.Outcome // not redacted
+	original *diagnosis.Result // not redacted; lines are numbered in reading order
+	cited    map[string][]int  // sorted line numbers by log name, as in original
+	logs     logIndex
+	excerpt  lineSet // only for scope Excerpts
+	dir      string  // the directory that contains all sources, which is omitted from their names
+}
+
+// Redact returns a redacted copy of o's result, with the lines around its evidence. Only scope Excerpts needs o.Story.
+func Redact(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redactor, scope Scope) (*Report, error) {
+	res := cloneResult(o.Result)
+	res.TurnLines() // a log with its newest line first is read, and copied, from its end
+	sources := in.Open()
+	rep := &Report{
+		Redactor: r, input: in, scope: scope, outcome: o,
+		original: cloneResult(res), cited: citedLines(res), dir: commonDir(sources),
+	}
+	for _, node := range res.Nodes {
+		r.Keep(node.ID)
+	}
+	r.AssignRoles(res.Nodes)
+	if scope == Excerpts {
+		rep.excerpt = rep.selectExcerpt(ctx)
+	}
+	var expected *redact.Expected
+	if scope != WholeLogs && r.Mode() != redact.Off {
+		expected = r.Expected(cloneResult(res))
+	}
+	held := rep.holdContext(ctx, expected)
+	r.Expect(expected)
+	rep.logs = learn(ctx, in, r, rep.dir)
+	if r.Mode() != redact.Off {
+		rep.logs.omitLongLines(res)
+	}
+	contexts := rep.redactContext(sources, held)
+	if scope == CitedLines { // there is no copy, so cite the original files
+		res.TurnLines()
+	}
+	res.RenameSources(func(name string) string { return strings.TrimPrefix(name, rep.dir) })
+	r.Result(res)
+	res.Redaction = summarize(r)
+	rep.Page = report.Page{Result: res, Contexts: contexts, Folder: r.Name(rep.dir)}
+	return rep, ctx.Err()
+}
+
+// logName returns the name under which the report shows a log.
+func (rep *Report) logName(name string) string {
+	return rep.Redactor.Name(strings.TrimPrefix(name, rep.dir))
+}
+
+// commonDir returns the directory that contains all sources, with a trailing slash, or "".
+func commonDir(sources []*parser.Source) string {
+	var r diagnosis.Result
+	for _, s := range sources {
+		r.Sources = append(r.Sources, diagnosis.Source{Name: s.Name})
+	}
+	return summary.Folder(&r)
+}
+
+// cloneResult returns a deep copy of r's serialized fields and of what is known about its sources.
+func cloneResult(r *diagnosis.Result) *diagnosis.Result {
+	data, err := json.Marshal(r)
+	if err != nil {
+		panic(err) // every Result can be serialized
+	}
+	clone := &diagnosis.Result{}
+	if err := json.Unmarshal(data, clone); err != nil {
+		panic(err)
+	}
+	for i, s := range r.Sources {
+		c := &clone.Sources[i]
+		c.Turned, c.Zoned, c.Copy, c.Lost = s.Turned, s.Zoned, s.Copy, slices.Clone(s.Lost)
+	}
+	return clone
+}
+
+// summarize counts the values that r has replaced.
+func summarize(r *redact.Redactor) *diagnosis.Redaction {
+	s := r.Summary()
+	out := &diagnosis.Redaction{Mode: s.Mode, Classes: classCounts(s.Classes), Sources: []diagnosis.RedactedSource{}}
+	for _, src := range s.Sources {
+		out.Sources = append(out.Sources, diagnosis.RedactedSource{Name: src.Name, Classes: classCounts(src.Classes)})
+	}
+	return out
+}
+
+func classCounts(m map[redact.Class]int) []diagnosis.ClassCount {
+	out := []diagnosis.ClassCount{}
+	for _, c := range redact.Classes(m) {
+		out = append(out, diagnosis.ClassCount{Class: string(c), Count: m[c]})
+	}
+	return out
+}
