@@ -2,10 +2,13 @@ package cmd
 
 import (
 	"bytes"
+	"encoding/json"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"zlog/internal/report"
 )
 
 // TestWhatWasPastedBadlyIsExplained: people copy a part of a line, with quotes around it, another time in front, or cut in the middle.
@@ -23,7 +26,7 @@ func TestWhatWasPastedBadlyIsExplained(t *testing.T) {
 		`the kettle is on`: "",
 	} {
 		got := ""
-		if m, _ := meaningOf(set, read, text); m != nil && m.Signature != nil {
+		if m := set.Interpret(text, read).Meaning; m != nil && m.Signature != nil {
 			got = m.Signature.ID
 		}
 		if got != want {
@@ -32,18 +35,22 @@ func TestWhatWasPastedBadlyIsExplained(t *testing.T) {
 	}
 }
 
-// TestOfAnUnknownLineIsToldWhatCanBe: who wrote it, and how to get on.
-func TestOfAnUnknownLineIsToldWhatCanBe(t *testing.T) {
-	set, read := packSet(t), lineReader(t.Context(), nil)
+func explainOutput(t *testing.T, stdin string, args ...string) string {
+	t.Helper()
+	var out, errOut bytes.Buffer
+	if code := Main(append([]string{"explain"}, args...), strings.NewReader(stdin), &out, &errOut, os.DirFS("..")); code != 0 {
+		t.Fatalf("explain %q: exit status %d\n%s", args, code, errOut.String())
+	}
+	return out.String()
+}
+
+func TestExplain_UnknownLine(t *testing.T) {
 	for text, want := range map[string]string{
-		`[  12.004]   ERROR ziti-sdk:kettle.c:31 boil() the kettle is on`: `OpenZiti's part "sdk-c" wrote it, in kettle.c:31.`,
-		`github.com/example/kettle.(*Kettle).Boil(...)`:                   "from the stack of a crash",
+		`[  12.004]   ERROR ziti-sdk:kettle.c:31 boil() failed to boil: the kettle is empty`: `The SDK client reported "the kettle is empty".`,
+		`github.com/example/kettle.(*Kettle).Boil(...)`:                                      "part of a stack trace",
 	} {
-		var out strings.Builder
-		m, e := meaningOf(set, read, text)
-		(&page{w: &out, width: 200}).meaning(m, e)
-		if !strings.Contains(out.String(), want) {
-			t.Errorf("%s:\n%s", text, out.String())
+		if got := explainOutput(t, "", text); !strings.Contains(got, want) {
+			t.Errorf("%s:\n%s", text, got)
 		}
 	}
 }
@@ -59,5 +66,47 @@ func TestAWayThatHoldsIsTracedBesideTheFindingThatTookItsPlace(t *testing.T) {
 	code := Main([]string{"rules", "trace", "controller-panic", log}, strings.NewReader(""), &out, &errOut, os.DirFS(".."))
 	if code != 0 || !strings.Contains(out.String(), "way 1 (certain): holds") {
 		t.Errorf("%d\n%s%s", code, out.String(), errOut.String())
+	}
+}
+
+func TestExplain_PhrasesAndCodes(t *testing.T) {
+	for _, tt := range []struct {
+		text, id   string
+		candidates bool
+	}{
+		{"no terminators", "dial-service-no-terminators", true},
+		{"INVALID_AUTH", "client-identity-refused", true},
+		{"ROUTER_ERR_CONN_REFUSED", "router-could-not-reach-server", true},
+		{"context deadline exceeded", "deadline-exceeded", true},
+		{"timeout", "", true},
+		{"leadership lost", "raft-leadership-lost-committing", false},
+		{"ClusterHasNoLeaderError", "no-leader", false},
+		{"OSError: libkettle.so.1: cannot open shared object file: No such file or directory", "shared-library-missing", false},
+		{"kettle.yml could not be read: No such file or directory", "no-such-file", false},
+		{"error creating relyingParty issuer does not match", "cli-oidc-issuer-mismatch", false},
+		{"failed to connect: -111/connection refused", "tunneler-command-not-answered", false},
+	} {
+		var x report.Explanation
+		if err := json.Unmarshal([]byte(explainOutput(t, "", "-o", "json", tt.text)), &x); err != nil {
+			t.Fatal(err)
+		}
+		if x.ID != tt.id || (len(x.Candidates) > 0) != tt.candidates {
+			t.Errorf("%q: got %q with %d candidates, want %q", tt.text, x.ID, len(x.Candidates), tt.id)
+		}
+	}
+}
+
+func TestExplain_SignaturesTogether(t *testing.T) {
+	const id = "two-bootstrapped-clusters-joined"
+	phrases := []string{"log not found", "leadership lost", "name must be unique"}
+	for name, got := range map[string]string{
+		"arguments":      explainOutput(t, "", phrases...),
+		"one line":       explainOutput(t, "", strings.Join(phrases, ", ")),
+		"standard input": explainOutput(t, strings.Join(phrases[1:], "\n")),
+		"JSON":           explainOutput(t, strings.Join(phrases, "\n"), "-o", "json"),
+	} {
+		if !strings.Contains(got, id) {
+			t.Errorf("%s: no %s in:\n%s", name, id, got)
+		}
 	}
 }

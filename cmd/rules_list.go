@@ -91,7 +91,7 @@ func rulesSearchCommand(e *env) *cobra.Command {
 		rows := ruleRows(set)
 		text := strings.Join(words, " ")
 		found := search(rows, strings.Fields(text), *most)
-		if m, _ := meaningOf(set, lineReader(cc.Context(), nil), text); m != nil && m.Signature != nil && strings.Contains(text, " ") { // a line, or a part of one
+		if m := set.Interpret(text, lineReader(cc.Context(), nil)).Meaning; m != nil && m.Signature != nil && strings.Contains(text, " ") { // a line, or a part of one
 			found = slices.DeleteFunc(found, func(r ruleRow) bool { return r.ID == m.Signature.ID })
 			i := slices.IndexFunc(rows, func(r ruleRow) bool { return r.Kind == "signature" && r.ID == m.Signature.ID })
 			found = slices.Insert(found, 0, rows[i])

@@ -9,7 +9,12 @@ import (
 
 // add checks the patterns of a rule file and adds them.
 func (c *clues) add(d *decoder, root *yaml.Node, more clues) {
-	for _, t := range slices.Concat(more.Stages, more.Platforms) {
+	patterns := slices.Concat(more.Stages, more.Platforms)
+	for _, p := range more.Programs {
+		patterns = append(patterns, Term{p.Program, p.Pattern})
+	}
+	c.Programs = append(c.Programs, more.Programs...)
+	for _, t := range patterns {
 		if _, err := regexp.Compile(t.Of); err != nil {
 			d.fail(valueOf(root, "clues"), "%s: %v", t.Name, err)
 		}

@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/textutil"
 )
 
 // sure says whether nothing but the defect leaves its trace.
@@ -58,38 +59,48 @@ func last(list []string) string {
 	return list[len(list)-1]
 }
 
-// tell adds to a finding that it is a known defect, and which release has it no more.
-func (d *Defect) tell(f *diagnosis.Diagnosis, version string) {
-	is := "This is a known defect"
+// Sentence says that a line is, or may be, caused by the bug, and which versions fix it. version may be unknown.
+func (d *Defect) Sentence(version string) string {
+	verb := "is"
 	if has, known := d.in(version); !d.sure() && !(has && known) {
-		is = "This may be a known defect"
+		verb = "may be"
+	}
+	switch {
+	case len(d.Fixed) == 0:
+		return fmt.Sprintf("This %s a known bug (%s) that has no released fix.", verb, d.Issue)
+	case !knownVersion(version):
+		return fmt.Sprintf("This %s a known bug (%s), fixed in %s.", verb, d.Issue, textutil.And(d.Fixed))
+	}
+	return fmt.Sprintf("This %s a known bug (%s), fixed in %s; the log is from %s.", verb, d.Issue, d.fix(version), version)
+}
+
+// describe adds the bug and its fix to a finding.
+func (d *Defect) describe(f *diagnosis.Diagnosis, version string) {
+	f.Summary += " " + d.Sentence(version)
+	if has, known := d.in(version); !d.sure() && !(has && known) {
+		f.Confidence = diagnosis.Possible
 	}
 	fix := d.fix(version)
-	switch {
-	case fix == "":
-		f.Summary += fmt.Sprintf(" %s, %s; no release is known to have the fix.", is, d.Issue)
-	case version == "" || version == "v0.0.0":
-		f.Summary += fmt.Sprintf(" %s, %s; %s has the fix.", is, d.Issue, fix)
-	default:
-		f.Summary += fmt.Sprintf(" %s, %s; %s has the fix, this is %s.", is, d.Issue, fix, version)
-	}
-	if fix != "" {
-		f.Remediation = append(f.Remediation, diagnosis.Step{Do: "Upgrade to " + fix + " or a later release of the same line."})
+	if fix != "" && !slices.ContainsFunc(f.Remediation, func(s diagnosis.Step) bool { return strings.Contains(s.Do, fix) }) {
+		f.Remediation = append(f.Remediation, diagnosis.Step{Do: "Upgrade to " + fix + " or a later patch release."})
 	}
 }
 
-// not says whether a release that is known does not have the defect, whose trace has other reasons, too.
-func (d *Defect) not(version string) bool {
+// ruledOut reports whether the version is known not to have the bug, and the line can have other causes.
+func (d *Defect) ruledOut(version string) bool {
 	has, known := d.in(version)
 	return known && !has && !d.sure()
 }
 
-// deny says of a line that only the defect explains that this release does not have it.
+// deny rewrites a finding for a line that only the bug's rule matches, in a version that does not have the bug.
 func (d *Defect) deny(f *diagnosis.Diagnosis, version string) {
-	f.Summary = fmt.Sprintf("Some releases write this line because of a known defect, %s (%s). %s does not have it, so the reason is another one.",
-		d.Issue, f.Title, version)
-	f.Title, f.Cause, f.Confidence, f.Severity, f.Defect = "An error with a reason that zlog does not know", "", diagnosis.Possible, diagnosis.Warning, nil
-	f.Remediation = []diagnosis.Step{{Do: "Read the lines before it, and those of the other side at that moment."}}
+	f.Title = "An error resembles a bug that " + version + " does not have"
+	f.Summary = fmt.Sprintf("Other versions log this message because of %s. Here the cause is unknown.", d.Issue)
+	f.Cause, f.Rivals, f.Defect = "", []diagnosis.Rival{}, nil
+	f.Confidence, f.Severity = diagnosis.Possible, diagnosis.Warning
+	f.Remediation = []diagnosis.Step{
+		{Do: "Read the lines before the first occurrence, and the other components' logs from the same time."},
+	}
 }
 
 // suspect is a line that a known defect leaves, but ordinary causes do, too.
@@ -119,8 +130,8 @@ func (s *solver) suspects(set *Set) map[line][]suspect {
 	return s.byLine
 }
 
-// mayBe finds the known defects that leave the same lines as ordinary causes do: the one that the release has, if the log shows it, else
-// those that an unknown release may have.
+// mayBe finds the known bugs that can also cause the finding's lines. A bug explains the finding if the logged version
+// has it, or if the version is unknown and the bug's text is the innermost recognized error. Others remain possible.
 func (t *telling) mayBe(sv *solver) {
 	if t.Defect != nil {
 		return
@@ -135,7 +146,7 @@ func (t *telling) mayBe(sv *solver) {
 			continue
 		}
 		has, known := x.of.Defect.in(sv.nodes[x.Node].Version)
-		if has && known {
+		if has && known || !known && t.reason == nil && x.Capture(innermostMark) != "" {
 			t.defect = x.of
 			return
 		}
@@ -148,28 +159,26 @@ func (t *telling) mayBe(sv *solver) {
 // mostPossible is how many defects that an unknown release may have are named.
 const mostPossible = 3
 
-// mention adds to a finding the known defects that may be behind it.
-func (t *telling) mention(d *diagnosis.Diagnosis) {
+// listDefects adds the bugs that an unknown version may have to a finding's possible causes.
+func (t *telling) listDefects(d *diagnosis.Diagnosis) {
 	for _, sig := range t.possible {
-		tell := "no release is known to have the fix"
+		check := "Compare the symptoms with the issue. It has no released fix."
 		if fixed := sig.Defect.Fixed; len(fixed) > 0 {
-			tell = "a release before " + strings.Join(fixed, " or ")
+			check = "Check the version. The bug is fixed in " + textutil.And(fixed) + "."
 		}
-		d.Rivals = append(d.Rivals, diagnosis.Rival{Cause: "A known defect, " + sig.Defect.Issue + ": " + sig.Title, Tell: tell})
+		d.Rivals = append(d.Rivals, diagnosis.Rival{Cause: "Known bug " + sig.Defect.Issue + ": " + sig.Title, Tell: check})
 		d.References = append(d.References, sig.Defect.Link())
 	}
 }
 
-// suspect says first that it is probably the defect: this release has it.
-func (t *telling) suspect(d *diagnosis.Diagnosis, version string) {
-	sig := t.defect
-	m := t.set.MeaningOf(sig)
-	d.Defect = sig.Defect.Known()
-	d.Title = sig.Title
-	d.References = append(slices.Clone(m.References), d.References...)
-	ordinary, steps := d.Summary, d.Remediation
-	d.Summary, d.Remediation = m.What, slices.Clone(m.Steps)
-	sig.Defect.tell(d, version)
-	d.Cause = "It can have an ordinary cause, too: " + ordinary + " " + d.Cause
-	d.Remediation = append(d.Remediation, steps...)
+// attributeToDefect makes t.defect, whose meaning is bug, the explanation of a finding. The ordinary explanation becomes
+// an alternative, and its steps follow those for the bug.
+func (t *telling) attributeToDefect(d *diagnosis.Diagnosis, bug *Meaning, version string) {
+	ordinary := *d
+	d.Title, d.Summary, d.Cause, d.Defect = bug.Title, bug.What, "", t.defect.Defect.Known()
+	d.References, d.Remediation = slices.Concat(bug.References, d.References), slices.Clone(bug.Steps)
+	t.defect.Defect.describe(d, version)
+	d.Remediation = append(d.Remediation, ordinary.Remediation...)
+	d.Rivals = slices.Insert(d.Rivals, 0, diagnosis.Rival{Cause: ordinary.Title, Tell: ordinary.EstablishedCause()})
+	d.Cause = "The same message can also have an ordinary cause."
 }

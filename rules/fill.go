@@ -28,18 +28,21 @@ func replaceNames(text string, with func(p, name, words string) string) string {
 // A Value gives what a name in braces stands for, "" if that is not known.
 type Value func(name string) string
 
-// first gives what the first known one of several names stands for. Of an address name.host and name.port are parts; of functions name.words says what
-// they are for, and name.called is the first one's name.
+// first returns the value of the first known name in a comma-separated list. NAME.host and NAME.port are the parts of
+// an address. NAME.function (formerly NAME.words) and NAME.called are the qualified and the bare name of the first
+// function of a stack.
 func (value Value) first(names string) string {
 	for name := range strings.SplitSeq(names, ",") {
 		if v := value(name); v != "" {
 			return v
 		}
-		if of, is := strings.CutSuffix(name, ".words"); is && value(of) != "" {
-			return spelledOut(value(of))
-		}
-		if of, is := strings.CutSuffix(name, ".called"); is && value(of) != "" {
-			return called(value(of))
+		if dot := strings.LastIndexByte(name, '.'); dot > 0 && value(name[:dot]) != "" {
+			switch name[dot+1:] {
+			case "function", "words":
+				return qualifiedName(value(name[:dot]))
+			case "called":
+				return bareName(value(name[:dot]))
+			}
 		}
 		of, isHost := strings.CutSuffix(name, ".host")
 		of, isPort := strings.CutSuffix(of, ".port")

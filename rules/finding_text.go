@@ -2,6 +2,8 @@ package rules
 
 import (
 	"cmp"
+	"fmt"
+	"slices"
 	"strings"
 
 	"zlog/internal/diagnosis"
@@ -21,43 +23,54 @@ func (t *telling) describe(sv *solver) diagnosis.Diagnosis {
 		value = func(name string) string { return cmp.Or(last.Capture(name), t.stack.Capture(name)) }
 	}
 	node := sv.nodes[last.Node]
-	m := t.set.meaning(t.Signature, t.reason, situation{text: last.Text, kind: node.Kind, version: node.Version}, value)
+	at := situation{text: last.Text, kind: node.Kind, version: node.Version}
+	m := t.set.meaning(t.Signature, t.reason, at, value)
 	d := diagnosis.Diagnosis{
 		ID: t.ID, Title: m.Title, Role: diagnosis.Contributing, Severity: t.Severity, Confidence: diagnosis.Likely,
-		Summary: m.What, Cause: because(m.Causes), Remediation: append([]diagnosis.Step{}, m.Steps...),
-		Confirm: []diagnosis.Confirm{}, Rivals: []diagnosis.Rival{}, Explains: []string{},
-		References: append([]string{}, m.References...), Defect: t.Defect.Known(),
+		Summary: m.What, Remediation: append([]diagnosis.Step{}, m.Steps...), Confirm: []diagnosis.Confirm{},
+		Explains: []string{}, References: append([]string{}, m.References...), Defect: t.Defect.Known(),
 	}
+	d.Cause, d.Rivals = explainCause(m)
 	if len(m.Steps) == 0 && m.Remedy != "" {
 		d.Remediation = append(d.Remediation, diagnosis.Step{Do: m.Remedy})
 	}
-	for _, c := range m.Causes {
-		if c.Check != "" {
-			d.Rivals = append(d.Rivals, diagnosis.Rival{Cause: capital(c.Cause), Tell: c.Check})
-		}
-	}
-	version := sv.nodes[last.Node].Version
-	if t.Defect != nil && t.Defect.not(version) {
-		t.Defect.deny(&d, version)
-	} else if t.Defect != nil {
-		t.Defect.tell(&d, version)
-	}
-	if t.defect != nil {
-		t.suspect(&d, version)
-	} else {
-		t.mention(&d)
+	switch {
+	case t.Defect != nil && t.Defect.ruledOut(node.Version):
+		t.Defect.deny(&d, node.Version)
+	case t.Defect != nil:
+		t.Defect.describe(&d, node.Version)
+	case t.defect != nil:
+		t.attributeToDefect(&d, t.set.meaning(t.defect, nil, at, value), node.Version)
+	default:
+		t.listDefects(&d)
 	}
 	return d
 }
 
-// because tells the most frequent causes in one sentence.
-func because(causes []Cause) string {
-	var out []string
-	for _, c := range causes[:min(len(causes), 3)] {
-		out = append(out, strings.TrimSuffix(c.Cause, "."))
+// explainCause returns the cause that the line confirms and the causes that remain possible. If none is confirmed, cause
+// enumerates the most common ones, for outputs that have no room for a list.
+func explainCause(m *Meaning) (cause string, rivals []diagnosis.Rival) {
+	rivals = []diagnosis.Rival{}
+	confirmed := slices.IndexFunc(m.Causes, func(c Cause) bool { return c.Confirmed })
+	for i, c := range m.Causes {
+		if i == confirmed {
+			cause = sentence(c.Cause)
+		} else {
+			rivals = append(rivals, diagnosis.Rival{Cause: capital(c.Cause), Tell: c.Check})
+		}
 	}
-	if len(out) == 0 {
-		return ""
+	if confirmed >= 0 || len(rivals) == 0 {
+		return cause, rivals
 	}
-	return "Most often: " + strings.Join(out, "; or ") + "."
+	const maxListed = 3
+	cause = diagnosis.PossibleCauses
+	for i, r := range rivals[:min(len(rivals), maxListed)] {
+		cause += fmt.Sprintf(" (%d) %s", i+1, sentence(r.Cause))
+	}
+	return cause, rivals
+}
+
+// sentence capitalizes text and ends it with a period.
+func sentence(text string) string {
+	return capital(strings.TrimSuffix(strings.TrimSpace(text), ".")) + "."
 }

@@ -2,6 +2,7 @@ package rules
 
 import (
 	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -26,10 +27,18 @@ type Stage string
 // stages lists the stages in the order in which a request passes them.
 var stages = []Stage{"dns", "connect", "tls", "response"}
 
-// clues holds the patterns from which a line's platform and progress are inferred.
+// clues holds the patterns from which a line's program, platform and progress are inferred.
 type clues struct {
 	Stages    Terms `yaml:"stages"`    // per stage, a pattern that proves that it and all earlier stages succeeded
 	Platforms Terms `yaml:"platforms"` // per platform, a pattern that occurs only in logs from that platform
+
+	Programs []ProgramClue `yaml:"programs"` // the first that matches names the program that logged a line
+}
+
+// ProgramClue is a pattern that reveals which program logged a line.
+type ProgramClue struct {
+	Program string `yaml:"program"`
+	Pattern string `yaml:"pattern"`
 }
 
 // platformNames maps each platform to the phrase that states it as a condition.
@@ -68,6 +77,7 @@ type situation struct {
 	kind      diagnosis.Kind
 	operation string
 	version   string
+	readOnly  bool // offer only commands that change nothing
 }
 
 // applicability is the result of checking a cause or a step against a situation.
@@ -228,9 +238,22 @@ func (g *Guard) clause() string {
 	return "if " + strings.Join(parts, " and ")
 }
 
-// qualify prefixes a sentence with the guard's conditions.
+// qualify prefixes a sentence with those of the guard's conditions that it does not already state.
 func (g *Guard) qualify(sentence string) string {
-	if clause := g.clause(); clause != "" {
+	unstated, lower := *g, strings.ToLower(sentence)
+	mentions := func(word string) bool { return strings.Contains(lower, strings.ToLower(word)) }
+	if slices.ContainsFunc(g.Platform, mentions) {
+		unstated.Platform = nil
+	}
+	if slices.ContainsFunc(g.Program, func(p string) bool { return mentions(strings.TrimSuffix(p, "-c")) }) {
+		unstated.Program = nil
+	}
+	if r, _ := ParseRange(g.Versions); slices.ContainsFunc(r.parts, func(b bound) bool {
+		return mentions(fmt.Sprintf("%d.%d", b.version[0], b.version[1]))
+	}) {
+		unstated.Versions = ""
+	}
+	if clause := unstated.clause(); clause != "" {
 		return capital(clause) + ": " + sentence
 	}
 	return sentence
@@ -241,7 +264,7 @@ func (g *Guard) qualify(sentence string) string {
 func (at *situation) causes(list []Cause) (confirmed, possible []Cause) {
 	lower := strings.ToLower(at.text)
 	for _, c := range list {
-		a := at.check(c.If, c.ConfirmedBy, c.Stage)
+		a := at.check(c.If, append(quotedInCheck(c.Check), c.ConfirmedBy...), c.Stage)
 		if rest, conditional, holds := concerns(c.Cause, ": ", lower); holds {
 			c.Cause, a.confirmed = rest, true
 		} else if conditional && at.text != "" && !at.partial {
@@ -272,6 +295,9 @@ func (at *situation) steps(list []Todo) (steps []Todo, promoted int) {
 			continue
 		}
 		if r, _ := ParseRange(t.Versions); a.ruledOut || !r.Holds(at.version) {
+			continue
+		}
+		if at.readOnly && (t.Danger != "" || t.Command == "" || !at.set.told.looks(t.Command)) {
 			continue
 		}
 		t.If, t.ConfirmedBy, t.Stage = &a.open, nil, ""

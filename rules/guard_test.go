@@ -26,9 +26,9 @@ signatures:
       - {cause: expired, confirmed-by: has expired}
       - {cause: issuer, if: {field: issuer}}
       - {cause: not-eof, if: {not-text: EOF}}
-      - {cause: router, if: {program: router}}
+      - {cause: edge, if: {program: router}}
       - {cause: enroll, if: {operation: enroll}}
-      - {cause: windows, if: {platform: windows}}
+      - {cause: os, if: {platform: windows}}
       - {cause: old, if: {versions: "<2.0"}}
 `
 
@@ -59,7 +59,7 @@ func TestGuard_Causes(t *testing.T) {
 		{
 			"everything known",
 			situation{text: "lookup a on 127.0.0.11:53: eof", kind: diagnosis.Router, operation: "log in", version: "v2.0.1"},
-			[]string{"eof", "any", "dns", "port", "expired", "router"},
+			[]string{"eof", "any", "dns", "port", "expired", "edge"},
 		},
 		{
 			"a later stage proves the earlier ones",
@@ -67,7 +67,7 @@ func TestGuard_Causes(t *testing.T) {
 				text: `connectex: x509: it has expired issuer=[a]`, kind: diagnosis.Controller, operation: "enroll",
 				version: "v1.6.8",
 			},
-			[]string{"expired", "issuer", "any", "not-eof", "enroll", "windows", "old"},
+			[]string{"expired", "issuer", "any", "not-eof", "enroll", "os", "old"},
 		},
 		{
 			"a phrase rules out only what it contradicts",
@@ -75,8 +75,8 @@ func TestGuard_Causes(t *testing.T) {
 			[]string{
 				"any", "port", "If the message contains `EOF` or `reset … peer`: eof", "expired",
 				"If the message has the field `issuer`: issuer", "If the message does not contain `EOF`: not-eof",
-				"If the message is from a router: router", "If the failed operation is to enroll: enroll",
-				"If the platform is Windows: windows", "If the OpenZiti version is <2.0: old",
+				"If the message is from a router: edge", "If the failed operation is to enroll: enroll",
+				"If the platform is Windows: os", "If the OpenZiti version is <2.0: old",
 			},
 		},
 	} {

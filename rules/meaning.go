@@ -27,23 +27,35 @@ type Meaning struct {
 	References []string
 }
 
-// Meaning gives what a record means, nil if zlog can say no more than the record does.
-func (s *Set) Meaning(e *event.Event) *Meaning {
+// Meaning explains a record. It returns nil if neither the message nor its error is known.
+func (s *Set) Meaning(e *event.Event) *Meaning { return s.meaningOfEvent(e, false) }
+
+// meaningOfEvent is Meaning for an event that may be only a fragment of a line.
+func (s *Set) meaningOfEvent(e *event.Event, fragment bool) *Meaning {
+	at := situation{text: e.Text, program: e.Program, partial: fragment}
 	var best *Signature
-	var of *event.Match
+	var match, innermostBug *event.Match
 	for _, m := range s.Match(e) {
-		sig := s.byID[m.Signature]
-		if best == nil || sig.tells() > best.tells() {
-			best, of = sig, m
+		if sig := s.byID[m.Signature]; best == nil || sig.tells() > best.tells() {
+			best, match = sig, m
+		}
+		if m.Capture(innermostMark) != "" {
+			innermostBug = m
 		}
 	}
 	if best == nil {
 		if r := s.Reason(failure(e)); r != nil {
-			return s.meaning(nil, r, situation{text: e.Text, program: e.Program}, func(string) string { return "" })
+			return s.meaning(nil, r, at, noValues)
 		}
 		return nil
 	}
-	return s.meaning(best, s.reasonOf(best, failure(e)), situation{text: e.Text, program: e.Program}, of.Capture)
+	reason := s.reasonOf(best, failure(e))
+	if reason != nil { // a fragment that includes its error has all that the conditions ask about
+		at.partial = false
+	} else if innermostBug != nil {
+		best, match = s.byID[innermostBug.Signature], innermostBug
+	}
+	return s.meaning(best, reason, at, match.Capture)
 }
 
 // tells ranks signatures of one line: a defect that leaves no doubt, then what explains the text, then what tells a part of the
@@ -68,13 +80,8 @@ func (sig *Signature) tells() int {
 	return n
 }
 
-// failure gives the part of a record that says why something failed.
-func failure(e *event.Event) string {
-	if v, ok := e.Field("error"); ok && v != "" {
-		return v
-	}
-	return e.Msg
-}
+// failure returns the part of a record that says why something failed.
+func failure(e *event.Event) string { return cmp.Or(errorField(e), e.Msg) }
 
 // reasonOf gives the reason for which what a signature tells has failed: nil if nothing was attempted, or if the signature's own text
 // is that reason.
@@ -113,9 +120,12 @@ func (s *Set) meaning(sig *Signature, r *Reason, at situation, value Value) *Mea
 	if r != nil {
 		m.Title += ": " + r.Because
 	}
-	m.What = strings.TrimSpace(Fill(sig.Meaning.Get(), value) + " " + m.What)
 	m.Beside = sig.Beside.Get()
 	confirmed, possible := at.causes(sig.Causes.Get())
+	if len(confirmed) > 0 { // the signature explains this error better than its generic description does
+		m.What = ""
+	}
+	m.What = strings.TrimSpace(Fill(sig.Meaning.Get(), value) + " " + m.What)
 	m.Causes = slices.Concat(confirmed, m.Causes, possible)
 	steps, promoted := at.steps(sig.Steps.Get())
 	if len(confirmed) > 0 {
@@ -126,11 +136,6 @@ func (s *Set) meaning(sig *Signature, r *Reason, at situation, value Value) *Mea
 		m.References = append([]string{sig.Defect.Link()}, m.References...)
 	}
 	return m
-}
-
-// MeaningOf gives what a signature says of its lines, whatever they hold.
-func (s *Set) MeaningOf(sig *Signature) *Meaning {
-	return s.meaning(sig, nil, situation{}, func(string) string { return "" })
 }
 
 // Known gives the defect as reports have it, nil for none.

@@ -87,9 +87,15 @@ func newReasons(list []*Reason) *reasons {
 	return r
 }
 
-// Reason gives the reason that a text ends with, nil if none is known. Of a chain ("dialing peer: dial tcp …: connection refused") the
-// last counts, and of those that stand there the longest.
+// Reason returns the innermost known error in text, or nil if there is none. In a chain such as "dialing peer: dial tcp
+// …: connection refused" the last error wins, and of those that end at the same place, the longest.
 func (s *Set) Reason(text string) *Reason {
+	reason, _, _ := s.findReason(text)
+	return reason
+}
+
+// findReason is like Reason, and also returns where the error is in the lowercase form of text.
+func (s *Set) findReason(text string) (reason *Reason, from, to int) {
 	low := strings.ToLower(text)
 	r := s.reasons()
 	owners := r.tiny
@@ -97,21 +103,20 @@ func (s *Set) Reason(text string) *Reason {
 		owners = append(owners[:len(owners):len(owners)], h.owner)
 	}
 	var best *reasonText
-	bestEnd := 0
 	for _, i := range owners {
 		x := &r.all[i]
-		_, end, ok := find(low, x.parts)
+		start, end, ok := find(low, x.parts)
 		if !ok || x.text.End && strings.Trim(low[end:], " \"'`)]}.\\\n") != "" {
 			continue
 		}
-		if best == nil || x.better(end, best, bestEnd) {
-			best, bestEnd = x, end
+		if best == nil || x.better(end, best, to) {
+			best, from, to = x, start, end
 		}
 	}
 	if best == nil {
-		return nil
+		return nil, 0, 0
 	}
-	return best.Reason
+	return best.Reason, from, to
 }
 
 // better says whether a text that ends at one place tells more than another: any more than a weak one, the last in a chain, the longest.

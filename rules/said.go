@@ -59,3 +59,19 @@ func hasWords(text string, parts []string) bool {
 }
 
 func isLetter(b byte) bool { return b >= 'a' && b <= 'z' }
+
+// onlyQuotes matches a check that does nothing but quote the line, such as "`unknown authority` in `error`".
+var onlyQuotes = lazy("^((?:`[^`]+`(?:, or |, | or )?)+)(?: in `\\w+`| in the (?:text|message|error))?\\.?$")
+
+// quotedInCheck returns the texts of a check that only asks the reader to look for them in the line.
+func quotedInCheck(check string) []string {
+	m := onlyQuotes().FindStringSubmatch(check)
+	if m == nil {
+		return nil
+	}
+	var texts []string
+	for _, q := range quoted().FindAllStringSubmatch(m[1], -1) {
+		texts = append(texts, q[1])
+	}
+	return texts
+}

@@ -22,7 +22,7 @@ type Matcher struct {
 	set        *Set
 	found      []hit
 	candidates []int
-	defects    []int
+	defects    []candidate
 	matches    []event.Match
 	out        []*event.Match
 	statements map[int]*statement // by number, those that were found
@@ -117,23 +117,32 @@ func (m *Matcher) add(sig *Signature, e *event.Event, n int) int {
 	return n + 1
 }
 
-// explain adds the signature whose text explains the event best, and the known defects that it shows.
+// innermostMark is the capture that marks a known bug's match when its text is inside that of the record's signature.
+const innermostMark = "innermost"
+
+// explain adds the known bugs that the event matches and the signature whose text explains it best.
 func (m *Matcher) explain(e *event.Event, n int) int {
-	best, defects := m.explainedBy(e)
-	m.defects = defects
-	if best >= 0 {
-		defects = append(defects, best)
-	}
-	matched := n
-next:
-	for _, i := range defects {
-		sig := m.set.Signatures[i]
-		for j := range matched {
-			if m.matches[j].Signature == sig.ID {
-				continue next
+	x := m.explainedBy(e)
+	addOnce := func(signature int) bool {
+		sig := m.set.Signatures[signature]
+		for i := range n {
+			if m.matches[i].Signature == sig.ID {
+				return false
 			}
 		}
 		n = m.add(sig, e, n)
+		return true
+	}
+	for i := range x.defects {
+		bug := &x.defects[i]
+		if addOnce(bug.signature) && x.best.statement != nil && x.wraps(&x.best, bug) {
+			m.matches[n-1].Captures = append(m.matches[n-1].Captures, event.Field{Key: innermostMark, Value: "true"})
+		}
+	}
+	if x.best.statement != nil {
+		addOnce(x.best.signature)
+	} else if cut := m.cutShort(e); cut >= 0 {
+		addOnce(cut)
 	}
 	return n
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 )
 
@@ -119,43 +120,69 @@ func (by saidBy) statement(set *Set) *statement {
 	return st
 }
 
-// explanation is the search for what explains a record.
+// candidate is a statement that occurs in a record.
+type candidate struct {
+	*statement
+	score int    // see statement.fits
+	depth int    // 0 in the message, higher in an error field; -1 if it is not part of the error chain
+	value string // the message or field in which it occurs
+}
+
+// encloses reports whether inner is further down the record's error chain than c: in a deeper field, in place of one of
+// c's wildcards, or in a link that follows c.
+func (c *candidate) encloses(inner *candidate) bool {
+	if c.depth < 0 || inner.depth != c.depth {
+		return c.depth >= 0 && inner.depth > c.depth
+	}
+	first := slices.IndexFunc(c.parts, func(p string) bool { return p != "" })
+	_, rest, _ := strings.Cut(c.value, c.parts[first])
+	if first == len(c.parts)-1 && !strings.HasPrefix(rest, ": ") && !strings.HasPrefix(rest, " (") {
+		return false
+	}
+	// If c itself spells out the inner text, c is the more specific of the two.
+	return within(rest, inner.parts, false) && !within(strings.Join(c.parts, "%s"), inner.parts, false)
+}
+
+// explanation is the search for the signature that explains a record best.
 type explanation struct {
 	*event.Event
 	set     *Set
-	best    int // signature that explains it best so far, -1 for none
-	most    int // how well
-	defects []int
+	best    candidate // its statement is nil if there is none yet
+	defects []candidate
 }
 
-// explainedBy gives the numbers of the signature that explains a record best, -1 for none, and of the known defects that it shows.
-func (m *Matcher) explainedBy(e *event.Event) (best int, defects []int) {
-	x := explanation{Event: e, set: m.set, best: -1, defects: m.defects[:0]}
+// explainedBy returns the statement that explains a record best, and the known bugs that the record matches.
+func (m *Matcher) explainedBy(e *event.Event) explanation {
+	x := explanation{Event: e, set: m.set, defects: m.defects[:0]}
 	for _, st := range m.in(e.Msg) {
 		if m.set.writes(st.program, e.Program) {
-			x.weigh(st)
+			x.weigh(st, e.Msg, 0)
 		}
 	}
-	if told := handedOn(e.Msg); told != "" {
-		for _, st := range m.in(told) {
-			x.weigh(st)
+	// An error travels from the program that raised it to others.
+	if relayed := handedOn(e.Msg); relayed != "" {
+		for _, st := range m.in(relayed) {
+			x.weigh(st, e.Msg, 0)
 		}
 	}
 	for i := range e.Fields {
-		for _, st := range m.in(e.Fields[i].Value) { // an error travels from the program that made it to others
-			x.weigh(st)
+		f := &e.Fields[i]
+		for _, st := range m.in(f.Value) {
+			depth := slices.Index(errorFields, f.Key)
+			if depth >= 0 {
+				depth++
+			}
+			x.weigh(st, f.Value, depth)
 		}
 	}
 	if hasStack(e.Text) {
 		m.found = m.set.statements().frames.find(e.Text, m.found[:0])
 		for _, h := range m.found {
-			x.weigh(m.statement(h.owner))
+			x.weigh(m.statement(h.owner), "", -1)
 		}
 	}
-	if x.best < 0 {
-		x.best = m.cutShort(e)
-	}
-	return x.best, x.defects
+	m.defects = x.defects
+	return x
 }
 
 // in gives the statements whose text stands in a value, until it is called again.
@@ -183,23 +210,39 @@ func handedOn(msg string) string {
 	return ""
 }
 
-// weigh takes a statement that stands in the record.
-func (x *explanation) weigh(st *statement) {
-	score := st.fits(x.set, x.Event)
+// weigh considers a statement that occurs in value, which is the part of the record at the given depth.
+func (x *explanation) weigh(st *statement, value string, depth int) {
+	c := candidate{statement: st, score: st.fits(x.set, x.Event), depth: depth, value: value}
+	if c.score <= 0 {
+		return
+	}
 	switch {
-	case score <= 0:
 	case x.set.Signatures[st.signature].Defect != nil:
-		x.defects = addOnce(x.defects, st.signature)
-	case score > x.most || score == x.most && st.signature < x.best:
-		x.best, x.most = st.signature, score
+		x.defects = append(x.defects, c)
+	case x.best.statement == nil || x.beats(&c, &x.best):
+		x.best = c
 	}
 }
 
-func addOnce(list []int, n int) []int {
-	if slices.Contains(list, n) {
-		return list
+// beats reports whether a explains the record better than b. A specific error beats the message that wraps it.
+// Otherwise the higher score wins.
+func (x *explanation) beats(a, b *candidate) bool {
+	if inner, outer := x.wraps(b, a), x.wraps(a, b); inner != outer {
+		return inner
 	}
-	return append(list, n)
+	return a.score > b.score || a.score == b.score && a.signature < b.signature
+}
+
+// wraps reports whether outer only carries inner, which names the cause. An informational message is not a mere
+// wrapper: its rule says that the program carries on whatever the error is.
+func (x *explanation) wraps(outer, inner *candidate) bool {
+	return outer.encloses(inner) && x.specific(inner) && x.set.Signatures[outer.signature].Severity != diagnosis.Info
+}
+
+// specific reports whether a statement names a cause by itself, wherever it is quoted.
+func (x *explanation) specific(c *candidate) bool {
+	sig := x.set.Signatures[c.signature]
+	return !c.weak && !c.short && !sig.Vague && sig.Severity != diagnosis.Info
 }
 
 // fits says how well a statement that stands in a record explains it, 0 for not at all.
@@ -221,7 +264,8 @@ func (st *statement) fits(set *Set, e *event.Event) int {
 		}
 		return 2 * st.size
 	}
-	if !own && st.short {
+	// The CLI serves no other program, so none can be quoting its errors.
+	if !own && (st.short || st.program == "cli") {
 		return 0
 	}
 	if st.panic != "" && !strings.Contains(e.Text, st.panic) {

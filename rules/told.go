@@ -12,13 +12,17 @@ import (
 // toldValues says how the words of a line tell what a step asks for, {.host} or {routerId}, where no signature captures it: by the names of
 // the groups. Only what looks and changes nothing may trust that.
 type toldValues struct {
-	Looks []string `yaml:"looks"` // how commands begin that only look
-	Texts []string `yaml:"texts"` // the first that has a name tells it
+	Looks  []string `yaml:"looks"`  // how commands begin that only look
+	Texts  []string `yaml:"texts"`  // the first that has a name tells it
+	Ignore []string `yaml:"ignore"` // parts of a line that hold other values, such as the client's own address
 }
 
 // by gives a value from a line's text, "" if it does not tell it.
 func (t *toldValues) by(name, text string) string {
 	plain := strings.TrimPrefix(name, ".")
+	for _, pattern := range t.Ignore {
+		text = patternOf(pattern).ReplaceAllString(text, "")
+	}
 	for _, pattern := range t.Texts {
 		re := patternOf(pattern)
 		i := re.SubexpIndex(plain)

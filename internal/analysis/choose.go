@@ -3,7 +3,10 @@ package analysis
 import (
 	"path"
 	"slices"
+	"strings"
+
 	"zlog/internal/diagnosis"
+	"zlog/rules"
 )
 
 // choose keeps what --only, --skip, --node and --ongoing ask for.
@@ -29,7 +32,7 @@ func (a *Run) Knows(pattern string) bool {
 			return true
 		}
 	}
-	return a.Rules.Diagnosis(pattern) != nil
+	return a.Rules.Diagnosis(pattern) != nil || strings.HasPrefix(pattern, strings.TrimSuffix(rules.UnmatchedPrefix, "-"))
 }
 
 func wanted(id string, only, skip []string) bool {

@@ -13,3 +13,11 @@ clues:
     macos: '/Library/(?:Group Containers|Application Support)/|\butun\d|PacketTunnelProvider|CZiti'
     docker: '(?:^|[\s"\[=:(])/ziti-(?:controller|router|edge-tunnel)/|127\.0\.0\.11:53'
     kubernetes: '/etc/ziti/config/ziti-router\.yaml|/etc/ziti/ziti-controller\.yaml|/persistent/(?:raft|ctrl)'
+  programs: # who logged a line that does not say so otherwise, such as a stack trace; the first match counts
+    - {program: zrok, pattern: 'openziti/zrok|/zrok/cmd/|\bzrok2?\b'}
+    - {program: router, pattern: 'openziti/(?:ziti|edge|fabric)/(?:v\d+/)?(?:ziti/)?router[/.]|\bziti-router\b|\(\*RouterAction\)'}
+    - {program: controller, pattern: 'openziti/(?:ziti|edge|fabric)/(?:v\d+/)?(?:ziti/)?controller[/.]|\bziti-controller\b|\(\*ControllerAction\)'}
+    - {program: tunnel, pattern: 'openziti/(?:ziti|edge)/(?:v\d+/)?(?:ziti/)?(?:ziti-)?tunnel[/.]'}
+    - {program: edge-tunnel, pattern: '\bziti-edge-tunnel\b'}
+    - {program: sdk, pattern: 'openziti/sdk-golang[/@]'}
+    - {program: cli, pattern: 'openziti/ziti/(?:v\d+/)?ziti/cmd[/.]|^RESTY |^error: .*(?:Ziti Edge Controller|/edge/management/| - The supplied )'}

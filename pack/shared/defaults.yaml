@@ -13,7 +13,10 @@ programs: # whose lines also stand in the logs of which others; * is all
 
 told: # what steps may ask for, {host} and the like, and a line's own words tell; in commands that look and change nothing
   looks: [nc, ping, getent, nslookup, openssl, curl, ls, ss, ip, df, findmnt, namei, fuser, grep, head, tail, sort, wc, jq, ziti edge list, ziti fabric list, ziti edge policy-advisor]
+  ignore: # the client's end of a connection is never the address to test
+    - '\b(?:client_)?src_addr\[[^\]]*\]'
   texts:
+    - '\bconnect to (?:tcp:|udp:)?(?P<address>(?P<host>\[[^\]]+\]|[^\s:]+)):(?P<port>\d+) failed'
     - 'creating route for \[s/[^\]]+\] on \[r/(?P<at>[^\]]+)\] \([^()]*: dial ' # the words are that router's, whoever repeats them
     - 'lookup (?P<name>[^\s:]+)(?: on \S+)?: '
     - 'dial (?:tcp|udp)[46]? (?P<host>\[[^\]]+\]|[^\s:]+):(?P<port>\d+)'

@@ -286,3 +286,9 @@ recipes:
         command: "sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router"
         machine: "{host|the router's host}"
         danger: "all connections over this router end; clients make them anew"
+
+  - id: recipe-unknown-error
+    title: Investigate an error that matches no known problem
+    steps:
+      - do: Read the lines before the first occurrence, and the other components' logs from the same time.
+      - do: Search for the error text at https://github.com/openziti/ziti/issues and https://openziti.discourse.group.

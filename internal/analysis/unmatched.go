@@ -1,0 +1,57 @@
+package analysis
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/parser"
+	"zlog/rules"
+)
+
+func (x *Reading) unmatched() rules.Unmatched {
+	return rules.Unmatched{Rules: x.run.Rules, Unknowns: x.unknown, Read: parseRecord}
+}
+
+// addUnmatched adds findings for the unknown errors that matter, except those that a baseline or .zlogignore accepts.
+func (x *Reading) addUnmatched(r *diagnosis.Result) {
+	visible := diagnosis.Result{Unrecognised: r.Unrecognised}
+	if x.run.Accepted != nil {
+		x.run.Accepted.Hide(&visible)
+	}
+	x.unmatched().Promote(r, visible.Unrecognised)
+}
+
+// annotate adds the log's own words to the findings. If the verdict is open, it also adds the most telling unknown
+// message to the inconclusive ones: first if it is an error, last if it is a warning.
+func (x *Reading) annotate(r *diagnosis.Result) {
+	for _, list := range [][]diagnosis.Diagnosis{r.Diagnoses, r.Inconclusive} {
+		for i := range list {
+			x.run.Rules.Quote(&list[i], r.Nodes, parseRecord)
+		}
+	}
+	if len(r.Diagnoses) > 0 {
+		x.unmatched().AddLeadUp(r, &r.Diagnoses[0])
+	}
+	if r.Verdict != diagnosis.NotAssessable {
+		return
+	}
+	d, ok := x.unmatched().MostTelling(r)
+	switch {
+	case !ok || !wanted(d.ID, x.run.Only, x.run.Skip) || !onNode(d.Nodes, x.run.Node):
+	case d.Severity == diagnosis.Warning:
+		r.Inconclusive = append(r.Inconclusive, d)
+	default:
+		r.Inconclusive = slices.Insert(r.Inconclusive, 0, d)
+	}
+}
+
+// parseRecord parses a line of evidence again, since a match keeps only its text.
+func parseRecord(text string, emit func(*event.Event)) {
+	sources, _ := parser.Expand([]string{"-"}, strings.NewReader(text), parser.DefaultLimits())
+	for _, s := range sources {
+		s.Read(context.Background(), parser.Options{}, emit)
+	}
+}

@@ -1,0 +1,148 @@
+package report
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
+)
+
+// Explanation is what zlog explain says about one line. Its JSON form is the command's output.
+type Explanation struct {
+	Line       int                `json:"line"`
+	Known      bool               `json:"known"`
+	ID         string             `json:"id"`
+	Title      string             `json:"title"`
+	Severity   diagnosis.Severity `json:"severity"`
+	Harmless   string             `json:"harmless"`
+	Meaning    string             `json:"meaning"`
+	Causes     []Cause            `json:"causes"`
+	Remedy     string             `json:"remedy"`
+	Steps      []diagnosis.Step   `json:"steps"`
+	References []string           `json:"references"`
+	Defect     *diagnosis.Defect  `json:"defect"`
+
+	Approximate bool        `json:"approximate,omitempty"` // ID is the closest rule, not an exact match
+	Candidates  []Candidate `json:"candidates,omitempty"`  // other rules that fit
+	Error       string      `json:"error,omitempty"`       // the innermost error of a line that is not known
+	// Diagnosis is what this line and the preceding ones show together, if that is more than each shows alone.
+	Diagnosis *diagnosis.Diagnosis `json:"diagnosis,omitempty"`
+
+	Component  string `json:"-"` // who logged a line that is not known
+	StackFrame bool   `json:"-"`
+	IsRule     bool   `json:"-"` // zlog rules show accepts ID
+}
+
+// Cause is a possible cause of a line, and how to check for it.
+type Cause struct {
+	Cause     string `json:"cause"`
+	Check     string `json:"check"`
+	Confirmed bool   `json:"confirmed,omitempty"` // by the line itself
+}
+
+// Candidate is a rule whose message contains the phrase that was asked about.
+type Candidate struct {
+	ID      string `json:"id"`
+	Title   string `json:"title"`
+	Message string `json:"message"`
+}
+
+const (
+	maxExplainedCauses = 5
+	maxCandidates      = 6
+)
+
+// Explain writes an explanation for a terminal.
+func Explain(w io.Writer, x *Explanation, o TextOptions) error {
+	p := newPage(o)
+	switch {
+	case x.Known:
+		p.explanation(x)
+		p.candidates("Other messages that contain this text", x.Candidates)
+	case len(x.Candidates) > 0:
+		p.para(span{}, fmt.Sprintf("%d known messages contain this text", len(x.Candidates)), bold)
+		p.candidates("Closest matches", x.Candidates)
+	default:
+		p.unknownLine(x)
+	}
+	if len(x.Candidates) > 0 {
+		p.blank()
+		p.para(span{}, "Paste the whole line for an exact answer, or run: zlog rules show ID", dim)
+	}
+	return p.flush(w, o)
+}
+
+func (p *page) explanation(x *Explanation) {
+	p.para(span{}, strings.TrimSuffix(x.Title, "."), bold)
+	if x.Approximate {
+		p.para(in(2), "closest known message, not an exact match · "+x.ID, dim)
+	} else if x.IsRule {
+		p.para(in(2), string(x.Severity)+" · "+x.ID, dim)
+	}
+	text, causes := x.Meaning, x.Causes
+	if len(causes) > 0 && causes[0].Confirmed {
+		text, causes = text+" "+sentence(causes[0].Cause), nil
+	}
+	p.paragraph(text)
+	stepsTitle := "Next steps"
+	if x.Harmless != "" {
+		p.head("When it is harmless", "")
+		p.para(in(2), sentence(x.Harmless), plain)
+		stepsTitle = "Next steps, if the message keeps appearing"
+	}
+
+	var rivals []diagnosis.Rival
+	for _, c := range causes[:min(len(causes), maxExplainedCauses)] {
+		rivals = append(rivals, diagnosis.Rival{Cause: c.Cause, Tell: c.Check})
+	}
+	if len(rivals) == 1 {
+		p.causeList("Likely cause", rivals, true)
+	} else {
+		p.causeList("Possible causes, most likely first", rivals, true)
+	}
+	p.omittedRows(len(causes) - len(rivals))
+
+	if len(x.Steps) == 0 && x.Remedy != "" {
+		p.stepList(stepsTitle, []diagnosis.Step{{Do: x.Remedy}})
+	}
+	p.stepList(stepsTitle, x.Steps)
+	if len(x.References) > 0 {
+		p.head("References", "")
+		for _, r := range x.References {
+			p.line(in(2), span{r, plain})
+		}
+	}
+}
+
+func (p *page) candidates(title string, list []Candidate) {
+	if len(list) == 0 {
+		return
+	}
+	p.head(title, "")
+	shown := list[:min(len(list), maxCandidates)]
+	for _, c := range shown {
+		p.para(span{"  - ", plain}, c.Title+" ("+c.ID+")", plain)
+		if c.Message != "" {
+			p.line(in(4), span{textutil.Clip(c.Message, p.width-4), dim})
+		}
+	}
+	p.omittedRows(len(list) - len(shown))
+}
+
+func (p *page) unknownLine(x *Explanation) {
+	if x.StackFrame {
+		p.para(span{}, "This line is part of a stack trace", bold)
+		p.paragraph(`Explain the line above it that starts with "panic:" or "fatal error:" instead.`)
+		return
+	}
+	p.para(span{}, "This message does not match a known problem", bold)
+	if x.Component != "" && x.Error != "" {
+		p.paragraph(fmt.Sprintf(`The %s reported "%s".`, x.Component, strings.TrimSuffix(x.Error, ".")))
+	}
+	p.stepList("Next steps", []diagnosis.Step{
+		{Do: "Paste the whole line if its beginning or end is missing."},
+		{Do: "Analyze the whole log, since the preceding lines may name the cause.", Command: `zlog "${LOG:?its path}"`},
+	})
+}

@@ -1,0 +1,28 @@
+# Errors from the environment in which a process runs.
+version: 1
+
+reasons:
+  - id: no-terminal
+    because: the process has no terminal
+    whose: self
+    texts:
+      - 'open /dev/tty: no such device or address'
+      - could not open a new TTY
+      - inappropriate ioctl for device
+    meaning: The command needs a terminal, but it was started without one, as under a service manager or in a container.
+    steps:
+      - do: Start `zrok share` and `zrok access` with `--headless`.
+        if: {program: zrok}
+      - do: Pass every value as an option, so that the command does not prompt, or give it a terminal.
+
+  - id: user-unknown
+    because: the user ID has no account
+    whose: self
+    texts:
+      - 'user: unknown userid %d'
+      - 'user: Current requires cgo or $USER'
+    meaning: The process runs under a user ID that has no entry in /etc/passwd, as is common in containers.
+    steps:
+      - do: Check whether the user ID has an account on the host or in the container.
+        command: getent passwd "$(id -u)"
+      - do: Run the process as a user that exists there.

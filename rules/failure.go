@@ -1,0 +1,214 @@
+package rules
+
+import (
+	"cmp"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/tidwall/gjson"
+
+	"zlog/internal/event"
+)
+
+// Failure is a log message reduced to the two ends of its error chain. Both are in the log's own words.
+//
+//	error parsing web configuration: error parsing identity: required value [web.identity.cert] is missing
+//	└─────────── Operation ───────┘                          └─────────────────── Error ─────────────────┘
+type Failure struct {
+	Operation string // what was being attempted; "" if Error is the whole message
+	Error     string // the innermost error, with the key, path or address that it names
+	Crash     bool   // Error is the value of a Go panic or runtime error
+}
+
+const (
+	maxChainBytes = 4 << 10 // the length of a message beyond which its chain is not examined
+	maxErrorBytes = 200     // the length beyond which an error is shortened
+	maxContext    = 120     // the length to which an error may grow in order to include what it refers to
+	maxNesting    = 8       // the number of nested parentheses that are followed
+)
+
+var (
+	// wrapperLink matches a link that only says that something failed, so that the cause follows it.
+	wrapperLink = lazy(`(?i)\b(?:fail(?:ed|ure|s)?|errors?|unable|could ?n[o']t|cannot|can't|panic|exception)\b|` +
+		`[a-z](?:Error|Exception)$|^(?:get|post|put|patch|delete|head) "`)
+	// crashPrefix matches the start of a Go crash.
+	crashPrefix = lazy(`^(?:panic|fatal error): (?:runtime error: )?`)
+	// errorPrefix matches the label with which commands, scripts and interpreters print an error.
+	errorPrefix = lazy(`^(?:\[(?:ERROR|FATAL)\]:?|(?:error|Error|ERROR|FATAL|fatal|[A-Z]\w+(?:Error|Exception)):) +`)
+	// opaqueValue matches tokens and keys, which do not belong in a headline.
+	opaqueValue = lazy(`eyJ[\w.-]{16,}|[\w+=-]{48,}`)
+	retrySuffix = lazy(`(?:, Attempt \d+| \[recovered[^\]]*\])$`)
+)
+
+// ParseFailure splits an event's message into the attempted operation and the innermost error.
+func ParseFailure(e *event.Event) Failure {
+	msg := headLine(e.Msg)
+	var f Failure
+	if prefix := crashPrefix().FindString(msg); prefix != "" {
+		f.Crash, msg = true, msg[len(prefix):]
+	}
+	msg = msg[len(errorPrefix().FindString(msg)):]
+	detail := errorField(e)
+	f.Error = cmp.Or(apiError(detail), apiError(e.Msg), apiError(e.Text), innermost(headLine(detail)), innermost(msg))
+	if links := splitChain(msg); !strings.HasPrefix(strings.TrimSpace(msg), f.Error) {
+		end := len(msg)
+		if len(links) > 1 {
+			end = links[1] - len(": ")
+		}
+		if at := strings.Index(msg[:end], f.Error); at >= 0 {
+			end = at
+		}
+		f.Operation = shorten(strings.TrimRight(strings.TrimSuffix(msg[:end], "reason="), " :([,"), maxContext)
+	}
+	f.Error = shorten(f.Error, maxErrorBytes)
+	return f
+}
+
+// hasErrorPrefix reports whether text starts like an error that a command or a script printed.
+func hasErrorPrefix(text string) bool {
+	const maxPrefix = 40
+	head := text[:min(len(text), maxPrefix)]
+	return strings.ContainsAny(head, ":]") && errorPrefix().MatchString(head)
+}
+
+// errorFields names the fields that hold an error, from the outermost to the innermost.
+var errorFields = []string{"err", "error", "cause"}
+
+// errorField returns the value of the innermost error field, or "" if the event has none.
+func errorField(e *event.Event) (value string) {
+	for _, name := range errorFields {
+		if v, _ := e.Field(name); strings.Trim(v, " {}") != "" {
+			value = v
+		}
+	}
+	return value
+}
+
+func headLine(text string) string {
+	line, _, _ := strings.Cut(strings.TrimSpace(text[:min(len(text), maxChainBytes)]), "\n")
+	return retrySuffix().ReplaceAllString(strings.TrimSpace(line), "")
+}
+
+var apiErrorStart = lazy(`\{\s*"error":\s*\{`)
+
+// apiError returns the most specific message of an API error object in text, or "" if there is none.
+//
+//	Server returned: {"error":{"cause":{"field":"name","reason":"is required"},"code":"COULD_NOT_VALIDATE",…}}
+func apiError(text string) string {
+	at := apiErrorStart().FindStringIndex(text[:min(len(text), maxChainBytes)])
+	if at == nil {
+		return ""
+	}
+	object := gjson.Get(text[at[0]:], "error")
+	field, reason := object.Get("cause.field").Str, object.Get("cause.reason").Str
+	if reason != "" && !strings.Contains(reason, field) {
+		return headLine(field + ": " + reason)
+	}
+	return headLine(cmp.Or(reason, object.Get("cause.message").Str, object.Get("causeMessage").Str,
+		object.Get("message").Str))
+}
+
+// innermost returns the end of an error chain: what follows the last link that merely reports a failure.
+func innermost(text string) string {
+	// The C SDK quotes a router's error as "failed to connect, reason=…".
+	if _, reason, ok := strings.Cut(text, ", reason="); ok && reason != "" {
+		text = reason
+	}
+	for range maxNesting {
+		text = lastLinks(text)
+		before, inside := cutParentheses(text)
+		if !strings.Contains(inside, " ") || before != "" && !isWrapper(before) {
+			break
+		}
+		text = inside
+	}
+	return text
+}
+
+// lastLinks returns the links after the last wrapper. A bare error such as "permission denied" is extended to the left
+// to include the path, address or name that it refers to.
+func lastLinks(text string) string {
+	starts := splitChain(text)
+	first := 0
+	for i := 1; i < len(starts); i++ {
+		if isWrapper(text[starts[i-1] : starts[i]-len(": ")]) {
+			first = i
+		}
+	}
+	tail := text[starts[first]:]
+	const maxBareWords = 5
+	words := len(strings.Fields(tail))
+	if first == 0 || words > maxBareWords || words > 1 && namesValue(tail) {
+		return tail
+	}
+	for i := first - 1; i >= 0 && len(text)-starts[i] <= maxContext; i-- {
+		if namesValue(text[starts[i]:starts[first]]) {
+			return text[starts[i]:]
+		}
+	}
+	if words < 2 {
+		return text[starts[first-1]:]
+	}
+	return tail
+}
+
+func isWrapper(link string) bool {
+	// "remote error" is part of a TLS alert, and says which side raised it.
+	return !strings.HasSuffix(link, "remote error") && wrapperLink().MatchString(link)
+}
+
+func namesValue(text string) bool { return strings.ContainsAny(text, `0123456789/\'"[`) }
+
+// splitChain returns the offsets at which the links of "a: b: c" start. Colons in brackets or quotes do not count.
+func splitChain(text string) []int {
+	starts := []int{0}
+	depth, quoted := 0, false
+	for i := 0; i+2 < len(text); i++ {
+		switch c := text[i]; {
+		case c == '"':
+			quoted = !quoted
+		case quoted:
+		case c == '(' || c == '[' || c == '{':
+			depth++
+		case c == ')' || c == ']' || c == '}':
+			depth = max(depth-1, 0)
+		case c == ':' && depth == 0 && text[i+1] == ' ':
+			starts = append(starts, i+2)
+		}
+	}
+	return starts
+}
+
+// cutParentheses splits "before (inside)". inside is empty if text does not end that way.
+func cutParentheses(text string) (before, inside string) {
+	depth := 0
+	for i := len(text) - 1; i >= 0 && strings.HasSuffix(text, ")"); i-- {
+		if text[i] == ')' {
+			depth++
+		} else if text[i] == '(' {
+			depth--
+		}
+		if depth == 0 {
+			if i > 0 && text[i-1] != ' ' {
+				break
+			}
+			return strings.TrimSpace(text[:i]), text[i+1 : len(text)-1]
+		}
+	}
+	return text, ""
+}
+
+// shorten elides opaque values and cuts text to at most limit bytes, between words where possible.
+func shorten(text string, limit int) string {
+	text = strings.TrimSpace(opaqueValue().ReplaceAllString(text, "…"))
+	if len(text) <= limit {
+		return text
+	}
+	end := strings.LastIndexByte(text[:limit], ' ')
+	if end <= 0 {
+		for end = limit; end > 0 && !utf8.RuneStart(text[end]); {
+			end--
+		}
+	}
+	return strings.TrimRight(text[:end], " ,:;") + " …"
+}

@@ -1,0 +1,158 @@
+package rules
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"zlog/internal/event"
+)
+
+// Interpretation is what can be said about a pasted line, a fragment of one, a phrase or an error code.
+type Interpretation struct {
+	Meaning    *Meaning    // nil if no single rule stands out
+	Approx     bool        // Meaning is of the closest message, not of one that the text matches
+	Candidates []Candidate // other rules whose messages contain the text, the closest first
+
+	// The rest is set if there is no Meaning.
+	Failure    Failure
+	Component  string // the noun for the program that logged the line; "" if unknown
+	StackFrame bool   // the line is part of a stack trace
+}
+
+// Candidate is a rule whose message contains a phrase.
+type Candidate struct {
+	*Signature
+	Message string  // the message, with %s for what varies; "" if only the rule's explanation mentions the phrase
+	share   float64 // how much of the message the phrase covers
+}
+
+var (
+	// timePrefix matches a timestamp that a terminal, a pager or a ticket has put before a line.
+	timePrefix = lazy(`^\W*(?:[A-Z][a-z]{2} +\d+ |[\d/.-]+[T ])?\d+:\d+(?::\d+)?\S*\s+`)
+	stackFrame = lazy(`\.go:\d+( \+0x[0-9a-f]+)?$|^\S+\((\.\.\.|[{0].*)?\)$|^goroutine \d+ `)
+	errorCode  = lazy(`^(?:[A-Z][A-Z0-9]*(?:_[A-Z0-9]+)+|E[A-Z]{4,}|(?:[A-Z][a-z]+){3,})$`)
+)
+
+// Interpret explains text. It tries, in order: the text as a log record, as a bare or truncated message, as a phrase
+// from a known message, and as an approximation of one.
+func (s *Set) Interpret(text string, read Reader) Interpretation {
+	if n := len(text); n > 2 && text[0] == text[n-1] && strings.IndexByte("\"'`", text[0]) >= 0 {
+		text = text[1 : n-1]
+	}
+	phrase := strings.Trim(text, "\"'`…. ")
+	m, e := s.matchText(text, phrase, read)
+	if rest := timePrefix().ReplaceAllString(phrase, ""); !m.named() && rest != phrase {
+		if other, _ := s.matchText(rest, rest, read); other.named() || m == nil {
+			m = other
+		}
+		phrase = rest
+	}
+	if m.named() && !(m.Signature.Defect != nil && errorCode().MatchString(phrase)) {
+		return Interpretation{Meaning: m}
+	}
+	x := Interpretation{Meaning: m, Candidates: s.candidates(phrase)}
+	// A generic error is explained as just that, even though the messages of some rules contain it.
+	generic := m != nil && !m.named()
+	if !generic && standsOut(x.Candidates, phrase) {
+		x.Meaning = s.meaning(x.Candidates[0].Signature, nil, situation{text: phrase, partial: true}, noValues)
+		x.Approx, x.Candidates = len(x.Candidates) > 1, x.Candidates[1:]
+	} else if len(x.Candidates) == 0 {
+		if sig := s.nearestMessage(phrase); sig != nil {
+			x.Meaning, x.Approx = s.meaning(sig, nil, situation{text: phrase, partial: true}, noValues), true
+		}
+	}
+	if x.Meaning == nil {
+		x.Failure, x.StackFrame = ParseFailure(e), stackFrame().MatchString(phrase)
+		x.Component = s.component(nil, "", e.Program, text).noun
+	}
+	return x
+}
+
+// named reports whether a signature, rather than only a generic error, explains the line.
+func (m *Meaning) named() bool { return m != nil && m.Signature != nil }
+
+// matchText matches text as a record, and then phrase as a bare message. It also returns the parsed text.
+func (s *Set) matchText(text, phrase string, read Reader) (*Meaning, *event.Event) {
+	e := parseLine(text, read)
+	isRecord := e.Level != event.LevelUnknown
+	best := s.meaningOfEvent(e, !isRecord)
+	for _, msg := range append([]string{phrase}, truncatedValues(phrase)...) {
+		if best.named() {
+			break
+		}
+		bare := &event.Event{Msg: msg, Text: msg, Lines: 1, Line: 1, Program: e.Program}
+		if m := s.meaningOfEvent(bare, true); m.named() || best == nil {
+			best = m
+		}
+	}
+	return best, e
+}
+
+// truncatedValues returns what remains of the message and the error of a truncated record.
+func truncatedValues(text string) []string {
+	var out []string
+	for _, delims := range [][2]string{{`"msg":"`, `","`}, {`"error":"`, `","`}, {`error=[`, `]`}} {
+		if _, rest, ok := strings.Cut(text, delims[0]); ok {
+			value, _, _ := strings.Cut(rest, delims[1])
+			out = append(out, strings.Trim(value, `"}`))
+		}
+	}
+	return out
+}
+
+// nearestMessage is Near for a line and for the values of a truncated record. A generic error at the end of the text is
+// left out of the comparison: many unrelated messages end in "No such file or directory".
+func (s *Set) nearestMessage(phrase string) *Signature {
+	for _, text := range append([]string{phrase}, truncatedValues(phrase)...) {
+		if _, from, to := s.findReason(text); to > from {
+			text = strings.ToLower(text)
+			text = text[:from] + text[to:]
+		}
+		if sig := s.Near(text); sig != nil {
+			return sig
+		}
+	}
+	return nil
+}
+
+// candidates returns the rules whose messages contain a phrase as whole words. An error code is also sought in the rules'
+// explanations, since many codes appear only in events and API responses. Ordinary causes precede known bugs.
+func (s *Set) candidates(phrase string) []Candidate {
+	if len(phrase) < shortestLiteral {
+		return nil
+	}
+	words, isCode := []string{strings.ToLower(phrase)}, errorCode().MatchString(phrase)
+	var out []Candidate
+	for _, sig := range s.Signatures {
+		c := Candidate{Signature: sig}
+		for _, msg := range sig.says() {
+			if share := float64(len(phrase)) / float64(len(msg)); share > c.share && hasWords(strings.ToLower(msg), words) {
+				c.Message, c.share = msg, share
+			}
+		}
+		if c.Message != "" || isCode && strings.Contains(sig.Meaning.data+sig.Beside.data+sig.Causes.data, phrase) {
+			out = append(out, c)
+		}
+	}
+	demerits := func(c Candidate) (n int) {
+		if c.Defect != nil {
+			n += 2
+		}
+		if c.Severity.Rank() == 0 {
+			n++
+		}
+		return n
+	}
+	slices.SortStableFunc(out, func(a, b Candidate) int {
+		return cmp.Or(cmp.Compare(demerits(a), demerits(b)), cmp.Compare(b.share, a.share))
+	})
+	return out
+}
+
+// standsOut reports whether the first candidate is close enough to be explained in full.
+func standsOut(list []Candidate, phrase string) bool {
+	const few, minShare = 3, 0.4
+	return len(list) > 0 && (len(list) <= few || errorCode().MatchString(phrase) ||
+		list[0].share >= minShare && strings.Contains(phrase, " "))
+}

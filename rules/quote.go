@@ -1,0 +1,174 @@
+package rules
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+)
+
+// maxHeadlineError is the length beyond which an error is shortened in a headline.
+const maxHeadlineError = 100
+
+// Quote puts the log's own words into a finding: the innermost error opens the summary, or becomes the headline if
+// all that the rule knows is that the process crashed. Diagnoses that correlate several messages are left alone, since
+// no single error decides them. read parses a line of evidence.
+func (s *Set) Quote(d *diagnosis.Diagnosis, nodes []diagnosis.Node, read Reader) {
+	ev := s.decisiveEvidence(d)
+	if ev == nil {
+		return
+	}
+	e := parseLine(ev.Text, read)
+	f := ParseFailure(e)
+	if f.Error == "" || isLogrusPanic(f) {
+		return
+	}
+	program := e.Program
+	if sig := s.byID[ev.Signature]; sig != nil && programKinds[sig.Program] != nil {
+		program = cmp.Or(program, sig.Program)
+	}
+	who := s.component(nodes, ev.Node, program, ev.Text)
+	switch {
+	case f.Crash && s.isVague(d.ID):
+		d.Headline = ""
+		d.Title = fmt.Sprintf("%s panicked: %s", who.headline(), shorten(f.Error, maxHeadlineError))
+	case s.diagByID[d.ID] != nil:
+		return
+	case isStackDump(ev.Text):
+		if stack := ownFrame().FindStringSubmatch(ev.Text); stack != nil && !strings.Contains(d.Summary, bareName(stack[1])) {
+			d.Summary = fmt.Sprintf("%s has a goroutine in %s. %s", who.sentence(), qualifiedName(stack[1]), d.Summary)
+		}
+		return
+	case d.Role == diagnosis.Consequence || strings.Contains(d.Title+d.Summary, f.Error):
+	case f.Crash:
+		d.Summary = strings.TrimSpace(fmt.Sprintf(`%s panicked with "%s". %s`, who.sentence(), f.Error, d.Summary))
+	default:
+		quote := strings.TrimRight(s.decisivePart(f.Error), ". ")
+		d.Summary = strings.TrimSpace(fmt.Sprintf(`%s reported "%s". %s`, who.sentence(), quote, d.Summary))
+	}
+	d.Error = f.Error
+}
+
+// decisivePart shortens a long error of a known kind, which the title already names, to the link with its values.
+func (s *Set) decisivePart(text string) string {
+	const minWords = 5
+	starts := splitChain(text)
+	last := text[starts[len(starts)-1]:]
+	if len(text) <= maxHeadlineError || last == text || len(strings.Fields(last)) < minWords || !namesValue(last) ||
+		s.Reason(text) == nil {
+		return text
+	}
+	return "… " + last
+}
+
+// ownFrame matches the innermost frame of a stack that is in OpenZiti's code.
+var ownFrame = lazy(`(?m)^(github\.com/openziti/\S+)\(.*\)$`)
+
+func isStackDump(text string) bool { return strings.HasPrefix(text, "goroutine ") }
+
+// isLogrusPanic reports whether a panic's value is only a pointer to the message that was logged before it.
+func isLogrusPanic(f Failure) bool { return f.Crash && strings.HasPrefix(f.Error, "(*logrus.Entry)") }
+
+// isVague reports whether a rule says only that something failed.
+func (s *Set) isVague(id string) bool {
+	if dg := s.diagByID[id]; dg != nil {
+		return dg.Vague
+	}
+	return s.byID[id] != nil && s.byID[id].Vague
+}
+
+// decisiveEvidence returns the line from which a finding's text was made, or nil if there is no such line.
+func (s *Set) decisiveEvidence(d *diagnosis.Diagnosis) *diagnosis.Evidence {
+	if len(d.Evidence) == 0 || d.Unmatched {
+		return nil
+	}
+	if d.Evidence[0].Signature == d.ID {
+		for i := range slices.Backward(d.Evidence) {
+			if d.Evidence[i].Signature == d.ID {
+				return &d.Evidence[i]
+			}
+		}
+	}
+	if s.diagByID[d.ID] != nil && !s.isVague(d.ID) {
+		return nil
+	}
+	return &d.Evidence[0]
+}
+
+// parseLine parses a record that has already been unwrapped. Text in no known format is its own message.
+func parseLine(text string, read Reader) *event.Event {
+	var parsed *event.Event
+	if !crashPrefix().MatchString(text) {
+		read(text+"\n", func(e *event.Event) {
+			if parsed == nil && !e.Loose {
+				kept := *e
+				kept.Fields = slices.Clone(e.Fields)
+				parsed = &kept
+			}
+		})
+	}
+	return cmp.Or(parsed, &event.Event{Msg: text, Text: text})
+}
+
+// component is the component that logged a line.
+type component struct {
+	noun string // such as "controller"; "" if unknown
+	node string // "" unless the logs identify the node
+}
+
+// componentNouns maps programs and node kinds to the noun that names them.
+var componentNouns = map[string]string{
+	"controller": "controller", "router": "router", "tunneler": "tunneler", "tunnel": "tunneler",
+	"edge-tunnel": "tunneler", "desktop-win": "tunneler", "zrok": "zrok process", "sdk": "SDK application",
+	"sdk-c": "SDK client", "client": "client", "cli": "ziti command",
+}
+
+// component identifies who logged a line, from the node's kind, the line's program and finally the line's text.
+func (s *Set) component(nodes []diagnosis.Node, node, program, text string) component {
+	var who component
+	var kind diagnosis.Kind
+	if i := slices.IndexFunc(nodes, func(n diagnosis.Node) bool { return n.Name == node }); i >= 0 {
+		kind = nodes[i].Kind
+		if nodes[i].ID != "" || len(nodes) > 1 {
+			who.node = node
+		}
+	}
+	if kind != diagnosis.Client { // the program is more specific than this kind
+		who.noun = componentNouns[string(kind)]
+	}
+	who.noun = cmp.Or(who.noun, componentNouns[s.programIn(text)], componentNouns[program], componentNouns[string(kind)])
+	if who.node == who.noun {
+		who.node = ""
+	}
+	return who
+}
+
+// programIn returns the program that a stack trace or a message names, or "" if there is none.
+func (s *Set) programIn(text string) string {
+	for _, clue := range s.clues.Programs {
+		if patternOf(clue.Pattern).MatchString(text) {
+			return clue.Program
+		}
+	}
+	return ""
+}
+
+// headline names the component at the start of a headline: "Router er1", "Router".
+func (s component) headline() string {
+	noun := cmp.Or(s.noun, "process")
+	if !strings.HasPrefix(noun, "z") { // ziti and zrok keep their spelling
+		noun = capital(noun)
+	}
+	return strings.TrimSpace(noun + " " + s.node)
+}
+
+// sentence names the component at the start of a sentence: "Router er1", "The router".
+func (s component) sentence() string {
+	if s.node != "" {
+		return s.headline()
+	}
+	return "The " + cmp.Or(s.noun, "process")
+}
