@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: cli-not-clustered
-    title: This controller is not in a cluster
+    title: Controller is not running in clustered (HA) mode
     category: commands
     severity: info
     finding: true
@@ -11,28 +11,27 @@ signatures:
     texts:
       - controller not running in clustered mode # controller/agent.go
       - The server is not running in HA mode. HA operations are not permitted # controller/apierror/messages.go, from 0.32.2
-    normal: Always, if the controller should run alone.
+    normal: This is expected if the controller is meant to be standalone.
     meaning: >-
-      The command is for clusters. This controller runs alone, with a `db` and without a `cluster` section in its
-      configuration. Nothing was changed.
+      This command requires a cluster, but the controller is standalone: its configuration has `db` and no `cluster`
+      section. Nothing was changed.
 
   - id: cli-router-not-of-the-edge
-    title: This router cannot be changed here
+    title: Fabric router cannot be updated through the Edge API
     category: commands
     severity: warning
     program: cli
     attempt: change a router
     texts:
       - The router was not added via the Edge API and cannot be updated # controller/apierror/messages.go
-    meaning: It was made with `ziti fabric create router`, so the commands of `ziti edge` do not change it.
+    meaning: The router was created with `ziti fabric create router`, so `ziti edge` commands cannot modify it.
     steps:
-      - do: Change it where it was made.
+      - do: Update the router with the fabric command instead.
         command: ziti fabric update router {.id} --help
-        machine: your computer
 
   - id: controller-without-administrator
     was: [standalone-not-initialized]
-    title: 'The controller is empty: it has no administrator'
+    title: 'Controller is not initialized: no default admin exists'
     category: commands
     severity: critical
     program: controller
@@ -40,70 +39,69 @@ signatures:
     texts:
       - the Ziti Edge has not been initialized via 'ziti controller edge init', no default admin exists # controller/server/controller.go
     harmless: [{works: 10m}]
-    meaning: The database holds no administrator. A controller that runs alone stops here. Nobody can log in.
+    meaning: The database has no administrator, so no one can log in. A standalone controller exits at this point.
     causes:
-      - cause: it is new, and its set-up was not finished
+      - cause: The controller is new and its setup was not completed.
       - cause: >-
-          it was in use before, and has now started with another, empty database: a changed path, a missing disk or container
-          volume
-        check: '`db` or `dataDir` in the configuration; the file is only minutes old'
+          An existing controller started with an empty database because a path changed or a disk or container volume
+          is missing.
+        check: the file at the configured `db` or `dataDir` path is only minutes old.
     steps:
-      - do: If this controller was in use before, do not initialise it. See which path it uses, and look for the old data.
+      - do: If this controller was in use before, check its data path and locate the original data.
         command: sudo grep -nE '^ *(db|dataDir):' /var/lib/ziti-controller/config.yml
         machine: the controller's host
-        danger: If you initialise it, you found a second, empty network next to your data.
+        danger: >-
+          do not initialize an existing controller. That would bootstrap a second, empty network alongside your data.
       - do: >-
-          If the old data is somewhere else, stop the controller, correct the path or mount the disk or volume again, and
-          start it.
+          If the original data is elsewhere, stop the controller, fix the path or remount the volume, and start the
+          controller.
         machine: the controller's host
-      - do: If it is new and runs alone, stop its service and create the administrator. Then start it.
-        command: sudo sh -c 'cd /var/lib/ziti-controller && { ziti controller edge init config.yml -u {.username|the user name} -p {.password}; chown -R --reference=. .; }'
+      - do: If this is a new standalone controller, stop the service, create the administrator, then start the service.
+        command: sudo sh -c 'cd /var/lib/ziti-controller && { ziti controller edge init config.yml -u {.username|the username} -p {.password}; chown -R --reference=. .; }'
         machine: the controller's host
         danger: >-
-          Not if its configuration has a section `cluster` or `raft`. The end of the line gives the files back to the user of
-          the service.
-      - do: If it is the first member of a new cluster, create the administrator while it runs.
-        command: ziti agent cluster init {.username|the user name} {.password} 'Default Admin'
+          do not run this if the configuration has a `cluster` or `raft` section. Keep the final `chown`, or the
+          service cannot open its files.
+      - do: If this is the first member of a new cluster, initialize it while it is running.
+        command: ziti agent cluster init {.username|the username} {.password} 'Default Admin'
         machine: the controller's host
-        danger: 'Not on a node that should join a cluster: it would found a second one.'
+        danger: >-
+          do not run this on a controller that should join an existing cluster. It would bootstrap a second cluster.
         versions: '>=1.4'
-      - do: If it should join a cluster, add it, with the address of a member.
+      - do: If this controller should join an existing cluster, add it using a current member's address.
         command: ziti agent cluster add tls:{.host}:{.port}
-        machine: the new node, as root
-    beside: The controller writes these lines itself, so they are in its log.
+        machine: the new controller, as root
 
   - id: cli-admin-exists
-    title: The controller already has its administrator
+    title: Controller is already initialized with a default admin
     category: commands
     severity: info
     program: cli
     attempt: set up a new controller
     texts:
       - 'already initialized: Ziti Edge default admin already defined' # controller/model/identity_manager.go
-    normal: When a set-up script runs a second time.
+    normal: This is expected when a setup script runs again.
     meaning: >-
-      The first administrator is created only once, and this database has one. Nothing was changed; the first user name
-      and password are still valid.
+      The default administrator can be created only once. Nothing was changed, and the original credentials remain
+      valid.
     causes:
-      - cause: the controller was set up before, or the set-up was run twice
-      - cause: the command hit the data of another controller
-        check: '`db` or `cluster`, `dataDir` in the configuration'
+      - cause: The controller was already set up, or setup ran twice.
+      - cause: The command used a different controller's data.
+        check: review `db` or `cluster.dataDir` in the configuration.
     steps:
-      - do: Log in with the user name and password of the first set-up.
-        command: ziti edge login {.host}:{.port} -u {.username|the user name}
-        machine: your computer
-      - do: If nobody knows them any more, stop the controller, copy its database file and add a second administrator to it.
-        command: ziti ops db add-debug-admin {.dbfile|the database file} {.username|the user name} {.password}
-        machine: the host of the only controller, as the service's user
+      - do: Log in with the username and password from the original setup.
+        command: ziti edge login {.host}:{.port} -u {.username|the username}
+      - do: If the credentials are lost, stop the controller, back up its database file and add a debug administrator.
+        command: ziti ops db add-debug-admin {.dbfile|the database file} {.username|the username} {.password}
+        machine: the sole controller's host, as the service user
         danger: >-
-          Not in a cluster: its controllers would differ afterwards. Do not delete the database to start again: all
-          identities, services and policies are in it.
-      - do: Then set the first administrator's password again and delete the identity `debug-admin`.
-        command: ziti edge update authenticator updb --identity {.name|the name of the identity}
-        machine: your computer
+          do not do this in a cluster, because the controllers' databases would diverge. Do not delete the database to
+          start over: it holds all identities, services and policies.
+      - do: Reset the original administrator's password, then delete the `debug-admin` identity.
+        command: ziti edge update authenticator updb --identity {.name|the identity name}
 
   - id: cli-admin-name-or-password-too-short
-    title: Name or password of the administrator is too short
+    title: Admin username or password is too short
     category: commands
     severity: warning
     program: cli
@@ -114,46 +112,47 @@ signatures:
       - username must be at least 4 characters # controller/model/identity_manager.go
       - password must be at least 5 characters # controller/model/identity_manager.go
     meaning: >-
-      The user name needs 4 to 100 characters, the password 5 to 100. The administrator was not created, and nobody can
+      The username must be 4 to 100 characters and the password 5 to 100. No administrator was created, so no one can
       log in yet.
     causes:
-      - cause: the variable with the password is empty
-        check: echo ${#ZITI_PWD} (its length)
+      - cause: The password variable is empty.
+        check: print its length with `echo ${#ZITI_PWD}`.
     steps:
-      - do: Repeat the command with longer values. For a controller that runs alone, with the service stopped, it is this one.
-        command: sudo sh -c 'cd /var/lib/ziti-controller && { ziti controller edge init config.yml -u {.username|the user name} -p {.password}; chown -R --reference=. .; }'
+      - do: If the controller is standalone, stop the service and initialize it with longer values.
+        command: sudo sh -c 'cd /var/lib/ziti-controller && { ziti controller edge init config.yml -u {.username|the username} -p {.password}; chown -R --reference=. .; }'
         machine: the controller's host
         danger: >-
-          Not if its configuration has a section `cluster` or `raft`. The end of the line gives the files back to the user of
-          the service.
-      - do: For the first member of a new cluster use this one, while the controller runs.
-        command: ziti agent cluster init {.username|the user name} {.password} 'Default Admin'
+          do not run this if the configuration has a `cluster` or `raft` section. Keep the final `chown`, or the
+          service cannot open its files.
+      - do: If this is the first member of a new cluster, initialize it with longer values while it is running.
+        command: ziti agent cluster init {.username|the username} {.password} 'Default Admin'
         machine: the controller's host
-        danger: 'Only on the first member of a new cluster: elsewhere it founds a second network.'
+        danger: do not run this on any other member. It would bootstrap a second cluster.
         versions: '>=1.4'
 
   - id: cli-join-node-not-empty
     was: [already-initialized-join]
-    title: Only an empty controller can join a cluster
+    title: 'Controller cannot join the cluster: already initialized'
     category: commands
     severity: warning
     program: cli
     attempt: connect to another controller
     texts:
       - Local instance is already initialized. Only uninitialized nodes may be joined to a cluster # controller/agent.go, from 1.2.2
-    meaning: This controller has its own data, so it cannot join a cluster. Nothing was changed.
+    meaning: Only an uninitialized controller can join a cluster, and this one already has data. Nothing was changed.
     causes:
-      - cause: it is a member already
-        check: ziti agent cluster list
-      - cause: it was initialised by itself, as if it were the first
-        check: the list shows only this one
+      - cause: The controller is already a member.
+        check: run `ziti agent cluster list`.
+      - cause: The controller was initialized separately and bootstrapped its own cluster.
+        check: '`ziti agent cluster list` shows only this controller.'
     steps:
-      - do: See whether it is already a member.
+      - do: Check whether the controller is already a member.
         command: ziti agent cluster list
         machine: the controller's host
-      - do: If it was initialised by mistake, make sure that this is not the controller with your identities and services.
+      - do: If it was initialized by mistake, confirm that it does not hold your identities and services.
         command: ziti edge list identities
-        machine: your computer
-        danger: Log in to exactly this controller for it. Its own data is lost with the next steps.
-      - {recipe: recipe-rejoin-node}
+        danger: >-
+          the next steps erase this controller's data. Make sure the CLI is logged in to this exact controller when
+          you check.
+      - recipe: recipe-rejoin-node
     references: ["https://github.com/openziti/ziti/issues/2221"]

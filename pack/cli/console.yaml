@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: console-page-blank
-    title: The console's page stays blank
+    title: Admin console (ZAC) shows a blank page
     category: commands
     severity: warning
     program: cli
@@ -10,66 +10,62 @@ signatures:
       - module script but the server responded with a MIME type of "text/html" # Chrome, Edge
       - because its MIME type ('text/html') is not executable # Chrome, Edge
       - was blocked because of a disallowed MIME type (“text/html”) # Firefox
-    meaning: >-
-      The browser asked for the console's scripts and got a web page instead. The network itself is not affected, and the
-      command line works.
+    meaning: The browser received HTML when it requested the console's scripts. The network and the CLI are unaffected.
     causes:
-      - cause: the browser still has the start page of an older release
-        check: it works in a private window
-      - cause: the console is served under another path than `/zac`, which older releases need
-        check: '`path` or `binding` in the `web` section of the controller''s configuration'
-      - cause: a proxy changes the path
-        check: it works at the controller's own address
-      - cause: files are missing after an upgrade
-        check: ls /opt/openziti/share/console
+      - cause: The browser cached the index page of an older console version.
+        check: the console loads in a private window.
+      - cause: The console is not served at `/zac`, which older versions require.
+        check: review `path` or `binding` in the controller's `web` configuration.
+      - cause: A proxy is rewriting the path.
+        check: the console loads directly from the controller's address.
+      - cause: Console files are missing after an upgrade.
+        check: run `ls /opt/openziti/share/console`.
     steps:
-      - do: >-
-          Open the console with this path, and load the page again without the browser's cache (Ctrl+Shift+R):
-          `https://HOST:PORT/zac/`.
-        machine: the browser
-      - do: 'If it stays blank, see whether its files are complete: `index.html` and several `.js` files.'
+      - do: Open `https://HOST:PORT/zac/` and force a reload with Ctrl+Shift+R.
+        machine: in the browser
+      - do: If the page is still blank, check that `index.html` and several `.js` files are installed.
         command: ls -l /opt/openziti/share/console
         machine: the controller's host
-      - do: If not, install them again.
+      - do: If files are missing, reinstall the console.
         command: sudo apt install --reinstall openziti-console
         machine: the controller's host
-    beside: These messages are in the browser's developer tools (F12), under Console.
+    beside: These messages appear on the Console tab of the browser's developer tools (F12).
 
   - id: console-not-served
-    title: There is no page at this address
+    title: Requested page returns 404 page not found
     category: commands
     severity: warning
     program: cli
     texts:
       - '404 page not found' # Go's net/http
     meaning: >-
-      A program of OpenZiti answers, but it has no page there. If you wanted the console: its files are missing, or the
-      address is another one. The network itself is not affected.
+      An OpenZiti server responded but serves nothing at this path. For the admin console, this means missing files or
+      a wrong URL. The network is unaffected.
     causes:
-      - cause: the console is not in the `web` section of the controller's configuration
-        check: 'grep -nE ''binding: (zac|spa)'' /var/lib/ziti-controller/config.yml'
-      - cause: its files are not installed, or are not where `location` says
-        check: ls LOCATION/index.html
-      - cause: the path `/zac` is missing in the address, or the console is on another port
+      - cause: The controller's `web` configuration has no console binding.
+        check: "run `grep -nE 'binding: (zac|spa)' /var/lib/ziti-controller/config.yml`."
+      - cause: The console files are not installed at the configured `location`.
+        check: run `ls LOCATION/index.html`.
+      - cause: The URL omits `/zac` or uses the wrong port.
     steps:
-      - do: 'Open the console with its path: `https://HOST:PORT/zac/`.'
-        machine: the browser
-      - do: See whether the console is configured, and where its files should be.
-        command: 'sudo grep -nE -A4 ''binding: (zac|spa)'' /var/lib/ziti-controller/config.yml'
+      - do: Open the console at `https://HOST:PORT/zac/`.
+        machine: in the browser
+      - do: Check the console binding and its file location.
+        command: "sudo grep -nE -A4 'binding: (zac|spa)' /var/lib/ziti-controller/config.yml"
         machine: the controller's host
-      - do: If its files are missing, install them.
+      - do: If the files are missing, install the console.
         command: sudo apt install openziti-console
         machine: the controller's host
-      - do: If it is not configured, add it, then restart the controller.
+      - do: If there is no binding, add it and restart the controller.
         command: sudo cp -pn /var/lib/ziti-controller/config.yml /var/lib/ziti-controller/config.yml.old && sudo ziti ops console configure /var/lib/ziti-controller/config.yml --all --location /opt/openziti/share/console && sudo chown --reference=/var/lib/ziti-controller/config.yml.old /var/lib/ziti-controller/config.yml
         machine: the controller's host
         danger: >-
-          The end of the line gives the file back to the user of the service, which could not read it otherwise. Logins and
-          new connections through this controller wait until it is back; in a cluster restart only one at a time.
+          authentication and new connections through this controller pause during the restart, so restart cluster
+          members one at a time. Keep the final `chown`, or the service cannot read its configuration.
         versions: '>=2.1'
 
   - id: console-login-failed
-    title: The console cannot log you in
+    title: Admin console login failed
     category: commands
     severity: error
     program: cli
@@ -79,29 +75,28 @@ signatures:
       - Unable to login to selected edge controller # app-ziti-console/src/app/login/controller-login.service.ts
       - Server Not Accessible. Please make sure controller is online. # app-ziti-console/src/app/login/controller-login.service.ts
     meaning: >-
-      Either the controller refused the login, or the browser got no answer that it may read. The message is the same for
-      both.
+      The console shows this message both when the controller rejects the credentials and when the browser cannot read
+      a response.
     causes:
-      - cause: the user name or password is wrong, or the identity is locked
-        check: the controller's log names the reason
-      - cause: the browser does not trust the controller's certificate
-        check: open the controller's address in a new tab
-      - cause: the controller is down, or its address is known only in its own network, such as a container's name
-        check: the developer tools (F12), Network
+      - cause: The username or password is wrong, or the identity is locked.
+        check: look for the rejection reason in the controller's log.
+      - cause: The controller's certificate is not trusted by the browser.
+        check: open the controller's URL in a new tab.
+      - cause: The controller is down or uses an internal address, such as a container name.
+        check: inspect the request on the Network tab of the developer tools (F12).
     steps:
       - do: >-
-          Open this address in a new tab. If the browser warns about the certificate or shows nothing, that is the reason:
-          `https://HOST:PORT/edge/management/v1/version`.
-        machine: the browser
-      - do: 'If it answers, the login itself was refused: try it at the command line, which asks for the password.'
-        command: ziti edge login {.host}:{.port} -u {.username|the user name}
-        machine: your computer
-      - do: Read the reason in the controller's log.
+          Open `https://HOST:PORT/edge/management/v1/version` in a new tab. A certificate warning or no response
+          explains the failure.
+        machine: in the browser
+      - do: If the controller responds, test the credentials with the CLI, which prompts for the password.
+        command: ziti edge login {.host}:{.port} -u {.username|the username}
+      - do: Find the rejection reason in the controller's log.
         command: sudo journalctl -u ziti-controller --since '10 minutes ago'
         machine: the controller's host
 
   - id: second-factor-code-refused
-    title: The MFA code was not accepted
+    title: MFA (TOTP) code was rejected
     category: commands
     severity: error
     program: cli
@@ -110,28 +105,28 @@ signatures:
       - An invalid token/code was provided # controller/apierror/messages.go
       - Invalid code. Please try again. # app-ziti-console/src/app/login/login.component.ts
       - totp code did not verify # sdk-golang/edge-apis/clients_shared.go, from 2.0.0
-    meaning: The six digits from the authenticator app do not fit this identity at this moment.
+    meaning: The six-digit code is not currently valid for this identity.
     causes:
-      - cause: 'the code changed while you typed it: each is valid for 30 seconds'
-      - cause: the phone's or the controller's clock is wrong
-        check: date -u, on the controller's host; the phone's time must be set automatically
-      - cause: the app shows the code of another identity, or of an MFA set-up that was replaced since
-        check: the name in the app
+      - cause: The code expired during entry. Each code lasts 30 seconds.
+      - cause: The clock on the phone or the controller is wrong.
+        check: run `date -u` on the controller's host, and confirm that the phone sets its time automatically.
+      - cause: The code belongs to a different identity or to an MFA enrollment that has been replaced.
+        check: compare the account name in the authenticator app.
     steps:
-      - do: Wait for the next code and type it at once.
-      - do: Compare the clocks.
+      - do: Enter the next code as soon as it appears.
+      - do: Compare the controller's clock with the phone's.
         command: date -u
         machine: the controller's host
       - do: >-
-          If the phone is lost, use one of the recovery codes from the set-up, or let an administrator reset MFA in the
-          console, under Identities.
-        machine: the browser of an administrator
+          If the phone is lost, use a recovery code or ask an administrator to reset MFA under Identities in the
+          console.
+        machine: in an administrator's browser
         danger: >-
-          Make sure that it is really this person who asks. Until MFA is set up again, the password alone is enough, or
-          the login does not work at all if the policy requires MFA.
+          verify who is asking before you reset MFA. Until the user re-enrolls, the password alone grants access, or
+          login fails entirely if the policy requires MFA.
 
   - id: second-factor-not-as-asked
-    title: The second login step is not set up as the request expects
+    title: MFA request does not match the identity's enrollment state
     category: commands
     severity: warning
     program: cli
@@ -141,20 +136,23 @@ signatures:
       - MFA enrollment has not be started # controller/apierror/messages.go
       - The current identity is not enrolled in MFA # controller/apierror/messages.go
       - The backing token type is invalid # controller/apierror/messages.go, from 2.0.0
-    meaning: The controller can do nothing with this code or request, because MFA is in another state for this identity.
+    meaning: The controller rejected the code or request because the identity's MFA state does not allow it.
     causes:
-      - cause: '`already exists`: MFA was set up earlier, or somebody began to'
-        check: ziti edge list identities 'name="IDENTITY"' -j (`isMfaEnabled`)
-      - cause: '`has not be started`, `not enrolled`: it was never set up, or an administrator removed it'
-        check: ziti edge list identities 'name="IDENTITY"' -j (`isMfaEnabled`)
-      - cause: '`backing token`: the login is of the older kind, without OIDC'
+      - cause: MFA enrollment was already started or completed.
+        check: look at `isMfaEnabled` in `ziti edge list identities 'name="IDENTITY"' -j`.
+        if: {text: [already exists]}
+      - cause: The identity never enrolled in MFA, or an administrator removed the enrollment.
+        check: look at `isMfaEnabled` in `ziti edge list identities 'name="IDENTITY"' -j`.
+        if: {text: [has not be started, not enrolled]}
+      - cause: The client has a legacy API session instead of an OIDC one.
+        if: {text: [backing token]}
     steps:
-      - do: Set up MFA for the identity anew, in the program in which it logs in.
-      - do: If that says `already exists`, let an administrator remove the identity's MFA in the console (`Reset MFA`) first.
-        danger: 'Make sure who asks: without MFA the device alone is enough to log in.'
+      - do: Re-enroll the identity in MFA from the client that uses it.
+      - do: If enrollment fails with `already exists`, ask an administrator to use `Reset MFA` in the console first.
+        danger: verify who is asking before you reset MFA. Without it, the device alone can authenticate.
 
   - id: console-controller-not-accepted
-    title: The console does not accept this controller
+    title: Admin console rejects the controller URL
     category: commands
     severity: error
     program: cli
@@ -164,26 +162,25 @@ signatures:
       - 'Edge Controller not Online: %s' # ziti-console-lib/src/lib/services/settings.service.ts
       - 'Failed to connect to Edge Controller: %s' # ziti-console-lib/src/lib/services/settings.service.ts
       - Unable to connect - please make sure the URL is correct and the controller is online # app-ziti-console/src/app/services/node-settings.service.ts
-    meaning: The console asked the address for its version, as only a controller can answer, and got another answer.
+    meaning: The console's version request did not return a valid controller response.
     causes:
-      - cause: 'the address is wrong: a router''s port, a missing port, or `http` instead of `https`'
-        check: curl -sk https://HOST:PORT/edge/management/v1/version
-      - cause: the browser, or the server of a console that runs by itself, does not reach or trust the controller
-        check: 'open the address in a new tab; in a container: the name must be known there'
-      - cause: the management API is on another port than the client API
-        check: the `web` section of the controller's configuration
+      - cause: The URL has a router's port, no port, or `http` instead of `https`.
+        check: run `curl -sk https://HOST:PORT/edge/management/v1/version`.
+      - cause: The browser or the standalone console server cannot reach or does not trust the controller.
+        check: open the URL in a new tab, and confirm that the hostname resolves inside the console's container.
+      - cause: The management API and the client API use different ports.
+        check: review the controller's `web` configuration.
     steps:
-      - do: See whether a controller answers at this address.
+      - do: Check whether a controller responds at this address.
         command: curl -sk https://{.host}:{.port}/edge/management/v1/version
-        machine: your computer
-      - do: 'Enter the address in this form, without anything after the port: `https://HOST:PORT`.'
-        machine: the browser
-      - do: 'If the console runs by itself, ask from its own host: it must reach the controller under the same name.'
+      - do: Enter the URL as `https://HOST:PORT`, with no trailing path.
+        machine: in the browser
+      - do: If the console is standalone, check that its host reaches the controller by the same hostname.
         command: curl -sk https://{.host}:{.port}/edge/management/v1/version
         machine: the console's host
 
   - id: console-without-controllers
-    title: The console was started without a controller
+    title: Admin console has no controller URL configured
     category: commands
     severity: error
     program: cli
@@ -191,20 +188,19 @@ signatures:
     texts:
       - You must set at least one controller URL, prior to starting the ZAC node server # app-ziti-console/src/app/login/login.component.html
       - No Controllers Available # app-ziti-console/src/app/login/login.component.html
-    meaning: A console that runs by itself reads its controllers from the variable `ZAC_CONTROLLER_URLS`, and that is empty.
+    meaning: A standalone console reads its controllers from `ZAC_CONTROLLER_URLS`, which is empty.
     causes:
-      - cause: the console was upgraded from a release that did not need the variable
-      - cause: the variable is set for another user, or not passed into the container
-        check: docker inspect CONTAINER | grep ZAC_
+      - cause: The console was upgraded from a version that did not require the variable.
+      - cause: The variable is set for a different user or is not passed to the container.
+        check: run `docker inspect CONTAINER | grep ZAC_`.
     steps:
-      - do: >-
-          Set the variable and start the console again; with Docker like this: `-e ZAC_CONTROLLER_URLS=https://HOST:PORT`.
+      - do: Set the variable and restart the console. With Docker, pass `-e ZAC_CONTROLLER_URLS=https://HOST:PORT`.
         machine: the console's host
-      - do: 'Or use the console that the controller serves itself: `https://HOST:PORT/zac/`.'
-        machine: the browser
+      - do: If you do not need a standalone console, use the controller's at `https://HOST:PORT/zac/`.
+        machine: in the browser
 
   - id: console-session-over
-    title: The console sends you back to the login page
+    title: Admin console session is invalid or expired
     category: commands
     severity: warning
     program: cli
@@ -213,28 +209,27 @@ signatures:
       - Your current session is invalid. Returning to the login page. # app-ziti-console/src/app/services/simple-ziti-domain-controller.service.ts
       - Session Expired%sPlease log in again. # app-ziti-console/src/app/interceptors/ziti-api.interceptor.ts
     meaning: >-
-      The controller answered 401 to the console. It does so when a login has expired, and also when somebody is logged in who
-      is no administrator.
+      The controller returned 401, so the console redirects to the login page. This happens when the API session
+      expires or the identity is not an administrator.
     causes:
-      - cause: nobody used the console for a while (30 minutes, if nothing else is set)
-        check: it works after a new login
-      - cause: 'it comes directly after each login: the identity is no administrator'
-        check: ziti edge list identities -j 'name="NAME"' (`isAdmin`)
-      - cause: 'it comes directly after each login of an administrator: a proxy drops the header `zt-session` or `Authorization`'
-        check: it works at the controller's own address
+      - cause: The API session timed out while idle (30 minutes by default).
+        check: logging in again fixes it.
+      - cause: The identity is not an administrator, so the error follows every login.
+        check: look at `isAdmin` in `ziti edge list identities -j 'name="NAME"'`.
+      - cause: >-
+          A proxy strips the `zt-session` or `Authorization` header, so the error follows every login, even for
+          administrators.
+        check: the console works directly at the controller's address.
     steps:
       - do: Log in again.
-        machine: the browser
-      - do: >-
-          If the login page comes back at once, log in at the controller's own address, without a proxy:
-          `https://HOST:PORT/zac/`.
-        machine: the browser
-      - do: If it still comes, use an administrator's login. This shows whether the identity is an administrator.
+        machine: in the browser
+      - do: If the login page returns immediately, bypass any proxy and log in at `https://HOST:PORT/zac/`.
+        machine: in the browser
+      - do: If the error persists, check whether the identity is an administrator, and switch to one that is.
         command: ziti edge list identities -j 'name="{.name}"'
-        machine: your computer
 
   - id: console-cluster-notice
-    title: The console uses only one controller of the cluster
+    title: Admin console cannot reach all HA controllers
     category: commands
     severity: info
     program: cli
@@ -244,15 +239,17 @@ signatures:
       - controller(s) unreachable (possibly cert issues) # app-ziti-console/src/app/login/controller-login.service.ts
       - Failed to connect to peer controllers in HA cluster # app-ziti-console/src/app/login/controller-login.service.ts
     normal: >-
-      Nearly always: those addresses are seldom open to browsers. If you are not sure that all controllers are up, see
-      `ziti agent cluster list` on a controller's host.
+      This is almost always harmless, because browsers rarely have access to those addresses. To confirm that all
+      controllers are up, run `ziti agent cluster list` on a controller's host.
     meaning: >-
-      You are logged in and can work. The browser did not reach the other controllers of the cluster at the addresses that
-      they use among themselves.
-    beside: 'Known defect: openziti/ziti-console#933 (open in August 2026): the message names the login as the cause'
+      The login succeeded and the console works through one controller. The browser could not reach the others at
+      their internal cluster addresses.
+    beside: >-
+      The message wrongly blames authentication. This is a known bug, openziti/ziti-console#933 (open as of August
+      2026).
 
   - id: console-second-factor-first
-    title: This login needs an MFA code first
+    title: Admin console login requires MFA enrollment
     category: commands
     severity: error
     program: cli
@@ -260,43 +257,41 @@ signatures:
     texts:
       - This identity requires MFA but is not yet enrolled. Complete TOTP enrollment with another client before logging in to the console # app-ziti-console/src/app/login/controller-login.service.ts
     meaning: >-
-      The auth policy requires an MFA code, and this identity has not set up MFA. The console cannot do that at the login.
+      The auth policy requires MFA, but the identity has not enrolled in TOTP. The console cannot enroll it during
+      login.
     steps:
-      - do: Set it up with a desktop or mobile client that has this identity.
-      - do: Or let another administrator give the identity a policy without MFA until it is set up.
-        command: ziti edge update identity {.name|the name of the identity} -P {.policy}
-        machine: your computer
-        danger: Until then the password alone is enough for the console. Give the old policy back afterwards.
+      - do: Enroll in MFA from a desktop or mobile client that has this identity.
+      - do: If no client is available, ask another administrator to temporarily assign an auth policy without MFA.
+        command: ziti edge update identity {.name|the identity name} -P {.policy}
+        danger: the password alone then grants console access. Restore the original policy after enrollment.
 
   - id: console-provider-login-not-started
-    title: The login through the identity provider does not start
+    title: Admin console cannot initialize OAuth login
     category: commands
     severity: error
     program: cli
     attempt: log in through an identity provider
     texts:
       - Unable to initialize OAuth login # ziti-console-lib/src/lib/services/auth.service.ts
-    meaning: The console could not begin the login at the identity provider.
+    meaning: The console could not start the login flow with the identity provider.
     causes:
-      - cause: the entry of the provider lacks its address or client id
-        check: ziti edge list ext-jwt-signers -j
-      - cause: the provider does not know the console's address
-        check: it must allow `https://HOST:PORT/zac/callback`
-      - cause: the browser does not reach the provider, or the provider forbids requests from other pages
-        check: the developer tools (F12), Console
+      - cause: The external JWT signer is missing the provider's URL or client ID.
+        check: run `ziti edge list ext-jwt-signers -j`.
+      - cause: The console's redirect URI is not registered with the provider.
+        check: the provider must allow `https://HOST:PORT/zac/callback`.
+      - cause: The provider is unreachable from the browser or blocks cross-origin requests.
+        check: look at the Console tab of the developer tools (F12).
     steps:
-      - do: See the provider's address and client id.
+      - do: Check the signer's provider URL and client ID.
         command: ziti edge list ext-jwt-signers -j
-        machine: your computer
-      - do: Test the whole login from the command line. The output names what fails.
+      - do: Test the full OIDC flow with the CLI, which reports the step that fails.
         command: ziti ops verify ext-jwt-signer oidc {.name} --controller-url https://{.host}:{.port} --authenticate
-        machine: your computer
         versions: '>=1.5'
-      - do: 'At the provider, allow this address as redirect URI: `https://HOST:PORT/zac/callback`.'
-        machine: the provider's settings
+      - do: Add `https://HOST:PORT/zac/callback` as an allowed redirect URI.
+        machine: in the identity provider's settings
 
   - id: browser-cross-origin-refused
-    title: The browser blocks the controller's answer
+    title: 'Browser blocked a controller request: CORS policy'
     category: commands
     severity: warning
     program: cli
@@ -305,30 +300,29 @@ signatures:
       - has been blocked by CORS policy # Chrome, Edge
       - Cross-Origin Request Blocked # Firefox
     meaning: >-
-      A page may read answers of another address only if that address allows it. The controller's APIs allow every page by
-      themselves; here the permission was missing or came twice.
+      The response had a missing or duplicate `Access-Control-Allow-Origin` header. The controller's APIs allow all
+      origins by default.
     causes:
-      - cause: 'the answer did not come from the controller: a proxy''s error page, or no answer at all'
-        check: the status of the request in the developer tools (F12), Network
-      - cause: a proxy adds the header `Access-Control-Allow-Origin` a second time
-        check: '`multiple values` in the text'
-      - cause: the browser does not trust the controller's certificate
-        check: open the controller's address in a new tab
-      - cause: the address in the text is the identity provider's, not the controller's
-        check: then the provider must allow the console's address
+      - cause: The browser received a proxy's error page or no response at all.
+        check: look at the request's status on the Network tab of the developer tools (F12).
+      - cause: A proxy adds a second `Access-Control-Allow-Origin` header.
+        confirmed-by: [multiple values]
+      - cause: The controller's certificate is not trusted by the browser.
+        check: open the controller's URL in a new tab.
+      - cause: The blocked request went to the identity provider instead of the controller.
+        check: if the URL in the error is the provider's, the provider must allow the console's origin.
     steps:
-      - do: 'Open this address in a new tab: it must answer without a warning: `https://HOST:PORT/edge/management/v1/version`.'
-        machine: the browser
-      - do: 'See which CORS header arrives: it must be exactly one line.'
-        command: 'curl -sk -D - -o /dev/null -H ''Origin: https://example.com'' https://{.host}:{.port}/edge/management/v1/version | grep -i access-control-allow-origin'
-        machine: your computer
-      - do: If there are two, take the line for this header out of the proxy's configuration.
+      - do: Check that `https://HOST:PORT/edge/management/v1/version` opens in a new tab without a warning.
+        machine: in the browser
+      - do: Check that the response has exactly one CORS header.
+        command: "curl -sk -D - -o /dev/null -H 'Origin: https://example.com' https://{.host}:{.port}/edge/management/v1/version | grep -i access-control-allow-origin"
+      - do: If the header appears twice, remove it from the proxy's configuration.
         machine: the proxy
-      - do: 'Or use the console that the controller serves itself, which needs no such permission: `https://HOST:PORT/zac/`.'
-        machine: the browser
+      - do: Use the controller's own console at `https://HOST:PORT/zac/` to avoid CORS entirely.
+        machine: in the browser
 
   - id: browser-certificate-warning
-    title: The browser does not know the controller's CA
+    title: Browser does not trust the controller's certificate
     category: commands
     severity: info
     program: cli
@@ -338,32 +332,37 @@ signatures:
       - SEC_ERROR_UNKNOWN_ISSUER # Firefox
       - MOZILLA_PKIX_ERROR_SELF_SIGNED_CERT # Firefox
       - ERR_CERT_COMMON_NAME_INVALID # Chrome, Edge
-    normal: In a new network, for people who know the certificate.
-    meaning: A controller normally has a certificate of its own CA, which no browser knows. Devices and routers do know it.
+    normal: This is expected on a new network, provided that you recognize the certificate.
+    meaning: >-
+      By default, the controller's certificate comes from a private CA that devices and routers trust but browsers do
+      not.
     causes:
-      - cause: the normal state of a new network
+      - cause: The network is new and still uses its private CA.
         check: >-
-          openssl s_client -connect HOST:PORT </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates (the issuer
-          is your own)
-      - cause: 'the address in the browser is not among the names in the certificate: `COMMON_NAME`'
-        check: openssl s_client -connect HOST:PORT </dev/null 2>/dev/null | openssl x509 -noout -ext subjectAltName
-      - cause: another server answers
-        check: the issuer is not yours
+          `openssl s_client -connect HOST:PORT </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates`
+          shows your CA as the issuer.
+      - cause: The hostname in the URL is not in the certificate's SANs.
+        check: >-
+          run `openssl s_client -connect HOST:PORT </dev/null 2>/dev/null | openssl x509 -noout -ext subjectAltName`.
+        confirmed-by: [ERR_CERT_COMMON_NAME_INVALID]
+      - cause: A different server is responding.
+        check: the issuer is not your CA.
     steps:
-      - do: See whether the certificate is the controller's own.
+      - do: Verify that the certificate belongs to the controller.
         command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates
-        machine: your computer
       - do: >-
-          As a lasting solution, give the controller a second certificate that browsers trust: `alt_server_certs` in the
-          `identity` section, for another host name. Then restart it.
+          Add a browser-trusted certificate for a separate hostname under `identity.alt_server_certs`, then restart
+          the controller.
         machine: the controller's host
-        danger: 'Leave `server_cert` as it is: devices and routers trust that one. Copy the configuration first.'
-      - do: In a lab you can accept the browser's warning.
-        machine: the browser
-        danger: 'Only after you have seen that the certificate is yours: you are about to type the administrator''s password.'
+        danger: do not change `server_cert`, which devices and routers need to connect. Back up the configuration first.
+      - do: If this is a lab, accept the browser's warning.
+        machine: in the browser
+        danger: >-
+          do not continue until you have verified the certificate. The server will receive the administrator's
+          password.
 
   - id: openssl-saw-no-certificate
-    title: The server ended the test before it showed a certificate
+    title: TLS test with openssl returned no peer certificate
     category: commands
     severity: warning
     program: cli
@@ -371,14 +370,15 @@ signatures:
     texts:
       - no peer certificate available # openssl s_client
     meaning: >-
-      `openssl s_client` reached the port, and the server refused the handshake. The ports of controllers and routers answer
-      only those who name a protocol that they have, so without `-alpn` this says nothing about certificates.
+      `openssl s_client` connected, but the server rejected the handshake. Controller and router ports require a
+      supported ALPN protocol, so a test without `-alpn` reveals nothing about their certificates.
     causes:
-      - cause: the test named no protocol (ALPN)
-        check: whether the command had `-alpn`
-      - cause: the port does not use TLS, or belongs to another program
-        check: sudo ss -ltnp
+      - cause: The test did not specify an ALPN protocol.
+        check: the command has no `-alpn` option.
+      - cause: The port does not use TLS or belongs to another process.
+        check: run `sudo ss -ltnp`.
     steps:
-      - do: 'Ask again with the protocol: `ziti-edge` for clients at a router, `ziti-ctrl` for the control channel, `ziti-link` for links.'
+      - do: >-
+          Retry with the right ALPN protocol: `ziti-edge` for a router's edge listener, `ziti-ctrl` for the control
+          channel or `ziti-link` for links.
         command: openssl s_client -connect {.host}:{.port} -alpn ziti-edge -showcerts </dev/null
-        machine: your computer

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: enrol-token-not-known
-    title: This enrolment token is not valid any more
+    title: Enrollment token is invalid or already used
     category: commands
     severity: error
     program: cli
@@ -11,36 +11,34 @@ signatures:
       - The supplied token is not valid # controller/apierror/messages.go
       - INVALID_ENROLLMENT_TOKEN # controller/apierror/messages.go
       - The token provided has already been used to enroll # controller/apierror/messages.go, from 2.0.0
-    meaning: The controller does not know the secret in the enrolment token. Each token works only once.
+    meaning: The controller has no pending enrollment for this token. Each token can be used only once.
     causes:
-      - cause: it was used already, on this device or another
-        check: 'the identity has a certificate: ziti edge list authenticators ''identity="IDENTITYID"'''
-      - cause: the enrolment was renewed or deleted, and this is the old token
-        check: ziti edge list enrollments 'identity="IDENTITYID"'
-      - cause: the file belongs to another network, or the controller was set up again
-        check: ziti edge list identities 'name="NAME"'
-      - cause: 'in a cluster: the token was made a moment ago, and this member does not know it yet'
-        check: it works a few seconds later
+      - cause: This device or another one already used the token.
+        check: '`ziti edge list authenticators ''identity="IDENTITYID"''` shows a certificate.'
+        confirmed-by: [has already been used to enroll]
+      - cause: The enrollment was refreshed or deleted after this token was issued.
+        check: run `ziti edge list enrollments 'identity="IDENTITYID"'`.
+      - cause: The token is for a different network, or the controller was reinstalled.
+        check: run `ziti edge list identities 'name="NAME"'`.
+      - cause: The token was just created and has not yet replicated to this cluster member.
+        check: a retry succeeds a few seconds later.
     steps:
-      - do: >-
-          See whether the device is already enrolled: then there is an identity file (`.json`), and you need to do
-          nothing.
+      - do: Check for an identity file (`.json`). If one exists, the device is already enrolled.
         machine: the device
       - do: >-
-          If not, make a new enrolment token, valid for a day. The identity and its policies stay. If the answer is
-          `ENROLLMENT_EXISTS`, an unused token already exists: `ziti edge list enrollments 'identity="IDENTITYID"'` shows
-          it, `ziti edge delete enrollment ID` removes it.
-        command: ziti edge create enrollment ott {.name|the name of the identity} -d 1440 -o {.file|a name for the token file}.jwt
-        machine: your computer
-      - do: Enrol the device with the new token.
+          If there is none, create a one-day token for the same identity. On `ENROLLMENT_EXISTS`, find the unused
+          enrollment with `ziti edge list enrollments 'identity="IDENTITYID"'` and remove it with `ziti edge delete
+          enrollment ID`.
+        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
+      - do: Enroll the device with the new token.
         command: ziti edge enroll {.file|the token file without .jwt}.jwt
         machine: the device
     beside: >-
-      If somebody else used the token, that person now has this identity: delete its certificate login (`ziti edge delete
-      authenticator ID`) before you enrol again.
+      Anyone else who used the token now holds this identity. Revoke their certificate with `ziti edge delete
+      authenticator ID` before you re-enroll.
 
   - id: enrol-token-expired
-    title: The enrolment token has expired
+    title: Enrollment token has expired
     category: commands
     severity: error
     program: cli
@@ -50,30 +48,26 @@ signatures:
       - ENROLLMENT_EXPIRED # controller/apierror/messages.go
       - 'failed to parse JWT: token has invalid claims: token is expired' # ziti/enroll/enroll_identity.go
     meaning: >-
-      An enrolment token is valid for a limited time: three hours, or half an hour if it was made with `ziti edge create
-      enrollment`, unless you set another time.
+      By default, tokens expire after three hours, or after 30 minutes if created with `ziti edge create enrollment`.
     causes:
-      - cause: nobody used it in time
-      - cause: the device's clock is wrong
-        check: date -u
+      - cause: The token was not used in time.
+      - cause: The clock on the device is wrong.
+        check: run `date -u`.
     steps:
-      - do: Check the device's clock first.
+      - do: Check the device's clock.
         command: date -u
         machine: the device
       - do: >-
-          Make a new enrolment token, valid for a day. If the answer is `ENROLLMENT_EXISTS`, an unused token already
-          exists: `ziti edge list enrollments 'identity="IDENTITYID"'` shows it, `ziti edge delete enrollment ID` removes
-          it.
-        command: ziti edge create enrollment ott {.name|the name of the identity} -d 1440 -o {.file|a name for the token file}.jwt
-        machine: your computer
-      - do: For a router use this command.
-        command: ziti edge re-enroll edge-router {.name|the name of the router} -o {.file|a name for the token file}.jwt
-        machine: your computer
-        danger: 'A running router loses its certificate at once: use this only for a router that is not enrolled.'
-    beside: '`edge.enrollment.edgeIdentity.duration` in the controller''s configuration sets the time for new identities.'
+          Create a new one-day token. On `ENROLLMENT_EXISTS`, find the unused enrollment with `ziti edge list
+          enrollments 'identity="IDENTITYID"'` and remove it with `ziti edge delete enrollment ID`.
+        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
+      - do: If the token is for a router, re-enroll the router instead.
+        command: ziti edge re-enroll edge-router {.name|the router name} -o {.file|a name for the token file}.jwt
+        danger: do not run this for an enrolled router. It immediately revokes the router's certificate.
+    beside: The controller's `edge.enrollment.edgeIdentity.duration` sets the token lifetime for new identities.
 
   - id: enrol-token-signed-by-another
-    title: The controller's certificate does not fit the enrolment token
+    title: 'Enrollment failed: token signature is invalid'
     category: commands
     severity: error
     program: cli
@@ -82,32 +76,33 @@ signatures:
       - 'failed to parse JWT: token signature is invalid: %s' # ziti/enroll/enroll_identity.go
       - 'failed to parse JWT: crypto/rsa: verification error' # ziti/enroll/enroll_identity.go
     meaning: >-
-      The enrolment token is signed with the key of the controller's web certificate. The address in the token shows
-      another certificate, so the device does not go on.
+      Enrollment tokens are signed with the key of the controller's web certificate. The address in the token presents
+      a different certificate, so the device cannot verify the signature.
     causes:
-      - cause: a reverse proxy or load balancer ends TLS with a certificate of its own
-        check: openssl s_client -connect HOST:PORT </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates
-      - cause: the controller got a new web certificate with a new key after the token was made
-        check: the first date in that output is later than the file
-      - cause: virus protection or a company proxy opens the connection
-        check: the issuer in that output is a product of theirs
+      - cause: A reverse proxy or load balancer terminates TLS with its own certificate.
+        check: >-
+          run `openssl s_client -connect HOST:PORT </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
+          -dates`.
+      - cause: The controller's web certificate and key were replaced after the token was issued.
+        check: the certificate's `notBefore` date is later than the token file's date.
+      - cause: Antivirus software or a corporate proxy is intercepting TLS.
+        check: the certificate's issuer is that product.
     steps:
-      - do: See whose certificate the device gets.
+      - do: Check which certificate the device receives.
         command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates
         machine: the device
       - do: >-
-          If a proxy shows its own, let it pass TLS through unopened (TCP or `passthrough` mode). Logins by certificate need
-          that too.
+          If the certificate is a proxy's, switch the proxy to TLS passthrough (TCP or `passthrough` mode).
+          Certificate authentication also requires this.
         machine: the proxy
       - do: >-
-          If the controller's certificate is new, make a new enrolment token. If the answer is `ENROLLMENT_EXISTS`, an
-          unused token already exists: `ziti edge list enrollments 'identity="IDENTITYID"'` shows it, `ziti edge delete
-          enrollment ID` removes it.
-        command: ziti edge create enrollment ott {.name|the name of the identity} -d 1440 -o {.file|a name for the token file}.jwt
-        machine: your computer
+          If the controller's certificate changed, create a new token. On `ENROLLMENT_EXISTS`, find the unused
+          enrollment with `ziti edge list enrollments 'identity="IDENTITYID"'` and remove it with `ziti edge delete
+          enrollment ID`.
+        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
 
   - id: enrol-controller-not-reached
-    title: The device cannot reach the controller to enrol
+    title: Device cannot reach the controller to enroll
     category: commands
     severity: error
     program: cli
@@ -116,57 +111,59 @@ signatures:
       - 'failed to parse JWT: token is unverifiable: error while executing keyfunc: could not retrieve token URL certificate: %s' # ziti/enroll/enroll_identity.go
       - 'could not contact remote server [%s]: %s' # sdk-golang/enroll/enroll.go
       - peer certificate information is missing # sdk-golang/enroll/enroll.go
-    meaning: The enrolment token names the address of the controller, and this device gets no answer from it.
+    meaning: The controller address in the enrollment token does not respond to this device.
     causes:
-      - cause: the address is known only in the controller's own network, such as a container's or a machine's short name
-        check: the address in the text
-      - cause: a firewall, or the controller does not run
-        check: curl -sk https://HOST:PORT/edge/client/v1/version
+      - cause: The token contains an internal address, such as a container name or short hostname.
+        check: look at the address in the error.
+      - cause: The controller is down or blocked by a firewall.
+        check: run `curl -sk https://HOST:PORT/edge/client/v1/version`.
+        stage: connect
     steps:
-      - do: See whether the address in the text answers.
+      - do: Test the controller address shown in the error.
         command: curl -sk https://{.host}:{.port}/edge/client/v1/version
         machine: the device
       - do: >-
-          If the device cannot resolve the name, make it known there (DNS or the hosts file): the device also needs it
-          later.
+          If the hostname does not resolve, add it to DNS or the hosts file. The device also needs it after
+          enrollment.
         machine: the device
+        stage: dns
       - do: >-
-          If the controller itself announces a wrong address, correct `edge.api.address` in its configuration, restart it
-          and make a new enrolment token.
+          If the controller advertises the wrong address, correct `edge.api.address`, restart the controller and
+          create a new token.
         machine: the controller's host
-        danger: 'Devices that are already enrolled use the old address: keep it working too.'
-    beside: The enrolment token is still unused.
+        danger: do not retire the old address. Enrolled devices still connect to it.
+    beside: The enrollment token has not been consumed.
 
   - id: enrol-no-authorities
-    title: The controller did not send its CAs
+    title: 'Enrollment failed: controller returned no CAs'
     category: commands
     severity: error
     program: cli
     attempt: enrol a device
     texts:
       - expected 1 or more CAs from controller, got 0 # sdk-golang/enroll/enroll.go
-    meaning: The device asked the controller for its CAs and got none that it could use.
+    meaning: The device requested the controller's CA bundle and received no usable certificates.
     causes:
-      - cause: the controller's certificate is not valid for the name in the enrolment token, or has expired
-        check: curl -v https://HOST:PORT/ 2>&1 | grep -iE 'subject|expire|issuer|SSL'
-      - cause: a load balancer sends each request to a machine with another certificate
+      - cause: The controller's certificate has expired, or the token's hostname is not in its SANs.
+        check: run `curl -v https://HOST:PORT/ 2>&1 | grep -iE 'subject|expire|issuer|SSL'`.
+      - cause: A load balancer spreads requests across backends with different certificates.
         check: >-
-          openssl s_client -connect HOST:PORT </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates (several
-          times)
-      - cause: a proxy does not pass `/.well-known/est/cacerts` or `/edge/client/v1` on
-        check: curl -sk https://HOST:PORT/.well-known/est/cacerts | head -c 80
+          run `openssl s_client -connect HOST:PORT </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
+          -dates` several times.
+      - cause: A proxy does not forward `/.well-known/est/cacerts` or `/edge/client/v1`.
+        check: run `curl -sk https://HOST:PORT/.well-known/est/cacerts | head -c 80`.
     steps:
-      - do: 'See what the address returns: it must be one long line of letters and digits.'
+      - do: Check that the CA bundle endpoint returns base64 data.
         command: curl -sk https://{.host}:{.port}/.well-known/est/cacerts | head -c 80
         machine: the device
-      - do: See for which names the certificate is valid, and how long.
+      - do: Check the certificate's SANs and validity dates.
         command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -dates -ext subjectAltName
         machine: the device
-      - do: 'Correct the certificate or the proxy, then enrol with the same token: it is still unused.'
-    beside: 'Known defect: openziti/ziti#1698 (open): seen with enrolment by your own CA'
+      - do: Fix the certificate or proxy, then retry with the same token, which is still unused.
+    beside: A known bug, openziti/ziti#1698 (open), causes this during third-party CA enrollment.
 
   - id: enrol-file-not-usable
-    title: This is no enrolment token
+    title: Enrollment token (JWT) is missing or malformed
     category: commands
     severity: warning
     program: cli
@@ -175,27 +172,27 @@ signatures:
       - 'the provided jwt file does not exist: %s' # ziti/enroll/enroll_identity.go
       - 'ERROR: no jwt provided' # ziti/enroll/enroll_identity.go
       - 'failed to parse JWT: token is malformed: %s' # ziti/enroll/enroll_identity.go
-    meaning: The command needs the enrolment token (`.jwt`) and got none that it can read.
+    meaning: The command could not read a valid `.jwt` file.
     causes:
-      - cause: the path is wrong, or the file was deleted after it had been used
-        check: ls -l FILE.jwt
-      - cause: the text was cut or broken into lines when it was copied
-        check: grep -o '\.' FILE.jwt | wc -l (must be 2)
-      - cause: 'it is an identity file (`.json`): the device is already enrolled'
-        check: head -c 20 FILE
+      - cause: The path is wrong, or the file was deleted after use.
+        check: run `ls -l FILE.jwt`.
+        confirmed-by: [jwt file does not exist]
+      - cause: The token was truncated or wrapped during copying.
+        check: '`grep -o ''\.'' FILE.jwt | wc -l` should print 2.'
+      - cause: The file is an identity file (`.json`), so the device is already enrolled.
+        check: run `head -c 20 FILE`.
     steps:
-      - do: 'See what the file holds: an enrolment token is one line that begins with `eyJ`.'
+      - do: Check that the file contains a single line starting with `eyJ`.
         command: head -c 20 {.file|the token file}
         machine: the device
       - do: >-
-          If it is gone or broken, ask the person who made it for a new copy, or make a new token. If the answer is
-          `ENROLLMENT_EXISTS`, an unused token already exists: `ziti edge list enrollments 'identity="IDENTITYID"'` shows
-          it, `ziti edge delete enrollment ID` removes it.
-        command: ziti edge create enrollment ott {.name|the name of the identity} -d 1440 -o {.file|a name for the token file}.jwt
-        machine: your computer
+          If the token is lost or corrupt, request another copy or create a new one. On `ENROLLMENT_EXISTS`, find the
+          unused enrollment with `ziti edge list enrollments 'identity="IDENTITYID"'` and remove it with `ziti edge
+          delete enrollment ID`.
+        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
 
   - id: enrol-output-is-the-token
-    title: The identity file would overwrite the enrolment token
+    title: Enrollment output path would overwrite the JWT
     category: commands
     severity: warning
     program: cli
@@ -203,14 +200,14 @@ signatures:
     texts:
       - the output path must not be the same as the jwt path # ziti/enroll/enroll_identity.go
       - unexpected configuration. cannot infer '%s' flag if the jwt file ends in .json # ziti/enroll/enroll_identity.go
-    meaning: 'The command stops before it does anything: name another file for the result.'
+    meaning: The command stopped before enrolling because the identity file needs its own path.
     steps:
-      - do: Name the identity file.
+      - do: Specify a separate output file with `-o`.
         command: ziti edge enroll {.file|the token file without .jwt}.jwt -o {.identity}.json
         machine: the device
 
   - id: enrol-result-not-saved
-    title: Enrolled, but the identity file was not saved
+    title: Enrollment succeeded but the identity file could not be written
     category: commands
     severity: error
     program: cli
@@ -218,31 +215,27 @@ signatures:
     texts:
       - 'enrollment successful but the identity file was not able to be written to: %s' # ziti/enroll/enroll_identity.go
       - 'failed to open file ''%s'': %s' # ziti/enroll/enroll_identity.go
-    meaning: >-
-      The controller accepted the device, but the result could not be saved. The key is lost and the enrolment token is
-      used up.
+    meaning: The token has been consumed and the private key is lost, so the device must re-enroll.
     causes:
-      - cause: no right to write in that directory, or the directory does not exist
-        check: ls -ld FOLDER
-      - cause: the disk is full
-        check: df -h FOLDER
+      - cause: The output directory is missing or not writable.
+        check: run `ls -ld DIR`.
+        confirmed-by: [permission denied, no such file or directory]
+      - cause: The disk is full.
+        check: run `df -h DIR`.
+        confirmed-by: [no space left on device]
     steps:
-      - do: Choose a directory where you may write, or free some space.
+      - do: Check that the output directory is writable and has free space.
         command: df -h {.folder|the directory}; ls -ld {.folder|the directory}
         machine: the device
-      - do: Remove the login without a key.
+      - do: Delete the orphaned authenticator. Find its ID with `ziti edge list authenticators 'identity="IDENTITYID"'`.
         command: ziti edge delete authenticator {.id|the ID of the authenticator}
-        machine: your computer
-        danger: >-
-          Take the id from `ziti edge list authenticators 'identity="IDENTITYID"'`. If the identity runs on another device
-          too, that one is cut off: compare the date of creation.
-      - do: Make a new enrolment token and enrol again.
-        command: ziti edge create enrollment ott {.name|the name of the identity} -d 1440 -o {.file|a name for the token file}.jwt
-        machine: your computer
+        danger: compare creation dates first. Deleting an authenticator that another device uses locks that device out.
+      - do: Create a new token and re-enroll.
+        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
 
   - id: enrol-own-certificate-refused
     vague: true
-    title: The controller does not accept this certificate
+    title: Controller rejected a third-party CA enrollment certificate
     category: commands
     severity: error
     program: cli
@@ -252,38 +245,38 @@ signatures:
       - No CAs are valid for this request # controller/apierror/messages.go
       - The CA tied to the supplied token is no longer valid # controller/apierror/messages.go
       - The certificate is expected to contain and externalId, which was not found # controller/apierror/messages.go
-    meaning: >-
-      The device wants to enrol with a certificate of a CA of your own, and the controller has none that fits and is
-      allowed to enrol.
+    meaning: No registered CA both matches the device's certificate and allows enrollment.
     causes:
-      - cause: the CA is not verified, or not enabled for enrolment
-        check: 'ziti edge list cas (flags: V verified, A enrolment without a token, O with a token)'
-      - cause: the certificate comes from another CA, or its intermediate certificate was not sent along
-        check: openssl x509 -in CERT.pem -noout -issuer
-      - cause: a proxy ends TLS, so no client certificate arrives
-        check: openssl s_client -connect HOST:PORT </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates
-      - cause: the CA's rule for the external id does not fit the certificate
-        check: ziti edge list cas -j (`externalIdClaim`)
+      - cause: The CA is unverified or has enrollment disabled.
+        check: >-
+          review the flags in `ziti edge list cas`: V is verified, A is auto-enrollment and O is enrollment with a
+          token.
+      - cause: A different CA issued the certificate, or the client omitted the intermediate.
+        check: run `openssl x509 -in CERT.pem -noout -issuer`.
+      - cause: A proxy terminates TLS, so the client certificate never reaches the controller.
+        check: >-
+          run `openssl s_client -connect HOST:PORT </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
+          -dates`.
+      - cause: The certificate does not match the CA's external ID claim.
+        check: look at `externalIdClaim` in `ziti edge list cas -j`.
+        confirmed-by: ['externalId, which was not found']
     steps:
-      - do: See the CA's flags and who issued the certificate.
+      - do: Check the CA's flags and the certificate's issuer.
         command: ziti edge list cas; openssl x509 -in {.cert|the certificate}.pem -noout -issuer
-        machine: your computer
-      - do: If it is not verified, prove that it is yours.
-        command: ziti edge verify ca {.name|the name of the CA} --cacert {.ca|the CA}.pem --cakey {.cakey}.pem
-        machine: your computer
+      - do: If the CA is unverified, verify it with its private key.
+        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA}.pem --cakey {.cakey|the CA key}.pem
       - do: >-
-          If enrolment is not enabled, enable it: `--ottca` for tokens made for one identity, `--autoca` for every
-          certificate of this CA.
-        command: ziti edge update ca {.name|the name of the CA} --ottca
-        machine: your computer
+          If enrollment is disabled, enable `--ottca` for per-identity tokens or `--autoca` for any certificate from
+          this CA.
+        command: ziti edge update ca {.name|the CA name} --ottca
         danger: >-
-          With `--autoca` everybody with a certificate of this CA gets an identity. On controllers up to 1.6.17, in 1.7
-          and in 2.0.0 the update leaves an empty external-id rule, and new devices cannot enrol;
-          `--clear-external-id-claim` (CLI from 1.6.18 or 2.0.1) clears it.
-    beside: The controller's log names the exact reason.
+          `--autoca` grants an identity to anyone holding a certificate from this CA. On controllers 1.6.17 and
+          earlier, 1.7 and 2.0.0, this update leaves an empty external ID claim that blocks new enrollments. Clear it
+          with `--clear-external-id-claim` (CLI 1.6.18 or 2.0.1 and later).
+    beside: The controller logs the exact reason.
 
   - id: enrol-identity-exists
-    title: This identity or certificate is already in use
+    title: Identity or certificate is already enrolled
     category: commands
     severity: warning
     program: cli
@@ -292,20 +285,20 @@ signatures:
       - the provided identity has already been enrolled # sdk-golang/enroll/enroll.go
       - The certificate supplied is already associated with another identity # controller/apierror/messages.go
       - The token supplied for this enrollment already has a matching identity, cannot enroll a new identity # controller/apierror/messages.go, from 2.0.0
-    normal: When a set-up runs a second time.
-    meaning: There is already an identity for this certificate or this person. No second one was made.
+    normal: This is expected when setup runs again.
+    meaning: An identity already exists for this certificate or user, so the controller did not create another.
     causes:
-      - cause: the device or person enrolled earlier
-        check: ziti edge list authenticators 'certFingerprint="FINGERPRINT"'
-      - cause: a certificate was copied from another device
-        check: the same; the fingerprint is SHA-1, in lower case without colons
+      - cause: The device or user enrolled previously.
+        check: run `ziti edge list authenticators 'certFingerprint="FINGERPRINT"'`.
+      - cause: The certificate was copied from another device.
+        check: search the authenticators for its SHA-1 fingerprint, in lower case without colons.
     steps:
-      - do: 'Use the identity that exists: for a person, log in instead of enrolling.'
-      - do: If two devices share one certificate, issue one of its own for this device.
+      - do: Use the existing identity. Users should log in instead of enrolling.
+      - do: If two devices share a certificate, issue a separate one for this device.
 
   - id: enrol-not-allowed
     vague: true
-    title: The controller's settings forbid this enrolment
+    title: Controller does not allow this enrollment method
     category: commands
     severity: error
     program: cli
@@ -314,22 +307,22 @@ signatures:
       - The configuration does not allow this enrollment # controller/apierror/messages.go, from 2.0.0
       - The supplied enrollment method is not valid # controller/apierror/messages.go
     meaning: >-
-      The identity provider or the auth policy is not set up for this kind of enrolment, or the token is for another kind.
+      The external JWT signer or auth policy does not permit this type of enrollment, or the token is for a different
+      method.
     causes:
-      - cause: enrolment is not enabled on the external JWT signer
-        check: ziti edge list ext-jwt-signers -j
-      - cause: the auth policy for new identities forbids the login that would follow
-        check: the controller's log names the policy
+      - cause: Enrollment is disabled on the external JWT signer.
+        check: run `ziti edge list ext-jwt-signers -j`.
+      - cause: The auth policy for new identities does not allow the resulting authentication method.
+        check: look for the policy in the controller's log.
     steps:
-      - do: Read the reason in the controller's log.
+      - do: Find the rejection reason in the controller's log.
         command: sudo journalctl -u ziti-controller --since '10 minutes ago'
         machine: the controller's host
-      - do: If only this device is affected, let an administrator create an identity and an enrolment token for it.
+      - do: If only this device is affected, ask an administrator to create an identity and enrollment token for it.
         command: ziti edge create identity {.name|a name for the identity} -o {.file|a name for the token file}.jwt
-        machine: your computer
 
   - id: enrol-router-file-for-a-device
-    title: This enrolment token is for a router
+    title: Router enrollment token cannot enroll an identity
     category: commands
     severity: warning
     program: cli
@@ -337,18 +330,17 @@ signatures:
     texts:
       - enrollment method 'erott' is not supported # sdk-golang/enroll/enroll.go
       - enrollment method 'trott' is not supported # sdk-golang/enroll/enroll.go
-    meaning: The token was made for a router, and the command enrols devices and people. The token is still unused.
+    meaning: This command enrolls devices and users, but the token was issued for a router. The token remains valid.
     steps:
-      - do: Enrol the router with it, in the directory where its service runs.
+      - do: Enroll the router from its service's working directory.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         machine: the router's host
-        danger: 'It replaces the router''s certificate files: do not use it on a router that works.'
-      - do: If you wanted a device, create an identity for it.
+        danger: do not run this on a working router. It overwrites the router's certificate files.
+      - do: If you meant to enroll a device, create an identity for it.
         command: ziti edge create identity {.name|a name for the identity} -o {.file|a name for the token file}.jwt
-        machine: your computer
 
   - id: enrol-request-not-signed
-    title: The controller could not issue the certificate
+    title: Controller could not process the enrollment CSR
     category: commands
     severity: error
     program: cli
@@ -357,16 +349,16 @@ signatures:
       - The supplied csr could not be processed # controller/apierror/messages.go
       - The supplied enrollment request is missing or contains an invalid CSR # controller/apierror/messages.go
     meaning: >-
-      The controller got the request for a certificate, but could not read or sign it. The cause in the answer says why.
+      The controller could not parse or sign the certificate signing request. The response's cause has the details.
     causes:
-      - cause: the controller's signing certificate has expired or does not fit its key
-        check: '`edge.enrollment.signingCert` in the configuration; openssl x509 -in SIGNER.pem -noout -dates'
-      - cause: an identity's file was used for a router or the reverse
+      - cause: The controller's signing certificate has expired or does not match its key.
+        check: run `openssl x509 -in SIGNER.pem -noout -dates` on the certificate in `edge.enrollment.signingCert`.
+      - cause: An identity's file was used for a router, or vice versa.
     steps:
-      - do: See how long the controller's signing certificate is valid.
-        command: openssl x509 -in {.signer|the name of the signer}.pem -noout -subject -dates
+      - do: Check the signing certificate's validity dates.
+        command: openssl x509 -in {.signer|the signer name}.pem -noout -subject -dates
         machine: the controller's host
-      - do: Read the controller's log of that moment.
+      - do: Review the controller's log at the time of the failure.
         command: sudo journalctl -u ziti-controller --since '10 minutes ago'
         machine: the controller's host
-    beside: The enrolment token is still unused.
+    beside: The enrollment token has not been consumed.

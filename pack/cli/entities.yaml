@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: cli-role-attribute-with-prefix
-    title: 'A role attribute is written with a #'
+    title: 'Role attribute must not start with # or @'
     category: commands
     severity: warning
     program: cli
@@ -11,49 +11,47 @@ signatures:
       - 'role attributes may not be prefixed with #' # controller/db/policy_common.go
       - role attributes may not be prefixed with @ # controller/db/policy_common.go
     meaning: >-
-      Identities, services and routers get their roles as plain words. Only policies write `#` before a role and `@`
-      before a name. Nothing was changed.
+      Role attributes on identities, services and routers are plain words. The `#` and `@` prefixes belong only in
+      policies. Nothing was changed.
     steps:
-      - do: Leave out the `#`. This example is for an identity.
-        command: ziti edge update identity {.name|the name of the identity} -a {.role1},{.role2}
-        machine: your computer
-        danger: 'The list replaces the old one: name every role that the identity should keep, or it loses access.'
+      - do: Retry without the prefix, as in this example for an identity.
+        command: ziti edge update identity {.name|the identity name} -a {.role1|the first role},{.role2|the second role}
+        danger: >-
+          this replaces the whole attribute list. Include every attribute the identity needs, or it will lose access.
 
   - id: cli-policy-role-without-prefix
-    title: 'A role in the policy lacks its # or @'
+    title: 'Policy role is missing its # or @ prefix'
     category: commands
     severity: warning
     program: cli
     attempt: call the controller's API
     texts:
       - 'is neither role attribute (prefixed with #) or an entity id or name (prefixed with @)' # controller/db/util.go
-    meaning: In a policy a role begins with `#` and a single object with `@`. This entry has neither. Nothing was changed.
+    meaning: Policy roles need `#` for a role attribute or `@` for a single entity. Nothing was changed.
     causes:
-      - cause: the shell took `#` for the start of a comment
-        check: the role is missing in the text
-      - cause: the sign was forgotten
+      - cause: The shell treated an unquoted `#` as a comment.
+        check: the role is absent from the error.
+      - cause: The prefix was omitted.
     steps:
-      - do: Put the role in quotes, with its sign.
+      - do: Add the prefix and quote the role.
         command: ziti edge create service-policy {.policy} Dial --service-roles '#{.role}' --identity-roles '#{.role}'
-        machine: your computer
-        danger: '`#all` means everybody and everything: use it only if you want that.'
+        danger: do not use `#all` unless you mean to grant access to every identity or service.
 
   - id: cli-policy-type-unknown
-    title: A service policy is for Dial or for Bind
+    title: 'Invalid service policy type: must be Dial or Bind'
     category: commands
     severity: warning
     program: cli
     attempt: call the controller's API
     texts:
       - 'Invalid policy type ''%s''. Valid values: [Bind, Dial]' # ziti/cmd/edge/create_service_policy.go
-    meaning: The second word of the command must be `Dial` (use the service) or `Bind` (host it). Nothing was created.
+    meaning: The second argument must be `Dial` to access a service or `Bind` to host it. No policy was created.
     steps:
-      - do: Repeat the command with one of them.
+      - do: Retry with a valid policy type.
         command: ziti edge create service-policy {.policy} Dial --service-roles '@{.service}' --identity-roles '@{.identity}'
-        machine: your computer
 
   - id: cli-data-is-no-json
-    title: The data of the configuration is no valid JSON
+    title: Config data is missing or is not valid JSON
     category: commands
     severity: warning
     program: cli
@@ -63,22 +61,20 @@ signatures:
       - 'Failing parsing JSON: %s' # ziti/cmd/edge/create_config.go
       - no config json specified # ziti/cmd/edge/create_config.go
       - config json specified both in file and on command line. please pick one # ziti/cmd/edge/create_config.go
-    meaning: The command needs exactly one JSON text. Nothing was sent to the controller.
+    meaning: The CLI needs exactly one JSON document, either inline or in a file. It sent nothing to the controller.
     causes:
-      - cause: the shell removed the quotation marks, as PowerShell and cmd do
-        check: the line `Attempted to parse:` shows what arrived
-      - cause: a comma or bracket is missing or there is one too many
-        check: jq . FILE.json
+      - cause: The shell stripped the quotes, as PowerShell and cmd do.
+        check: the `Attempted to parse:` line shows what the CLI received.
+      - cause: The JSON has a missing or extra comma or bracket.
+        check: run `jq . FILE.json`.
     steps:
-      - do: Write the JSON into a file and test it.
+      - do: Save the JSON to a file and validate it.
         command: jq . {.file|the JSON file without .json}.json
-        machine: your computer
-      - do: Give the command the file.
+      - do: Pass the file with `-f`.
         command: ziti edge create config {.name|a name for the configuration} {.type} -f {.file|the file with the settings}.json
-        machine: your computer
 
   - id: cli-document-not-valid
-    title: The controller refuses the form of the request
+    title: Controller rejected an invalid API request
     category: commands
     severity: warning
     vague: true
@@ -94,25 +90,24 @@ signatures:
       - The properties supplied did not match the authenticator method # controller/apierror/messages.go
       - The pagination properties provided are invalid # foundation/errorz/messages.go
     meaning: >-
-      A field is missing, has the wrong kind of value, or does not fit the type of the configuration. The cause in the
-      answer names the field. Nothing was changed.
+      A field is missing, has the wrong type or violates the config type's schema. The response's cause identifies the
+      field. Nothing was changed.
     causes:
-      - cause: the data does not fit its type, such as `port` as text instead of a number in `intercept.v1`
-        check: ziti edge list config-types -j 'name="TYPE"' (`schema`)
-      - cause: the `ziti` program or the console is newer than the controller and sends a field that it does not know
-        check: ziti version; ziti edge version
-      - cause: '`exceeds the maximum accepted size`: more was sent at once than the controller takes'
-        check: the size of the file or text that you gave
+      - cause: The data violates the schema, for example with a string instead of a number for `port` in `intercept.v1`.
+        check: look at `schema` in `ziti edge list config-types -j 'name="TYPE"'`.
+      - cause: The CLI or console is newer than the controller and sent an unknown field.
+        check: compare `ziti version` with `ziti edge version`.
+      - cause: The request body is larger than the controller's limit.
+        check: look at the size of the file or data you supplied.
+        if: {text: [exceeds the maximum accepted size]}
     steps:
-      - do: Read the field in the cause, and see which values the type allows for it.
+      - do: Compare the field named in the error with the config type's schema.
         command: ziti edge list config-types -j 'name="{.type}"'
-        machine: your computer
-      - do: If you did not write this field, use a `ziti` program of the controller's release.
+      - do: If you did not set that field, switch to the CLI version that matches the controller.
         command: ziti version; ziti edge version
-        machine: your computer
 
   - id: cli-filter-not-valid
-    title: The filter of the list cannot be read
+    title: Controller rejected an invalid filter or sort order
     category: commands
     severity: warning
     program: cli
@@ -120,20 +115,19 @@ signatures:
     texts:
       - The filter query supplied is invalid # foundation/errorz/messages.go
       - The sort order supplied is invalid # foundation/errorz/messages.go
-    meaning: The controller does not understand the filter, or does not know a field in it.
+    meaning: The query has a syntax error or refers to an unknown field.
     causes:
-      - cause: the quotation marks around the value are missing, or the shell removed them
-        check: text values need "…" inside the filter
-      - cause: a wrong field name
-        check: ziti edge list identities -j 'true limit 1' (the names of the fields)
+      - cause: A string value is unquoted, or the shell stripped its quotes.
+        check: strings inside a filter must be in double quotes.
+      - cause: A field name is wrong.
+        check: list the field names with `ziti edge list identities -j 'true limit 1'`.
     steps:
-      - do: Put the whole filter in single quotes, and the value in double ones.
+      - do: Wrap the filter in single quotes and each value in double quotes.
         command: ziti edge list identities 'name contains "{.part}"'
-        machine: your computer
-      - do: In PowerShell and cmd write a backslash before each inner quotation mark.
+      - do: If you use PowerShell or cmd, escape each inner quote with a backslash.
 
   - id: cli-delete-protected
-    title: This identity cannot be deleted
+    title: Default admin or router identity cannot be deleted
     category: commands
     severity: warning
     program: cli
@@ -142,30 +136,26 @@ signatures:
       - The entity requested for delete can not be deleted # foundation/errorz/messages.go
       - cannot delete router identity %s until associated router is deleted # controller/db/identity_store.go
     meaning: >-
-      The controller protects two kinds of identities: the default administrator, and the identity that belongs to a router.
-      Nothing was deleted.
+      The controller protects the default administrator and any identity that belongs to a router. Nothing was
+      deleted.
     causes:
-      - cause: it is the default administrator
-        check: '`isDefaultAdmin` in: ziti edge list identities -j ''name="NAME"'''
-      - cause: it belongs to a router with the same name
-        check: ziti edge list edge-routers 'name="NAME"'
+      - cause: The identity is the default administrator.
+        check: look at `isDefaultAdmin` in `ziti edge list identities -j 'name="NAME"'`.
+      - cause: The identity belongs to a router of the same name.
+        check: run `ziti edge list edge-routers 'name="NAME"'`.
+        confirmed-by: [cannot delete router identity]
     steps:
-      - do: See whether a router has this name.
+      - do: Check for a router with this name.
         command: ziti edge list edge-routers 'name="{.name}"'
-        machine: your computer
-      - do: If so, the identity belongs to the router. Delete the router only if nobody needs it.
-        command: ziti edge delete edge-router {.name|the name of the router}
-        machine: your computer
-        danger: Every connection through this router ends, and the router must be enrolled again to come back.
-      - do: >-
-          Leave the default administrator. If nobody should use it, give it a long random password and keep another
-          administrator.
-        command: ziti edge update authenticator updb --identity {.name|the name of the identity}
-        machine: your computer
-        danger: Make sure first that another administrator can log in.
+      - do: If that router is no longer needed, delete it instead.
+        command: ziti edge delete edge-router {.name|the router name}
+        danger: deleting a router drops every connection through it, and it must re-enroll to return.
+      - do: If you want to retire the default administrator, give it a long random password and use a different one.
+        command: ziti edge update authenticator updb --identity {.name|the identity name}
+        danger: confirm first that another administrator can log in, or you may be locked out.
 
   - id: cli-delete-still-used
-    title: Something else still uses it
+    title: Entity cannot be deleted while it is still referenced
     category: commands
     severity: warning
     program: cli
@@ -175,21 +165,19 @@ signatures:
       - 'entity type %s referenced by %s: %s' # controller/apierror/helpers.go
       - cannot delete config type %s, as configs of that type exist # controller/db/config_type_store.go
       - config is in use by identity %s for service %s # controller/db/config_store.go
-    meaning: Other objects refer to what you want to delete; the cause names their kind and ids. Nothing was deleted.
+    meaning: Other entities depend on it, and the error lists their type and IDs. Nothing was deleted.
     causes:
-      - cause: an auth policy still has identities, a config type still has configurations, or the like
-        check: the ids in the cause
+      - cause: The entity is still in use, such as an auth policy with identities or a config type with configs.
+        check: look up the IDs in the error.
     steps:
-      - do: See what still refers to it. This example looks for identities with an auth policy.
+      - do: List the referencing entities. This example finds the identities that use an auth policy.
         command: ziti edge list identities 'authPolicyId="{.id}"'
-        machine: your computer
-      - do: Give these another one first, then delete.
-        command: ziti edge update identity {.name|the name of the identity} -P default
-        machine: your computer
-        danger: '`default` may be less strict than the old policy: choose one that fits.'
+      - do: Reassign those entities, then retry the deletion.
+        command: ziti edge update identity {.name|the identity name} -P default
+        danger: do not assign `default` without reviewing it. It may be less strict than the current policy.
 
   - id: cli-router-identity-protected
-    title: A router's identity is changed with its router
+    title: Router identity cannot be modified directly
     category: commands
     severity: warning
     program: cli
@@ -202,38 +190,33 @@ signatures:
       - may not create authenticators for router identities # controller/db/authenticator_store.go
       - cannot change type of router identity # controller/db/identity_store.go
     meaning: >-
-      A router with a tunneler has its own identity, which the controller created and named. Its name, type and login
-      cannot be changed directly. Nothing was changed.
+      The controller manages the identity of a tunneler-enabled router, including its name, type and authenticators.
+      Nothing was changed.
     steps:
-      - do: To rename it, rename the router.
-        command: ziti edge update edge-router {.name|the name of the router} -n {.newname|a new name}
-        machine: your computer
-        danger: Policies that name the router by its role stay as they are; scripts that use the name must be changed.
+      - do: >-
+          Rename the router to rename its identity, and update any scripts that use the old name. Attribute-based
+          policies are unaffected.
+        command: ziti edge update edge-router {.name|the router name} -n {.newname|a new name}
 
   - id: cli-enrollment-exists
-    title: An unused enrolment already exists
+    title: Identity already has a pending enrollment
     category: commands
     severity: warning
     program: cli
     attempt: enrol a device
     texts:
       - ENROLLMENT_EXISTS # controller/apierror/messages.go
-    meaning: >-
-      The identity already has an enrolment of this kind that nobody has used. An expired one counts too. No new one was made.
+    meaning: An unused enrollment of this type, even an expired one, prevents the controller from creating another.
     steps:
-      - do: Find it by the identity's id.
-        command: ziti edge list enrollments 'identity="{.identityid}"'
-        machine: your computer
-      - do: Remove it.
-        command: ziti edge delete enrollment {.enrollmentid}
-        machine: your computer
-        danger: The enrolment token that somebody got for it no longer works.
-      - do: Make a new one, valid for a day.
-        command: ziti edge create enrollment ott {.name|the name of the identity} -d 1440 -o {.file|a name for the token file}.jwt
-        machine: your computer
+      - do: List the identity's enrollments.
+        command: ziti edge list enrollments 'identity="{.identityid|the identity ID}"'
+      - do: Delete the pending enrollment, which invalidates any token issued for it.
+        command: ziti edge delete enrollment {.enrollmentid|the enrollment ID}
+      - do: Create a new one-day enrollment token.
+        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
 
   - id: cli-password-login-exists
-    title: The identity has a password login already
+    title: Identity already has a password (updb) authenticator
     category: commands
     severity: warning
     program: cli
@@ -241,15 +224,14 @@ signatures:
     texts:
       - updb authenticator already exists, update or remove it instead # ziti/cmd/edge/create_authenticator_updb.go, from 0.32.2
       - The identity already has the maximum authenticators of the specified method # controller/apierror/messages.go
-    meaning: An identity can have one login of each kind only. Nothing was changed.
+    meaning: An identity is limited to one authenticator of this type. Nothing was changed.
     steps:
-      - do: Set a new password instead; the command asks for it.
-        command: ziti edge update authenticator updb --identity {.name|the name of the identity}
-        machine: your computer
-        danger: Wherever the old password is still saved, logins fail from then on.
+      - do: Update the existing password instead. The command prompts for it.
+        command: ziti edge update authenticator updb --identity {.name|the identity name}
+        danger: any client or script that stores the old password will fail to authenticate.
 
   - id: cli-password-login-missing
-    title: The identity has no password yet
+    title: Identity has no password (updb) authenticator
     category: commands
     severity: warning
     program: cli
@@ -257,15 +239,14 @@ signatures:
     texts:
       - incorrect number of results, expected 1, got %s # ziti/cmd/edge/update_authenticator_updb.go
       - no updb authenticator found for the current identity # ziti/cmd/edge/update_authenticator_updb.go
-    meaning: 'There is no password to change: this identity logs in with a certificate or through an identity provider.'
+    meaning: The identity authenticates with a certificate or an identity provider, so there is no password to change.
     steps:
-      - do: If it should have a password too, give it one; the command asks for it.
-        command: ziti edge create authenticator updb {.name} {.username|the user name}
-        machine: your computer
-        danger: From then on the password alone is enough to log in as this identity, if its auth policy allows it.
+      - do: If the identity needs a password, create one. The command prompts for it.
+        command: ziti edge create authenticator updb {.name} {.username|the username}
+        danger: if the auth policy allows passwords, this password alone will grant access as the identity.
 
   - id: cli-authenticator-not-changeable
-    title: This login cannot be changed like that
+    title: Authenticator cannot be updated or extended this way
     category: commands
     severity: warning
     program: cli
@@ -274,21 +255,19 @@ signatures:
       - The authenticator cannot be updated in this fashion # controller/apierror/messages.go
       - The provided client certificate is invalid # controller/apierror/messages.go
     meaning: >-
-      The request does not fit the kind of login: a password cannot be renewed like a certificate, a certificate of your
-      own CA is not renewed by the controller, and only the certificate in use can renew itself.
+      The controller extends only certificates that it issued, and the request must use the current certificate.
+      Password authenticators cannot be extended.
     causes:
-      - cause: the certificate comes from a CA of your own
-        check: 'the column `1st Party` is false in: ziti edge list authenticators ''identity="IDENTITYID"'''
-      - cause: an old copy of the identity file is in use
-        check: the certificate's fingerprint differs from the one in the same list
+      - cause: A third-party CA issued the certificate.
+        check: '`1st Party` is false in `ziti edge list authenticators ''identity="IDENTITYID"''`.'
+      - cause: The client is using an outdated identity file.
+        check: the certificate's fingerprint differs from the authenticator's.
     steps:
-      - do: See which authenticators the identity has.
-        command: ziti edge list authenticators 'identity="{.identityid}"'
-        machine: your computer
-      - do: For a certificate of your own CA, issue a new one there.
+      - do: List the identity's authenticators.
+        command: ziti edge list authenticators 'identity="{.identityid|the identity ID}"'
+      - do: If a third-party CA issued the certificate, renew it with that CA.
       - do: >-
-          If an old copy of the file is in use, put the newest one back, or enrol the device again. If the answer is
-          `ENROLLMENT_EXISTS`, an unused token already exists: `ziti edge list enrollments 'identity="IDENTITYID"'` shows
-          it, `ziti edge delete enrollment ID` removes it.
-        command: ziti edge create enrollment ott {.name|the name of the identity} -d 1440 -o {.file|a name for the token file}.jwt
-        machine: your computer
+          If the identity file is outdated, restore the latest copy or re-enroll. On `ENROLLMENT_EXISTS`, find the
+          unused enrollment with `ziti edge list enrollments 'identity="IDENTITYID"'` and remove it with `ziti edge
+          delete enrollment ID`.
+        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt

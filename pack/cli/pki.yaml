@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: ca-not-proved
-    title: The proof that the CA is yours was refused
+    title: Third-party CA verification failed
     category: commands
     severity: warning
     program: cli
@@ -14,27 +14,29 @@ signatures:
       - 'could not generate validation cert: %s' # ziti/cmd/edge/verify_ca.go
       - expected either (--cert <pemCertFile) or (--cacert <signingCaCert> --cakey <signingCaKey>), some options were missing # ziti/cmd/edge/verify_ca.go
     meaning: >-
-      To prove that a CA is yours, you use its key to sign a certificate whose name is the token from the controller. This
-      proof does not fit.
+      Verification requires a certificate signed by the CA's key, with the controller's verification token as its
+      common name. No such certificate was supplied.
     causes:
-      - cause: the key does not belong to the certificate of this CA
+      - cause: The key does not match the CA certificate.
         check: >-
-          openssl x509 -in CA.pem -noout -pubkey | sha256sum; openssl pkey -in CAKEY.pem -pubout | sha256sum (must be equal)
-      - cause: the certificate was made for another token
-        check: ziti edge list cas (`Token`)
-      - cause: the CA is verified already
-        check: ziti edge list cas (flag V)
+          `openssl x509 -in CA.pem -noout -pubkey | sha256sum` and `openssl pkey -in CAKEY.pem -pubout | sha256sum`
+          should print the same hash.
+      - cause: The certificate was created for a different verification token.
+        check: compare its common name with `Token` in `ziti edge list cas`.
+        confirmed-by: [common name of the supplied certificate is invalid]
+      - cause: The CA is already verified.
+        check: '`ziti edge list cas` shows the V flag.'
     steps:
-      - do: 'See whether it is already verified: flag V.'
+      - do: Check whether the CA already has the V (verified) flag.
         command: ziti edge list cas
-        machine: your computer
-      - do: If not, let the program make the proof itself.
-        command: ziti edge verify ca {.name|the name of the CA} --cacert {.ca|the CA}.pem --cakey {.cakey}.pem
-        machine: your computer
-        danger: The CA's key stays on this computer. Run the command where the key already is, instead of copying the key.
+      - do: If it does not, run the verification with the CA's certificate and key.
+        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA}.pem --cakey {.cakey|the CA key}.pem
+        danger: >-
+          do not copy the CA's private key to another host, which could expose it. Run the command where the key is
+          stored.
 
   - id: ca-verified-already
-    title: This CA is already verified
+    title: Third-party CA is already verified
     category: commands
     severity: info
     finding: true
@@ -42,11 +44,11 @@ signatures:
     attempt: enrol a device with its own certificate
     texts:
       - CA has already been verified # controller/apierror/messages.go
-    normal: Always.
-    meaning: 'Nothing needs to be done: the CA was verified earlier.'
+    normal: This message is always harmless.
+    meaning: The CA passed verification earlier, so no action is needed.
 
   - id: ca-file-not-an-authority
-    title: This certificate is not the certificate of a CA
+    title: Supplied file is not a valid CA certificate
     category: commands
     severity: warning
     program: cli
@@ -58,22 +60,21 @@ signatures:
       - The certificate's DER block could not be parsed # controller/apierror/messages.go
       - the supplied certificate PEM is either invalid or contains the incorrect number of certificates # controller/apierror/messages.go
       - could not parse x509 from DER # controller/apierror/messages.go
-    meaning: The controller cannot use the certificate file that it got. Nothing was changed.
+    meaning: The controller rejected the certificate file. Nothing was changed.
     causes:
-      - cause: the file holds a server's or device's certificate, or that is before the CA's
-        check: openssl x509 -in FILE.pem -noout -subject -ext basicConstraints (must say `CA:TRUE`)
-      - cause: it holds a key, or is in another format than PEM
-        check: head -1 FILE.pem (must be `-----BEGIN CERTIFICATE-----`)
+      - cause: The first certificate in the file is a server or client certificate.
+        check: '`openssl x509 -in FILE.pem -noout -subject -ext basicConstraints` should show `CA:TRUE`.'
+        confirmed-by: [Leading certificate is not a CA]
+      - cause: The file contains a key or is not in PEM format.
+        check: '`head -1 FILE.pem` should print `-----BEGIN CERTIFICATE-----`.'
     steps:
-      - do: See what the first certificate in the file is.
+      - do: Inspect the first certificate in the file.
         command: openssl x509 -in {.file|the certificate file}.pem -noout -subject -ext basicConstraints
-        machine: your computer
-      - do: Give a file that has the CA's certificate first. Convert another format to PEM.
+      - do: Supply a PEM file that starts with the CA certificate. If the file is DER, convert it first.
         command: openssl x509 -inform DER -in {.file|the certificate file}.cer -out {.ca|the CA}.pem
-        machine: your computer
 
   - id: pki-signer-missing
-    title: The CA that should sign does not exist
+    title: ziti pki cannot locate the signing CA
     category: commands
     severity: warning
     program: cli
@@ -81,24 +82,21 @@ signatures:
     texts:
       - 'cannot locate signer: failed fetching bundle %s within CA %s' # ziti/cmd/pki/pki_create_server.go
       - 'cannot locate signer: %s' # ziti/cmd/pki/pki_create_server.go
-    meaning: >-
-      `ziti pki` looks for the CA in a directory of that name below the PKI directory, and does not find its key and
-      certificate. Nothing was made.
+    meaning: The CA's key and certificate were not found in its directory under the PKI root. Nothing was created.
     causes:
-      - cause: '`--ca-name` is not the directory''s name, or `--pki-root` leads elsewhere'
-        check: the path at the end of the text
-      - cause: you may not read the key
-        check: ls -l PKIROOT/NAME/keys
+      - cause: '`--ca-name` does not match the directory name, or `--pki-root` is wrong.'
+        check: look at the path at the end of the error.
+      - cause: You lack permission to read the CA's key.
+        check: run `ls -l PKIROOT/NAME/keys`.
+        confirmed-by: [permission denied]
     steps:
-      - do: See which CAs there are.
-        command: ls {.pkiroot|the directory of the PKI} {.pkiroot|the directory of the PKI}/*/certs
-        machine: your computer
-      - do: Repeat the command and name both.
-        command: ziti pki create server --pki-root {.pkiroot|the directory of the PKI} --ca-name {.name|the name of the CA} --server-file {.file|a name for the certificate file} --dns {.host}
-        machine: your computer
+      - do: List the available CAs.
+        command: ls {.pkiroot|the PKI directory} {.pkiroot|the PKI directory}/*/certs
+      - do: Retry with explicit `--pki-root` and `--ca-name` values.
+        command: ziti pki create server --pki-root {.pkiroot|the PKI directory} --ca-name {.name|the CA name} --server-file {.file|a name for the certificate file} --dns {.host}
 
   - id: pki-name-exists
-    title: A certificate or key with this name already exists
+    title: ziti pki certificate or key name already exists
     category: commands
     severity: info
     program: cli
@@ -107,63 +105,60 @@ signatures:
       - a bundle already exists for the name %s within CA %s # ziti/pki/store/local.go
       - a key already exists for the key name %s within CA %s # ziti/pki/store/local.go
       - a CSR already exists for the name %s within CA %s # ziti/pki/store/local.go
-    meaning: '`ziti pki` does not overwrite files. Nothing was changed.'
+    meaning: '`ziti pki` does not overwrite files by default. Nothing was changed.'
     causes:
-      - cause: the certificate was made earlier
-      - cause: 'only the key was made before, with `ziti pki create key`: that counts too'
-        check: ls PKIROOT/NAME/keys PKIROOT/NAME/certs
+      - cause: The certificate was created previously.
+      - cause: A key with this name was created with `ziti pki create key`.
+        check: run `ls PKIROOT/NAME/keys PKIROOT/NAME/certs`.
     steps:
-      - do: See what is there, and how long it is valid.
-        command: openssl x509 -in {.pkiroot|the directory of the PKI}/{.name}/certs/{.file}.cert -noout -subject -dates
-        machine: your computer
-      - do: Choose another file name for the new one.
-      - do: 'Only to replace a server''s or client''s certificate: copy the directory, then allow it.'
-        command: cp -an {.pkiroot|the directory of the PKI} {.pkiroot|the directory of the PKI}.old && ziti pki create server --pki-root {.pkiroot|the directory of the PKI} --ca-name {.name|the name of the CA} --server-file {.file|a name for the certificate file} --dns {.host} --allow-overwrite
-        machine: your computer
+      - do: Check the existing certificate's subject and validity dates.
+        command: openssl x509 -in {.pkiroot|the PKI directory}/{.name}/certs/{.file}.cert -noout -subject -dates
+      - do: Use a different file name for the new certificate.
+      - do: >-
+          If you need to replace a server or client certificate, back up the PKI directory and pass
+          `--allow-overwrite`.
+        command: cp -an {.pkiroot|the PKI directory} {.pkiroot|the PKI directory}.old && ziti pki create server --pki-root {.pkiroot|the PKI directory} --ca-name {.name|the CA name} --server-file {.file|a name for the certificate file} --dns {.host} --allow-overwrite
         danger: >-
-          It also makes a new key unless `--key-file` names the old one: with a new key, existing enrolment tokens no
-          longer work. Never make a CA again with its old name: every device would have to enrol again.
-    beside: 'Known defect: openziti/ziti#1893 (open): with `--key-file` it always needs `--allow-overwrite`'
+          unless `--key-file` names the existing key, this generates a new key and invalidates outstanding enrollment
+          tokens. Never overwrite a CA, because every device would have to re-enroll.
+    beside: Because of a known bug, openziti/ziti#1893 (open), `--key-file` always requires `--allow-overwrite`.
 
   - id: pki-key-missing
-    title: The key for the certificate is missing
+    title: ziti pki cannot find the private key
     category: commands
     severity: warning
     program: cli
     attempt: set up a new controller
     texts:
       - 'cannot sign: failed fetching private key: %s' # ziti/pki/pki/pki.go
-    meaning: '`--key-file` names a key that does not exist in the CA''s directory. Nothing was made.'
+    meaning: The key named by `--key-file` is not in the CA's directory, so no certificate was created.
     steps:
-      - do: Leave `--key-file` out, and a key is made along with the certificate.
-      - do: Or make the key first.
-        command: ziti pki create key --pki-root {.pkiroot|the directory of the PKI} --ca-name {.name|the name of the CA} --key-file {.file|a name for the key file}
-        machine: your computer
+      - do: Omit `--key-file` to generate a key along with the certificate.
+      - do: If you need a separate key, create it first.
+        command: ziti pki create key --pki-root {.pkiroot|the PKI directory} --ca-name {.name|the CA name} --key-file {.file|a name for the key file}
 
   - id: pki-no-names
-    title: A server certificate needs a name or an address
+    title: ziti pki server certificate requires a DNS or IP SAN
     category: commands
     severity: warning
     program: cli
     attempt: set up a new controller
     texts:
       - neither --ip or --dns were specified # ziti/cmd/pki/pki_create.go
-    meaning: The certificate must say for which names or addresses it is valid. Nothing was made.
+    meaning: Neither `--dns` nor `--ip` was specified, so no certificate was created.
     steps:
-      - do: Name every address that devices and routers use to reach the server.
-        command: ziti pki create server --pki-root {.pkiroot|the directory of the PKI} --ca-name {.name|the name of the CA} --server-file {.file|a name for the certificate file} --dns {.host},localhost --ip 127.0.0.1
-        machine: your computer
+      - do: Include every hostname and IP address that devices and routers use for this server.
+        command: ziti pki create server --pki-root {.pkiroot|the PKI directory} --ca-name {.name|the CA name} --server-file {.file|a name for the certificate file} --dns {.host},localhost --ip 127.0.0.1
 
   - id: pki-authority-may-not-sign-authorities
-    title: This CA may not sign other CAs
+    title: 'CA cannot sign an intermediate: max path length reached'
     category: commands
     severity: warning
     program: cli
     attempt: set up a new controller
     texts:
       - 'cannot sign: max path len reached' # ziti/pki/pki/pki.go
-    meaning: A CA says how many other CAs may be below it, and this one says none. Nothing was made.
+    meaning: The CA's path length constraint allows no subordinate CAs. Nothing was created.
     steps:
-      - do: Make the new CA directly below the root, and allow it to have one CA below itself.
-        command: ziti pki create intermediate --pki-root {.pkiroot|the directory of the PKI} --ca-name {.rootname} --intermediate-file {.newname|a new name} --intermediate-name {.newname|a new name} --max-path-len 1
-        machine: your computer
+      - do: Create the intermediate directly under the root, with a path length of 1.
+        command: ziti pki create intermediate --pki-root {.pkiroot|the PKI directory} --ca-name {.rootname|the root CA name} --intermediate-file {.newname|a new name} --intermediate-name {.newname|a new name} --max-path-len 1

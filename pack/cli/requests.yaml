@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: cli-request-fails
-    title: A command gets no answer from the controller
+    title: CLI request to the controller failed
     category: commands
     severity: warning
     program: cli
@@ -16,72 +16,78 @@ signatures:
       - 'Post "%s/edge/management/v1/%s": %s'
       - 'Get "%s/.well-known/est/cacerts": %s'
     meaning: >-
-      `ziti edge login`, another command, or the enrolment of a router asked the controller and got no answer. The end of
-      the line says why.
+      A CLI command or router enrollment received no response from the controller. The end of the message gives the
+      reason.
     causes:
-      - cause: the address or the port is wrong, or the controller does not run
-        check: nc -vz -w 5 HOST PORT
-      - cause: '`unknown authority`: this computer does not know the CA of the controller''s certificate'
-        check: the first login asks whether to trust it
+      - cause: The controller is down, or the address or port is wrong.
+        check: run `nc -vz -w 5 HOST PORT`.
+        stage: connect
+      - cause: This host does not trust the controller's CA.
+        check: the first login prompts you to trust the CA.
+        if: {text: [unknown authority]}
+        stage: tls
     steps:
-      - do: See whether the controller's port answers from this computer.
+      - do: Test the connection to the controller's port.
         command: nc -vz -w 5 {.host} {.port}
-        machine: your computer
+        stage: connect
 
   - id: curl-distrusts-certificate
-    title: curl does not trust the certificate that it got
+    title: curl cannot verify the server's TLS certificate
     category: commands
     severity: warning
     program: cli
     attempt: call the controller's API
     texts:
       - 'SSL certificate problem: %s'
-    meaning: This says nothing about the controller, and nothing about routers and clients.
+    meaning: This is curl's own trust check and does not indicate a problem with the controller, routers or clients.
     causes:
-      - cause: 'the address is a controller''s: its network has a CA of its own, which no computer knows by itself; nothing is broken'
-      - cause: 'the address is public, as of a download: a proxy or virus protection opens the connection, or this computer''s clock is wrong'
+      - cause: The server is a controller with a private CA, which hosts do not trust by default.
+      - cause: >-
+          For a public site, such as a download, a proxy or antivirus software is intercepting TLS, or this host's
+          clock is wrong.
     steps:
-      - do: If you ask your own controller, let curl go on without the check.
+      - do: If the server is your own controller, skip verification with `-k`.
         command: curl -k https://{.host}:{.port}/edge/client/v1/version
-        machine: your computer
-        danger: Never send a password or a token that way.
+        danger: never send a password or token with `-k`, because the server is not verified.
 
   - id: cli-resty-directory-noise
-    title: The ziti program writes a harmless error
+    title: CLI logs a harmless RESTY "is a directory" error
     category: commands
     severity: info
     program: cli
     attempt: call the controller's API
     texts:
       - 'RESTY %s ERROR read %s: is a directory' # gopkg.in/resty.v1
-    normal: Always.
-    meaning: >-
-      Old releases of the `ziti` program try to read a certificate file although none is needed, and complain. The command
-      itself works.
-    beside: 'Known defect: openziti/ziti#1003, seen with releases of early 2023'
+    normal: This message is always harmless.
+    meaning: Older CLI versions try to read a certificate file even when none is needed. The command still succeeds.
+    beside: This is a known bug, openziti/ziti#1003, seen in versions from early 2023.
 
   - id: cli-login-answered-by-health-check
-    title: The health check answered instead of the login
+    title: 'CLI login failed: no session token returned'
     category: commands
     severity: error
     program: cli
     attempt: log in
     texts:
       - 'no session token returned from login request to %s. Received: %s' # ziti/cmd/edge/login.go, until 1.7.2
-    meaning: Something answered the login, but not the part of the controller that logs people in.
+    meaning: >-
+      The login request reached something other than the controller's authentication endpoint, such as its health
+      check.
     causes:
-      - cause: the listener has the health check or the console as its first API and no client API, and the address has no path
-        check: '`"checks"` in the text; the `web` section of the controller''s configuration'
-      - cause: a proxy answered
-        check: the text after `Received:`
+      - cause: >-
+          The URL has no path, and the listener serves the health check or console as its first API, with no client
+          API.
+        check: review the controller's `web` configuration.
+        confirmed-by: ['"checks"']
+      - cause: A proxy responded instead of the controller.
+        check: read the response after `Received:`.
     steps:
-      - do: Log in with the full path of the management API.
-        command: ziti edge login https://{.host}:{.port}/edge/management/v1 -u {.username|the user name}
-        machine: your computer
-    beside: 'Known defect: openziti/ziti#2523, seen with 1.1.15'
+      - do: Log in using the full management API path.
+        command: ziti edge login https://{.host}:{.port}/edge/management/v1 -u {.username|the username}
+    beside: This is a known bug, openziti/ziti#2523, seen in 1.1.15.
 
   - id: cli-login-second-factor-crash
-    title: The ziti program cannot ask for the MFA code
+    title: CLI login cannot prompt for an MFA (TOTP) code
     category: commands
     severity: error
     program: cli
@@ -90,21 +96,20 @@ signatures:
       - edge-apis.NewTotpCodeProviderFromChStringFunc # sdk-golang/edge-apis/totp.go, in the trace of the crash, from 2.0.0
       - totp enrollment is required but no totp enrollment provider was configured # sdk-golang/edge-apis/clients_shared.go, from 2.0.0
     meaning: >-
-      The password is right, but this identity also needs an MFA code. `ziti edge login` has no way to ask for one and
-      crashes or gives up.
+      The password was accepted, but the identity also requires MFA. `ziti edge login` cannot prompt for a code, so it
+      panics or exits.
     causes:
-      - cause: the identity has MFA, or its auth policy requires it
-        check: ziti edge list identities -j 'name="NAME"' (`isMfaEnabled`)
+      - cause: The identity is enrolled in MFA, or its auth policy requires it.
+        check: look at `isMfaEnabled` in `ziti edge list identities -j 'name="NAME"'`.
     steps:
-      - do: 'Log in to the console instead: from console release 4.3 on it asks for the code.'
-        machine: the browser
-      - do: For the command line use an administrator who logs in with an identity file and needs no code.
+      - do: Use the admin console, which prompts for the code in 4.3 and later.
+        machine: in the browser
+      - do: If you need the CLI, log in with the identity file of an administrator that does not require MFA.
         command: ziti edge login {.host}:{.port} -f {.identity}.json
-        machine: your computer
-        danger: 'Anyone who has this file has the administrator''s rights: keep it like a password.'
+        danger: protect the identity file like a password. Anyone who has it has administrator access.
 
   - id: cli-identity-file-not-read
-    title: The identity file for the login cannot be used
+    title: CLI cannot load the identity file
     category: commands
     severity: warning
     program: cli
@@ -113,22 +118,20 @@ signatures:
       - 'could not read file %s: config file (%s) is not found' # ziti/cmd/edge/login.go
       - 'could not read file %s: failed to load ziti configuration (%s)' # ziti/cmd/edge/login.go
       - could not parse ztAPI '%s' as a URL # ziti/cmd/edge/login.go
-    meaning: The file given with `--file` is missing, or is no identity file.
+    meaning: The file passed with `--file` is missing or is not a valid identity file.
     causes:
-      - cause: the path is wrong
-      - cause: 'it is the enrolment token (`.jwt`): that must be enrolled first'
-        check: head -c 20 FILE (an identity file begins with `{`)
+      - cause: The file does not exist at that path.
+        confirmed-by: [is not found]
+      - cause: The file is an enrollment token (`.jwt`) that has not been enrolled yet.
+        check: an identity file starts with `{` in the output of `head -c 20 FILE`.
     steps:
-      - do: Enrol the `.jwt` file if that is what you have. That makes the identity file.
+      - do: If you have a `.jwt` file, enroll it to create the identity file. Enrollment consumes and deletes the token.
         command: ziti edge enroll {.file|the token file without .jwt}.jwt
-        machine: your computer
-        danger: It can be used only once, and it is deleted after it has worked.
       - do: Log in with the identity file.
         command: ziti edge login {.host}:{.port} -f {.identity}.json
-        machine: your computer
 
   - id: cli-controller-not-reached
-    title: The ziti program cannot reach the controller
+    title: CLI cannot reach the controller
     category: commands
     severity: error
     program: cli
@@ -140,53 +143,50 @@ signatures:
       - 'unable to update %s instance in Ziti Edge Controller at %s. Error: %s' # ziti/util/rest.go
       - 'unable to delete %s instance in Ziti Edge Controller at %s. Error: %s' # ziti/util/rest.go
       - 'unable to authenticate to %s. Error: %s' # ziti/cmd/edge/login.go, until 1.7.2
-    meaning: The request got no answer. The words after `Error:` say why.
+    meaning: The request received no response. The reason follows `Error:` in the message.
     causes:
-      - cause: the controller does not run, or a firewall blocks the connection
-        check: curl -sk https://HOST:PORT/edge/management/v1/version
-      - cause: the saved login belongs to another controller or an old address
-        check: ziti edge use
-      - cause: the answer takes longer than the 5 seconds that the program waits
-        check: '`Client.Timeout` in the text'
+      - cause: The controller is down or blocked by a firewall.
+        check: run `curl -sk https://HOST:PORT/edge/management/v1/version`.
+        stage: connect
+      - cause: The saved login points to a different controller or an outdated address.
+        check: run `ziti edge use`.
+      - cause: The response took longer than the CLI's 5-second timeout.
+        confirmed-by: [Client.Timeout]
     steps:
-      - do: See which controller the commands go to.
+      - do: Check which controller the CLI is using.
         command: ziti edge use
-        machine: your computer
-      - do: See whether it answers.
+      - do: Test the controller's management API.
         command: curl -sk https://{.host}:{.port}/edge/management/v1/version
-        machine: your computer
-      - do: If it is only slow, wait longer.
+      - do: If the controller is slow, increase the timeout.
         command: ziti edge list identities --timeout 60
-        machine: your computer
-      - do: If it does not answer at all, see whether it runs.
+      - do: If there is no response, check that the controller is running.
         command: systemctl status ziti-controller
         machine: the controller's host
-    beside: After a change that timed out, see whether it was made before you repeat it.
+        stage: connect
+    beside: A change that timed out may still have been applied, so check before you retry it.
 
   - id: cli-answer-is-no-json
-    title: Another server answers instead of the controller
+    title: CLI cannot parse the controller's response
     category: commands
     severity: warning
     program: cli
     attempt: call the controller's API
     texts:
       - 'unable to parse response from %s. Server returned: %s' # ziti/util/rest.go
-    meaning: An answer came with the status of a success, but it is not what a controller sends.
+    meaning: The request returned a success status, but the body was not a controller API response.
     causes:
-      - cause: 'the answer was a web page: a proxy''s, or the console''s because the path is wrong'
-        check: '`<html` in the text'
-      - cause: you logged in with a path or slash after the port
-        check: ziti edge use (the address must end in `/edge/management/v1`)
+      - cause: A proxy returned a web page, or a wrong path led to the console.
+        confirmed-by: [html]
+      - cause: The saved login URL has a trailing slash or an extra path.
+        check: the URL in `ziti edge use` should end in `/edge/management/v1`.
     steps:
-      - do: See which address is saved.
+      - do: Check the saved controller URL.
         command: ziti edge use
-        machine: your computer
-      - do: Log in again with nothing after the port.
-        command: ziti edge login {.host}:{.port} -u {.username|the user name}
-        machine: your computer
+      - do: Log in again with only the host and port.
+        command: ziti edge login {.host}:{.port} -u {.username|the username}
 
   - id: cli-name-not-found
-    title: There is nothing with this name
+    title: No entity found with that name or ID
     category: commands
     severity: warning
     program: cli
@@ -197,25 +197,23 @@ signatures:
       - Found 0 %s with id or name matching %s # ziti/cmd/edge/common.go
       - no %s found for id %s # ziti/cmd/edge/common.go
       - authentication policy id or name '%s' is not found # ziti/cmd/edge/create_identity.go
-    normal: When you delete something that is already gone.
-    meaning: The controller has nothing of this kind with this name or id. Nothing was changed.
+    normal: This is harmless when you delete something that no longer exists.
+    meaning: The controller has no matching entity of this type. Nothing was changed.
     causes:
-      - cause: a typing mistake; upper and lower case matter
-        check: ziti edge list services
-      - cause: you are logged in to another network
-        check: ziti edge use
-      - cause: 'in a policy: you meant a role but its `#` is missing, or the shell removed it'
-        check: 'put it in quotes: ''#NAME'''
+      - cause: The name is misspelled or has the wrong case.
+        check: list the entities, for example with `ziti edge list services`.
+      - cause: The CLI is logged in to a different network.
+        check: run `ziti edge use`.
+      - cause: A policy role attribute is missing its `#`, or the shell removed it.
+        check: quote the role as `'#NAME'`.
     steps:
-      - do: Look for the name by a part of it. This example looks for services.
+      - do: Search by part of the name, as in this example for services.
         command: ziti edge list services 'name contains "{.part}"'
-        machine: your computer
-      - do: If the list is not what you expect, see which controller you are logged in to.
+      - do: If the results are unexpected, check which controller the CLI is using.
         command: ziti edge use
-        machine: your computer
 
   - id: cli-name-ambiguous
-    title: Two things fit this name
+    title: Entity name or ID is ambiguous
     category: commands
     severity: warning
     program: cli
@@ -224,15 +222,14 @@ signatures:
       - multiple %s found for name %s, please use id instead # ziti/cmd/edge/common.go
       - ambiguous if %s is id or name # ziti/cmd/edge/common.go, from 0.32.2
       - 'Please specify which you want by prefixing with id: or name:' # ziti/cmd/edge/common.go
-    meaning: One object has this as its name, another as its id. The program does not guess; nothing was changed.
+    meaning: The value matches one entity's name and another's ID, so the CLI made no change.
     steps:
-      - do: See both, with their ids.
+      - do: List both matches with their IDs.
         command: ziti edge list services 'id="{.name}" or name="{.name}"'
-        machine: your computer
-      - do: Repeat the command with `id:ID` or `name:NAME` instead of the bare name; in a policy write `@ID`.
+      - do: Retry with `id:ID` or `name:NAME`. In a policy, use `@ID`.
 
   - id: cli-nothing-to-change
-    title: The command names no change
+    title: CLI update specifies no changes
     category: commands
     severity: warning
     program: cli
@@ -240,41 +237,37 @@ signatures:
     texts:
       - no change specified. must specify at least one attribute to change # ziti/cmd/edge/update_identity.go
       - no values changed # ziti/cmd/edge/update_authpolicy.go
-    meaning: An `update` needs at least one option that says what to change. Nothing was sent.
+    meaning: An `update` command needs at least one attribute to change. No request was sent.
     steps:
-      - do: See which options there are. This example is for identities.
+      - do: List the available options, as in this example for identities.
         command: ziti edge update identity --help
-        machine: your computer
 
   - id: cli-command-unknown
-    title: This release of ziti does not have the command
+    title: Unknown ziti CLI command
     category: commands
     severity: warning
     program: cli
     texts:
       - unknown command "%s" for "ziti # github.com/spf13/cobra
-    meaning: The `ziti` program on this computer does not know this command. Nothing was done.
+    meaning: The installed CLI does not recognize the command.
     causes:
-      - cause: the instructions are for a newer or older release
-        check: ziti version
-      - cause: the program has two forms of its commands, and the instructions are for the other one
-        check: ziti cli get layout (from 2.0 on)
-      - cause: a typing mistake
-        check: ziti --help
+      - cause: The instructions were written for a different version.
+        check: run `ziti version`.
+      - cause: The instructions use the other of the CLI's two command layouts.
+        check: run `ziti cli get layout` (2.0 and later).
+      - cause: The command is misspelled.
+        check: run `ziti --help`.
     steps:
-      - do: See which release this is.
+      - do: Check the CLI version.
         command: ziti version
-        machine: your computer
-      - do: Try the command in its older form, which most instructions use.
+      - do: Retry with the original command layout, which most guides use.
         command: ZITI_CLI_LAYOUT=1 ziti {.command}
-        machine: your computer
         versions: '>=1.5'
-      - do: Otherwise install the release of your controller. This command shows it.
+      - do: If that fails, check the controller's version and install the matching CLI.
         command: ziti edge version
-        machine: your computer
 
   - id: api-unhandled-error
-    title: The controller could not do what was asked
+    title: Controller API returned an unhandled error
     category: commands
     severity: warning
     vague: true
@@ -282,25 +275,23 @@ signatures:
     attempt: call the controller's API
     texts:
       - An unhandled error occurred # foundation/errorz/messages.go
-    meaning: >-
-      It had an internal error, and does not tell the client why. The cause in the answer, or the controller's log, says
-      more.
+    meaning: The request failed with an internal error. The response's cause or the controller's log has the details.
     causes:
-      - cause: the database or the cluster has a problem
-        check: others get such answers too
-      - cause: 'one request only: something in it that the controller did not expect'
-        check: the cause in the answer
+      - cause: The database or cluster is unhealthy.
+        check: other requests fail the same way.
+      - cause: This particular request contains something unexpected.
+        check: read the cause in the response.
     steps:
-      - do: Read the controller's log of that moment.
+      - do: Review the controller's log at the time of the failure.
         command: sudo journalctl -u ziti-controller --since '10 minutes ago'
         machine: the controller's host
-      - do: In a cluster, see whether there is a leader.
+      - do: If the controller is clustered, check that there is a leader.
         command: ziti agent cluster list
         machine: the controller's host
-    beside: See whether the change was made before you repeat it.
+    beside: The change may still have been applied, so check before you retry it.
 
   - id: cli-wrong-number-of-words
-    title: The command got too few or too many arguments
+    title: CLI command has the wrong number of arguments
     category: commands
     severity: warning
     program: cli
@@ -308,16 +299,15 @@ signatures:
       - requires at least %s arg(s), only received %s # github.com/spf13/cobra
       - accepts %s arg(s), received %s # github.com/spf13/cobra
       - accepts at most %s arg(s), received %s # github.com/spf13/cobra
-    meaning: The program expects another number of arguments after this command. Nothing was done.
+    meaning: The CLI rejected the command without running it.
     causes:
-      - cause: a name with spaces is not in quotes
+      - cause: A name that contains spaces is unquoted.
       - cause: >-
-          older instructions name a kind before the identity's name, as in `create identity device NAME`: from 2.0 on
-          leave that word out
-        check: ziti version
-      - cause: an option's value is missing, or there is a space after a comma in a list
+          The command includes an identity type, as in `create identity device NAME`, which 2.0 and later do not
+          accept.
+        check: run `ziti version`.
+      - cause: An option is missing its value, or a list has a space after a comma.
     steps:
-      - do: See what belongs there.
+      - do: Check the command's usage.
         command: ziti {.command} --help
-        machine: your computer
-      - do: 'Put names with spaces in quotes, and write lists without spaces: `-a ROLE1,ROLE2`.'
+      - do: 'Quote names that contain spaces, and remove spaces from lists: `-a ROLE1,ROLE2`.'

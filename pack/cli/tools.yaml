@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: cli-newer-than-controller
-    title: The controller does not know what this program asks for
+    title: 'Controller API path not found: CLI version mismatch'
     category: commands
     severity: error
     program: cli
@@ -10,16 +10,15 @@ signatures:
     texts:
       - 'message": "path %s was not found' # go-openapi/errors, in the answer of controller/apierror/messages.go
       - 'message":"path %s was not found' # go-openapi/errors
-    meaning: The controller's API has no such address. The `ziti` program is of a newer release than the controller, or of a much older one.
+    meaning: >-
+      The controller does not have the requested endpoint. The CLI is either newer or much older than the controller.
     steps:
-      - do: See which releases both are.
+      - do: Compare the CLI and controller versions.
         command: ziti version; ziti edge version
-        machine: your computer
-      - do: Use a `ziti` program of the controller's release, or upgrade the controller.
-        machine: your computer
+      - do: Use the CLI that matches the controller, or upgrade the controller.
 
   - id: cli-filter-not-understood
-    title: The controller does not understand the filter
+    title: 'Filter syntax error: unexpected symbol'
     category: commands
     severity: error
     program: cli
@@ -27,28 +26,29 @@ signatures:
     texts:
       - 'Unexpected symbol: %s at line: %s column: %s' # openziti/storage, zitiql
       - 'Unexpected symbol: %s line: %s, column: %s, symbol: %s' # openziti/storage, zitiql
-    meaning: The text behind `list …` is a filter in a language of its own, and a word in it is misspelt. The answer says which, and where.
+    meaning: The controller cannot parse the filter passed to `list`. The error gives the symbol and its position.
     causes:
-      - cause: it is `skip` and `limit` that choose a part of a list, and names stand in double quotes
+      - cause: >-
+          The filter has a wrong keyword or an unquoted name: paging uses `skip` and `limit`, and names need double
+          quotes.
     steps:
-      - do: Correct the word that the answer names.
+      - do: Correct the reported symbol, using this filter as an example.
         command: ziti edge list services 'name contains "web" sort by name skip 10 limit 10'
-        machine: any machine where you are logged in
 
   - id: cli-authority-file-is-a-directory
-    title: The ziti program looked for a list of authorities where there is none
+    title: CLI tried to read a directory as a CA file
     category: commands
     severity: info
     when:
       - {text: {prefix: 'RESTY '}, msg: {suffix: ': is a directory'}}
-    normal: With releases before 0.27.6, whenever the controller's certificate is one that the machine trusts anyway.
-    meaning: The program tried to read a folder as a file of certificates, and went on without. What it was asked to do was done.
+    normal: This is expected before 0.27.6 whenever the host already trusts the controller's certificate.
+    meaning: The CLI ignored the error and completed the command.
     samples:
       match: ['RESTY 2026/11/22 19:40:52 ERROR read /home/ada/lab: is a directory']
       other: ['RESTY 2026/11/22 19:40:52 ERROR read /home/ada/lab: permission denied']
 
   - id: agent-no-process
-    title: ziti agent finds no running program
+    title: ziti agent found no matching process
     category: commands
     severity: warning
     program: cli
@@ -56,52 +56,54 @@ signatures:
     texts:
       - no processes found matching filter, use 'ziti agent list' to list candidates # ziti/cmd/agentcli/agent.go
     meaning: >-
-      `ziti agent` connects to programs on the same machine through a file in `/tmp`. It found none that it may use; that
-      does not mean that the program is down.
+      `ziti agent` connects to local processes through a socket in `/tmp` and found none that it can access. The
+      process may still be running.
     causes:
-      - cause: you are not root or the user of the program
-        check: it works with sudo
-      - cause: the service has a `/tmp` of its own, as with the Linux packages of 1.x
-        check: systemctl show -p DynamicUser -p PrivateTmp ziti-controller
-      - cause: the program runs in a container
-        check: docker ps
-      - cause: it does not run, or was started with the agent switched off
-        check: systemctl status ziti-controller
-      - cause: it is ziti-edge-tunnel, which has no such agent
-        check: use `ziti-edge-tunnel dump`
+      - cause: The command was not run as root or as the process's user.
+        check: it succeeds with sudo.
+      - cause: The service has a private `/tmp`, as in the 1.x Linux packages.
+        check: run `systemctl show -p DynamicUser -p PrivateTmp ziti-controller`.
+      - cause: The process runs in a container.
+        check: run `docker ps`.
+      - cause: The process is stopped or was started with the agent disabled.
+        check: run `systemctl status ziti-controller`.
+      - cause: The process is ziti-edge-tunnel, which has no agent.
+        check: use `ziti-edge-tunnel dump` instead.
     steps:
-      - do: See whether it runs.
+      - do: Check that the service is running.
         command: systemctl status ziti-controller
-        machine: the host of the program
-      - do: Run the command as root.
+        machine: the affected host
+      - do: Retry as root.
         command: sudo ziti agent list
-        machine: the host of the program
-      - do: If the service has its own `/tmp`, open a shell that sees it; for a router write `ziti-router`.
+        machine: the affected host
+      - do: >-
+          If the service has a private `/tmp`, run the agent in its mount namespace. For a router, substitute
+          `ziti-router`.
         command: sudo nsenter --target $(systemctl show -p MainPID --value ziti-controller) --mount -- ziti agent list
-        machine: the host of the program
-      - do: In a container run the command inside.
+        machine: the affected host
+      - do: If the process runs in a container, run the agent inside it.
         command: docker exec {.container} ziti agent list
-        machine: the host of the program
+        machine: the affected host
 
   - id: agent-several-processes
-    title: 'Several programs fit: say which one you mean'
+    title: ziti agent found too many matching processes
     category: commands
     severity: warning
     program: cli
     attempt: check or watch the network
     texts:
       - 'too many processes found matching filter: [%s] use ''ziti agent list'' for more information' # ziti/cmd/agentcli/agent.go
-    meaning: More than one program of OpenZiti runs on this machine. `ziti agent` did nothing.
+    meaning: Several OpenZiti processes are running on this host, so the command needs an explicit target.
     steps:
-      - do: See which programs run.
+      - do: List the running processes.
         command: sudo ziti agent list
-        machine: the host of the program
-      - do: Name the kind, `controller` or `router`. If there are two of one kind, give the process number with `-p`.
+        machine: the affected host
+      - do: Select `controller` or `router` with `-t`, or a specific PID with `-p`.
         command: sudo ziti agent stats -t controller
-        machine: the host of the program
+        machine: the affected host
 
   - id: tunneler-command-not-answered
-    title: The tunneler gave a command no answer
+    title: Tunneler did not respond to an IPC command
     category: commands
     severity: error
     program: cli
@@ -111,25 +113,28 @@ signatures:
       - 'failed to write to pipe: %s' # likewise
       - 'failed to read from pipe: %s' # likewise
       - 'cmd socket connect: %s' # likewise, on Linux and macOS
-    meaning: Commands such as `ziti-edge-tunnel tunnel_status` ask the tunneler that runs on this machine, and it did not answer.
+    meaning: >-
+      Commands such as `ziti-edge-tunnel tunnel_status` need a response from the tunneler running on the same host.
     causes:
-      - cause: '`connect`: no tunneler runs here, or you may not ask it (Linux: only root and the group `ziti`)'
-        check: 'sudo systemctl status ziti-edge-tunnel, or `Get-Service ziti` on Windows'
-      - cause: '`read from pipe`: the tunneler ended over this command'
-        check: its log ends at this moment
+      - cause: The tunneler is stopped, or you lack permission to use its socket (root or the `ziti` group on Linux).
+        check: run `sudo systemctl status ziti-edge-tunnel`, or `Get-Service ziti` on Windows.
+        if: {text: [connect]}
+      - cause: The tunneler exited while handling the command.
+        check: its log stops at the same time.
+        if: {text: [read from pipe]}
     steps:
-      - do: See whether the tunneler runs.
+      - do: Check that the tunneler is running.
         command: sudo systemctl status ziti-edge-tunnel
-        machine: on the client (Linux package)
-      - do: If it does, ask again as root or administrator.
+        machine: the client (Linux package)
+      - do: If it is running, retry as root or an administrator.
         command: sudo ziti-edge-tunnel tunnel_status
-        machine: on the client (Linux package)
-      - do: If it ended, start it again, and do not repeat the command before the tunneler is upgraded.
+        machine: the client (Linux package)
+      - do: If it exited, start it and avoid that command until you have upgraded the tunneler.
         command: sudo systemctl start ziti-edge-tunnel
-        machine: on the client (Linux package)
+        machine: the client (Linux package)
 
   - id: create-config-not-written
-    title: The new configuration file cannot be written
+    title: CLI cannot write the new configuration file
     category: commands
     severity: warning
     program: cli
@@ -137,18 +142,18 @@ signatures:
     texts:
       - 'unable to create config file: %s' # ziti/cmd/create/create_config_controller.go
       - 'Provided path: [%s] does not exist' # ziti/cmd/create/create_config_environment.go
-    meaning: The directory does not exist, or you may not write there.
+    meaning: The output directory is missing or not writable.
     steps:
-      - do: See whether the directory exists.
+      - do: Check the output directory.
         command: ls -ld {.folder|the directory}
-        machine: the host of the program
-      - do: Create it, or choose another place with `-o`.
+        machine: the affected host
+      - do: Create the directory, or choose another path with `-o`.
         command: ziti create config controller -o {.file|a name for the configuration file}.yml
-        machine: the host of the program
-        danger: 'An existing file of that name is overwritten: copy it first.'
+        machine: the affected host
+        danger: this overwrites any existing file at that path, so back it up first.
 
   - id: create-config-options-clash
-    title: These options for a router do not go together
+    title: Router config options conflict or are invalid
     category: commands
     severity: warning
     program: cli
@@ -157,15 +162,15 @@ signatures:
       - Flags for private and wss configs are mutually exclusive # ziti/cmd/create/create_config_router_edge.go
       - Unknown tunneler mode [%s] provided # ziti/cmd/create/create_config_router_edge.go
     meaning: >-
-      No configuration was written. A router is either `--private` or has `--wss`; its tunneler mode is none, host, proxy or
-      tproxy.
+      `--private` and `--wss` are mutually exclusive, and the tunneler mode must be none, host, proxy or tproxy. No
+      configuration was written.
     steps:
-      - do: Repeat the command with one of them.
+      - do: Review the options and retry with a valid combination.
         command: ziti create config router edge --help
-        machine: the host of the program
+        machine: the affected host
 
   - id: quickstart-not-initialised
-    title: The quickstart could not set up its controller
+    title: Quickstart could not initialize its controller
     category: commands
     severity: warning
     program: cli
@@ -173,22 +178,22 @@ signatures:
     texts:
       - Max retries reached. Failing. # ziti/run/quickstart.go, from 1.4.3
       - 'login failed after %s (%s attempts): %s' # ziti/run/quickstart.go
-    meaning: The controller runs, but its administrator could not be made or cannot log in.
+    meaning: The controller started, but creating the administrator or logging in failed.
     causes:
-      - cause: the directory given with `--home` contains an older, half-finished set-up
-        check: ls HOME
-      - cause: user name or password is too short (4 and 5 characters at least)
-      - cause: another controller answers at this address
-        check: sudo ss -ltnp | grep :1280
+      - cause: The `--home` directory contains an earlier, incomplete setup.
+        check: list the directory's contents.
+      - cause: The username is shorter than 4 characters or the password is shorter than 5.
+      - cause: Another controller is listening on the same address.
+        check: run `sudo ss -ltnp | grep :1280`.
     steps:
-      - do: Read the error above this line.
-      - do: Start in a new directory.
-        command: ziti edge quickstart --home {.newfolder}
-        machine: the host of the program
-        danger: 'It is a new network: identities of the old one do not work there. The old directory stays as it is.'
+      - do: Read the error that precedes this message.
+      - do: Run the quickstart in a new directory, leaving the old one intact.
+        command: ziti edge quickstart --home {.newfolder|the new directory}
+        machine: the affected host
+        danger: this creates a new network, which existing identities cannot access.
 
   - id: advisor-no-service-policy
-    title: No policy lets the identity use the service
+    title: No service policy grants the identity access to the service
     category: commands
     severity: error
     program: cli
@@ -197,102 +202,93 @@ signatures:
       - No access to service. Adjust service policies. # ziti/cmd/edge/policy_advisor.go
       - Identity does not have access to any services. Adjust service policies. # ziti/cmd/edge/policy_advisor.go
       - Service is not accessible by any identities. Adjust service policies. # ziti/cmd/edge/policy_advisor.go
-    meaning: The policy advisor found no service policy that joins the two. The service is not even shown to the identity.
+    meaning: The policy advisor found no matching service policy, so the identity cannot see the service.
     causes:
-      - cause: the identity or the service lacks a role that the policy names
-        check: ziti edge list identities 'name="IDENTITY"'; ziti edge list services 'name="SERVICE"'
-      - cause: there is no policy at all
-        check: ziti edge list service-policies
+      - cause: The identity or service is missing a role attribute that the policy requires.
+        check: run `ziti edge list identities 'name="IDENTITY"'` and `ziti edge list services 'name="SERVICE"'`.
+      - cause: No service policy exists.
+        check: run `ziti edge list service-policies`.
     steps:
-      - do: See the roles of both, and what the policies name.
+      - do: Compare the policies' roles with the identity's and service's attributes.
         command: ziti edge list service-policies
-        machine: your computer
-      - do: If no policy fits, create one. To host the service write `Bind` instead of `Dial`.
+      - do: If no policy matches, create one. Use `Bind` instead of `Dial` for hosting.
         command: ziti edge create service-policy {.name|a name for the policy} Dial --service-roles '@{.service}' --identity-roles '@{.identity}'
-        machine: your computer
-        danger: Every identity that is named here can reach the service at once.
+        danger: every identity that the policy matches gets access to the service immediately.
 
   - id: advisor-identity-without-router
-    title: The identity may not use any edge router
+    title: Identity has no edge routers assigned
     category: commands
     severity: error
     program: cli
     attempt: dial a service
     texts:
       - Identity has no edge routers assigned. Adjust edge router policies. # ziti/cmd/edge/policy_advisor.go
-    meaning: No edge router policy gives this identity a router, so it cannot use or host any service.
+    meaning: No edge router policy grants this identity a router, so it cannot dial or host any service.
     causes:
-      - cause: there is no edge router policy for it
-        check: ziti edge list edge-router-policies
-      - cause: the policy names a role that the identity or the router does not have
-        check: ziti edge list edge-routers
+      - cause: No edge router policy includes the identity.
+        check: run `ziti edge list edge-router-policies`.
+      - cause: The identity or router is missing a role attribute that the policy requires.
+        check: run `ziti edge list edge-routers`.
     steps:
-      - do: See which policies there are.
+      - do: List the edge router policies.
         command: ziti edge list edge-router-policies
-        machine: your computer
-      - do: Let the identity use the routers that it needs. This example allows all.
+      - do: Grant the identity access to the routers it needs. This example grants all of them.
         command: ziti edge create edge-router-policy {.name|a name for the policy} --edge-router-roles '#all' --identity-roles '@{.identity}'
-        machine: your computer
-        danger: If some routers are reserved for others, name roles instead of `#all`.
+        danger: do not use `#all` if some routers are restricted. Specify role attributes instead.
 
   - id: advisor-service-without-router
-    title: No edge router may carry the service
+    title: Service has no edge routers assigned
     category: commands
     severity: error
     program: cli
     attempt: dial a service
     texts:
       - Service has no edge routers assigned. Adjust service edge router policies. # ziti/cmd/edge/policy_advisor.go
-    meaning: No service edge router policy gives this service a router, so nobody can use or host it.
+    meaning: No service edge router policy grants this service a router, so it cannot be dialed or hosted.
     steps:
-      - do: See which policies there are.
+      - do: List the service edge router policies.
         command: ziti edge list service-edge-router-policies
-        machine: your computer
-      - do: Let the service use the routers that it needs. This example allows all.
+      - do: Assign the service the routers it needs. This example assigns all of them.
         command: ziti edge create service-edge-router-policy {.name|a name for the policy} --edge-router-roles '#all' --service-roles '@{.service}'
-        machine: your computer
-        danger: If some services must use only certain routers, name roles instead of `#all`.
+        danger: do not use `#all` if the service must stay on specific routers. Specify role attributes instead.
 
   - id: advisor-no-common-router
-    title: Identity and service have no router in common
+    title: Identity and service have no edge routers in common
     category: commands
     severity: error
     program: cli
     attempt: dial a service
     texts:
       - Identity and services have no edge routers in common. Adjust edge router policies and/or service edge router policies. # ziti/cmd/edge/policy_advisor.go
-    meaning: Each of the two may use routers, but not one that both may use.
+    meaning: Policies assign routers to both, but the two sets do not overlap.
     steps:
-      - do: See the routers of each.
+      - do: List the routers assigned to the identity and to the service.
         command: ziti edge list identity edge-routers {.identity}; ziti edge list service edge-routers {.service}
-        machine: your computer
-      - do: Extend one of the two policies, so that both have at least one router that is online.
-        command: ziti edge update edge-router-policy {.name|the name of the policy} --edge-router-roles '#{.role1},#{.role2}'
-        machine: your computer
-        danger: 'The list replaces the old one: name every role that should stay.'
+      - do: Update either policy so that they share at least one online router.
+        command: ziti edge update edge-router-policy {.name|the policy name} --edge-router-roles '#{.role1|the first role},#{.role2|the second role}'
+        danger: this replaces the whole role list. Include every existing role, or access to those routers is lost.
 
   - id: advisor-common-routers-offline
-    title: All routers for this service are offline
+    title: All edge routers common to the identity and service are offline
     category: commands
     severity: error
     program: cli
     attempt: dial a service
     texts:
       - Common edge routers are all off-line. # ziti/cmd/edge/policy_advisor.go
-    meaning: The policies are right, but none of the routers that both may use is connected to the controller.
+    meaning: The policies are correct, but none of the shared routers is connected to the controller.
     causes:
-      - cause: the routers do not run or cannot reach the controller
-        check: ziti edge list edge-routers (`Online`)
+      - cause: The routers are down or cannot reach the controller.
+        check: look at `Online` in `ziti edge list edge-routers`.
     steps:
-      - do: See which routers are offline.
+      - do: Find the offline routers.
         command: ziti edge list edge-routers
-        machine: your computer
-      - do: See whether such a router runs, and what its log says.
+      - do: Check each offline router's status and log.
         command: systemctl status ziti-router; sudo journalctl -u ziti-router -n 50
         machine: the router's host
 
   - id: verify-signer-incomplete
-    title: The identity provider's entry is incomplete
+    title: External JWT signer is missing or incomplete
     category: commands
     severity: warning
     program: cli
@@ -301,49 +297,43 @@ signatures:
       - external JWT signer has no externalAuthURL configured # ziti/cmd/ops/verify/ext-jwt-signer/oidc/oidc.go, from 2.0.0
       - external JWT signer has no clientId configured # ziti/cmd/ops/verify/ext-jwt-signer/oidc/oidc.go, from 2.0.0
       - no external JWT signer found with name # ziti/cmd/ops/verify/ext-jwt-signer/oidc/oidc.go
-    meaning: Programs can only send people to the identity provider if its entry has the provider's address and a client id.
+    meaning: Clients need the signer's external auth URL and client ID to send users to the identity provider.
     steps:
-      - do: See the entry.
+      - do: Inspect the signer.
         command: ziti edge list ext-jwt-signers -j 'name="{.name}"'
-        machine: your computer
-      - do: Add what is missing.
-        command: ziti edge update ext-jwt-signer {.name|the name of the signer} --external-auth-url https://{.provider} --client-id {.clientid}
-        machine: your computer
-        danger: Both come from the provider's own settings. With a wrong value nobody can log in with this provider.
+      - do: Set the missing values from the identity provider's settings.
+        command: ziti edge update ext-jwt-signer {.name|the signer name} --external-auth-url https://{.provider} --client-id {.clientid|the client ID}
+        danger: a wrong value locks out every user of this provider.
 
   - id: verify-traffic-leftovers
-    title: An earlier test did not remove its test objects
+    title: Traffic verification found leftovers from an earlier run
     category: commands
     severity: info
     program: cli
     attempt: check or watch the network
     texts:
       - exists, remove it before trying again or use --cleanup # ziti/cmd/ops/verify/ops_verify_traffic.go
-    meaning: >-
-      `ziti ops verify traffic` makes identities, a service and policies for its test. Those of an earlier run are still
-      there.
+    meaning: The identities, service or policies from a previous `ziti ops verify traffic` test still exist.
     steps:
-      - do: Let it remove them.
+      - do: Remove the leftover test entities. This also breaks any test that is still running.
         command: ziti ops verify traffic --cleanup
         versions: '>=1.4'
-        machine: your computer
-        danger: 'It stops a test that still runs. It removes only what such tests made: see the names that it prints.'
 
   - id: ops-db-not-a-controller-file
-    title: This file is no database of a controller
+    title: 'File is not a controller database: ziti bucket not found'
     category: commands
     severity: warning
     program: cli
     attempt: read the database
     texts:
       - root 'ziti' bucket not found # ziti/cmd/ops/database/delete_sessions.go
-    meaning: The file can be opened, but it holds no data of a controller.
+    meaning: The file opened successfully but contains no controller data.
     causes:
-      - cause: the path leads to another file, such as `raft.db` in a cluster; there it is `ctrl-ha.db`
-        check: ls -l DATADIR
-      - cause: 'a mistyped path: a new, empty file was made'
-        check: ls -l FILE
+      - cause: The path points to the wrong file, such as `raft.db` instead of `ctrl-ha.db` in a cluster.
+        check: run `ls -l DATADIR`.
+      - cause: A mistyped path created a new, empty database.
+        check: run `ls -l FILE`.
     steps:
-      - do: 'Look for the right file: `db` in the configuration, or `ctrl-ha.db` in the `dataDir` of a cluster.'
-        command: ls -l {.datadir|the directory of cluster.dataDir}
+      - do: "Locate the database: the configured `db` path, or `ctrl-ha.db` in a cluster's `dataDir`."
+        command: ls -l {.datadir|the cluster.dataDir path}
         machine: the controller's host

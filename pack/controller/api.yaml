@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: rest-unhandled
-    title: A request failed inside the controller
+    title: Controller API request failed with an unhandled error
     category: api
     severity: error
     program: controller
@@ -13,27 +13,31 @@ signatures:
     unless:
       - {error: In a readonly state} # readonly-write-refused says so
     capture: [uri]
-    normal: 'With `In a readonly state`: during a rolling upgrade, until all members run one release.'
+    normal: >-
+      The error `In a readonly state` is expected during a rolling upgrade, until all members run the same version.
     meaning: >-
-      A request failed for a reason that the API has no code for; the client got status 500 `UNHANDLED`. `uri` says what was
-      asked, `error` why.
+      The client received status 500 `UNHANDLED`. The `uri` field identifies the request and `error` gives the reason.
     causes:
-      - cause: 'the controllers of the cluster run different releases: it is read-only'
-        check: '`readonly state: different versions detected in cluster`; finish the upgrade'
-      - cause: the database refuses writes or is being replaced
-        check: '`database not open`, `no space left`'
-      - cause: the request itself cannot be carried out
-        check: one `uri`, always the same `error`
+      - cause: The cluster is read-only because its controllers run different versions.
+        if: {text: [readonly state, different versions detected]}
+      - cause: The database is rejecting writes or being replaced.
+        confirmed-by: [database not open, no space left]
+      - cause: The request itself cannot be fulfilled.
+        check: the same `uri` always fails with the same `error`.
     steps:
-      - do: 'Read `error`: it says why; `uri` says what was asked.'
-      - do: If it is about different versions, finish the upgrade of all controllers.
+      - do: Identify the request and the reason from `uri` and `error`.
+      - do: Finish upgrading all controllers to the same version.
         command: ziti agent cluster list
         machine: the controller's host
-      - do: If it is about the database or of space, look at the disk.
+        if: {text: [readonly state, different versions detected]}
+      - do: If the error involves the database or disk space, check the disk.
         command: df -h
         machine: the controller's host
-      - do: If it is always the same request, correct the script or program that sends it.
-    beside: Refusals with a code of their own (wrong password, expired enrolment, not found) leave no such line.
+        confirmed-by: [database not open, no space left]
+      - do: If one request fails repeatedly, fix the client or script that sends it.
+    beside: >-
+      Errors with their own API code, such as a wrong password, expired enrollment or missing entity, are not logged
+      this way.
     samples:
       match:
         - '{"error":"leadership lost while committing log","file":"github.com/openziti/ziti/controller/api/responder.go:133","func":"github.com/openziti/ziti/controller/api.(*ResponderImpl).RespondWithError.func1","level":"error","msg":"unhandled error returned to REST API","time":"2026-11-22T19:33:56.880Z","uri":"/edge/management/v1/identities"}'
@@ -42,7 +46,7 @@ signatures:
         - '{"error":"write: broken pipe","file":"github.com/openziti/ziti/controller/api/responder.go:155","func":"github.com/openziti/ziti/controller/api.(*ResponderImpl).RespondWithApiError","level":"error","msg":"could not respond with error, producer errored","requestId":"z0s0","time":"2026-11-22T19:33:56.880Z"}'
 
   - id: cert-auth-no-cert
-    title: A login by certificate came without a certificate
+    title: Certificate authentication failed without a client certificate
     category: api
     severity: error
     program: controller
@@ -50,29 +54,27 @@ signatures:
     when:
       - {msg: no client certificates found}
     capture: [changeContext]
-    normal: Single lines from scripts or scanners.
-    meaning: Somebody wanted to log in by certificate and showed no certificate.
+    normal: Occasional messages from scripts or scanners are harmless.
+    meaning: A client requested certificate authentication, but no certificate reached the controller.
     causes:
-      - cause: a proxy, load balancer or CDN in front of the controller ends TLS and drops the certificates
+      - cause: A proxy, load balancer or CDN terminates TLS and drops client certificates.
         check: >-
-          all devices fail; `src.remote` in `changeContext` is always the proxy; the certificate seen from outside is not the
-          controller's
-      - cause: a browser, script or scanner called the address
-        check: few lines from one address
+          all devices fail, `src.remote` in `changeContext` is always the proxy, and external clients do not see the
+          controller's certificate.
+      - cause: A browser, script or scanner called the endpoint.
+        check: there are only a few messages, from one address.
     steps:
-      - do: 'See who answers at the address that the devices use: it must be the controller''s certificate, not that of a proxy.'
+      - do: Check that the address devices use presents the controller's own certificate.
         command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
-        machine: a device, or any machine outside
-      - do: >-
-          If a proxy, load balancer or CDN answers, let it pass TLS through to the client API (layer 4, without opening
-          it).
+        machine: an external host
+      - do: If it presents a proxy's certificate, enable layer 4 TLS passthrough for the client API.
         machine: the proxy
         danger: >-
-          Connections through the proxy break for a moment. If the proxy also serves browsers with a public certificate,
-          the controller must show that certificate from then on.
+          the change briefly drops connections through the proxy. If browsers rely on the proxy's public certificate,
+          the controller must serve that certificate afterward.
     beside: >-
-      `src.remote` in `changeContext` is the address (from 1.6.2). The C SDK (ziti-edge-tunnel, desktop and mobile) writes
-      `API request[/authenticate] failed code[INVALID_AUTH]`.
+      In 1.6.2 and later, `src.remote` in `changeContext` is the client's address. C SDK clients (ziti-edge-tunnel,
+      desktop and mobile) log `API request[/authenticate] failed code[INVALID_AUTH]`.
     samples:
       match:
         - '{"authMethod":"cert","file":"github.com/openziti/ziti/controller/model/authenticator_mod_cert.go:128","func":"github.com/openziti/ziti/controller/model.(*AuthModuleCert).Process","level":"error","msg":"no client certificates found","time":"2026-11-22T19:45:08.870Z"}'
@@ -80,26 +82,27 @@ signatures:
         - '{"error":"x509: certificate signed by unknown authority","file":"github.com/openziti/ziti/controller/model/authenticator_mod_cert.go:154","func":"github.com/openziti/ziti/controller/model.(*AuthModuleCert).verifyClientCerts","level":"error","msg":"error verifying client certificate via static root pool, trying other pools","time":"2026-11-22T20:00:39.842Z"}'
 
   - id: api-jwt-rejected
-    title: A token could not be read (1.1 and older)
+    title: Controller could not parse a JWT in an API request
     category: api
     severity: error
     program: controller
     attempt: call the controller's API
     when:
       - {msg: error during JWT parsing during API request}
-    normal: Whenever people can work.
+    normal: This is harmless as long as users can authenticate.
     meaning: >-
-      1.1 and older only: a request had a token that this controller did not sign or that has expired. The error comes
-      before the controller looks whether it is the token of an identity provider.
+      The token has expired or was not signed by this controller. Versions 1.1 and earlier log this before checking
+      whether it is an external JWT.
     causes:
-      - cause: 'tokens of an identity provider, as BrowZer and MFA send them: harmless'
-        check: '`key is of invalid type` or `signature is invalid`; people can work'
-      - cause: a session of a cluster login has expired
-        check: '`token is expired`; the client logs in again'
+      - cause: The token is a valid external JWT, such as those sent by BrowZer and MFA, and the error is harmless.
+        check: the error is `key is of invalid type` or `signature is invalid`, and users are unaffected.
+      - cause: A cluster API session expired.
+        check: the client re-authenticates.
+        confirmed-by: [token is expired]
     remedy: >-
-      If valid clients are refused on one controller only, check that it is a member and up to date (`ziti agent cluster
-      list`).
-    beside: 'Known defect: openziti/ziti#1690'
+      If only one controller rejects valid clients, run `ziti agent cluster list` to confirm that it is a member and
+      up to date.
+    beside: This is a known bug, openziti/ziti#1690.
     samples:
       match:
         - '{"error":"token signature is invalid: token is unverifiable: ''none'' signature type is not allowed","file":"github.com/openziti/ziti/controller/env/appenv.go:862","func":"github.com/openziti/ziti/controller/env.(*AppEnv).getJwtTokenFromRequest","level":"error","msg":"error during JWT parsing during API request","time":"2026-11-22T19:45:08.837Z"}'
@@ -107,21 +110,21 @@ signatures:
         - '{"audience":"","authMethod":"ext-jwt","error":"jwt failed to parse: token is malformed: could not base64 decode header: illegal base64 data at input byte 0","file":"github.com/openziti/ziti/controller/model/authenticator_mod_ext_jwt.go:86","func":"github.com/openziti/ziti/controller/model.(*candidateResult).LogResult","issuer":"","level":"error","msg":"failed to validate candidate JWT at index 0","time":"2026-11-22T19:45:08.899Z"}'
 
   - id: oidc-request-error
-    title: An OIDC request was refused
+    title: Controller rejected an OIDC request
     category: api
     severity: error
     when:
       - {oidc_error.type: {exists: true}, hint: oidc_error, level: [warning, error, fatal, panic]}
     normal: >-
-      A client sent a login request that OIDC does not allow, for instance without a redirect address or for an unknown
-      client. It was refused.
-    meaning: >-
-      The OIDC part of the API writes its own lines, with their own date and time and not as JSON. It calls every bad
-      request an error.
+      This is expected when a client sends an invalid request, such as one with an unknown client ID or no redirect
+      URI.
+    meaning: The OIDC provider logs every bad request as an error, in its own non-JSON format with a separate timestamp.
     causes:
-      - "'client not found' or 'missing redirect_uri': a wrong client, a scanner or a test"
-      - "'request not found': the login was started on another controller or before a restart"
-    remedy: None, unless real users cannot log in; then see which text comes with their attempts.
+      - cause: A misconfigured client, scanner or test sent the request.
+        confirmed-by: [client not found, missing redirect_uri]
+      - cause: The OIDC flow began on another controller or before a restart.
+        if: {text: [request not found]}
+    remedy: If real users cannot log in, read the error logged for their attempts. Otherwise, no action is needed.
     samples:
       match:
         - '2026/11/22 20:00:40 ERROR auth request oidc_error.parent="auth request is missing redirect_uri" oidc_error.description="auth request is missing redirect_uri" oidc_error.type=server_error'
@@ -131,7 +134,7 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/env/security_ctx.go:480","func":"github.com/openziti/ziti/controller/env.(*SecurityCtx).verifyOidcCertPoP","level":"warning","msg":"OIDC cert PoP failed: no client certificate presented","time":"2026-11-22T20:00:39.842Z"}'
 
   - id: oidc-request-not-found
-    title: A login continued on a controller that did not start it
+    title: OIDC authentication request not found on this controller
     category: api
     severity: warning
     when:
@@ -140,15 +143,12 @@ signatures:
     harmless:
       - {lasts: 10m}
     meaning: >-
-      One controller keeps the steps of an OIDC login in its memory. The browser or SDK came to another controller with
-      the next step, or that controller was restarted in between.
+      OIDC flow state is held in one controller's memory. The client's next request reached a different controller, or
+      the original one restarted.
     causes:
-      - >-
-        a load balancer without affinity in front of several controllers: it happens at random, only with more than one
-        member behind it
-      - "a controller restart during the login: once, right after a start"
-    remedy: >-
-      Give the OIDC path session affinity on the load balancer.
+      - A load balancer has no session affinity, causing random failures whenever it has several controllers behind it.
+      - The controller restarted during authentication, causing a single failure just after startup.
+    remedy: Enable session affinity for the OIDC path on the load balancer.
     samples:
       match:
         - '{"error":"request not found","file":"github.com/openziti/ziti/controller/oidc_auth/login.go:120","func":"github.com/openziti/ziti/controller/oidc_auth.(*login).authenticate","level":"error","msg":"could not load auth request","time":"2026-11-22T20:00:39.842Z"}'
@@ -159,7 +159,7 @@ signatures:
         - '2026/11/22 20:00:40 ERROR request error oidc_error.parent="client not found" oidc_error.description="client not found" oidc_error.type=server_error'
 
   - id: enroll-ca-failed
-    title: No CA here lets this device enrol itself
+    title: Third-party CA auto-enrollment failed
     category: api
     severity: error
     program: controller
@@ -169,35 +169,33 @@ signatures:
       - {msg: 'enrollment failed, fingerprint already in use'}
     capture: [method, caCheckCount, intermediateCount]
     meaning: >-
-      The device's certificate comes from no CA that may enrol devices automatically. `caCheckCount` says how many such
-      CAs there are.
+      The device's certificate does not chain to any CA that allows auto-enrollment. `caCheckCount` is the number of
+      such CAs.
     causes:
-      - cause: '`caCheckCount` 0: the CA is not verified, or automatic enrolment is off'
-        check: ziti edge list cas
-      - cause: the certificate has expired, or may not be used for client login (extended key usage)
-        check: '`openssl x509 -in cert.pem -noout -dates -ext extendedKeyUsage`'
-      - cause: an intermediate certificate is missing in the device's file
-        check: '`intermediateCount` 0 and an issuer that is not the CA itself'
+      - cause: The CA is unverified or has auto-enrollment disabled.
+        check: '`caCheckCount` is 0, or `ziti edge list cas` shows no V or A flag.'
+      - cause: The certificate has expired, or its extended key usage excludes client authentication.
+        check: run `openssl x509 -in cert.pem -noout -dates -ext extendedKeyUsage`.
+      - cause: The device's certificate file is missing an intermediate.
+        check: '`intermediateCount` is 0 and the issuer is not the CA itself.'
     steps:
       - do: >-
-          See whether the flags of the CA show V (verified) and A (its devices may enrol by themselves); `caCheckCount` 0
-          means that no CA has both.
+          Check that the CA has the V (verified) and A (auto-enrollment) flags. A `caCheckCount` of 0 means that no CA
+          has both.
         command: ziti edge list cas
-      - do: See whether the device's certificate is valid today and made for clients.
+      - do: Check that the device's certificate is current and allows client authentication.
         command: openssl x509 -in cert.pem -noout -issuer -dates -ext extendedKeyUsage
         machine: the device
-      - do: If the certificate is wrong, issue a new one, or let the device send the whole chain.
-      - do: If the CA is not verified, prove that it is yours.
-        command: ziti edge verify ca {.name|the name of the CA} --cacert {.ca|the CA} --cakey {.key}
-        machine: where you are logged in
-      - do: If the CA may not enrol devices, allow it.
-        command: ziti edge update ca {.name|the name of the CA} --autoca
-        machine: where you are logged in
+      - do: If the certificate is at fault, reissue it or configure the device to send the full chain.
+      - do: If the CA is unverified, verify it with its private key.
+        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA} --cakey {.key}
+      - do: If auto-enrollment is disabled, enable it.
+        command: ziti edge update ca {.name|the CA name} --autoca
         danger: >-
-          Anyone who holds a certificate of this CA can then create an identity. On controllers up to 1.6.17, in 1.7 and
-          in 2.0.0 this leaves an empty external-id rule on a CA that had none, and enrolment still fails. `ziti edge
-          update ca NAME --clear-external-id-claim` clears it (CLI from 1.6.18 or 2.0.1).
-    beside: The client gets CERT_FAILED_VALIDATION.
+          anyone holding a certificate from this CA can then create an identity. On controllers 1.6.17 and earlier,
+          1.7 and 2.0.0, the update adds an empty external ID claim to a CA that had none, which blocks enrollment.
+          Clear it with `ziti edge update ca NAME --clear-external-id-claim` (CLI 1.6.18 or 2.0.1 and later).
+    beside: The client receives `CERT_FAILED_VALIDATION`.
     samples:
       match:
         - '{"caCheckCount":1,"file":"github.com/openziti/ziti/controller/model/enrollment_mod_ca.go:117","func":"github.com/openziti/ziti/controller/model.(*EnrollModuleCa).Process","level":"error","msg":"failed enrollment, no matching CA found","time":"2026-11-22T20:00:39.842Z"}'
@@ -206,7 +204,7 @@ signatures:
         - '{"error":"token is expired","level":"error","msg":"could not verify token","time":"2026-11-22T20:00:39.842Z"}'
 
   - id: jwt-audience-type
-    title: A token of the wrong kind was presented
+    title: Controller rejected a JWT with the wrong audience or type
     category: api
     severity: warning
     when:
@@ -214,17 +212,14 @@ signatures:
       - {error: 'invalid token type, expected'}
       - {msg: 'invalid audience, expected an instance of'}
       - {msg: 'invalid token type, expected'}
-    normal: >-
-      One client used a token that is not meant for this call, for example a refresh token, and was refused.
+    normal: This is harmless when a single client sends the wrong token, such as a refresh token.
     harmless:
       - {lasts: 10m}
-    meaning: >-
-      The token is signed by this cluster, but its audience or type does not fit.
+    meaning: This cluster signed the token, but it is not valid for this request.
     causes:
-      - "a client that uses a refresh or service token instead of an access token"
-      - "client and controllers of very different releases"
-    remedy: >-
-      Let the client log in again; update an SDK that keeps doing it.
+      - A client sent a refresh or service token instead of an access token.
+      - The client and controller versions are far apart.
+    remedy: Re-authenticate the client. If the error persists, upgrade its SDK.
     samples:
       match:
         - '{"error":"invalid audience, expected an instance of openziti or legacy, got [native]","level":"error","msg":"could not validate token","time":"2026-11-22T20:00:39.842Z"}'
@@ -235,20 +230,19 @@ signatures:
         - '{"error":"token audience [x] does not match expected audience [openziti]","level":"error","msg":"token verification failed","time":"2026-11-22T19:45:08.899Z"}'
 
   - id: jwt-issuer-host
-    title: No certificate covers the API's advertised address
+    title: No server certificate matches the edge.api.address host
     category: api
     severity: error
     versions: ">=1.2"
     when:
       - {msg: 'could not find a server certificate for the edge.api.address host ['}
     meaning: >-
-      Enrolment tokens are signed with the certificate of the address in `edge.api.address`, and no server certificate of
-      this controller names that host. Enrolments cannot be created here.
+      Enrollment tokens are signed with the certificate for `edge.api.address`, but no server certificate has that
+      host in its SANs. This controller cannot create enrollments.
     causes:
-      - "the address was changed and the certificate was not"
-      - "the certificate was renewed without that name"
-    remedy: >-
-      Issue a server certificate whose names include the host in brackets, or correct `edge.api.address`.
+      - The address changed and the certificate was not reissued.
+      - The certificate was renewed without that SAN.
+    remedy: Issue a server certificate whose SANs include the host in the message, or correct `edge.api.address`.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/env/appenv.go:378","func":"github.com/openziti/ziti/controller/env.(*AppEnv).getEnrollmentTlsCert","hostnameErrors":[{}],"level":"error","msg":"could not find a server certificate for the edge.api.address host [ctrl.example.com]","time":"2026-11-22T20:00:39.842Z"}'
@@ -256,7 +250,7 @@ signatures:
         - '{"error":"could not find [edge.api.address] value [ctrl.example.com:1280] in any server","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T20:00:39.842Z"}'
 
   - id: totp-auth-lock
-    title: Too many wrong passwords, but the identity could not be locked
+    title: Controller could not lock an identity after failed passwords
     category: api
     severity: error
     program: controller
@@ -264,28 +258,28 @@ signatures:
     when:
       - {msg: 'could not lock identity, unhandled error'}
     capture: [username, identityId]
-    normal: On 1.x successful logins count too, so it need not be an attack.
-    meaning: 'The limit of wrong passwords was reached, but the identity could not be locked: guessing can go on.'
+    normal: In 1.x, successful attempts also count toward the limit, so this may not be an attack.
+    meaning: >-
+      The identity reached its limit of failed attempts, but the lockout was not saved, so password guessing can
+      continue.
     causes:
-      - cause: the cluster had no leader, or the database refused the write
-        check: '`error` of the record'
+      - cause: The cluster had no leader, or the database rejected the write.
+        check: read the `error` field.
     steps:
-      - do: Fix what `error` names. In a cluster, first see whether there is a leader.
+      - do: Resolve the reported error. In a cluster, start by checking for a leader.
         command: ziti agent cluster list
         machine: the controller's host
-      - do: >-
-          See whether the attempts go on and whether somebody is attacking. Only then lock the identity by hand, with the
-          next two steps.
-      - do: 'Get a token for the API: it is the `token` in the answer.'
+      - do: Check whether the attempts are ongoing and malicious. Continue with the next two steps only if they are.
+      - do: Authenticate to the management API and copy `token` from the response.
         command: 'curl -sk ''https://localhost:{.port}/edge/management/v1/authenticate?method=password'' -H ''Content-Type: application/json'' -d ''{"username":"{.admin}","password":"{.password}"}'''
         machine: the controller's host
       - do: Disable the identity for an hour.
         command: 'curl -sk -X POST -H ''zt-session: {.token|your session token}'' -H ''Content-Type: application/json'' -d ''{"durationMinutes": 60}'' https://localhost:{.port}/edge/management/v1/identities/{identityId}/disable'
         machine: the controller's host
         danger: >-
-          Its sessions end at once, and with them every service that it uses or hosts. With 0 minutes it stays disabled
-          until somebody enables it.
-    beside: '`max attempts exceeded` comes directly before it.'
+          this immediately terminates the identity's sessions and every service that it dials or hosts. A duration of
+          0 disables it until an administrator enables it.
+    beside: The controller logs `max attempts exceeded` just before this message.
     samples:
       match:
         - '{"authMethod":"password","error":"Cluster has no leader, unable to make model updates.","file":"github.com/openziti/ziti/controller/model/authenticator_mod_updb.go:175","func":"github.com/openziti/ziti/controller/model.(*AuthModuleUpdb).Process","level":"error","msg":"could not lock identity, unhandled error","time":"2026-11-22T20:00:39.842Z","username":"admin"}'
@@ -294,7 +288,7 @@ signatures:
 
   - id: api-answer-not-delivered
     was: [rest-producer-error]
-    title: A client did not wait for its answer
+    title: Controller could not write an API response
     category: access
     severity: info
     program: controller
@@ -313,12 +307,11 @@ signatures:
       - error writing payload # controller/oidc_auth/render.go, from 0.34.0
       - 'error serving logged out page: %s' # controller/oidc_auth/provider.go
     capture: [path, requestId]
-    normal: Always, if there are few.
-    meaning: >-
-      The client had left or gave up before the answer was written, or it used a method that the address does not support.
+    normal: Occasional messages are harmless.
+    meaning: The client disconnected before the response was sent, or used an unsupported HTTP method.
 
   - id: admin-stream-not-opened
-    title: A WebSocket connection to the controller failed
+    title: WebSocket connection to the controller failed
     category: access
     severity: info
     program: controller
@@ -326,22 +319,24 @@ signatures:
     texts:
       - unable to upgrade request to websocket # controller/webapis/fabric-management-api.go
       - unable to create channel over websocket # controller/webapis/fabric-management-api.go
-    normal: Single lines.
-    meaning: '`ziti fabric stream …` or `ziti fabric validate …` could not open its WebSocket connection to the controller.'
+    normal: Occasional messages are harmless.
+    meaning: The WebSocket upgrade used by `ziti fabric stream …` and `ziti fabric validate …` did not complete.
     causes:
-      - cause: a proxy in between does not pass WebSocket connections
-        check: it works from the controller's own host
-      - cause: something other than the CLI called the address
-        check: single lines
+      - cause: A proxy does not forward WebSocket connections.
+        check: the command works on the controller's host.
+      - cause: A client other than the CLI called the endpoint.
+        check: the message appears only occasionally.
     steps:
-      - do: See whether the same command works on the controller's own host. Single lines need nothing.
+      - do: If the error recurs, try the command locally.
         command: ziti fabric stream events --routers
         machine: the controller's host
-      - do: If it does, let the proxy in between pass `Upgrade` and `Connection`, or pass TLS through unopened.
+      - do: >-
+          If it works locally, configure the proxy to forward the `Upgrade` and `Connection` headers or use TLS
+          passthrough.
         machine: the proxy
 
   - id: api-entity-refused
-    title: The controller refused to save something that is not allowed
+    title: Controller rejected an invalid create or update
     category: access
     severity: info
     program: controller
@@ -350,18 +345,18 @@ signatures:
       - could not create %s in bolt storage # controller/model/base_manager.go
       - could not update %s entity # controller/model/base_manager.go
       - 'batch: could not update %s entity' # controller/model/base_manager.go
-    normal: Always for the network. In a cluster each controller writes the line for the same request.
-    meaning: Somebody tried to save something that is not allowed, and was told so.
+    normal: This does not affect the network. In a cluster, every controller logs it for the same request.
+    meaning: The entity failed validation, and the client received the error.
     causes:
-      - cause: the name exists already
-        check: '`duplicate value` or `must be unique` in `error`'
-      - cause: a policy names things that do not exist
-        check: '`no identities found with the given ids` and the like'
+      - cause: The name is already in use.
+        confirmed-by: [duplicate value, must be unique]
+      - cause: A policy refers to entities that do not exist.
+        confirmed-by: [found with the given ids]
     steps:
-      - do: Correct the script or the request; `error` says what is wrong with it.
+      - do: Fix the problem reported in `error` in the request or script.
 
   - id: api-query-refused
-    title: A list was asked for with a wrong filter
+    title: Controller could not run a list query
     category: access
     severity: info
     program: controller
@@ -371,15 +366,15 @@ signatures:
       - could not convert list # controller/internal/routes/base_router.go
       - 'error executing list query: %s' # controller/internal/routes/current_identity_authenticator_router.go
     capture: [cause]
-    meaning: A list could not be made, usually because the filter in the request is wrong.
+    meaning: This usually means that the request's filter is invalid.
     causes:
-      - cause: a typing mistake in a filter
-        check: '`cause` names the place'
+      - cause: The filter has a typo.
+        check: '`cause` gives its position.'
     steps:
-      - do: Correct the filter; `cause` names the place.
+      - do: Correct the filter at the position given in `cause`.
 
   - id: api-entity-not-shown
-    title: One item could not be shown
+    title: Controller could not load an entity for an API response
     category: access
     severity: info
     program: controller
@@ -399,10 +394,10 @@ signatures:
       - attempting to render API response for policy type [%s] for policy id [%s], unknown type expected dial/bind # controller/internal/routes/service_api_model.go
       - 'error attempting to determine identity id''s [%s] API session existence: %s' # controller/internal/routes/identity_api_model.go
     capture: [id, entityId, entityType, cause]
-    meaning: One entity could not be read or shown for a request; everything else works.
+    meaning: One entity could not be read or converted. Other requests are unaffected.
 
   - id: reference-to-missing-entity
-    title: Something refers to an item that is gone
+    title: Controller found a reference to a missing entity
     category: access
     severity: info
     program: controller
@@ -416,22 +411,21 @@ signatures:
       - could not render service [%s] for Session [%s] - should not be possible # controller/internal/routes/session_api_model.go
       - 'could not render edge routers for Session [%s]: %s' # controller/internal/routes/session_api_model.go
       - could not render API Session [%s] for Session [%s], orphaned session - should not be possible # controller/internal/routes/session_api_model.go
-    normal: '`Session` lines while sessions end.'
+    normal: Messages about a `Session` are expected while sessions are being removed.
     meaning: >-
-      A policy, enrolment or session refers to something that no longer exists. The text names it (`@ID`). It is left out of
-      the answer.
+      A policy, enrollment or session refers to an entity that no longer exists, shown as `@ID`. The API response
+      omits it.
     causes:
-      - cause: it was deleted a moment ago
-        check: gone when you look again
-      - cause: the database contradicts itself
-        check: repeats for the same id
+      - cause: The entity was just deleted.
+        check: the message does not recur.
+      - cause: The database is inconsistent.
+        check: the message repeats for the same ID.
     steps:
-      - do: Only if the line repeats for the same id, check the database. This only reads.
+      - do: If the message repeats for the same ID, run a read-only integrity check.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
-        machine: where you are logged in
 
   - id: web-setting-outdated
-    title: A setting should be written in the newer form
+    title: Controller web configuration uses a deprecated form
     category: access
     severity: info
     program: controller
@@ -440,22 +434,25 @@ signatures:
       - 'the "%s" binding is deprecated; switch to `binding: spa` with `path: zac` in your controller config' # controller/webapis/zac.go, from 2.0.0
       - edge-oidc allowedHostnames entry "%s" contains uppercase characters; normalizing to "%s" (OIDC issuer hostnames are case-sensitive per RFC 8414) # controller/webapis/oidc-api.go, from 2.1.0
     meaning: >-
-      A setting in the controller's `web` section should be written in another form: the admin console as `binding: spa`
-      with `path: zac`, names under `allowedHostnames` in lower case. It works as it is.
+      The current settings still work. In the `web` section, use `binding: spa` with `path: zac` for the admin
+      console, and lower-case names in `allowedHostnames`.
 
 diagnoses:
   - id: client-auth-noise
-    title: Clients fail to log in
+    title: Clients are failing authentication or TLS handshakes
     program: any
     kind: client
     severity: info
-    summary: "{count} failed logins or connections that are not TLS; the controllers work."
-    cause: "Wrong passwords, stale tokens, scanners, health checks that speak the wrong protocol."
+    summary: 'The controllers are healthy. Failed authentication attempts and non-TLS connections: {count}.'
+    cause: Typical sources are wrong passwords, stale tokens, scanners and health checks that use the wrong protocol.
     remedy:
-      - {do: "If there are many, find the clients by their address in the lines."}
-    confirm: [{command: "ziti edge login", expect: "works with the right password"}]
+      - do: If failures are frequent, identify the clients from the logged addresses.
+    confirm:
+      - command: ziti edge login
+        expect: a successful login with the correct password
     rivals:
-      - {cause: "Controllers that refuse each other", tell: "the lines would name a peer, not a client's address"}
+      - cause: Controllers are rejecting each other.
+        tell: the messages would identify a peer instead of a client address.
     shows: [tls-not-tls, cli-login-refused, login-password-record-unreadable, login-unknown-username, login-wrong-password, api-jwt-rejected, enroll-token-refused, idp-issuer-unknown, idp-signer-disabled, idp-token-without-key-id, oidc-certificate-does-not-fit-session, cert-auth-no-cert]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     when:

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: edge-router-taken-for-plain
-    title: A router got no policies from the controller
+    title: Controller treated a connecting router as non-edge
     category: controllers
     severity: error
     program: controller
@@ -12,29 +12,31 @@ signatures:
       - 'router without fingerprints connecting [id: %s], ignoring' # controller/env/broker.go
     capture: [routerId, routerName]
     meaning: >-
-      The controller could not read what kind of router this is and treats it as one without clients. The router gets no
-      policies and no list of services from it, so clients there cannot connect.
+      The controller could not determine whether this is an edge router, so it sends no policies or services. Clients
+      cannot connect through the router.
     causes:
-      - cause: the database was closed at that moment, because a snapshot was loaded or the controller stopped
-        check: lines about a restart or snapshot in the same seconds
-      - cause: the database cannot be read
-        check: the `error` field
+      - cause: The database was closed for a snapshot restore or shutdown.
+        check: look for restart or snapshot messages within the same few seconds.
+      - cause: The database is unreadable.
+        check: read the `error` field.
     steps:
-      - do: 'After `router without fingerprints` the router was never enrolled: enrol it, and nothing else is needed.'
-        command: ziti router enroll {.config|its configuration file} --jwt {.file|the name of the token file}
-        machine: on the router's host
-        danger: It overwrites the certificates that the router has.
-      - do: Otherwise let the router connect again, by a restart of the controller.
+      - do: Enroll the router, which has never been enrolled. No other action is needed.
+        command: ziti router enroll {.config|the configuration file} --jwt {.file|the name of the token file}
+        machine: the router's host
+        danger: enrollment overwrites the router's existing certificates.
+        if: {text: [router without fingerprints]}
+      - do: Restart the controller to make the router reconnect.
         command: sudo systemctl restart ziti-controller
-        machine: on the controller's host
+        machine: the controller's host
         danger: >-
-          Nobody can log in to it for some seconds; connections go on. A restart of the router would cut those that run
-          through it.
+          authentication to this controller fails for a few seconds, but existing connections stay up. Do not restart
+          the router instead, which would drop its connections.
         takes: stop
-    beside: '`connected routers` still lists it as connected.'
+        if: {not-text: [router without fingerprints]}
+    beside: The router still appears in `connected routers`.
 
   - id: database-entry-of-newer-release
-    title: The database has an entry that this release cannot read
+    title: Controller database contains an unsupported entity type
     category: controllers
     severity: error
     program: controller
@@ -45,20 +47,20 @@ signatures:
       - type conversion error setting values for AuthenticatorCert # controller/db/authenticator_store.go
       - type conversion error setting values for AuthenticatorUpdb # controller/db/authenticator_store.go
     meaning: >-
-      An entry of the database has a kind that this program does not know. The request that needed it ends in a panic; if it
-      is read at the start, the controller ends.
+      This version does not recognize a stored posture check or authenticator type. A request that reads it panics,
+      and reading it at startup crashes the controller.
     causes:
-      - cause: a newer release wrote it, and an older one runs now or is still a member of the cluster
-        check: '`version` of every controller: `ziti agent cluster list`'
+      - cause: A newer version wrote the entry, and this controller was downgraded or has not been upgraded yet.
+        check: compare versions with `ziti agent cluster list`.
     steps:
-      - do: Compare the releases of all controllers.
+      - do: Compare the controllers' versions. On a standalone controller, run `ziti version`.
         command: ziti agent cluster list
-        machine: on any member; on a sole controller `ziti version`, as root
-      - do: Upgrade all controllers to the newer release.
-        danger: 'Do not restore an older backup of the database for this: it would lose changes, and the entry is intact.'
+        machine: any member, as root
+      - do: Upgrade all controllers to the newer version.
+        danger: do not restore an older backup. The entry is intact, and you would lose later changes.
 
   - id: change-panicked
-    title: A change made the controller panic
+    title: Controller panicked while applying a data model change
     category: controllers
     severity: error
     program: controller
@@ -67,20 +69,19 @@ signatures:
       - error while dispatching command of type # controller/command/command.go
     capture: [cmdType]
     meaning: >-
-      On a standalone controller a change to the model ended in a panic. `cmdType` is the kind of change. The request gets an
-      error 500, or the controller ends when the change came from itself.
+      A standalone controller panicked on the command shown in `cmdType`. An API request fails with status 500, while
+      an internal change crashes the controller.
     causes:
-      - cause: a defect of the product, usually with an entry that is damaged
-        check: the stack below the line
+      - cause: This is an OpenZiti bug, usually triggered by a corrupt database entry.
+        check: read the stack trace that follows the message.
     steps:
-      - do: Check the database. This changes nothing without `-f`.
+      - do: Run a database integrity check, which is read-only without `-f`.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
-        machine: where you are logged in
-      - do: Report the stack below the line, at https://github.com/openziti/ziti/issues.
+      - do: Report the stack trace at https://github.com/openziti/ziti/issues.
 
   - id: cluster-change-failed-here
     was: [apply-error, raft-index-update-failed]
-    title: A change of the cluster could not be made here
+    title: Controller failed to apply a Raft log entry
     category: controllers
     severity: error
     program: controller
@@ -92,35 +93,35 @@ signatures:
       - applying log resulted in error # controller/raft/fsm.go
       - unable to update raft index in database # controller/raft/fsm.go
     capture: [index, cmdType, error]
-    normal: If all members have the same line, and its `error` is about the request and not about the disk.
+    normal: This is harmless if every member logs it and the error concerns the request instead of the disk.
     harmless:
       - {when: {error: {not: {regex: 'no space|input/output|read-only file|permission denied|quota|mmap|too large|not open'}}}}
       - {lasts: 1m}
     meaning: >-
-      A change that the cluster had agreed on could not be made in this controller's database, and is not tried again. Whether
-      that is bad depends on the other members: `index` is the same on all of them.
+      A committed change could not be written to this controller's database and will not be retried. If other members
+      applied the same `index`, this controller's data has diverged.
     causes:
-      - cause: >-
-          the same `index` and `error` on every member: the request itself was wrong, for example a name that exists already
-        check: grep the index in the logs of the others
-      - cause: 'only here, `no space left on device` or another disk error: this member now lacks the change'
-        check: df -h DATADIR
-      - cause: 'only here, something like `not found` or `must be unique`: this member''s data already differs from the others'''
-        check: the same request works on the others
+      - cause: The request was invalid, for example because of a duplicate name.
+        check: every member logs the same `index` and `error`.
+      - cause: A disk error made this member miss the change.
+        check: no other member logs the error. Run `df -h DATADIR`.
+        confirmed-by: [no space left on device]
+      - cause: This member's data had already diverged.
+        check: only this member logs an error such as `not found` or `must be unique`.
     steps:
-      - do: See whether the other members have the same `index` with the same `error`.
+      - do: Check whether the other members logged the same error at this index.
         command: journalctl -u ziti-controller --no-pager -o cat | grep 'applying log resulted in error' | grep {index}
-        machine: on each of the other members
-      - do: 'If all have it, the request itself was wrong: correct it, or do nothing.'
-      - do: If only this one has it, free some space first.
-        command: df -h {.datadir|the directory of cluster.dataDir}
-        machine: on this controller's host
-      - do: If it is the only controller, make the change again. Nothing else is needed.
-      - do: 'With other members, give this one fresh data from them:'
-      - {recipe: recipe-rejoin-node}
+        machine: each of the other members
+      - do: If every member logged it, correct or ignore the request. The cluster is consistent.
+      - do: If only this member logged it, check its disk and free space as needed.
+        command: df -h {.datadir|the cluster.dataDir path}
+        machine: this controller's host
+      - do: If this is the only controller, repeat the change. No further action is needed.
+      - do: If other members applied the change, reset this controller's data directory and rejoin it.
+      - recipe: recipe-rejoin-node
     beside: >-
-      If `unable to update raft index in database` follows at once, the change is not marked as done: free some space and
-      restart this controller soon, and it may still be applied.
+      If `unable to update raft index in database` follows immediately, the entry was not marked as applied. Freeing
+      space and promptly restarting the controller may still apply it.
     references: ["https://github.com/openziti/ziti/issues/2221"]
     samples:
       match:
@@ -131,21 +132,23 @@ signatures:
         - '{"error":"no space left on device","index":37,"level":"fatal","msg":"failed to apply critical base-state command; halting rather than advancing over incomplete state","time":"2026-11-22T19:34:21.834Z"}'
 
   - id: entity-not-found
-    title: Something named in a request does not exist
+    title: Requested entity was not found
     category: model
     severity: warning
     when:
       - {error: ' with id ', text: ' not found', level: [warning, error, fatal, panic]}
       - {error: ' with name ', text: ' not found', level: [warning, error, fatal, panic]}
-    normal: A client asked for an entity that has been deleted or never existed, and got this answer.
+    normal: This is harmless when a client requests an entity that was deleted or never existed.
     meaning: >-
-      The model has no entity of this type with this id. For controllers it means more: a cluster never loses its own
-      members by itself.
+      The data model has no entity with this type and ID. A missing controller is serious, because a cluster never
+      removes its members automatically.
     causes:
-      - "a client with old data: single lines about identities, services or terminators"
-      - "'controller with id X not found' while a change is applied: the databases of the members differ, two clusters were merged"
+      - A client with stale data is causing occasional errors about identities, services or terminators.
+      - >-
+        Two clusters were merged and their databases differ, if `controller with id X not found` occurs while applying
+        a change.
     remedy: >-
-      For controllers compare `ziti agent cluster list` on all members; otherwise nothing.
+      If the entity is a controller, compare `ziti agent cluster list` on all members. Otherwise, no action is needed.
     references: ["https://github.com/openziti/ziti/issues/2221"]
     samples:
       match:
@@ -156,19 +159,21 @@ signatures:
         - '{"error":"duplicate channel with id ctrl2","level":"error","msg":"unable to connect controller, stopping retries.","time":"2026-11-22T20:02:53.474Z"}'
 
   - id: duplicate-index
-    title: A value is already taken
+    title: Duplicate value in a unique database index
     category: model
     severity: warning
     when:
       - {error: in unique index on}
-    normal: A request wanted to create something with a name or key that already exists, and all members refused it.
-    meaning: >-
-      The database refused a second entry for a value that must be unique; the text names the value and the store.
+    normal: This is harmless when all members reject a request for an existing name or key.
+    meaning: The database rejected a value that is already in use. The error identifies the value and the store.
     causes:
-      - "a client or script creates the same object twice, or two at once: the same index on every member"
-      - "databases that differ: the line is at an index where other members have no error"
+      - >-
+        A client created the same entity twice or concurrently, in which case every member logs the error at the same
+        Raft index.
+      - The databases have diverged, in which case other members log no error at this Raft index.
     remedy: >-
-      Correct the request. If other members do not have the error at this index, rebuild this member.
+      Correct the request. If the other members applied this Raft index without error, reset this member and rejoin
+      it.
     samples:
       match:
         - '{"error":"duplicate value ''dup'' in unique index on identities store","file":"github.com/openziti/ziti/controller/raft/fsm.go:160","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":42,"level":"error","msg":"applying log resulted in error","time":"2026-11-22T19:42:36.897Z"}'
@@ -176,18 +181,16 @@ signatures:
         - '{"error":"the value ''ctrl3'' for ''name'' is invalid: name must be unique","file":"github.com/openziti/ziti/controller/raft/fsm.go:160","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":20,"level":"error","msg":"applying log resulted in error","time":"2026-11-22T20:11:46.217Z"}'
 
   - id: reference-exists
-    title: Something in use cannot be deleted
+    title: Controller cannot delete an entity that is still referenced
     category: model
     severity: warning
     when:
       - {error: 'cannot delete '}
-    normal: >-
-      A request wanted to delete something that others still refer to, and was refused.
-    meaning: Something else still refers to the entity; the text names it.
+    normal: This is expected when a client tries to delete an entity that is in use.
+    meaning: The error identifies what still refers to the entity.
     causes:
-      - "a request in the wrong order"
-    remedy: >-
-      Delete what refers to it first.
+      - Entities were deleted in the wrong order.
+    remedy: Delete the referencing entities first.
     samples:
       match:
         - '{"error":"cannot delete configType with id abc is referenced by config with id(s) [def], field type","level":"error","msg":"applying log resulted in error","index":42,"time":"2026-11-22T19:42:36.897Z"}'
@@ -195,21 +198,18 @@ signatures:
         - '{"error":"could not delete identity","level":"error","msg":"applying log resulted in error","index":42,"time":"2026-11-22T19:42:36.897Z"}'
 
   - id: invalid-field
-    title: A request carries a value that is not allowed
+    title: Controller rejected an invalid field value
     category: model
     severity: warning
     when:
       - {error: ''' is invalid: ', text: the value }
     unless:
       - {error: must be unique}
-    normal: >-
-      A client sent a value that the model does not accept, and was told which one and why.
-    meaning: >-
-      The text names the field, the value and what is wrong with it.
+    normal: This is expected when a client sends a value that fails validation.
+    meaning: The error gives the field, the value and the reason.
     causes:
-      - "a mistake of the client: the same error at the same index on every member"
-    remedy: >-
-      Correct the request.
+      - The client sent bad input, in which case every member logs the same error at the same Raft index.
+    remedy: Correct the value in the request.
     samples:
       match:
         - '{"error":"the value ''[nothing]'' for ''identityRoles'' is invalid: no identities found with the given ids","file":"github.com/openziti/ziti/controller/model/base_manager.go:168","func":"github.com/openziti/ziti/controller/model.(*baseEntityManager[...]).createEntityInTx","level":"error","msg":"could not create servicePolicy in bolt storage","time":"2026-11-22T19:45:49.569Z"}'
@@ -218,18 +218,19 @@ signatures:
         - '{"error":"token signature is invalid: token is unverifiable: ''none'' signature type is not allowed","level":"error","msg":"error during JWT parsing during API request","time":"2026-11-22T19:45:08.837Z"}'
 
   - id: entity-exists
-    title: An id is already in use
+    title: Entity with this ID already exists
     category: model
     severity: warning
     when:
       - {error: an entity of type , text: already exists with id}
-    normal: A request wanted to create something with an id that already exists, and was refused.
-    meaning: The database already has an entity of this type and id.
+    normal: This is expected when a client tries to create an entity with an existing ID.
+    meaning: The database rejected a second entity with the same type and ID.
     causes:
-      - "a client repeats a create that had worked: the same index on every member"
-      - "databases that differ: only this member has the error at this index"
+      - A client retried a successful create, in which case every member logs the error at the same Raft index.
+      - The databases have diverged, in which case only this member logs the error at this Raft index.
     remedy: >-
-      Correct the request. If other members do not have the error at this index, rebuild this member.
+      Correct the request. If the other members applied this Raft index without error, reset this member and rejoin
+      it.
     samples:
       match:
         - '{"error":"an entity of type controller already exists with id ctrl2","level":"error","msg":"applying log resulted in error","index":42,"time":"2026-11-22T19:42:36.897Z"}'
@@ -237,7 +238,7 @@ signatures:
         - '{"error":"config type ''intercept.v1'' already exists with id ''abc'', but this controller expects id ''def''","level":"error","msg":"migration failed","time":"2026-11-22T19:42:36.897Z"}'
 
   - id: create-terminator-sharedid
-    title: Two hosts use the same name for one service
+    title: 'Terminator rejected: instance ID belongs to another identity'
     category: model
     severity: warning
     program: controller
@@ -246,38 +247,36 @@ signatures:
     when:
       - {msg: 'validation of terminator failed, shared identity belongs to different identity'}
     capture: [terminatorIdentity, existingIdentity, instanceId, terminatorId, siblingId]
-    normal: For minutes after a re-enrolment.
+    normal: This is expected for a few minutes after a re-enrollment.
     harmless:
       - {lasts: 10m}
     meaning: >-
-      A host wants to host the service with an instance name (`instanceId`, for addressable services) that another
-      identity already uses for the same service. It is refused.
+      Another identity already hosts this addressable service with the same `instanceId`, so the controller rejected
+      the bind.
     causes:
-      - cause: the service's host configuration gives every host the same fixed `identity` under `listenOptions`
+      - cause: The service's host config sets the same fixed `listenOptions.identity` for every host.
         check: >-
-          both identities belong to machines that should host: ziti edge list identities 'id in
-          ["TERMINATORIDENTITY","EXISTINGIDENTITY"]'
-      - cause: the machine was enrolled again as another identity and its old terminator is still there
-        check: one of the two identities is the machine's old one; ziti edge list terminators 'instanceId="INSTANCEID"'
+          `ziti edge list identities 'id in ["TERMINATORIDENTITY","EXISTINGIDENTITY"]'` shows two intended hosts.
+      - cause: The host re-enrolled as a new identity, and its old terminator remains.
+        check: >-
+          `ziti edge list terminators 'instanceId="INSTANCEID"'` shows a terminator for the host's previous identity.
     steps:
-      - do: 'See who the two are: two machines that should both host, or one machine under an old and a new identity.'
+      - do: Check whether the two identities are separate hosts or one host's old and new identities.
         command: ziti edge list identities 'id in ["{terminatorIdentity}","{existingIdentity}"]'
       - do: >-
-          If both should host, write `$tunneler_id.name` as `identity` under `listenOptions` in the service's host
-          configuration; edit it in the console, or give the CLI the whole new text.
-        command: ziti edge update config {.name|the name of the configuration} -d {.json|the new text}
-        machine: where you are logged in
+          If both should host the service, set `listenOptions.identity` to `$tunneler_id.name` in the host config,
+          using the console or the CLI.
+        command: ziti edge update config {.name|the config name} -d {.json|the new value}
         danger: >-
-          The new text replaces the old one: copy that first (`ziti edge list configs -j`). Clients that ask for a host by the
-          old fixed name no longer find it.
+          the CLI replaces the whole config, so save it first with `ziti edge list configs -j`. Clients that dial the
+          old fixed name will fail.
       - do: >-
-          If the machine was enrolled again, stop the client that still runs under the old identity: its terminator ends
-          with its connection.
-        machine: the hosting machine
-      - do: If the old terminator stays although nothing runs under the old identity any more, delete it.
+          If the host re-enrolled, stop the client that uses the old identity. Its terminator is removed when it
+          disconnects.
+        machine: the hosting tunneler's host
+      - do: If the old terminator remains after that client stops, delete it.
         command: ziti edge delete terminator {siblingId}
-        machine: where you are logged in
-        danger: If the host still runs, this stops the service.
+        danger: do not delete the terminator of a running host. That interrupts the service.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/model/create_terminator_cmd.go:54","func":"github.com/openziti/ziti/controller/model.(*CreateTerminatorCommand).validateTerminatorIdentity","identity":"host-a","level":"warning","msg":"validation of terminator failed, shared identity belongs to different identity","time":"2026-11-22T19:42:36.897Z"}'
@@ -285,7 +284,7 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/model/create_terminator_cmd.go:40","func":"github.com/openziti/ziti/controller/model.(*CreateTerminatorCommand).Apply","level":"info","msg":"validation of terminator failed","time":"2026-11-22T19:42:36.897Z"}'
 
   - id: apply-decode-failed
-    title: This controller left out a change that it does not know
+    title: Controller skipped a Raft command it could not decode
     category: raft
     severity: critical
     program: controller
@@ -294,26 +293,24 @@ signatures:
       - {msg: {is: failed to create command}}
     capture: [index, error]
     meaning: >-
-      This controller does not understand a change that the cluster agreed on and has left it out. Its data now differs from
-      that of the others.
+      The cluster committed a change that this controller did not apply, so its database has diverged from the other
+      members.
     causes:
-      - cause: it is older than the controller that leads
-        check: ziti agent cluster list (column Version)
-      - cause: the entry is damaged
-        check: all members have the same release
+      - cause: This controller runs an older version than the leader.
+        check: compare the Version column in `ziti agent cluster list`.
+      - cause: The Raft log entry is corrupt.
+        check: all members run the same version.
     steps:
-      - do: Compare the releases of all controllers.
+      - do: Compare the controllers' versions.
         command: ziti agent cluster list
-        machine: on any member, as root
-      - do: Upgrade all of them to the newest release that one of them has.
-        danger: >-
-          One after the other: more than half of the voters must run, and nothing can be changed until all have the same
-          release.
-      - do: 'Then give this member fresh data:'
-      - {recipe: recipe-rejoin-node}
+        machine: any member, as root
+      - do: Upgrade every controller to the newest version in the cluster.
+        danger: upgrade one at a time to preserve quorum. The cluster is read-only until all versions match.
+      - do: Reset this member's data directory and rejoin it.
+      - recipe: recipe-rejoin-node
     beside: >-
-      On the terminal of `ziti ops cluster recover` the same text has another cause: that command does not know changes of
-      the model. See `recipe-recover-without-quorum`.
+      `ziti ops cluster recover` prints the same message because it cannot decode data model commands. See
+      `recipe-recover-without-quorum`.
     samples:
       match:
         - '{"error":"no decoder for command type 42","file":"github.com/openziti/ziti/controller/raft/fsm.go:252","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":8,"level":"error","msg":"failed to create command","time":"2026-11-22T19:18:07.212Z"}'
@@ -322,7 +319,7 @@ signatures:
         - '{"error":"controller with id ctrl1 not found","file":"github.com/openziti/ziti/controller/raft/fsm.go:160","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":66,"level":"error","msg":"applying log resulted in error","time":"2026-11-22T19:34:21.834Z"}'
 
   - id: apply-log
-    title: "An entry of the raft log is applied"
+    title: Controller is applying a Raft log entry
     category: raft
     severity: info
     when:
@@ -333,8 +330,8 @@ signatures:
       index: index
       type: [{field: msg, regex: 'with type (\S+)'}, cmdType]
     meaning: >-
-      Every node applies every entry. So the same index on two nodes is the same moment, up to milliseconds, and must be
-      the same command.
+      Every member applies each entry within milliseconds of the others, and a given index must hold the same command
+      on all of them.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/fsm.go:153","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":3,"level":"info","msg":"apply log with type *command.CreateEntityCommand[*github.com/openziti/ziti/controller/model.Identity]","time":"2026-11-22T19:32:14.390Z"}'
@@ -343,7 +340,7 @@ signatures:
         - '{"error":"the value is invalid","index":8,"level":"error","msg":"applying log resulted in error","time":"2026-11-22T19:18:07.212Z"}'
 
   - id: apply-restored-snapshot
-    title: "A restored database comes through the raft log"
+    title: Controller is applying a database snapshot from the Raft log
     category: storage
     severity: info
     when:
@@ -351,9 +348,8 @@ signatures:
       - {msg: {is: "applying log"}, cmdType: {is: '*command.SyncSnapshotCommand'}, hint: "*command.SyncSnapshotCommand"}
     effect: snapshot-applied
     meaning: >-
-      A standalone controller became the first of a cluster, or an operator restored a snapshot: each member replaces its
-      database with the one in this entry, and ends to start with it. 2.1.0-pre2 ends before the lines that say so are
-      written.
+      A standalone controller was migrated to a cluster, or an operator restored a snapshot. Each member replaces its
+      database and exits so that it can restart with the new one. Version 2.1.0-pre2 exits before logging this.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/fsm.go:153","index":4,"level":"info","msg":"apply log with type *command.SyncSnapshotCommand","time":"2026-11-22T19:32:14.390Z"}'
@@ -365,17 +361,19 @@ signatures:
 
 diagnoses:
   - id: duplicate-entity-names
-    title: Clients try to create things whose names are taken
+    title: API clients are creating entities with duplicate names
     kind: client
     severity: info
-    summary: "{count} new entities were refused because the name is taken; the cluster works."
-    cause: "API clients create the same entity twice, or at the same time through several controllers."
+    summary: 'The cluster is healthy. Create requests rejected for a duplicate name: {count}.'
+    cause: Clients are creating the same entity twice, or concurrently through different controllers.
     remedy:
-      - {do: "Change the client so that it looks for the entity before it creates it."}
+      - do: Change the client to check whether the entity exists before creating it.
     confirm:
-      - {command: 'ziti edge list identities ''name="''"${ENTITY_NAME:?the name in the line}"''"''', expect: "one entity"}
+      - command: ziti edge list identities 'name="'"${ENTITY_NAME:?the name in the message}"'"'
+        expect: exactly one entity
     rivals:
-      - {cause: "Two controllers of one name", tell: "the failed record would be a controller's"}
+      - cause: Two controllers share a name.
+        tell: the failed record would be a controller.
     references: ["https://github.com/openziti/ziti/issues/2221"]
     shows: [duplicate-name, duplicate-index, cluster-change-failed-here]
     when:

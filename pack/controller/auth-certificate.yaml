@@ -3,7 +3,7 @@ version: 1
 signatures:
   - id: login-cert-not-trusted
     was: [cert-auth-no-authenticator]
-    title: The device's certificate is not trusted here
+    title: Controller does not trust the client certificate
     category: access
     severity: error
     program: controller
@@ -14,57 +14,53 @@ signatures:
       - failed to verify client, no valid roots # controller/model/authenticator_mod_cert.go, until 1.6.1
       - error verifying client certificate # controller/model/authenticator_mod_cert.go, until 1.6.1
     capture: [changeContext]
-    normal: 'Unknown clients on a public API address: the address is none of your devices''.'
+    normal: This is expected on a public API when the source address is not one of your devices.
     harmless:
       - {lasts: 10m}
     meaning: >-
-      The device's certificate does not lead to any CA that this controller accepts for logins. The device's own expiry
-      plays no part here: an `expired` in `error` means the CA, whose name is at the end of the text.
+      The certificate does not chain to any CA enabled for authentication. This check ignores the client certificate's
+      dates, so `expired` in the error refers to the CA named at its end.
     causes:
-      - cause: the identity file belongs to another network, or this controller was set up again since the device enrolled
-        check: '`openssl x509 -in cert.pem -noout -issuer` names no CA of this controller'
-      - cause: the controller's PKI was renewed and the old root or signing certificate left its trust list
+      - cause: The identity file is for a different network, or the controller was reinstalled after enrollment.
+        check: "`openssl x509 -in cert.pem -noout -issuer` does not show one of this controller's CAs."
+      - cause: The controller's PKI was rotated, and the old root or signing certificate is no longer trusted.
         check: >-
-          all devices enrolled before a date fail; compare `identity.ca`, `edge.enrollment.signingCert.cert` and `.ca` in the
-          configuration with the issuer of a device
-      - cause: the certificate comes from your own CA that is not verified or not enabled for login
-        check: ziti edge list cas (the flags must show V, verified, and E, enabled for login)
-      - cause: the CA itself has expired
-        check: '`possibly because of … expired … candidate authority certificate` in `error` of the line before'
+          all devices enrolled before a certain date fail. Compare their issuer with `identity.ca`,
+          `edge.enrollment.signingCert.cert` and `edge.enrollment.signingCert.ca`.
+      - cause: The issuer is a third-party CA that is unverified or not enabled for authentication.
+        check: '`ziti edge list cas` should show V (verified) and E (authentication enabled).'
+      - cause: The CA has expired.
+        check: the preceding error contains `possibly because of … expired … candidate authority certificate`.
     steps:
-      - do: See who issued the device's certificate.
+      - do: Check the issuer of the device's certificate.
         command: jq -r .id.cert {.file|the identity file without .json}.json | sed 's/^pem://' | openssl x509 -noout -subject -issuer -dates
         machine: the device
-      - do: 'For a CA of your own see its flags: V means verified, E means enabled for login. Both must be there.'
+      - do: If the issuer is a third-party CA, check that it has the V (verified) and E (authentication enabled) flags.
         command: ziti edge list cas
-      - do: If your own CA is not verified, prove that it is yours.
-        command: ziti edge verify ca {.name|the name of the CA} --cacert {.ca|the CA} --cakey {.key}
-        machine: where you are logged in
-      - do: If it is not enabled for login, enable it.
-        command: ziti edge update ca {.name|the name of the CA} --auth
-        machine: where you are logged in
+      - do: If the third-party CA is unverified, verify it with its private key.
+        command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA} --cakey {.key}
+      - do: If authentication is disabled for the CA, enable it.
+        command: ziti edge update ca {.name|the CA name} --auth
         danger: >-
-          On controllers up to 1.6.17, in 1.7 and in 2.0.0 this leaves an empty external-id rule on a CA that had none, and
-          new devices cannot enrol. `ziti edge update ca NAME --clear-external-id-claim` clears it (CLI from 1.6.18 or
-          2.0.1).
+          on controllers 1.6.17 and earlier, 1.7 and 2.0.0, this adds an empty external ID claim to a CA that had
+          none, which blocks new enrollments. Clear it with `ziti edge update ca NAME --clear-external-id-claim` (CLI
+          1.6.18 or 2.0.1 and later).
       - do: >-
-          If the controller's own PKI was renewed, add the old root and signing certificates to the file named in
-          `edge.enrollment.signingCert.ca`, next to the new ones, and restart the controllers one after the other. Nobody
-          has to enrol again.
+          If the PKI was rotated, append the old root and signing certificates to the `edge.enrollment.signingCert.ca`
+          file, then restart the controllers one at a time. Devices do not need to re-enroll.
         machine: each controller's host
         danger: >-
-          Not if the old PKI was replaced because a key had leaked: then every device must enrol again. Keep a copy of the
-          file.
-      - do: If the identity file belongs to another network, enrol the device in this one.
+          do not trust the old PKI if its key was compromised. In that case, every device must re-enroll. Back up the
+          file first.
+      - do: If the identity file is for a different network, create an identity in this one and enroll the device.
         command: ziti edge create identity {.name|a name for the identity} -o {.file|a name for the token file}.jwt
-        machine: where you are logged in
     beside: >-
-      The record names no fingerprint; `src.remote` in `changeContext` is the client's address (from 1.6.2). The C SDK
-      (ziti-edge-tunnel, desktop and mobile) writes `API request[/authenticate] failed code[INVALID_AUTH]`. Known defect:
-      openziti/ziti#1603 (open): nothing says that the CA is known but not enabled for login
+      The message has no fingerprint, but `src.remote` in `changeContext` gives the client's address in 1.6.2 and
+      later. C SDK clients (ziti-edge-tunnel, desktop and mobile) log `API request[/authenticate] failed
+      code[INVALID_AUTH]`. A known CA with authentication disabled is not reported as such (openziti/ziti#1603, open).
 
   - id: login-cert-unknown
-    title: No identity has this certificate
+    title: 'Certificate authentication failed: authenticator not found'
     category: access
     severity: warning
     program: controller
@@ -72,47 +68,46 @@ signatures:
     texts:
       - failed to find authenticator by fingerprint # controller/model/authenticator_mod_cert.go
     capture: [fingerprint, changeContext]
-    normal: 'When the identity was removed on purpose: the device keeps trying for as long as it has the file.'
+    normal: >-
+      This is expected after an identity is deliberately deleted, because the device retries for as long as it has the
+      identity file.
     harmless:
       - {lasts: 10m, same: [fingerprint]}
     meaning: >-
-      The certificate is genuine, but no identity in this network has it. `fingerprint` is the SHA-1 of the certificate,
-      in lower case without colons.
+      The certificate is trusted, but no identity on this network has it. `fingerprint` is its SHA-1 hash, in lower
+      case without colons.
     causes:
-      - cause: the identity was deleted, or enrolled again elsewhere, and an old copy of its file is still in use
+      - cause: The identity was deleted or re-enrolled elsewhere, and an old identity file is still in use.
         check: >-
-          ziti edge list authenticators 'certFingerprint="FINGERPRINT"' finds nothing; on the device `openssl x509 -in
-          cert.pem -noout -fingerprint -sha1`
-      - cause: the certificate was renewed, then the device was restored from an older backup
-        check: 'the identity has a newer certificate: ziti edge list authenticators ''identity="ID"'''
-      - cause: the controller's database was restored from before the enrolment
-        check: many devices at once, all enrolled after the date of the backup
-      - cause: 'your own CA without external-id rule: its certificates must enrol first'
-        check: ziti edge list cas
+          `ziti edge list authenticators 'certFingerprint="FINGERPRINT"'` finds nothing. Identify the device with
+          `openssl x509 -in cert.pem -noout -fingerprint -sha1`.
+      - cause: The device was restored from a backup that predates a certificate renewal.
+        check: '`ziti edge list authenticators ''identity="ID"''` shows a newer certificate.'
+      - cause: The controller's database was restored from a backup that predates the enrollment.
+        check: many devices fail together, all enrolled after the backup.
+      - cause: The certificate is from a third-party CA with no external ID claim and has not been enrolled.
+        check: run `ziti edge list cas`.
     steps:
-      - do: See whether the certificate is really unknown, and whether the identity still exists.
+      - do: Look up the fingerprint and check whether the identity still exists.
         command: ziti edge list authenticators 'certFingerprint="{fingerprint}"'; ziti edge list identities 'name="{.name}"'
-      - do: If the identity was removed on purpose, take its file from the device.
+      - do: If the identity was deliberately deleted, remove its file from the device.
+      - do: If many devices have failed since a database restore, look for a newer backup before re-enrolling them.
       - do: >-
-          If many devices fail since a database was restored, look for a newer copy of the database before you enrol them
-          again.
+          If the identity exists, create a one-day token and re-enroll the device, which keeps its attributes and
+          policies. On `ENROLLMENT_EXISTS`, find the unused enrollment with `ziti edge list enrollments
+          'identity="IDENTITYID"'` and remove it with `ziti edge delete enrollment ID`.
+        command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
       - do: >-
-          If the identity exists, make a new enrolment token for the device, valid for a day. Its roles and policies stay.
-          If the answer is `ENROLLMENT_EXISTS`, an unused token already exists: `ziti edge list enrollments
-          'identity="IDENTITYID"'` shows it, `ziti edge delete enrollment ID` removes it.
-        command: ziti edge create enrollment ott {.name|the name of the identity} -d 1440 -o {.file|a name for the token file}.jwt
-        machine: where you are logged in
-      - do: If the identity was deleted by mistake, create it again and enrol the device with the token.
+          If the identity was deleted by mistake, recreate it and enroll the device. It gets a new ID, so update any
+          policies that referenced it directly.
         command: ziti edge create identity {.name|a name for the identity} -a {.attributes} -o {.file|a name for the token file}.jwt
-        machine: where you are logged in
-        danger: 'It gets a new id: add it again to policies that named the old one directly.'
     beside: >-
-      The C SDK (ziti-edge-tunnel, desktop and mobile) writes `API request[/authenticate] failed code[INVALID_AUTH]`. From
-      1.6.2 on the controller also writes an `authentication` event (type fail, remote address, reason) if its `events`
-      section subscribes to them.
+      C SDK clients (ziti-edge-tunnel, desktop and mobile) log `API request[/authenticate] failed code[INVALID_AUTH]`.
+      Controllers 1.6.2 and later also emit a failed `authentication` event with the remote address and reason, if
+      subscribed under `events`.
 
   - id: login-cert-external-id-unknown
-    title: No identity has the id in this certificate
+    title: 'Certificate authentication failed: external ID not found'
     category: access
     severity: error
     program: controller
@@ -122,28 +117,29 @@ signatures:
     capture: [externalId, changeContext]
     harmless:
       - {lasts: 10m, same: [externalId]}
-    meaning: The certificate comes from your own CA and has the external id shown, and no identity has that external id.
+    meaning: No identity has the external ID extracted from this third-party CA certificate.
     causes:
-      - cause: the identity was never created or enrolled
-        check: ziti edge list identities 'externalId="EXTERNALID"'
-      - cause: the CA's rule takes the wrong part of the certificate
-        check: '`externalId` does not look like the ids you gave out; ziti edge list cas -j'
+      - cause: The identity has not been created or enrolled.
+        check: run `ziti edge list identities 'externalId="EXTERNALID"'`.
+      - cause: The CA's external ID claim extracts the wrong part of the certificate.
+        check: the logged `externalId` has an unexpected format. Review the claim in `ziti edge list cas -j`.
     steps:
       - do: >-
-          See whether the id looks like those that you gave out. If not, the CA's rule reads the wrong part of the
-          certificate.
+          Compare the logged external ID with those you assigned. If the format differs, review the CA's external ID
+          claim.
         command: ziti edge list cas -j
-      - do: If the identity exists without this id, set it.
-        command: ziti edge update identity {.name|the name of the identity} -x '{externalId}'
-        machine: where you are logged in
-        danger: 'Anyone who has a certificate with this id can then log in as this identity: make sure whose it is.'
-      - do: If there is no identity yet, create it.
+      - do: If the identity exists, set its external ID.
+        command: ziti edge update identity {.name|the identity name} -x '{externalId}'
+        danger: >-
+          verify who holds the certificate first. Any certificate with this external ID can then authenticate as the
+          identity.
+      - do: If the identity does not exist, create it.
         command: ziti edge create identity {.name|a name for the identity} --external-id '{externalId}' -a {.attributes}
-        machine: where you are logged in
-    beside: The C SDK (ziti-edge-tunnel, desktop and mobile) writes `API request[/authenticate] failed code[INVALID_AUTH]`.
+    beside: >-
+      C SDK clients (ziti-edge-tunnel, desktop and mobile) log `API request[/authenticate] failed code[INVALID_AUTH]`.
 
   - id: login-cert-external-id-not-in-certificate
-    title: The certificate does not have the external id that its CA asks for
+    title: Controller cannot extract an external ID from the certificate
     category: access
     severity: error
     program: controller
@@ -151,35 +147,36 @@ signatures:
     texts:
       - encountered an error getting externalId from x509.Certificate # controller/model/authenticator_mod_cert.go
     capture: [changeContext]
-    normal: 'When no `failed to find authenticator by fingerprint` follows: the device was enrolled by certificate.'
+    normal: >-
+      This is harmless unless `failed to find authenticator by fingerprint` follows, because the device was enrolled
+      by certificate.
     harmless:
       - {without: [login-cert-unknown], within: 5s}
     meaning: >-
-      The CA has a rule that finds an external id in its certificates, but this certificate does not fit the rule. The
-      controller goes on and looks for the certificate itself.
+      The certificate does not match its CA's external ID claim, so the controller falls back to a fingerprint lookup.
     causes:
-      - cause: the certificate lacks the field (URI, e-mail or common name) that the rule reads
-        check: '`openssl x509 -in cert.pem -noout -text` against `externalIdClaim` in ziti edge list cas -j'
-      - cause: 'up to 1.6.17, in 1.7 and in 2.0.0: `ziti edge update ca` left an empty rule on a CA that had none'
-        check: '`externalIdClaim` with an empty `location`; harmless for logins, but new devices cannot enrol'
+      - cause: The certificate is missing the URI, email or common name that the claim reads.
+        check: compare `openssl x509 -in cert.pem -noout -text` with `externalIdClaim` in `ziti edge list cas -j`.
+      - cause: >-
+          In 1.6.17 and earlier, 1.7 and 2.0.0, `ziti edge update ca` adds an empty claim to a CA that had none, which
+          blocks enrollment but not authentication.
+        check: '`externalIdClaim` has an empty `location`.'
     steps:
-      - do: Compare the CA's rule (`externalIdClaim`) with the certificate.
+      - do: Compare the CA's `externalIdClaim` with the certificate.
         command: ziti edge list cas -j; openssl x509 -in cert.pem -noout -text
       - do: >-
-          If the rule is empty (`location` is ""), remove it, or upgrade the controller; the CLI must be 1.6.18, 2.0.1 or
-          newer.
-        command: ziti edge update ca {.name|the name of the CA} --clear-external-id-claim
+          If the claim's `location` is empty, upgrade the controller or clear the claim with CLI 1.6.18 or 2.0.1 and
+          later.
+        command: ziti edge update ca {.name|the CA name} --clear-external-id-claim
         versions: '>=1.6.18'
-        machine: where you are logged in
-      - do: Otherwise issue certificates that have the field.
-      - do: Only if the rule itself is wrong, correct it.
-        command: ziti edge update ca {.name|the name of the CA} --location {.location} --matcher {.matcher} --parser {.parser}
-        machine: where you are logged in
-        danger: 'The rule applies to all devices of this CA: a device that fits only the old rule is locked out.'
-    beside: 'Known defect: openziti/ziti#3952, fixed in 1.6.18, 2.0.1 and 2.1.0'
+      - do: If the claim is correct, reissue the certificates with the required field.
+      - do: If the claim is wrong, correct it.
+        command: ziti edge update ca {.name|the CA name} --location {.location} --matcher {.matcher} --parser {.parser}
+        danger: the claim applies to every device of this CA. Devices that match only the old claim will be locked out.
+    beside: The empty claim is a known bug, openziti/ziti#3952, fixed in 1.6.18, 2.0.1 and 2.1.0.
 
   - id: login-cert-expired
-    title: The device's certificate has expired
+    title: 'Authentication failed: client certificate has expired'
     category: access
     severity: error
     program: controller
@@ -187,44 +184,46 @@ signatures:
     texts:
       - failed to verify expiration period of client certificate # controller/model/authenticator_mod_cert.go
     capture: [identityId, fingerprint, authenticatorId, authPolicyId]
-    meaning: The device's own certificate has expired or is not valid yet, and its auth policy does not accept that.
+    meaning: >-
+      The device's certificate is outside its validity period, and its auth policy does not allow expired
+      certificates.
     causes:
-      - cause: the device was off, or its client did not renew, until the certificate had run out
-        check: '`openssl x509 -in cert.pem -noout -dates`; one device'
-      - cause: the certificate comes from your own CA and was not replaced in time
-        check: the column `1st Party` is false in ziti edge list authenticators 'id="AUTHENTICATORID"'
-      - cause: the controller's clock is wrong
-        check: many devices at once; `date -u` on the controller's host
+      - cause: The device was offline, or its client did not renew the certificate in time.
+        check: only one device is affected. Run `openssl x509 -in cert.pem -noout -dates`.
+      - cause: A third-party CA issued the certificate, and it was not replaced in time.
+        check: '`1st Party` is false in `ziti edge list authenticators ''id="AUTHENTICATORID"''`.'
+      - cause: The controller's clock is wrong.
+        check: many devices fail together. Run `date -u` on the controller's host.
     steps:
-      - do: 'Check the controller''s clock first: if it is wrong, correct it, and nobody needs a new certificate.'
+      - do: Check the controller's clock. If it is wrong, correcting it is the only fix needed.
         command: date -u
         machine: the controller's host
-      - do: 'See whose certificate it is: `1st Party` false means that your own CA issued it.'
+      - do: Check the certificate's source. If `1st Party` is false, a third-party CA issued it.
         command: ziti edge list authenticators 'id="{authenticatorId}"'
-      - do: 'Own CA: issue a new certificate. It must be enrolled too, unless the CA finds its devices by external id.'
       - do: >-
-          Otherwise make a new enrolment token, valid for a day, and enrol the device with it. The identity and its
-          policies stay. If the answer is `ENROLLMENT_EXISTS`, an unused token already exists: `ziti edge list enrollments
-          'identity="IDENTITYID"'` shows it, `ziti edge delete enrollment ID` removes it.
+          If a third-party CA issued it, reissue it there. Enroll the new certificate unless the CA matches devices by
+          external ID.
+      - do: >-
+          If the controller issued it, create a one-day token and re-enroll the same identity. On `ENROLLMENT_EXISTS`,
+          find the unused enrollment with `ziti edge list enrollments 'identity="IDENTITYID"'` and remove it with
+          `ziti edge delete enrollment ID`.
         command: ziti edge create enrollment ott {identityId} -d 1440 -o {.file|a name for the token file}.jwt
-        machine: where you are logged in
         danger: >-
-          Do not use `ziti edge update authenticator cert ID --re-enroll` for it: it deletes the old login at once and
-          prints only a token instead of the file that the device needs.
+          do not use `ziti edge update authenticator cert ID --re-enroll`. It immediately deletes the authenticator
+          and prints a bare token instead of the JWT that the device needs.
       - do: >-
-          If nobody can get to the device, give it for some hours an auth policy that accepts expired certificates:
-          ziti-edge-tunnel and the desktop and mobile clients then renew by themselves.
+          If you cannot access the device, allow expired certificates for a few hours so that ziti-edge-tunnel or the
+          desktop or mobile client can renew automatically.
         command: ziti edge create auth-policy expired-for-now --primary-cert-allowed --primary-cert-expired-allowed && ziti edge update identity {identityId} -P expired-for-now
-        machine: where you are logged in
         danger: >-
-          Anyone who has a copy of the old certificate can log in too, and the MFA code that the old policy required is
-          not asked for. Note the old policy and give it back as soon as the device has renewed.
+          anyone with a copy of the expired certificate can also authenticate, without the MFA that the original
+          policy required. Record that policy and restore it as soon as the device renews.
     beside: >-
-      The controller first checks whether it trusts the certificate, and ignores its dates; an expired CA writes other
-      lines. ziti-edge-tunnel and the desktop and mobile clients renew by themselves while they can log in.
+      An expired CA produces different messages, from the earlier trust check. ziti-edge-tunnel and the desktop and
+      mobile clients renew automatically while they can still authenticate.
 
   - id: login-cert-through-router-refused
-    title: A login that came through a router was refused
+    title: Authentication through a router's API proxy failed
     category: access
     severity: error
     program: controller
@@ -236,21 +235,21 @@ signatures:
     harmless:
       - {lasts: 5m}
     meaning: >-
-      A login came through an edge router's API proxy (`edge.apiProxy` in the router's configuration), but the controller
-      did not accept the router, or the certificate that it forwarded.
+      The request came through an edge router's `edge.apiProxy`, but the controller rejected the router or the client
+      certificate it forwarded.
     causes:
-      - cause: the caller is not an enrolled router of this network, or sends the proxy's headers without being one
-        check: 'ziti edge list edge-routers: is the router online? then its certificate is known'
-      - cause: the passed certificate cannot be read
-        check: '`error` names COULD_NOT_PARSE_PROXY_CERT or COULD_NOT_PARSE_x509_FROM_DER'
+      - cause: The caller sent proxy headers but is not an enrolled router on this network.
+        check: a router shown as online in `ziti edge list edge-routers` has a known certificate.
+      - cause: The forwarded certificate cannot be parsed.
+        confirmed-by: [COULD_NOT_PARSE_PROXY_CERT, COULD_NOT_PARSE_x509_FROM_DER]
     steps:
-      - do: 'See whether the router is online: then its certificate is known.'
+      - do: Check that the router is online, which confirms that its certificate is known.
         command: ziti edge list edge-routers
-      - do: If the router is offline, look at its own lines first.
-      - do: Otherwise let the devices reach the controller directly, not through the router's API proxy.
+      - do: If the router is offline, review its log.
+      - do: If it is online, point devices directly at the controller instead of the API proxy.
 
   - id: login-cert-owner-missing
-    title: The owner of this certificate no longer exists
+    title: Certificate authenticator has no valid identity
     category: access
     severity: error
     program: controller
@@ -260,26 +259,25 @@ signatures:
       - failed to convert authenticator to cert auth # controller/model/authenticator_mod_cert.go, from 1.6.2
     capture: [fingerprint, authenticatorId, identityId]
     meaning: >-
-      The certificate is on record, but its owner cannot be read, or the record is not one of a certificate. The database
-      contradicts itself.
+      The authenticator exists, but its identity cannot be read or the record has the wrong type. The database is
+      inconsistent.
     causes:
-      - cause: the identity is gone and its login was left behind
+      - cause: The identity was deleted and left an orphaned authenticator.
         check: >-
-          ziti edge list authenticators 'certFingerprint="FINGERPRINT"' -j names the identity; ziti edge list identities
-          'id="IDENTITYID"' does not find it
+          `ziti edge list authenticators 'certFingerprint="FINGERPRINT"' -j` shows an identity that `ziti edge list
+          identities 'id="IDENTITYID"'` cannot find.
     steps:
-      - do: See whom the certificate belongs to, and whether this identity still exists.
+      - do: Find the authenticator's identity and check whether it still exists.
         command: ziti edge list authenticators 'certFingerprint="{fingerprint}"' -j
-      - do: See whether the database has other errors. This only reads.
+      - do: Run a read-only integrity check to find other inconsistencies.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
-        machine: where you are logged in
-      - do: Create the identity again with its roles, and enrol the device with the token. The old record does no harm.
+      - do: >-
+          Recreate the identity with its attributes and enroll the device. It gets a new ID, so update any policies
+          that referenced it directly. The orphaned authenticator can stay.
         command: ziti edge create identity {.name|a name for the identity} -a {.attributes} -o {.file|a name for the token file}.jwt
-        machine: where you are logged in
-        danger: 'It gets a new id: add it again to policies that named the old one directly.'
 
   - id: own-cas-not-refreshed
-    title: Some CAs are not accepted yet
+    title: Controller failed to refresh its third-party CAs
     category: access
     severity: error
     program: controller
@@ -287,24 +285,25 @@ signatures:
     texts:
       - error refreshing active auth cas on mutate # controller/model/ca_manager.go, from 1.6.0
     meaning: >-
-      Your own (third-party) CA was changed, and only a part of the list of accepted CAs was read. Devices of the missing
-      CAs cannot log in.
+      After a CA changed, the controller loaded only part of its trusted CA list. Devices from the missing CAs cannot
+      authenticate.
     causes:
-      - cause: the database could not be read, or one CA's record is damaged
-        check: '`error`'
+      - cause: The database was unreadable, or a CA record is corrupt.
+        check: read the `error` field.
     steps:
-      - do: Read `error`, and repair the database or its disk if it names them.
-      - do: Restart the controller, so that it reads the list again.
+      - do: Fix any database or disk problem reported in `error`.
+      - do: Restart the controller to reload the CAs.
         command: systemctl restart ziti-controller
         machine: the controller's host
         danger: >-
-          Logins and new connections through this controller wait until it is back. In a cluster restart only one at a time.
+          authentication and new connections through this controller pause during the restart. Restart cluster members
+          one at a time.
         takes: stop
-    beside: '`failed to verify client via all pools` for those devices.'
+    beside: Affected devices cause `failed to verify client via all pools` errors.
 
   - id: login-cert-other-pool-tried
     was: [cert-auth-no-authenticator]
-    title: The controller tried several lists of CAs
+    title: Controller is trying other CA pools for a client certificate
     category: access
     severity: info
     program: controller
@@ -313,15 +312,13 @@ signatures:
       - error verifying client certificate via static root pool, trying other pools # controller/model/authenticator_mod_cert.go, from 1.6.2
       - error verifying client certificate via static trust anchor pool, trying other pools # controller/model/authenticator_mod_cert.go, from 1.6.2
     capture: [changeContext]
-    normal: Always, unless `failed to verify client via all pools` follows.
+    normal: This is harmless unless `failed to verify client via all pools` follows.
     meaning: >-
-      The controller tries its lists of CAs one after the other and logs each miss as an error. Such a line alone means
-      nothing: a device without intermediate certificates in its file writes one at every successful login, a device of
-      your own (third-party) CA two.
-    beside: 'The refusal itself has its own line: `failed to verify client via all pools, no valid roots`.'
+      The controller checks its CA pools in turn and logs each miss as an error. Even a successful authentication logs
+      one for a device with no intermediates, or two for a third-party CA certificate.
 
   - id: login-cert-record-not-refreshed
-    title: A login succeeded; its certificate copy is old
+    title: Controller could not update a certificate authenticator
     category: access
     severity: info
     program: controller
@@ -331,23 +328,21 @@ signatures:
       - system too busy, unable to queue authenticator for synchronization update # controller/model/authenticator_mod_cert.go, from 2.0.0
       - error during cert auth attempting to update PEM # controller/model/authenticator_mod_cert.go, until 1.6.1
     capture: [authenticatorId]
-    normal: Single lines.
+    normal: Occasional messages are harmless.
     meaning: >-
-      The login succeeded. Only the copy of the certificate in the database was not updated. The controller tries it again
-      at the next login.
+      Authentication succeeded, but the stored copy of the certificate was not updated. The controller retries at the
+      next authentication.
     causes:
-      - cause: no cluster leader, or too many updates waiting
-        check: '`error`; other write errors at the same time'
+      - cause: The cluster had no leader, or the update queue was full.
+        check: read `error` and look for other write failures at the same time.
     steps:
-      - do: >-
-          Do nothing for single lines. If there are many, see whether the cluster has a leader and whether the controller is
-          overloaded.
+      - do: If the message is frequent, check the cluster's leader and the controller's load.
         command: ziti agent cluster list; uptime
         machine: the controller's host
 
   - id: login-device-details-not-saved
     was: [identity-update-dropped]
-    title: A login succeeded; the device's details were not saved
+    title: Controller could not save an identity's SDK and environment info
     category: access
     severity: info
     program: controller
@@ -359,10 +354,9 @@ signatures:
       - cannot update sdk env info, continuing with authentication # controller/oidc_auth/login.go, from 1.6.7
       - unable to parse sdk and env info, continuing with authentication processing but sdk and env info will not be updated # controller/model/authenticator.go, from 1.6.7
     capture: [identityId]
-    normal: Single lines.
-    meaning: >-
-      The login succeeded; the device's version and operating system, which `ziti edge list identities -j` shows, were not
-      saved.
+    normal: Occasional messages are harmless.
+    meaning: Authentication succeeded, but the version and OS shown by `ziti edge list identities -j` were not updated.
     causes:
-      - cause: no cluster leader, or the background queue (`command.background`) is full
-        check: '`error` or the word `dropping`; many lines mean an overloaded controller'
+      - cause: The cluster had no leader, or the `command.background` queue was full.
+        check: frequent messages indicate an overloaded controller.
+        confirmed-by: [queue is full]

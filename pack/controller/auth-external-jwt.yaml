@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: idp-login-not-allowed
-    title: The auth policy does not allow this identity provider
+    title: Auth policy does not allow this external JWT signer
     category: access
     severity: error
     program: controller
@@ -12,31 +12,27 @@ signatures:
       - 'secondary external jwt authentication failed on authentication policy [%s]: %s' # controller/model/authenticator_mod_ext_jwt.go, until 1.8
       - external jwt authentication on auth policy is disabled # controller/model/authenticator_mod_ext_jwt.go, older releases
     capture: [identityId, authPolicyId, extJwtSignerId, issuer]
-    meaning: >-
-      The token is valid and belongs to an identity, but the identity's auth policy does not allow a login with it: not as
-      the first factor, or not with this provider.
+    meaning: The token is valid and matches an identity, but that identity's auth policy does not accept it.
     causes:
-      - cause: the policy allows no identity provider as the first factor, only certificates or passwords
-        check: '`primary external jwt authentication on auth policy is disabled` in the text'
-      - cause: the policy allows other providers only
-        check: '`allowed signers does not contain` in the text'
+      - cause: The policy allows only certificates or passwords for primary authentication.
+        confirmed-by: [primary external jwt authentication on auth policy is disabled]
+      - cause: The policy allows only other signers.
+        confirmed-by: [allowed signers does not contain]
     steps:
-      - do: See what the identity's auth policy allows.
+      - do: Review the identity's auth policy.
         command: ziti edge list auth-policies 'id="{authPolicyId}"' -j
-      - do: Let the person log in first in a way that the policy allows, such as with the certificate of the device.
-      - do: If this person may log in with the provider alone, give the identity a policy that allows it.
-        command: ziti edge update identity {identityId} -P {.policy|the name of the policy}
-        machine: where you are logged in
-        danger: 'All rules of the new policy apply, also those for MFA: take a policy that is as strict as the old one.'
-      - do: Only if everybody with this policy may log in this way, allow it in the policy itself.
+      - do: Authenticate first with a method that the policy allows, such as the device's certificate.
+      - do: If this user should authenticate with the provider alone, assign a policy that allows it.
+        command: ziti edge update identity {identityId} -P {.policy|the policy name}
+        danger: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
+      - do: If every identity with this policy should have that access, enable external JWTs in the policy.
         command: ziti edge update auth-policy {authPolicyId} --primary-ext-jwt-allowed
-        machine: where you are logged in
-        danger: It allows this for every identity with this policy.
-    beside: 'From 2.0 on the controller gives no reason for a refused login.'
+        danger: this allows external JWT authentication for every identity that uses the policy.
+    beside: In 2.0 and later, the controller gives no reason for a rejected authentication.
 
   - id: idp-login-unexplained
     was: [ext-jwt-failed]
-    title: The controller accepted no token of a login
+    title: 'External JWT authentication failed: no valid token'
     category: access
     severity: warning
     program: controller
@@ -49,32 +45,33 @@ signatures:
       - encountered unhandled error during authentication # controller/model/authenticator_mod_ext_jwt.go, older releases
       - encountered unhandled nil auth policy during authentication # controller/model/authenticator_mod_ext_jwt.go, older releases
       - encountered unhandled nil identity during authentication # controller/model/authenticator_mod_ext_jwt.go, older releases
-    normal: 'In the morning, in large numbers: devices and browsers try yesterday''s token first, and log in again.'
+    normal: >-
+      Bursts are expected in the morning, when devices and browsers try the previous day's token before
+      re-authenticating.
     harmless:
       - {when: {msg: see the following log messages}}
       - {times: 200, in: 1h}
     meaning: >-
-      Somebody sent tokens of an identity provider, and none was accepted. From 2.0 on the line says neither who nor
-      why.
+      The controller rejected every JWT in the request. Versions 2.0 and later log neither the user nor the reason.
     causes:
-      - cause: the token had expired, or the clocks differ
-        check: the same person logs in successfully a moment later
-      - cause: no identity has the person's external id
-        check: '`identity not found by externalId` directly before, with the id'
-      - cause: the audience of the token, or the claim with the person's id, is not what the signer expects
+      - cause: The token expired, or the clocks are skewed.
+        check: the same user authenticates successfully moments later.
+      - cause: No identity has the user's external ID.
+        check: '`identity not found by externalId` appears just before, with the ID.'
+      - cause: The token's audience or identity claim does not match the signer.
         check: >-
-          `ziti ops verify ext-jwt-signer oidc SIGNER --controller-url URL --authenticate` (from 1.5) runs the login in a
-          browser and prints what the tokens contain
-      - cause: the person's auth policy does not allow this provider
-        check: ziti edge list auth-policies
+          inspect the tokens with `ziti ops verify ext-jwt-signer oidc SIGNER --controller-url URL --authenticate`
+          (1.5 and later).
+      - cause: The user's auth policy does not allow this signer.
+        check: run `ziti edge list auth-policies`.
     steps:
-      - do: If one person cannot log in, read the lines just before this one, and compare the token with the signer.
+      - do: If one user is affected, read the preceding log messages and compare the token with the signer.
         command: ziti edge list ext-jwt-signers -j
-      - do: If nobody can log in, see whether the controller reaches the provider, and whether somebody changed the signer.
+      - do: If all users are affected, check that the controller can reach the provider and whether the signer changed.
 
   - id: idp-login-refused
     was: [ext-jwt-failed]
-    title: Login through the identity provider was refused
+    title: External JWT authentication failed
     category: access
     severity: error
     program: controller
@@ -84,68 +81,67 @@ signatures:
       - {text: failed to validate candidate JWT at index %s, weak: true} # controller/model/authenticator_mod_ext_jwt.go, from 1.1.8, until 1.7.2
     capture: [identityId, extJwtSignerId, issuer, expectedAudience, tokenAudiences, authPolicyId]
     normal: >-
-      `token is malformed` from scripts and scanners. Yesterday's token, if the same client logs in again within a minute.
+      Scripts and scanners cause harmless `token is malformed` errors. An expired token is also harmless if the client
+      re-authenticates within a minute.
     harmless:
       - {when: {error: token is expired}}
       - {when: {error: token is malformed}}
       - {lasts: 5m}
-    meaning: >-
-      The person came back from the identity provider with a token, and the controller did not accept it. `error` says why.
+    meaning: The controller rejected the token issued by the identity provider. The `error` field gives the reason.
     causes:
-      - cause: no identity has the person's external id
+      - cause: No identity has the user's external ID.
+        check: '`identity not found by externalId` appears just before, with the ID.'
+        confirmed-by: [error during authentication policy and identity lookup]
+      - cause: The token is missing the claim that identifies the user.
+        check: compare the signer's claims property with the token.
+        confirmed-by: [was not found in the claims]
+      - cause: The token's audience does not match the signer's.
         check: >-
-          `identity not found by externalId` directly before, with the id; 1.x: `error during authentication policy and
-          identity lookup`
-      - cause: the claim that should hold the id is not in the token
-        check: '1.x: `claims property [x] was not found in the claims`; 2.x: compare the signer''s claims property with the token'
-      - cause: the audience of the token is not the signer's
+          in 1.x, compare `expectedAudience` with `tokenAudiences`. In 2.x, inspect the token with `ziti ops verify
+          ext-jwt-signer oidc SIGNER --controller-url URL --authenticate`.
+        confirmed-by: [audience validation failed]
+      - cause: The user's auth policy does not allow this signer or any external JWT.
+        check: run `ziti edge list auth-policies`.
+        confirmed-by: [primary external jwt processing failed on authentication policy]
+      - cause: The identity is disabled, for example after too many failed password attempts.
         check: >-
-          1.x: `audience validation failed`, see `expectedAudience` and `tokenAudiences`; 2.x: `ziti ops verify
-          ext-jwt-signer oidc SIGNER --controller-url URL --authenticate` (from 1.5) runs the login in a browser and
-          prints what the tokens contain; the provider must allow `http://localhost:20314/auth/callback`
-      - cause: the person's auth policy does not allow this signer, or no identity provider at all
-        check: '1.x: `primary external jwt processing failed on authentication policy`; ziti edge list auth-policies'
-      - cause: the person's identity is disabled, for instance because of too many wrong passwords
-        check: '`disabled` in ziti edge list identities -j ''externalId="EXTERNALID"''; 1.x: `is disabled` in `error`'
-      - cause: the provider's keys could not be fetched
-        check: a line about resolving cert/jwks or about `kid` next to it
-      - cause: no signer has exactly the token's issuer (a trailing slash counts)
-        check: ziti edge list ext-jwt-signers
-      - cause: the token has expired or the clocks differ
-        check: '1.x: `token is expired` or `used before issued`'
+          look at `disabled` in `ziti edge list identities -j 'externalId="EXTERNALID"'`. In 1.x, the error contains
+          `is disabled`.
+      - cause: The controller could not fetch the provider's JWKS.
+        check: look for a nearby message about resolving cert/jwks or about `kid`.
+      - cause: No signer exactly matches the token's issuer, including any trailing slash.
+        check: run `ziti edge list ext-jwt-signers`.
+      - cause: The token expired, or the clocks are skewed.
+        confirmed-by: [token is expired, used before issued]
     steps:
-      - do: 'Read the lines just before this one (2.x) or the `error` of the candidate line below it (1.x): they say why.'
+      - do: Find the reason in the preceding messages (2.x) or in the candidate JWT's `error` field (1.x).
       - do: >-
-          Log in with a browser and compare the tokens with the signer. The provider must allow
+          Run a test login and compare its tokens with the signer. The provider must allow
           `http://localhost:20314/auth/callback`.
-        command: ziti ops verify ext-jwt-signer oidc {.signer|the name of the signer} --controller-url {.url|the URL} --authenticate
-        machine: a machine with a browser
+        command: ziti ops verify ext-jwt-signer oidc {.signer|the signer name} --controller-url {.url|the URL} --authenticate
+        machine: a host with a browser
         versions: '>=1.5'
-      - do: 'See what the signer expects: issuer, audience, claims property.'
+      - do: Check the signer's issuer, audience and claims property.
         command: ziti edge list ext-jwt-signers -j
-      - do: If the person's identity has another external id, correct it.
-        command: ziti edge update identity {.name|the name of the identity} -x {.externalid|the external id}
-        machine: where you are logged in
-        danger: 'Anyone who has this id at the provider can then log in as this identity: make sure who it is.'
-      - do: If the person's auth policy does not allow this provider, give the person one that does.
-        command: ziti edge update identity {.name|the name of the identity} -P {.policy}
-        machine: where you are logged in
-        danger: 'All rules of the new policy apply, also those for MFA: take a policy that is as strict as the old one.'
-      - do: Only if nobody can log in, correct the signer; `--help` lists its options.
+      - do: If the identity's external ID is wrong, correct it.
+        command: ziti edge update identity {.name|the identity name} -x {.externalid|the external ID}
+        danger: verify who owns this ID at the provider. They will be able to authenticate as this identity.
+      - do: If the user's auth policy does not allow this signer, assign one that does.
+        command: ziti edge update identity {.name|the identity name} -P {.policy}
+        danger: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
+      - do: If all users are affected, correct the signer using the options in `--help`.
         command: ziti edge update ext-jwt-signer --help
-        machine: where you are logged in
         danger: >-
-          It applies to everybody who logs in with this provider. Every change of the signer deletes the keys that the
-          controller knows: if the provider cannot be reached at that moment, nobody can log in with it until it answers
-          again.
+          updating a signer affects all its users and clears its cached keys. If the provider is unreachable, they are
+          locked out until it recovers.
     beside: >-
-      In 2.x the client gets `WWW-Authenticate: … error="expired"`, `"invalid"` or `"missing"`; `missing` also comes for a
-      valid token without a matching identity or policy. Known defect: openziti/ziti#4118 (2.0.x): signers that share
-      signing keys, such as several Entra tenants, fail now and then for valid tokens; fixed in 2.1.0-pre2.
-      openziti/ziti#4170 (open): valid tokens answered with `missing` on 2.0.1
+      In 2.x, the client receives `WWW-Authenticate: … error="expired"`, `"invalid"` or `"missing"`. A valid token
+      with no matching identity or policy also gets `missing`. In 2.0.x, signers that share keys, such as Entra
+      tenants, intermittently reject valid tokens (openziti/ziti#4118, fixed in 2.1.0-pre2). Version 2.0.1 can return
+      `missing` for valid tokens (openziti/ziti#4170, open).
 
   - id: idp-login-identity-unknown
-    title: No identity here belongs to this login
+    title: 'Authentication failed: no matching identity'
     category: access
     severity: error
     program: controller
@@ -159,46 +155,41 @@ signatures:
       - claims property on external jwt signer not found in claims # controller/model/authenticator_mod_ext_jwt.go, older releases
       - expected claims id was not a string or was empty # controller/model/authenticator_mod_ext_jwt.go, older releases
     capture: [externalId, identityId, authMethod, authenticatorId]
-    normal: Strangers who have an account at the provider but none in the network.
+    normal: This is expected for users who have a provider account but no access to the network.
     harmless:
       - {lasts: 10m, same: [externalId]}
     meaning: >-
-      The login itself was valid, but no identity belongs to it. With `authMethod` ext-jwt, `externalId` is the provider's
-      id of the person.
+      The credentials are valid but do not map to an identity. When `authMethod` is ext-jwt, `externalId` is the
+      user's ID at the identity provider.
     causes:
-      - cause: the person was not created in the network yet
-        check: ziti edge list identities 'externalId="EXTERNALID"'
-      - cause: the signer reads another claim than the one used as external id (for example `sub` instead of `email`)
-        check: '`externalId` does not look like the ids in ziti edge list identities -j'
-      - cause: >-
-          the signer compares internal ids although external ids were meant: `looking up authenticator` with `identity with id
-          … not found`
-        check: '`useExternalId` in ziti edge list ext-jwt-signers -j'
-      - cause: '`authMethod` password: the identity of this user name is gone'
-        check: ziti edge list identities 'id="ID"'
+      - cause: The user's identity has not been created.
+        check: run `ziti edge list identities 'externalId="EXTERNALID"'`.
+      - cause: The signer reads the wrong claim, such as `sub` instead of `email`.
+        check: the logged `externalId` has a different format from those in `ziti edge list identities -j`.
+      - cause: The signer matches on internal IDs instead of external IDs.
+        check: look at `useExternalId` in `ziti edge list ext-jwt-signers -j`.
+        confirmed-by: [identity with id … not found]
+      - cause: With password authentication, the username's identity was deleted.
+        check: run `ziti edge list identities 'id="ID"'`.
     steps:
-      - do: See whether some identity has this external id.
+      - do: Search for an identity with this external ID.
         command: ziti edge list identities 'externalId="{externalId}"'
-      - do: Find out who the person is, and whether he or she should have access.
-      - do: If the person has an identity, give it this external id.
-        command: ziti edge update identity {.name|the name of the identity} -x '{externalId}'
-        machine: where you are logged in
-        danger: 'Anyone who has this id at the provider can then log in as this identity: make sure who it is.'
-      - do: If not, create one.
+      - do: Confirm who the user is and whether they should have access.
+      - do: If the user has an identity, set its external ID.
+        command: ziti edge update identity {.name|the identity name} -x '{externalId}'
+        danger: verify who owns this ID at the provider. They will be able to authenticate as this identity.
+      - do: If the user has no identity, create one.
         command: ziti edge create identity {.name|a name for the identity} --external-id '{externalId}' -a {.attributes}
-        machine: where you are logged in
-        danger: 'Anyone who has this id at the provider can then log in as this identity: make sure who it is.'
-      - do: Only if nobody can log in, correct the claim that the signer reads.
-        command: ziti edge update ext-jwt-signer {.signer|the name of the signer} -c {.claim} -x
-        machine: where you are logged in
+        danger: whoever owns this ID at the provider gets the new identity's access, so verify the owner first.
+      - do: If all users are affected, correct the signer's claims property.
+        command: ziti edge update ext-jwt-signer {.signer|the signer name} -c {.claim} -x
         danger: >-
-          It applies to everybody who logs in with this provider. Every change of the signer deletes the keys that the
-          controller knows: if the provider cannot be reached at that moment, nobody can log in with it until it answers
-          again.
-    beside: '`… candidate JWTs …` follows.'
+          updating a signer affects all its users and clears its cached keys. If the provider is unreachable, they are
+          locked out until it recovers.
+    beside: A `… candidate JWTs …` message follows.
 
   - id: idp-keys-not-fetched
-    title: The identity provider's keys cannot be fetched
+    title: Controller cannot fetch the identity provider's JWKS
     category: access
     severity: error
     program: controller
@@ -209,50 +200,46 @@ signatures:
       - error attempting to resolve extJwtSigner certificate used for signing # controller/model/token_provider_cache.go
       - could not resolve signer cert/jwks # controller/model/authenticator_mod_ext_jwt.go, until 1.7.2
     capture: [name, id, jwksEndpoint, issuer, tokenIssuerName, extJwtSignerName]
-    normal: >-
-      While the provider restarts or its network is down for some minutes: a line for each login in that time, and none
-      later.
+    normal: During a brief provider or network outage, expect one message per authentication until it recovers.
     harmless:
       - {lasts: 10m}
     meaning: >-
-      The controller could not get the public keys of the identity provider. Known keys still work. After a restart, after
-      a change of the signer, or once the provider changes its keys, nobody can log in with it.
+      Cached signing keys still work. Authentication through this provider will fail after a controller restart, a
+      signer update or a key rotation.
     causes:
-      - cause: the provider is down or the controller cannot reach it (DNS, firewall, proxy)
-        check: 'from the controller''s host: curl JWKSENDPOINT'
-      - cause: >-
-          the controller's host does not trust the provider's TLS certificate; the system's CAs count here, not the
-          network's
-        check: '`unknown authority` in `error`'
-      - cause: '`jwksEndpoint` is wrong and answers an error or a web page'
-        check: '`status code was not 200 OK` or `invalid content type` in `error`; ziti edge list ext-jwt-signers -j'
-      - cause: the address is forbidden by `edge.externalJwtSigners.jwksFetch` (from 1.6.20, 2.0.3)
-        check: '`is not permitted` in `error`'
-      - cause: 'a signer with a pasted certificate: the PEM text holds no certificate'
-        check: '`did not parse to any certificates` in `error`'
+      - cause: The provider is down or unreachable because of DNS, a firewall or a proxy.
+        check: run `curl JWKSENDPOINT` on the controller's host.
+      - cause: The provider's TLS certificate is not trusted by the system CA store on the controller's host.
+        confirmed-by: [unknown authority]
+        stage: tls
+      - cause: The `jwksEndpoint` URL is wrong and returns an error or a web page.
+        check: run `ziti edge list ext-jwt-signers -j`.
+        confirmed-by: [status code was not 200 OK, invalid content type]
+        stage: response
+      - cause: The `edge.externalJwtSigners.jwksFetch` settings (1.6.20 or 2.0.3 and later) block the address.
+        if: {text: [is not permitted]}
+      - cause: The signer's static PEM contains no certificate.
+        if: {text: [did not parse to any certificates]}
     steps:
-      - do: See whether the address of the keys answers from the controller's host.
+      - do: Test the JWKS endpoint.
         command: curl -v '{jwksEndpoint}'
         machine: the controller's host
         danger: >-
-          Do not restart the controller before that: it would forget the keys that it knows, and nobody could log in with
-          this provider.
-      - do: >-
-          Fix what blocks it: DNS, firewall, or the provider's CA, which the host's own list must have. Nothing needs a
-          restart.
+          do not restart the controller until this works. A restart clears the cached keys and locks out this
+          provider's users.
+      - do: Fix DNS or the firewall, or add the provider's CA to the system trust store. No restart is needed.
         machine: the controller's host
-      - do: Only if the address itself is wrong, correct it; try the new one with curl first.
-        command: ziti edge update ext-jwt-signer {.signer|the name of the signer} -u {.url|the URL}
-        machine: where you are logged in
+      - do: If the JWKS URL is wrong, test the correct one with curl, then update the signer.
+        command: ziti edge update ext-jwt-signer {.signer|the signer name} -u {.url|the URL}
         danger: >-
-          Every change of the signer deletes the keys that the controller knows: if the provider cannot be reached at that
-          moment, nobody can log in with it until it answers again.
+          updating a signer clears its cached keys. If the provider is unreachable, its users are locked out until it
+          recovers.
     beside: >-
-      The warning of 2.x names no signer: find it by `error`, which has the address. Known defect: openziti/ziti#2002 and
-      #2397: new keys were not fetched; fixed in 1.1.2 and 1.1.12
+      The 2.x warning omits the signer's name, so identify it by the URL in `error`. Failures to fetch rotated keys
+      were fixed in 1.1.2 and 1.1.12 (openziti/ziti#2002 and #2397).
 
   - id: idp-keys-address-forbidden
-    title: The address of the identity provider's keys is not allowed here
+    title: Controller's jwksFetch settings block a signer's JWKS endpoint
     category: access
     severity: error
     program: controller
@@ -261,33 +248,32 @@ signatures:
       - external jwt signer jwks endpoint is not permitted by the current jwks fetch configuration, its keys cannot be resolved and authentication with this signer will fail # controller/model/token_provider_cache.go, from 1.6.20
     capture: [name, id, jwksEndpoint]
     meaning: >-
-      At its start the controller finds a signer whose key address its own configuration forbids. Everybody who logs in
-      with this provider is locked out.
+      At startup, the controller found an external JWT signer whose keys it is not allowed to fetch. All users of that
+      provider are locked out.
     causes:
       - cause: >-
-          `deniedHostnames`, `allowedHostnames`, `deniedIPs` or `blockPrivateAddresses` under
-          `edge.externalJwtSigners.jwksFetch` excludes it
-        check: '`error` names the setting'
-      - cause: the address is link-local or a cloud metadata address; that cannot be allowed
-        check: '`metadata, link-local or unspecified address` in `error`'
+          The endpoint is excluded by `deniedHostnames`, `allowedHostnames`, `deniedIPs` or `blockPrivateAddresses`
+          under `edge.externalJwtSigners.jwksFetch`.
+        check: the error identifies the setting.
+      - cause: The endpoint is a link-local or cloud metadata address, which is always blocked.
+        if: {text: ['metadata, link-local or unspecified address']}
     steps:
-      - do: 'Read `error`: it names the setting that forbids the address.'
+      - do: Find the blocking setting in the `error` field.
       - do: >-
-          If the address is right, correct that setting under `edge.externalJwtSigners.jwksFetch`, and restart the controllers
-          one after the other.
+          If the endpoint is correct, change that setting under `edge.externalJwtSigners.jwksFetch` and restart the
+          controllers one at a time.
         command: systemctl restart ziti-controller
         machine: each controller's host
-        danger: Logins and new connections through a controller wait until it is back.
+        danger: authentication and new connections through each controller pause while it restarts.
         takes: stop
-      - do: If the address is wrong, give the signer the right one.
+      - do: If the endpoint is wrong, update the signer.
         command: ziti edge update ext-jwt-signer '{name}' -u {.url|the URL}
-        machine: where you are logged in
-        danger: It applies to everybody who logs in with this provider.
-    beside: If a name resolves to a forbidden address, that shows only when the keys are fetched.
+        danger: a wrong URL locks out every user of this provider.
+    beside: A hostname that resolves to a blocked address is detected only when the keys are fetched.
 
   - id: idp-issuer-unknown
     was: [api-token-refused]
-    title: No signer here knows the issuer of this token
+    title: No external JWT signer matches the token's issuer
     category: access
     severity: error
     program: controller
@@ -305,31 +291,30 @@ signatures:
     capture: [issuer, kid, knownIssuers, kids]
     harmless:
       - {lasts: 1m, same: [issuer, kid]}
-    meaning: The token names an issuer that no external JWT signer of this network has. The two must be equal to the letter.
+    meaning: The controller rejected the token because its `iss` claim must match a signer's issuer exactly.
     causes:
-      - cause: the signer's issuer differs by a trailing slash, http/https, upper case or the realm
-        check: compare `issuer` with `knownIssuers` in the record
-      - cause: the token comes from another provider or tenant
-        check: '`issuer` names it'
-      - cause: the signer was never created, or deleted
-        check: ziti edge list ext-jwt-signers
+      - cause: The issuers differ by a trailing slash, URL scheme, letter case or realm.
+        check: compare the logged `issuer` with `knownIssuers`.
+      - cause: The token came from a different provider or tenant.
+        check: read the `issuer` field.
+      - cause: The signer was deleted or never created.
+        check: run `ziti edge list ext-jwt-signers`.
     steps:
-      - do: 'Compare `issuer` with `knownIssuers` in the record, letter by letter: a slash at the end counts.'
-      - do: If the issuer is your own provider and its signer is missing, create one; `--help` lists the options.
+      - do: Compare `issuer` with `knownIssuers` character by character, including any trailing slash.
+      - do: If the issuer is your provider and has no signer, create one using the options in `--help`.
         command: ziti edge create ext-jwt-signer --help
-        machine: where you are logged in
-      - do: If the signer's issuer is only mistyped, give it exactly the issuer from the record.
-        command: ziti edge update ext-jwt-signer {.signer|the name of the signer} -l {.issuer}
-        machine: where you are logged in
+      - do: If the signer's issuer has a typo, set it to the logged value.
+        command: ziti edge update ext-jwt-signer {.signer|the signer name} -l {.issuer}
         danger: >-
-          Only if it is your own provider's: its tokens open this network. Logins with the old issuer end, at the latest when
-          the controller restarts.
+          use only your own provider's issuer, because its tokens will grant network access. Tokens from the old
+          issuer stop working by the next controller restart.
     beside: >-
-      From 2.0 on the line comes for enrolments only; a login with an unknown issuer just says `none of which were valid`.
+      In 2.0 and later, only enrollment logs this message. Authentication with an unknown issuer logs `none of which
+      were valid`.
 
   - id: idp-signer-disabled
     was: [api-token-refused]
-    title: This identity provider is disabled here
+    title: External JWT signer is disabled
     category: access
     severity: warning
     program: controller
@@ -338,22 +323,21 @@ signatures:
       - token issuer is disabled # controller/model/token_provider_cache.go, from 2.0.0
       - external jwt is disabled # controller/model/authenticator_mod_ext_jwt.go, until 1.7.2
     capture: [issuer, tokenIssuerName, extJwtSignerName, extJwtSignerId]
-    normal: When it was disabled on purpose.
-    meaning: The identity provider is known but its signer is disabled in this network.
+    normal: This is expected if the signer was deliberately disabled.
+    meaning: The token matches a known signer, but the controller rejects it while that signer is disabled.
     causes:
-      - cause: an administrator disabled it
-        check: ziti edge list ext-jwt-signers
+      - cause: An administrator disabled the signer.
+        check: run `ziti edge list ext-jwt-signers`.
     steps:
-      - do: Ask who disabled it, and why.
-      - do: If it was a mistake, enable it.
-        command: ziti edge update ext-jwt-signer {.signer|the name of the signer} -e
-        machine: where you are logged in
-        danger: Everybody who logs in with this provider has access again.
-    beside: From 2.0 on the line comes for enrolments only; a login just says `none of which were valid`.
+      - do: Find out who disabled the signer and why.
+      - do: If it was disabled by mistake, enable it.
+        command: ziti edge update ext-jwt-signer {.signer|the signer name} -e
+        danger: this restores access for every user of the provider.
+    beside: In 2.0 and later, only enrollment logs this message. Authentication logs `none of which were valid`.
 
   - id: idp-token-audience-wrong
     was: [ext-jwt-failed]
-    title: The login token was made for another audience
+    title: 'External JWT authentication failed: audience mismatch'
     category: access
     severity: error
     program: controller
@@ -366,34 +350,34 @@ signatures:
       - {text: "invalid audience", file: controller/model/authenticator_mod_ext_jwt.go} # older releases
     capture: [issuer, kid, tokenIssuerName, expectedAudience, tokenAudiences]
     meaning: >-
-      The token was made for another audience than the one the signer expects. The text shows both, or
-      `expectedAudience` and `tokenAudiences` do.
+      The token's `aud` claim does not include the audience that the external JWT signer expects, so the controller
+      rejected it.
     causes:
-      - cause: the signer's audience is not the provider's client id or API name
-        check: compare the two values in the text
-      - cause: the client sends the ID token where the access token is meant, or the other way round
-        check: '`targetToken` in ziti edge list ext-jwt-signers -j'
+      - cause: The signer's audience does not match the provider's client ID or API name.
+        check: compare the token's `aud` claim with the signer's audience.
+      - cause: The client sends the ID token instead of the access token, or vice versa.
+        check: look at `targetToken` in `ziti edge list ext-jwt-signers -j`.
     steps:
-      - do: Compare the two audiences in the text, and see which token the clients are told to send (`targetToken`).
+      - do: >-
+          Compare the token's `aud` claim with the signer's audience, and check that `targetToken` (1.4 and later)
+          selects the right token.
         command: ziti edge list ext-jwt-signers -j
-      - do: Let the provider issue the token for the audience that the signer expects.
-        machine: the identity provider
-      - do: 'If the clients send the wrong one of the two tokens, say which one is meant: ACCESS or ID.'
-        command: ziti edge update ext-jwt-signer {.signer|the name of the signer} --target-token {.access}
-        machine: where you are logged in
-        danger: It applies to everybody who logs in with this provider. Clients use it when they read the signers again.
-        versions: '>=1.4'
-      - do: Only if the signer's audience is wrong, correct it.
-        command: ziti edge update ext-jwt-signer {.signer|the name of the signer} -a {.audience}
-        machine: where you are logged in
+      - do: If the token's audience is wrong, fix it in the provider's settings.
+        machine: at the identity provider
+      - do: If the signer's audience is wrong, correct it.
+        command: ziti edge update ext-jwt-signer {.signer|the signer name} -a {.audience}
         danger: >-
-          Do not enter the audience of another application: its tokens would open this network too. It applies to
-          everybody who logs in with this provider.
-    beside: From 2.0 on the line comes for enrolments only; a refused login then gives no reason.
+          this affects every user of the signer. Never use another application's audience, because its tokens would
+          then be accepted too.
+      - do: If clients send the wrong token, set the target token to ACCESS or ID.
+        command: ziti edge update ext-jwt-signer {.signer|the signer name} --target-token {.access|ACCESS or ID}
+        danger: a wrong value locks out every user of the signer once their clients refresh it.
+        versions: '>=1.4'
+    beside: In 2.0 and later, only enrollment logs this message. Failed authentication gives no reason.
 
   - id: idp-token-without-key-id
     was: [api-token-refused]
-    title: The login token does not say which key signed it
+    title: External JWT has no key ID (kid)
     category: access
     severity: error
     program: controller
@@ -403,23 +387,23 @@ signatures:
       - kid is not a string # controller/model/token_provider_cache.go
       - {text: kid is empty, file: controller/model/token_provider_cache.go} # from 2.0.0
     capture: [method]
-    normal: Tokens made by scanners.
+    normal: This is harmless when the tokens come from scanners.
     harmless:
       - {lasts: 1m}
-    meaning: The token does not say which key signed it (`kid` in its header), so the controller cannot check it.
+    meaning: Without a `kid` header, the controller cannot select a key to verify the token.
     causes:
-      - cause: the provider, or a self-made signer, leaves `kid` out
-        check: decode the first part of a token
+      - cause: The identity provider or custom signer omits `kid`.
+        check: decode a token's header.
     steps:
-      - do: 'Decode the first part of such a token: `kid` is missing or empty.'
-        command: printf %s {.token|the login token} | cut -d. -f1 | tr '_-' '/+' | base64 -d 2>/dev/null
-        danger: 'A token is a password while it is valid: do not paste it into a web page.'
-      - do: Let the provider write `kid` into its tokens.
-        machine: the identity provider
-    beside: From 2.0 on the line comes for enrolments only; a login just says `none of which were valid`.
+      - do: Decode a token's header to confirm that `kid` is missing or empty.
+        command: printf %s {.token|the API session token} | cut -d. -f1 | tr '_-' '/+' | base64 -d 2>/dev/null
+        danger: do not paste the token into a website. It is a credential until it expires.
+      - do: Configure the provider to include `kid` in its tokens.
+        machine: at the identity provider
+    beside: In 2.0 and later, only enrollment logs this message. Authentication logs `none of which were valid`.
 
   - id: idp-signer-without-key-id
-    title: A signer has no key id
+    title: External JWT signer has no key ID (kid)
     category: access
     severity: info
     program: controller
@@ -427,25 +411,24 @@ signatures:
     texts:
       - 'external jwt signer does not have a kid, generated: %s' # controller/model/token_provider_cache.go
     capture: [name, id]
-    normal: When the tokens do carry that fingerprint.
+    normal: This is harmless if your tokens use that fingerprint as their `kid`.
     meaning: >-
-      A signer with a pasted certificate has no key id. The controller takes the certificate's SHA-1 fingerprint, shown in the
-      text; tokens with any other `kid` are refused.
+      The signer has a static certificate but no `kid`, so the controller uses the certificate's SHA-1 fingerprint,
+      shown in the message. It rejects tokens with any other `kid`.
     causes:
-      - cause: '`kid` was not given when the signer was created'
-        check: ziti edge list ext-jwt-signers -j
+      - cause: The signer was created without a `kid`.
+        check: run `ziti edge list ext-jwt-signers -j`.
     steps:
-      - do: See which `kid` your tokens carry; if it is the one in the text, nothing needs to be done.
-        command: printf %s {.token|the login token} | cut -d. -f1 | tr '_-' '/+' | base64 -d 2>/dev/null
-        danger: 'A token is a password while it is valid: do not paste it into a web page.'
-      - do: Otherwise give that `kid` to the signer.
-        command: ziti edge update ext-jwt-signer '{name}' -k {.kid}
-        machine: where you are logged in
-        danger: Tokens with another `kid` are refused from then on.
-    beside: It repeats at each start and change.
+      - do: Decode a token's header and compare its `kid` with the logged value.
+        command: printf %s {.token|the API session token} | cut -d. -f1 | tr '_-' '/+' | base64 -d 2>/dev/null
+        danger: do not paste the token into a website. It is a credential until it expires.
+      - do: If the values differ, set the signer's `kid` to the token's.
+        command: ziti edge update ext-jwt-signer '{name}' -k {.kid|the key ID}
+        danger: tokens with any other `kid` will be rejected.
+    beside: The message repeats at every startup and signer update.
 
   - id: idp-signer-not-loaded
-    title: An identity provider could not be loaded
+    title: Controller could not load an external JWT signer
     category: access
     severity: error
     program: controller
@@ -459,33 +442,33 @@ signatures:
       - could not add signer, issuer is nil # controller/model/authenticator_mod_ext_jwt.go, until 1.7.2
       - 'error loading external jwt signerByIssuer: %s' # controller/model/authenticator_mod_ext_jwt.go, until 1.7.2
     capture: [extJwtId, name, id, jwksEndpoint]
-    meaning: An external JWT signer could not be loaded. Logins with it fail until the controller has read it again.
+    meaning: Authentication through this signer fails until the controller reloads it.
     causes:
-      - cause: the signer has no issuer (created by an old release)
-        check: ziti edge list ext-jwt-signers -j
-      - cause: the database could not be read
-        check: '`error`'
+      - cause: An older version created the signer without an issuer.
+        check: run `ziti edge list ext-jwt-signers -j`.
+        confirmed-by: [issuer is nil]
+      - cause: The database was unreadable.
+        check: read the `error` field.
     steps:
-      - do: See whether the signer has an issuer.
+      - do: Check that the signer has an issuer.
         command: ziti edge list ext-jwt-signers -j
-      - do: If it has none, set it.
+      - do: If the issuer is missing, set it.
         command: ziti edge update ext-jwt-signer '{name}' -l {.issuer}
-        machine: where you are logged in
-        danger: 'Only the issuer of your own provider: its tokens open this network.'
+        danger: use only your own provider's issuer, because its tokens will grant network access.
       - do: >-
-          After a read error, repair the database or its disk first. Then save the signer under its own name, so that the
-          controllers read it again.
+          If a database read failed, fix the database or disk, then save the signer with its current name to force a
+          reload.
         command: ziti edge update ext-jwt-signer '{name}' -n '{name}'
-        machine: where you are logged in
-      - do: If that does not help, restart the controller.
+      - do: If the signer still does not load, restart the controller.
         command: systemctl restart ziti-controller
         machine: the controller's host
         danger: >-
-          Logins and new connections through this controller wait until it is back. In a cluster restart only one at a time.
+          authentication and new connections through this controller pause during the restart. Restart cluster members
+          one at a time.
         takes: stop
 
   - id: idp-no-token-sent
-    title: A login came without the identity provider's token
+    title: External JWT authentication request has no token
     category: access
     severity: info
     program: controller
@@ -495,17 +478,19 @@ signatures:
       - authorization header missing Bearer prefix # controller/model/authenticator_mod_ext_jwt.go, older releases
       - no authorization header found # controller/model/authenticator_mod_ext_jwt.go, older releases
     capture: [authMethod]
-    normal: When the person logs in successfully right after.
-    meaning: A login through an identity provider was asked for, and no token came with it.
+    normal: This is harmless if the user authenticates successfully right afterward.
+    meaning: The client requested external JWT authentication without sending a bearer token.
     causes:
-      - cause: the person has not logged in at the provider yet; with a token as second factor this is the normal first step
-        check: the login succeeds within minutes
-      - cause: the auth policy wants a token as second factor and the client cannot send one
-        check: the same identity never gets access; ziti edge list auth-policies
-      - cause: a proxy removes the `Authorization` header
-        check: nobody can log in with the provider
+      - cause: >-
+          The user has not logged in at the provider yet, which is the normal first step for secondary JWT
+          authentication.
+        check: authentication succeeds within minutes.
+      - cause: The auth policy requires a secondary JWT that the client cannot send.
+        check: the same identity never succeeds. Review `ziti edge list auth-policies`.
+      - cause: A proxy strips the `Authorization` header.
+        check: all users of the provider are affected.
     steps:
-      - do: 'Wait a few minutes: normally the person is still logging in at the provider.'
-      - do: Only if the login never succeeds, update the client.
-      - do: If nobody can log in with the provider, see whether a proxy removes the `Authorization` header, and let it pass.
+      - do: Wait a few minutes for the user to finish logging in at the provider.
+      - do: If authentication never succeeds, upgrade the client.
+      - do: If all users are affected, make sure that the proxy forwards the `Authorization` header.
         machine: the proxy

@@ -3,7 +3,7 @@ version: 1
 signatures:
   - id: second-factor-token-refused
     was: [ext-jwt-failed]
-    title: The second login step was refused
+    title: Secondary JWT authentication failed
     category: access
     severity: error
     program: controller
@@ -17,31 +17,29 @@ signatures:
     harmless:
       - {lasts: 10m}
     meaning: >-
-      The first login step succeeded, but the controller did not accept the second token that the auth policy requires.
+      Primary authentication succeeded, but the controller rejected the additional token that the auth policy
+      requires.
     causes:
-      - cause: the token has expired, or is signed with an unknown key
-        check: '`error`'
-      - cause: no identity has the external id in the token
-        check: '`identity not found by externalId` next to it'
-      - cause: audience or issuer differ from the signer's
-        check: '`error` shows both values'
+      - cause: The token has expired or was signed with an unknown key.
+        check: read the `error` field.
+      - cause: No identity has the token's external ID.
+        check: '`identity not found by externalId` appears nearby.'
+      - cause: The token's audience or issuer does not match the signer.
+        check: compare the two values in `error`.
     steps:
-      - do: Read `error`; `identity not found by externalId` next to it means that no identity has the person's id.
-      - do: If the token has expired, let the person log in at the provider again.
-      - do: If the external id is missing or wrong, set it.
-        command: ziti edge update identity {.name|the name of the identity} -x {.externalid|the external id}
-        machine: where you are logged in
-        danger: 'Anyone who has this id at the provider can then log in as this identity: make sure who it is.'
-      - do: Only if nobody can log in, correct the signer; `--help` lists its options.
+      - do: Read the `error` field, and look for a nearby `identity not found by externalId` message.
+      - do: If the token has expired, ask the user to log in at the provider again.
+      - do: If the identity's external ID is missing or wrong, set it.
+        command: ziti edge update identity {.name|the identity name} -x {.externalid|the external ID}
+        danger: verify who owns this ID at the provider. They will be able to authenticate as this identity.
+      - do: If all users are affected, correct the signer using the options in `--help`.
         command: ziti edge update ext-jwt-signer --help
-        machine: where you are logged in
         danger: >-
-          It applies to everybody who logs in with this provider. Every change of the signer deletes the keys that the
-          controller knows: if the provider cannot be reached at that moment, nobody can log in with it until it answers
-          again.
+          updating a signer affects all its users and clears its cached keys. If the provider is unreachable, they are
+          locked out until it recovers.
 
   - id: second-factor-of-another-person
-    title: Certificate and token belong to different identities
+    title: 'Secondary JWT authentication failed: identity mismatch'
     category: access
     severity: error
     program: controller
@@ -51,29 +49,28 @@ signatures:
     capture: [authMethod]
     harmless:
       - {lasts: 10m}
-    meaning: The device belongs to one identity, and the person who logged in at the provider to another.
+    meaning: The device authenticated as one identity, but the user's token maps to another.
     causes:
-      - cause: the person is logged in at the provider with another account
-        check: one person; logging out there helps
-      - cause: the external id was given to the wrong identity
-        check: ziti edge list identities 'externalId="EXTERNALID"'
+      - cause: The user is logged in to the wrong account at the provider.
+        check: only one user is affected, and logging out at the provider fixes it.
+      - cause: The external ID is assigned to the wrong identity.
+        check: run `ziti edge list identities 'externalId="EXTERNALID"'`.
     steps:
-      - do: Let the person log out at the provider and log in with the right account.
+      - do: Log out at the provider and log in with the correct account.
         machine: the device
-      - do: If the account is right, see which identity has its external id.
-        command: ziti edge list identities 'externalId="{.externalid|the external id}"'
-      - do: If it is the wrong one, take the id from there, then give it to the right one. Two identities cannot have it.
-        command: ziti edge update identity {.wrong} -x '' && ziti edge update identity {.right} -x {.externalid|the external id}
-        machine: where you are logged in
+      - do: If the account is correct, find the identity that has its external ID.
+        command: ziti edge list identities 'externalId="{.externalid|the external ID}"'
+      - do: If the wrong identity has the external ID, move it to the right one. External IDs must be unique.
+        command: ziti edge update identity {.wrong|the wrong value} -x '' && ziti edge update identity {.right|the correct value} -x {.externalid|the external ID}
         danger: >-
-          The first identity can no longer log in with the provider. Anyone who has this id at the provider can then log
-          in as this identity: make sure who it is.
+          the first identity loses access through the provider. Verify who owns this ID, because they will be able to
+          authenticate as the second identity.
     beside: >-
-      1.3 to 1.7: `jwt mapped to identity [x], which does not match the current sessions identity [y]` in the `error` of a
-      candidate line; it names both.
+      Versions 1.3 to 1.7 log both identities in a candidate JWT's error: `jwt mapped to identity [x], which does not
+      match the current sessions identity [y]`.
 
   - id: controller-key-not-known
-    title: A controller does not trust another one's logins
+    title: Controller cannot verify tokens issued by a peer controller
     category: access
     severity: error
     program: controller
@@ -86,31 +83,31 @@ signatures:
     harmless:
       - {lasts: 2m}
     meaning: >-
-      This controller does not have the certificate of the other controller named here, so it refuses sessions that the
-      other one issued. Clients that change controllers must log in again or fail.
+      This controller has no certificate for the peer, so it rejects that peer's API sessions. Clients that switch
+      controllers must re-authenticate or will fail.
     causes:
-      - cause: the record of that controller is incomplete since it joined
-        check: '`peer … has no certificate` in the leader''s log'
-      - cause: the database could not be read
-        check: '`error`'
+      - cause: The peer's controller record has been incomplete since it joined.
+        check: the leader logs `peer … has no certificate`.
+      - cause: The database was unreadable.
+        check: read the `error` field.
     steps:
-      - do: See whether there is a leader and whether all controllers are connected.
+      - do: Check that the cluster has a leader and that all members are connected.
         command: ziti agent cluster list
         machine: the controller's host
-      - do: Restart the controller that the record names, so that it announces itself again.
+      - do: Restart the peer identified in the message so that it republishes its certificate.
         command: systemctl restart ziti-controller
-        machine: the host of the controller that the record names
+        machine: the controller named in the record
         danger: >-
-          Only one controller at a time, and only while the cluster has a leader. Logins and new connections through it wait
-          until it is back.
+          restart only one controller at a time, and only while there is a leader. Authentication and new connections
+          through it pause until it is back.
         takes: stop
-        member: "{.another}"
+        member: '{.another}'
     beside: >-
-      Known defect: openziti/ziti#4116 (open): if a controller's certificate is renewed while it runs, the others do not
-      learn it until a restart; the routers then say `public key not found`
+      Peers do not learn a renewed certificate until its controller restarts, and routers then log `public key not
+      found`. This is a known bug, openziti/ziti#4116 (open).
 
   - id: oidc-request-refused
-    title: The controller refused a login request
+    title: Controller's OIDC server rejected a request
     category: access
     severity: warning
     program: controller
@@ -121,41 +118,40 @@ signatures:
       - WARN request error oidc_error.%s # github.com/zitadel/oidc/v3/pkg/op/error.go, from 1.6.3
       - WARN auth request oidc_error.%s # github.com/zitadel/oidc/v3/pkg/op/error.go, from 1.6.3
     capture: [oidc_error.description, oidc_error.type, status_code]
-    normal: Expired and revoked refresh tokens, and scanners.
+    normal: This is expected for scanners and for expired or revoked refresh tokens.
     harmless:
       - {when: {text: expired}}
       - {when: {text: revoked}}
       - {lasts: 10m}
     meaning: >-
-      The controller's own OIDC server refused a request. These lines are not JSON: `2026/11/22 20:00:40 ERROR request
-      error oidc_error…`. They do not say whose request it was.
+      The reason is at the end of the `oidc_error` message, which is not in JSON format and does not identify the
+      client.
     causes:
-      - cause: '`refresh token expired` or `revoked`: the client was away too long or logged out, and must log in again'
-        check: one line, then a new login
-      - cause: >-
-          `peer certificate fingerprint does not match token` (2.x): the client renewed its certificate, or a copied token is
-          used elsewhere
-        check: the same device again and again
-      - cause: '`client not found`, `auth request is missing redirect_uri`: not a Ziti client'
-        check: scripts, scanners, a wrong OIDC client configuration
-      - cause: >-
-          `redirect_uri` refused: your own application uses an address that is not in `redirectURIs` of the `edge-oidc`
-          API
-        check: the configuration's `web` section
+      - cause: The client was offline too long or logged out, so its refresh token is no longer valid.
+        check: a successful authentication follows a single error.
+        if: {text: [refresh token expired, revoked]}
+      - cause: The client renewed its certificate, or its token was copied to another device (2.x).
+        check: the same device fails repeatedly.
+        if: {text: [peer certificate fingerprint does not match token]}
+      - cause: The request came from a script, scanner or misconfigured OIDC client instead of a Ziti client.
+        if: {text: [client not found, auth request is missing redirect_uri]}
+      - cause: A custom application uses a redirect URI that is not in the `edge-oidc` API's `redirectURIs`.
+        check: review the controller's `web` configuration.
     steps:
       - do: >-
-          Read the reason at the end of the line. For `expired` and `revoked` nothing needs to be done: the client logs in
-          again.
+          Read the reason at the end of the message. An expired or revoked token needs no action, because the client
+          re-authenticates.
       - do: >-
-          For an application of your own, add its address to `redirectURIs` of the `edge-oidc` API in the `web` section, and
-          restart the controllers one after the other.
+          If a custom application is affected, add its URI to the `edge-oidc` API's `redirectURIs` under `web`, then
+          restart the controllers one at a time.
         machine: each controller's host
         danger: >-
-          The setting replaces the default addresses. Write them down too (`openziti://auth/callback`, and `http` and
-          `https` for `127.0.0.1:*/auth/callback` and `localhost:*/auth/callback`), or the usual clients cannot log in.
+          setting `redirectURIs` replaces the defaults, which locks out standard clients. Also list
+          `openziti://auth/callback` and the `http` and `https` forms of `127.0.0.1:*/auth/callback` and
+          `localhost:*/auth/callback`.
 
   - id: oidc-name-not-served
-    title: Logins do not work under this controller name
+    title: Controller does not serve OIDC for a hostname
     category: access
     severity: warning
     program: controller
@@ -163,34 +159,34 @@ signatures:
     texts:
       - a server certificate has a wildcard DNS SAN but no edge-oidc 'allowedHostnames' are configured; the wildcard will not be used as an OIDC issuer # controller/webapis/oidc-api.go, from 2.1.0
       - edge-oidc allowedHostnames entry "%s" is not covered by any active server certificate SAN; ignoring # controller/webapis/oidc-api.go, from 2.1.0
-    normal: When clients use another name that the certificate has in full.
+    normal: This is harmless if clients use a hostname that is an exact SAN in the certificate.
     meaning: >-
-      Logins by OIDC work only under names that the controller knows for sure. It does not know a name that only a
-      `*.example.com` certificate covers, nor one that no certificate covers. A client that uses such a name gets `404` for
-      `/oidc` and cannot log in.
+      OIDC requires an explicit hostname that matches a server certificate, and a wildcard SAN alone is not enough.
+      Clients that use any other hostname get `404` for `/oidc` and cannot authenticate.
     causes:
-      - cause: the public certificate is a wildcard one and `allowedHostnames` of the `edge-oidc` API is empty
+      - cause: The certificate is a wildcard and the `edge-oidc` API has no `allowedHostnames`.
         check: >-
-          `curl -k https://NAME:PORT/oidc/.well-known/openid-configuration` answers 404; openssl x509 -noout -ext
-          subjectAltName -in SERVER_CERT
-      - cause: an entry of `allowedHostnames` is mistyped or belongs to a certificate that is not loaded
-        check: the text names it
+          `curl -k https://NAME:PORT/oidc/.well-known/openid-configuration` returns 404. List the SANs with `openssl
+          x509 -noout -ext subjectAltName -in SERVER_CERT`.
+        confirmed-by: [wildcard DNS SAN]
+      - cause: An `allowedHostnames` entry is misspelled, or its certificate is not loaded.
+        confirmed-by: [not covered by any active server certificate SAN]
     steps:
-      - do: 'See whether this is about the name that the clients use: then the answer is 404.'
+      - do: Check whether OIDC discovery returns 404 for the hostname that clients use.
         command: curl -ski https://{.name}:{.port}/oidc/.well-known/openid-configuration | head -1
       - do: >-
-          List the exact names that clients use under `allowedHostnames` in the options of the `edge-oidc` API in the `web`
-          section, and restart the controllers one after the other.
+          Add the exact hostnames to the `edge-oidc` API's `allowedHostnames` option under `web`, then restart the
+          controllers one at a time.
         command: systemctl restart ziti-controller
         machine: each controller's host
-        danger: Logins and new connections through a controller wait until it is back.
+        danger: authentication and new connections through each controller pause while it restarts.
         takes: stop
     beside: >-
-      The controller logs nothing for the 404s. Known defect: openziti/ziti#3891: in 2.0 logins under a wildcard certificate's
-      names fail without any line; fixed in 2.1.0-pre1
+      The controller does not log the 404 responses. In 2.0, authentication through a wildcard hostname fails silently
+      (openziti/ziti#3891, fixed in 2.1.0-pre1).
 
   - id: oidc-controller-key-not-published
-    title: A controller's key type is not supported for logins
+    title: Controller certificate's key type cannot be published in the JWKS
     category: access
     severity: warning
     program: controller
@@ -199,23 +195,22 @@ signatures:
       - could not convert cert to JWKS key, unknown signing method # controller/oidc_auth/storage.go
     capture: [subject, issuer, kid, publicKeyType]
     meaning: >-
-      The key type of another controller's certificate is not supported in the published key list. Programs that check
-      tokens against that list refuse the tokens of that controller.
+      A peer controller's key type is unsupported, so anything that validates tokens against the JWKS rejects that
+      peer's tokens.
     causes:
-      - cause: the certificate has neither an RSA key nor an elliptic-curve key of 256, 384 or 521 bits
-        check: '`publicKeyType`'
+      - cause: The key is neither RSA nor a 256-, 384- or 521-bit elliptic-curve key.
+        check: read the `publicKeyType` field.
     steps:
       - do: >-
-          Issue that controller a certificate with an RSA key or an elliptic-curve key of 256, 384 or 521 bits, from the
-          same CA and with all its old names.
-        machine: the host of the controller that `subject` names
+          Reissue the certificate with an RSA key or a 256-, 384- or 521-bit elliptic-curve key, then restart that
+          controller so that its peers learn it.
+        machine: the controller named in `subject`
         danger: >-
-          Keep a copy of the old certificate and key. Restart that controller afterwards, or the others do not learn its new
-          certificate.
+          keep the same CA and SANs, or peers will reject the certificate. Back up the old certificate and key first.
 
   - id: oidc-revocation-lost
     was: [revocation-dropped]
-    title: A used login token was not revoked
+    title: Controller failed to revoke a used OIDC refresh token
     category: access
     severity: warning
     program: controller
@@ -224,34 +219,34 @@ signatures:
       - revocation batcher queue full, dropping revocation # controller/oidc_auth/revocation_batcher.go, from 1.6.15
       - failed to flush %s batched revocations # controller/oidc_auth/revocation_batcher.go, from 1.6.15
     capture: [tokenId]
-    normal: A few during a change of leader.
+    normal: A few messages are expected during a leader change.
     harmless:
       - {lasts: 2m}
       - {stop: 30s}
-    meaning: A refresh token that was exchanged for a new one was not marked as used. It stays valid until it expires by itself.
+    meaning: The token was exchanged for a new one, but its revocation was not saved. It remains valid until it expires.
     causes:
-      - cause: no cluster leader, or the database refuses writes
-        check: '`error`'
-      - cause: more logins are renewed than written; the queue holds 25,000 by default
-        check: '`edge.oidc.revocationMaxQueued`'
+      - cause: The cluster has no leader, or the database is rejecting writes.
+        check: read the `error` field.
+      - cause: Tokens are being refreshed faster than revocations can be written.
+        check: review `edge.oidc.revocationMaxQueued`, which defaults to 25,000.
+        confirmed-by: [queue full]
     steps:
-      - do: See whether the cluster has a leader; if not, restore it first.
+      - do: Check for a cluster leader, and restore one first if there is none.
         command: ziti agent cluster list
         machine: the controller's host
-      - do: Revoke the token of the record by hand; the client has a newer one.
+      - do: Revoke the logged token manually. The client already has its replacement.
         command: ziti edge create revocation jti {tokenId}
-        machine: where you are logged in
         versions: '>=2.0'
-      - do: If you fear that somebody has copied tokens, end all sessions of that identity.
-        command: ziti edge create revocation identity {.identityid}
-        machine: where you are logged in
+      - do: If you suspect that tokens were stolen, revoke all of the identity's sessions.
+        command: ziti edge create revocation identity {.identityid|the identity ID}
         danger: >-
-          Its clients are cut off until they log in again. It does not lock anybody out: for that, disable the identity.
+          this disconnects the identity's clients until they re-authenticate. To block access, you must also disable
+          the identity.
         versions: '>=2.0'
 
   - id: oidc-certificate-does-not-fit-session
     was: [oidc-pop-failed, api-token-refused]
-    title: The certificate does not fit this login
+    title: OIDC certificate proof of possession (PoP) failed
     category: access
     severity: error
     program: controller
@@ -263,32 +258,37 @@ signatures:
       - 'OIDC cert PoP failed: client certificate is expired and auth policy does not allow expired certs' # controller/env/security_ctx.go, from 2.0.0
       - 'OIDC cert PoP failed: client certificate does not match any bound fingerprint or SPIFFE ID' # controller/env/security_ctx.go, from 2.0.0
     capture: [fingerprint]
-    normal: Once, if the client logs in again by itself.
+    normal: A single failure is harmless if the client re-authenticates automatically.
     harmless:
       - {lasts: 5m, same: [fingerprint]}
-    meaning: The session is bound to a certificate, and the request came with none or with another. It is answered `401`.
+    meaning: >-
+      The API session is bound to a certificate, but the request presented no valid matching one, so the controller
+      returned `401`.
     causes:
-      - cause: 'a proxy in front of the controller ends TLS: `no client certificate presented` for everybody'
-        check: the certificate seen from outside is not the controller's
-      - cause: >-
-          the client's certificate was renewed or the token copied to another machine: `does not match any bound fingerprint`
-        check: one `fingerprint`; a new login solves it
-      - cause: the certificate expired during the session
-        check: '`is expired` in the text'
-      - cause: 'the CA was removed or disabled: `not issued by a trusted CA`'
-        check: ziti edge list cas
+      - cause: A proxy in front of the controller terminates TLS.
+        check: all clients fail, and they do not see the controller's own certificate.
+        if: {text: [no client certificate presented]}
+      - cause: The client renewed its certificate, or its token was copied to another host.
+        check: only one `fingerprint` is affected, and re-authenticating fixes it.
+        if: {text: [does not match any bound fingerprint]}
+      - cause: The certificate expired during the API session.
+        if: {text: [is expired]}
+      - cause: The issuing CA was removed or disabled.
+        check: run `ziti edge list cas`.
+        if: {text: [not issued by a trusted CA]}
     steps:
-      - do: 'Let the client log in again: after a renewed certificate that is enough.'
+      - do: Re-authenticate the client, which is enough after a certificate renewal.
         machine: the device
-      - do: >-
-          If everybody fails with `no client certificate presented`, see who answers at the clients' address: it must be the
-          controller's certificate.
+      - do: If all clients fail, check that their address presents the controller's own certificate.
         command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
-        machine: a device, or any machine outside
-      - do: If a proxy answers, let it pass TLS through unopened.
+        machine: an external host
+        if: {text: [no client certificate presented]}
+      - do: If the certificate is a proxy's, switch the proxy to TLS passthrough.
         machine: the proxy
-        danger: Connections through the proxy break for a moment.
+        danger: the change briefly drops connections through the proxy.
+        if: {text: [no client certificate presented]}
       - do: >-
-          If the certificate has expired, see `login-cert-expired`. If its CA was removed or disabled, ask whether that
-          was on purpose.
+          Check whether the CA was deliberately removed or disabled. For an expired certificate, see
+          `login-cert-expired`.
         command: ziti edge list cas
+        if: {text: [is expired, not issued by a trusted CA]}

@@ -3,7 +3,7 @@ version: 1
 signatures:
   - id: login-wrong-password
     was: [invalid-auth]
-    title: Somebody gave a wrong password
+    title: 'Authentication failed: password does not match'
     category: access
     severity: error
     program: controller
@@ -11,36 +11,36 @@ signatures:
     texts:
       - could not authenticate, password does not match # controller/model/authenticator_mod_updb.go, from 1.6.2
     capture: [username, identityId, authenticatorId, authPolicyId]
-    normal: One or two lines for a person who logs in successfully right after.
+    normal: One or two failures followed by a successful login are harmless.
     harmless:
       - {lasts: 10m, same: [username]}
     meaning: >-
-      The user name exists, the password is wrong. Each such line counts for the lock, if the auth policy has a limit
-      (`default` has none).
+      The username exists, but the password is wrong. Each failure counts toward a lockout if the auth policy sets a
+      limit, which `default` does not.
     causes:
-      - cause: the person mistyped or forgot the password
-        check: a few lines for one `username`, then none
-      - cause: a script or saved CLI login still has an old password
-        check: lines for one `username` at a steady pace
-      - cause: somebody is guessing passwords
-        check: many lines a minute, or many different `username`s; the `authentication` events have the address
+      - cause: The user mistyped or forgot the password.
+        check: one `username` fails a few times, then stops.
+      - cause: A script or saved CLI login has an outdated password.
+        check: one `username` fails at regular intervals.
+      - cause: An attacker is guessing passwords.
+        check: >-
+          there are many failures per minute or many usernames. The `authentication` events record the source address.
     steps:
       - do: >-
-          See who fails. One user name with a few lines: a person mistypes. One user name at a steady pace: a script has
-          an old password. Many names: somebody is guessing.
-      - do: Correct the password in the script or the saved login that still has the old one.
-      - do: If the person has forgotten the password, set a new one; the command asks for it.
+          Review the failures by username. A few suggest a typo, regular repeats suggest a script, and many usernames
+          suggest password guessing.
+      - do: Update any script or saved login that has the old password.
+      - do: If the user forgot the password, reset it.
         command: ziti edge update authenticator updb --identity {identityId}
-        machine: where you are logged in
-        danger: Wherever the old password is still saved, logins fail from then on, and these attempts can lock the identity.
+        danger: any client that stores the old password will fail and may trigger a lockout.
     beside: >-
-      Before 1.6.2 a wrong password leaves no line at all. The C SDK (ziti-edge-tunnel, desktop and mobile) writes `API
-      request[/authenticate] failed code[INVALID_AUTH]`. From 1.6.2 on the controller also writes an `authentication` event
-      (type fail, remote address, reason) if its `events` section subscribes to them.
+      Versions before 1.6.2 do not log wrong passwords. Later versions also emit a failed `authentication` event with
+      the remote address and reason, if subscribed under `events`. C SDK clients (ziti-edge-tunnel, desktop and
+      mobile) log `API request[/authenticate] failed code[INVALID_AUTH]`.
 
   - id: login-unknown-username
     was: [invalid-auth]
-    title: Nobody has this user name
+    title: 'Password authentication failed: unknown username'
     category: access
     severity: warning
     program: controller
@@ -48,32 +48,31 @@ signatures:
     texts:
       - could not authenticate, authenticator lookup returned nil # controller/model/authenticator_mod_updb.go
     capture: [username]
-    normal: Guessed names from scanners on a public API address.
+    normal: This is expected when scanners guess usernames on a public API.
     harmless:
       - {times: 20, in: 1h, same: [username]}
       - {lasts: 10m, same: [username]}
-    meaning: Nobody in this network has that user name. The `error` of the record is always null here.
+    meaning: No authenticator on this network has that username. The `error` field is always null for this message.
     causes:
-      - cause: the name is mistyped, or the login belongs to another network
-        check: ziti edge list authenticators 'updbUsername="NAME"'
-      - cause: the identity has only a certificate
-        check: ziti edge list authenticators 'identity="ID"'
+      - cause: The username is misspelled or belongs to a different network.
+        check: run `ziti edge list authenticators 'updbUsername="NAME"'`.
+      - cause: The identity has only a certificate authenticator.
+        check: run `ziti edge list authenticators 'identity="ID"'`.
       - cause: >-
-          this node of a cluster has no data: it was never initialised or joined, or started with another `dataDir`; then even
-          `admin` is unknown
-        check: its start-up lines say `the controller has not yet been initialized`
+          This controller was never initialized or joined, or started with a different `dataDir`, so even `admin` is
+          unknown.
+        check: it logs `the controller has not yet been initialized` at startup.
     steps:
-      - do: Look for the right user name among those that exist.
+      - do: List the existing usernames.
         command: ziti edge list authenticators 'method="updb" limit none'
-      - do: If the identity has no password login yet, give it one; the command asks for the password.
-        command: ziti edge create authenticator updb {.identity} {.username|the user name}
-        machine: where you are logged in
-      - do: 'If even `admin` is unknown, this node has no data: read the controller''s start-up lines.'
+      - do: If the identity has no password authenticator, create one.
+        command: ziti edge create authenticator updb {.identity} {.username|the username}
+      - do: If even `admin` is unknown, check the startup log to find out why the database is empty.
         machine: the controller's host
-        danger: 'Do not initialise the node if the network has other controllers: it would found a second network.'
+        danger: do not initialize this controller if the network has others. That would bootstrap a second cluster.
 
   - id: login-locked-after-failures
-    title: 'Too many failed logins: the identity is locked'
+    title: 'Identity locked out: max password attempts exceeded'
     category: access
     severity: error
     program: controller
@@ -83,58 +82,60 @@ signatures:
       - updb auth failed, max attempts exceeded # controller/model/authenticator_mod_updb.go, until 1.6.1
     capture: [username, identityId, attempts, maxAttempts, authPolicyId]
     meaning: >-
-      The controller locks the identity now, for as many minutes as its auth policy says (0, the default, means until
-      somebody unlocks it), and ends its sessions: services that worked until this moment stop too.
+      The controller disabled the identity and terminated its sessions, interrupting active services. The lockout
+      lasts as long as the auth policy specifies, and the default of 0 means indefinitely.
     causes:
-      - cause: too many wrong passwords
-        check: '`password does not match` lines for the same `username` just before (from 1.6.2)'
-      - cause: '1.x only, a defect: every login counts, successful ones too, until that controller restarts'
-        check: release below 2.0.0 and no wrong passwords before; often a script that logs in again and again
+      - cause: Too many attempts used a wrong password.
+        check: in 1.6.2 and later, `password does not match` appears just before for the same `username`.
+      - cause: A 1.x bug counts successful attempts too, until the controller restarts.
+        check: no wrong passwords precede the lockout, and a script typically logs in repeatedly.
+        if: {versions: <2.0}
     steps:
-      - do: 'Make sure that nobody is guessing passwords: look for many different user names, or many lines in a minute.'
-      - do: 'On 1.x restart this controller first: it keeps counting, and the next login would lock the identity again.'
+      - do: Check for password guessing, shown by many usernames or many failures per minute.
+      - do: Restart the controller to reset its 1.x attempt counter, or the next login will lock the identity again.
         command: systemctl restart ziti-controller
-        machine: the host of the controller that wrote the line
+        machine: the controller that logged the message
         danger: >-
-          Logins and new connections through this controller wait until it is back. In a cluster restart only one at a time,
-          and only while there is a leader.
-        versions: '<2.0'
+          authentication and new connections through this controller pause during the restart. Restart cluster members
+          one at a time, and only while there is a leader.
+        versions: <2.0
         takes: stop
-      - do: 'Get a token for the API: it is the `token` in the answer.'
+      - do: Authenticate to the management API and copy `token` from the response.
         command: 'curl -sk ''https://localhost:{.port}/edge/management/v1/authenticate?method=password'' -H ''Content-Type: application/json'' -d ''{"username":"{.admin}","password":"{.password}"}'''
         machine: the controller's host
       - do: >-
-          Unlock the identity; no CLI command does it. Waiting helps only if the auth policy sets an end to the lock: by
-          default it sets none.
-        command: 'curl -sk -X POST -H ''zt-session: {.token|your session token}'' https://localhost:{.port}/edge/management/v1/identities/{identityId}/enable'
+          Unlock the identity through the API, because the CLI has no command for it. By default, the lockout does not
+          expire.
+        command: "curl -sk -X POST -H 'zt-session: {.token|your session token}' https://localhost:{.port}/edge/management/v1/identities/{identityId}/enable"
         machine: the controller's host
-        danger: If somebody is guessing passwords, they can go on.
-      - do: Until the upgrade to 2.0, which fixes it, raise the limit for scripts that log in often.
+        danger: unlocking the identity allows any password-guessing attack to resume.
+      - do: Raise the limit for scripts that log in frequently until you can upgrade to 2.0, which fixes the counter.
         command: ziti edge update auth-policy {.name|the name of the auth policy} --primary-updb-max-attempts {.number}
-        machine: where you are logged in
-        danger: It applies to every identity with this policy. 0 would switch the protection off.
-        versions: '<2.0'
-      - do: >-
-          If the only administrator is locked, stop the controller, copy its database file and add a second administrator to
-          it.
-        command: ziti ops db add-debug-admin {.dbfile|the database file} {.username|the user name} {.password}
-        machine: the host of the only controller, as the service's user
         danger: >-
-          Not in a cluster: its controllers would differ afterwards. Start the controller, unlock the first administrator,
-          then delete the identity `debug-admin`.
+          the limit applies to every identity with this policy. Do not set it to 0, which disables lockout protection.
+        versions: <2.0
       - do: >-
-          In a cluster whose only administrator is locked, add the second one to a fresh snapshot instead, and restore
-          that as `recipe-restore-cluster` says.
-        command: ziti agent controller snapshot-db {.copy|the file of the copy} && ziti ops db add-debug-admin {.copy|the file of the copy} {.username|the user name} {.password}
-        machine: the leader's host, as the service's user
-        danger: Nobody has tried this yet. All controllers restart, and changes made since the snapshot are lost.
+          If the only administrator is locked out, stop the controller, back up its database file and add a debug
+          administrator.
+        command: ziti ops db add-debug-admin {.dbfile|the database file} {.username|the username} {.password}
+        machine: the sole controller's host, as the service user
+        danger: >-
+          do not do this in a cluster, because the controllers' databases would diverge. Afterward, start the
+          controller, unlock the original administrator and delete the `debug-admin` identity.
+      - do: >-
+          If a cluster's only administrator is locked out, add the debug administrator to a new snapshot and restore
+          it with `recipe-restore-cluster`.
+        command: ziti agent controller snapshot-db {.copy|the backup file} && ziti ops db add-debug-admin {.copy|the backup file} {.username|the username} {.password}
+        machine: the leader's host, as the service user
+        danger: >-
+          this procedure is untested. It restarts all controllers and discards any changes made after the snapshot.
     beside: >-
-      Afterwards each login of that identity writes `identity is disabled`, with a certificate too. `admin` can be locked
-      in the same way if its policy has a limit (`default` has none); on a public address strangers can do it too. Known
-      defect: openziti/ziti#3333, fixed in 2.0.0
+      Later attempts log `identity is disabled`, even with a certificate. If the `admin` policy has a limit (`default`
+      has none), anyone who can reach the API can lock it out. The 1.x counter bug is openziti/ziti#3333, fixed in
+      2.0.0.
 
   - id: login-identity-disabled
-    title: This identity is disabled
+    title: 'Authentication failed: identity is disabled'
     category: access
     severity: warning
     program: controller
@@ -145,38 +146,37 @@ signatures:
       - 'authentication failed, identity is disabled (disabledAt: %s, disabledUntil: %s)' # controller/model/authenticator_mod_cert.go, from 1.6.2
       - authentication failed, identity is disabled # controller/model/authenticator_mod_cert.go, until 1.6.1
     capture: [identityId, username, fingerprint, externalId, disabledAt, disabledUntil, authPolicyId]
-    normal: When it was disabled on purpose; a device goes on trying.
+    normal: This is expected when a deliberately disabled device keeps retrying.
     meaning: >-
-      The login data is right, but the identity is disabled until `disabledUntil`; `forever` or null means until somebody
-      enables it.
+      The credentials are valid, but the identity is disabled until `disabledUntil`. A value of `forever` or null
+      means that an administrator must enable it.
     causes:
-      - cause: locked after too many wrong passwords
-        check: '`max attempts exceeded` for the same `identityId` at `disabledAt`'
-      - cause: an administrator disabled it
-        check: no such line at `disabledAt`; the entity-change events say who did it
+      - cause: The identity was locked out after too many failed passwords.
+        check: '`max attempts exceeded` was logged for the same `identityId` at `disabledAt`.'
+      - cause: An administrator disabled the identity.
+        check: no lockout was logged at `disabledAt`. Entity change events show who made the change.
     steps:
-      - do: See since when and until when it is disabled.
+      - do: Check the identity's `disabledAt` and `disabledUntil` values.
         command: ziti edge list identities -j 'id="{identityId}"'
-      - do: Wait for `disabledUntil`. If it is null or `forever`, ask who disabled the identity, and why.
-      - do: If it was locked after failed logins, restart that controller first, or the next login locks it again.
+      - do: Wait until `disabledUntil`. If it is null or `forever`, find out who disabled the identity and why.
+      - do: If failed attempts caused the lockout, restart the controller first, or the next login will lock it again.
         command: systemctl restart ziti-controller
-        machine: the host of the controller that wrote `max attempts exceeded`
+        machine: the controller that logged `max attempts exceeded`
         danger: >-
-          Logins and new connections through this controller wait until it is back. In a cluster restart only one at a time,
-          and only while there is a leader.
-        versions: '<2.0'
+          authentication and new connections through this controller pause during the restart. Restart cluster members
+          one at a time, and only while there is a leader.
+        versions: <2.0
         takes: stop
-      - do: 'Get a token for the API: it is the `token` in the answer.'
+      - do: Authenticate to the management API and copy `token` from the response.
         command: 'curl -sk ''https://localhost:{.port}/edge/management/v1/authenticate?method=password'' -H ''Content-Type: application/json'' -d ''{"username":"{.admin}","password":"{.password}"}'''
         machine: the controller's host
-      - do: Enable the identity again; no CLI command does it.
-        command: 'curl -sk -X POST -H ''zt-session: {.token|your session token}'' https://localhost:{.port}/edge/management/v1/identities/{identityId}/enable'
+      - do: Enable the identity through the API, because the CLI has no command for it.
+        command: "curl -sk -X POST -H 'zt-session: {.token|your session token}' https://localhost:{.port}/edge/management/v1/identities/{identityId}/enable"
         machine: the controller's host
-        danger: Somebody who was locked out on purpose, or who guesses passwords, can log in again.
-    beside: '`ziti edge list identities -j ''id="ID"''` shows `disabled`, `disabledAt`, `disabledUntil`.'
+        danger: this restores access for a deliberately blocked user and allows any password-guessing attack to resume.
 
   - id: login-method-not-allowed
-    title: This way to log in is not allowed
+    title: Authentication method is not allowed by the auth policy
     category: access
     severity: error
     program: controller
@@ -186,30 +186,31 @@ signatures:
       - 'auth policy does not allow updb authentication, authPolicyId: %s' # controller/model/authenticator_mod_updb.go, from 1.6.2
       - auth policy does not allow updb authentication # controller/model/authenticator_mod_updb.go, until 1.6.1
     capture: [identityId, authPolicyId, username, fingerprint]
-    meaning: The identity is known, but its auth policy forbids this way to log in (certificate or password).
+    meaning: >-
+      The identity exists, but its auth policy does not permit the certificate or password authentication it
+      attempted.
     causes:
-      - cause: the identity was moved to a stricter policy, or the policy was changed
-        check: ziti edge list auth-policies 'id="AUTHPOLICYID"'
-      - cause: a person who should log in through the identity provider uses an old identity file or password
-        check: the policy allows only ext-jwt
+      - cause: The policy was tightened, or the identity was assigned a stricter one.
+        check: run `ziti edge list auth-policies 'id="AUTHPOLICYID"'`.
+      - cause: A user who should use the identity provider tried an old identity file or password.
+        check: the policy allows only ext-jwt.
     steps:
-      - do: See which ways to log in the identity's auth policy allows.
+      - do: Check which methods the auth policy allows.
         command: ziti edge list auth-policies 'id="{authPolicyId}"'
-      - do: Let the person or device log in in an allowed way, for instance through the identity provider.
-      - do: If this way is right for this identity, give it a policy that allows it.
+      - do: Authenticate with an allowed method, such as the identity provider.
+      - do: If this identity needs the rejected method, assign a policy that allows it.
         command: ziti edge update identity {identityId} -P {.policy}
-        machine: where you are logged in
-        danger: 'All rules of the new policy apply, also those for MFA: take a policy that is as strict as the old one.'
+        danger: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
       - do: >-
-          Only if everybody with this policy may log in this way, allow it in the policy itself; for passwords it is
+          If every identity with this policy needs the method, enable it in the policy. For passwords, use
           `--primary-updb-allowed`.
         command: ziti edge update auth-policy {authPolicyId} --primary-cert-allowed
-        machine: where you are logged in
-        danger: It allows this for every identity with this policy.
-    beside: The C SDK (ziti-edge-tunnel, desktop and mobile) writes `API request[/authenticate] failed code[INVALID_AUTH]`.
+        danger: this allows the method for every identity that uses the policy.
+    beside: >-
+      C SDK clients (ziti-edge-tunnel, desktop and mobile) log `API request[/authenticate] failed code[INVALID_AUTH]`.
 
   - id: login-auth-policy-missing
-    title: The auth policy of this login cannot be read
+    title: 'Authentication failed: auth policy lookup error'
     category: access
     severity: error
     program: controller
@@ -222,29 +223,27 @@ signatures:
       - reading identity, detected auth policy id but failed to find it # controller/internal/routes/identity_api_model.go
     capture: [identityId, authPolicyId, authenticatorId, username]
     meaning: >-
-      The login is known, but its auth policy cannot be read, so the controller cannot decide whether it is allowed. The
-      database contradicts itself.
+      The controller could not read the identity's auth policy, so it cannot allow the attempt. The database is
+      inconsistent.
     causes:
-      - cause: the auth policy is gone while the identity still refers to it
-        check: ziti edge list auth-policies 'id="AUTHPOLICYID"'
-      - cause: the database could not be read
-        check: '`error` of the record; other database errors at the same time'
+      - cause: The identity refers to an auth policy that no longer exists.
+        check: run `ziti edge list auth-policies 'id="AUTHPOLICYID"'`.
+      - cause: The database was unreadable.
+        check: read `error` and look for other database errors at the same time.
     steps:
-      - do: See whether the policy that the record names still exists.
+      - do: Check whether the auth policy still exists.
         command: ziti edge list auth-policies 'id="{authPolicyId}"'
-      - do: If more than one identity is affected, check the whole database. This only reads.
+      - do: If several identities are affected, run a read-only integrity check.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
-        machine: where you are logged in
-      - do: Give the identity a policy that exists.
+      - do: Assign the identity an existing auth policy.
         command: ziti edge update identity {identityId} -P default
-        machine: where you are logged in
         danger: >-
-          `default` usually allows passwords, certificates and every identity provider. If the lost policy was stricter,
-          choose another one.
+          `default` usually allows passwords, certificates and all identity providers. Do not use it to replace a
+          stricter policy.
 
   - id: login-password-record-unreadable
     was: [invalid-auth]
-    title: The stored password of this user cannot be read
+    title: Controller cannot read a password authenticator
     category: access
     severity: error
     program: controller
@@ -253,15 +252,14 @@ signatures:
       - could not decode salt # controller/model/authenticator_mod_updb.go, from 1.6.2
       - could not authenticate, authenticator lookup by username errored # controller/model/authenticator_mod_updb.go
     capture: [username, identityId, authenticatorId]
-    meaning: The stored password record of this user cannot be read; the right password does not help.
+    meaning: The user's stored password record is unreadable, so even the correct password fails.
     causes:
-      - cause: the record is damaged or was edited by hand
-        check: only this `username` is affected
-      - cause: the database could not be read
-        check: '`error`; others fail too'
+      - cause: The record is corrupt or was edited manually.
+        check: only this `username` is affected.
+      - cause: The database was unreadable.
+        check: other users also fail. Read the `error` field.
     steps:
-      - do: 'See whether others fail too. If they do, the database has a problem: read its own lines first.'
-      - do: If it is only this user, write the password again; the command asks for it.
+      - do: Check whether other users also fail. If so, investigate the database errors first.
+      - do: If only this user is affected, reset the password.
         command: ziti edge update authenticator updb --identity {identityId}
-        machine: where you are logged in
-        danger: Wherever another password is still saved, logins fail from then on.
+        danger: any client that stores a different password will fail to authenticate.

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: refuse-bootstrap-connected
-    title: Init refused because the node has peers
+    title: 'Cluster bootstrap rejected: controller already has peers'
     category: membership
     severity: error
     versions: ">=2.0.3"
@@ -10,14 +10,14 @@ signatures:
       - {error: "refusing to bootstrap a new cluster: node is already connected to"}
       - {msg: "refusing to bootstrap a new cluster: node is already connected to"}
     meaning: >-
-      Somebody ran an init on a node that other controllers are already connected to. A second cluster there would have
-      split the data, so the controller refused.
+      The controller rejected an init command because other controllers are connected to it. Bootstrapping would have
+      created a second cluster with separate data.
     causes:
-      - "The init was run on a node that should join."
-      - "The members of another cluster still dial this address."
+      - The init command was run on a controller that should join instead.
+      - Members of another cluster still dial this address.
     remedy: >-
-      Run `ziti agent cluster add tls:<this node>:<port>` on a member. If it really should be a new cluster, first remove
-      the node from the list of the cluster that dials it.
+      Add this controller by running `ziti agent cluster add tls:<this node>:<port>` on an existing member. To
+      bootstrap a new cluster instead, first remove it from the cluster that dials it.
     references: ["https://github.com/openziti/ziti/issues/4104"]
     samples:
       match:
@@ -27,7 +27,7 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:795","func":"github.com/openziti/ziti/controller/raft.(*Controller).Bootstrap","level":"info","msg":"bootstrapping cluster","time":"2026-11-22T19:45:30.091Z"}'
 
   - id: bootstrap-start
-    title: Node founds a cluster
+    title: Controller is bootstrapping a cluster
     category: membership
     severity: info
     when:
@@ -37,12 +37,15 @@ signatures:
     capture:
       id: [{field: msg, regex: 'server id=(\S+),'}]
     meaning: >-
-      The node starts its own cluster. Only one node of an installation may ever print this; every other one must be
-      added. v1.1 does it at its first start without any command, as soon as `minClusterSize` is met, so with
-      minClusterSize 1 every node founds its own cluster.
+      Only one controller per network should ever log this, and all others must be added. Version 1.1 bootstraps
+      automatically once `minClusterSize` is met, so a value of 1 makes every controller bootstrap its own cluster.
     causes:
-      - "`ziti agent cluster init` (v1.1: at the start), a restore into an empty node, or a migration with `db:`."
-      - 'A node that should join was started with minClusterSize 1 (v1.1) or was initialised: the line is on two nodes.'
+      - >-
+        The trigger was `ziti agent cluster init`, the first startup on 1.1, a restore to an empty controller or a
+        `db:` migration.
+      - >-
+        If two controllers log this, one that should have joined was initialized or started with `minClusterSize` 1 on
+        1.1.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:795","func":"github.com/openziti/ziti/controller/raft.(*Controller).Bootstrap","level":"info","msg":"bootstrapping cluster","time":"2026-11-22T19:45:30.091Z"}'
@@ -53,16 +56,16 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:818","func":"github.com/openziti/ziti/controller/raft.(*Controller).tryBootstrap","level":"info","msg":"raft cluster bootstrap complete","time":"2026-11-22T19:44:54.896Z"}'
 
   - id: bootstrap-complete
-    title: Cluster founded
+    title: Raft cluster bootstrap complete
     category: membership
     severity: info
     when:
       - {msg: raft cluster bootstrap complete}
     effect: founded
     meaning: >-
-      The node is now a cluster with one voter, or, in v1.1 with `bootstrapMembers`, with those members.
+      The controller is now the only voter in a new cluster. In 1.1, the cluster also includes any `bootstrapMembers`.
     causes:
-      - "The init of the first node. On a second node it means a second cluster."
+      - The first controller was initialized. The same message on a second controller means that there are two clusters.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:818","func":"github.com/openziti/ziti/controller/raft.(*Controller).tryBootstrap","level":"info","msg":"raft cluster bootstrap complete","time":"2026-11-22T19:44:54.896Z"}'
@@ -71,7 +74,7 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:812","func":"github.com/openziti/ziti/controller/raft.(*Controller).tryBootstrap","level":"info","msg":"min cluster member count met, bootstrapping cluster","time":"2026-11-22T19:44:54.863Z"}'
 
   - id: bootstrap-timeout
-    title: New cluster did not get a leader within ten seconds
+    title: Cluster bootstrap timed out waiting for a leader
     category: membership
     severity: error
     versions: ">=1.2.0"
@@ -79,14 +82,14 @@ signatures:
       - {error: node did not bootstrap in time}
       - {msg: node did not bootstrap in time}
     meaning: >-
-      The cluster was founded, but the node did not become its leader in time. The init reports an error although the
-      raft data already exists.
+      The controller did not become leader within ten seconds of bootstrapping. The init command failed, but the Raft
+      data has already been created.
     causes:
-      - "`electionTimeout` is set very long."
-      - "The disk is very slow: the election lines come late."
+      - The `electionTimeout` setting is too long.
+      - A slow disk is delaying the election.
     remedy: >-
-      Check `cluster.electionTimeout` and the disk, and restart it. Only a controller that never had data may start from
-      the beginning: move ctrl-ha.db, raft.db and snapshots out of its data directory, start it, and initialise it again.
+      Check `cluster.electionTimeout` and disk latency, then restart the controller. Only if it has never held data,
+      start over: move ctrl-ha.db, raft.db and snapshots out of the data directory, start it and initialize it again.
     samples:
       match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing init.edge: (unable to bootstrap command dispatcher (node did not bootstrap in time))","operation":"init.edge","time":"2026-11-22T19:33:06.328Z"}'
@@ -95,24 +98,28 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:807","func":"github.com/openziti/ziti/controller/raft.(*Controller).Bootstrap","level":"info","msg":"raft cluster bootstrap complete","time":"2026-11-22T19:45:30.191Z"}'
 
   - id: min-cluster-not-met
-    title: Member named for the founding cannot be reached
+    title: Controller cannot reach a bootstrap member
     category: membership
     severity: warning
     versions: "<1.4.0"
     when:
       - {msg: unable to get id for bootstrap member}
     normal: >-
-      While the nodes of a new cluster start one after the other, the later ones cannot be reached yet. The node tries
-      again every six seconds.
+      This is expected while the controllers of a new cluster are still starting. The controller retries every six
+      seconds.
     meaning: >-
-      The node founds a cluster with the members in `raft.bootstrapMembers`, or (1.2 and 1.3, `raft.initialMembers`) has
-      founded it and wants to add them, and one of them does not answer. The `error` gives the reason.
+      A controller listed in `raft.bootstrapMembers`, or `raft.initialMembers` in 1.2 and 1.3, is not responding. The
+      `error` field gives the reason.
     causes:
-      - "connection refused: the other node is not up yet."
-      - "no such host or a timeout: the address in that list is wrong or blocked."
-      - "tls or x509 in the error: the certificates do not fit."
-    remedy: >-
-      Start the other node, or correct its address in that list.
+      - cause: The other controller has not started yet.
+        confirmed-by: [connection refused]
+        stage: connect
+      - cause: The listed address is wrong or blocked.
+        confirmed-by: [no such host, timeout]
+      - cause: The controllers do not accept each other's certificates.
+        confirmed-by: [x509, 'remote error: tls']
+        stage: tls
+    remedy: Start the other controller, or correct its address in the member list.
     samples:
       match:
         - '{"error":"unable to dial tls:127.0.3.3:6262: dial tcp 127.0.3.3:6262: connect: connection refused","file":"github.com/openziti/ziti/controller/raft/raft.go:729","func":"github.com/openziti/ziti/controller/raft.(*Controller).addConfiguredBootstrapMembers","level":"error","msg":"unable to get id for bootstrap member [tls:127.0.3.3:6262]","time":"2026-11-22T19:33:06.328Z"}'
@@ -120,7 +127,7 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:717","func":"github.com/openziti/ziti/controller/raft.(*Controller).addBootstrapServer","level":"info","msg":"adding bootstrap server id=ctrl2, addr=tls:127.0.3.2:6262","time":"2026-11-22T19:54:39.481Z"}'
 
   - id: cluster-id-initialized
-    title: New cluster got its id
+    title: Cluster ID initialized
     category: membership
     severity: info
     versions: ">=1.2.1"
@@ -130,10 +137,10 @@ signatures:
     capture:
       cluster: clusterId
     meaning: >-
-      The founding node made the id `clusterId` that all members share. Two different ids in the logs of one
-      installation mean two clusters.
+      The bootstrapping controller generated the `clusterId` that all members share. Two different IDs in one
+      network's logs indicate two clusters.
     causes:
-      - "The init of the first node. On a second node it means a second cluster."
+      - The first controller was initialized. The same message on a second controller means that there are two clusters.
     samples:
       match:
         - '{"clusterId":"d46ce8b2-9bff-4a83-99b1-c6ae1f538cc8","file":"github.com/openziti/ziti/controller/raft/raft.go:827","func":"github.com/openziti/ziti/controller/raft.(*Controller).Bootstrap","level":"info","msg":"cluster id initialized","time":"2026-11-22T19:45:32.320Z"}'
@@ -141,17 +148,17 @@ signatures:
         - '{"clusterId":"d46ce8b2-9bff-4a83-99b1-c6ae1f538cc8","file":"github.com/openziti/ziti/v2/controller/raft/raft.go:816","func":"github.com/openziti/ziti/v2/controller/raft.(*Controller).backfillClusterId","level":"info","msg":"cluster has no cluster id; backfilling one on leadership acquisition","time":"2026-11-22T19:45:32.320Z"}'
 
   - id: cluster-id-backfill
-    title: Leader gives an old cluster its id
+    title: Leader is backfilling a missing cluster ID
     category: membership
     severity: info
     versions: ">=2.0.3"
     when:
       - {msg: cluster has no cluster id; backfilling one on leadership acquisition}
     meaning: >-
-      The cluster was founded or migrated by a release that gave it no id. The new leader makes one, so that other
-      clusters can be recognised from now on.
+      The version that bootstrapped or migrated this cluster assigned no ID. The leader generates one so that members
+      can detect peers from other clusters.
     causes:
-      - "First leader after an upgrade."
+      - This is the first leader elected since an upgrade.
     references: ["https://github.com/openziti/ziti/issues/4104"]
     samples:
       match:
@@ -160,7 +167,7 @@ signatures:
         - '{"clusterId":"d46ce8b2-9bff-4a83-99b1-c6ae1f538cc8","error":"CLUSTER_NO_LEADER: Cluster has no leader, unable to make model updates.","level":"error","msg":"failed to backfill cluster id","time":"2026-11-22T19:45:32.320Z"}'
 
   - id: cluster-id-kept
-    title: A second cluster id was ignored
+    title: Controller ignored a second cluster ID
     category: membership
     severity: warning
     versions: ">=2.0.3"
@@ -170,15 +177,15 @@ signatures:
     capture:
       cluster: existingClusterId
     normal: >-
-      While a cluster is founded, its first leader may make an id for it at the same moment as the founding does. Every
-      member then keeps the first of the two and says so once.
-    meaning: The raft log has a second id for this cluster. The node keeps the first one; the fields name both.
+      The bootstrap and the first leader can each generate an ID at the same time. Every member then keeps the first
+      and logs this once.
+    meaning: The Raft log contains two cluster IDs, and the controller kept the first. The message shows both.
     causes:
-      - "Right after the founding, on every member with the same two ids: expected."
-      - "Two ids that differ between members: their databases do not come from one cluster."
+      - The cluster was just bootstrapped, in which case every member logs the same two IDs.
+      - The databases come from different clusters, in which case the IDs differ between members.
     remedy: >-
-      Nothing, if every member names the same two ids. If members differ, they come from two clusters; do not join any
-      more of them.
+      Compare the IDs on all members. If they match, no action is needed. If they differ, do not join any more
+      controllers, because there are two clusters.
     samples:
       match:
         - '{"existingClusterId":"12daf68c-ee97-4997-86c4-9581f2176ac7","file":"github.com/openziti/ziti/v2/controller/db/db.go:93","func":"github.com/openziti/ziti/v2/controller/db.InitClusterId.func1","ignoredClusterId":"d3c2e537-13de-45ab-8446-e1b3e046ebbb","level":"warning","msg":"cluster id already set; keeping existing value and ignoring the new one","time":"2026-11-27T00:07:52.398Z"}'
@@ -186,7 +193,7 @@ signatures:
         - '{"clusterId":"d46ce8b2-9bff-4a83-99b1-c6ae1f538cc8","level":"info","msg":"cluster has no cluster id; backfilling one on leadership acquisition","time":"2026-11-22T19:45:32.320Z"}'
 
   - id: bootstrap-server
-    title: "The controller names itself as the first server of its raft cluster"
+    title: Controller is adding itself as the Raft bootstrap server
     category: membership
     severity: info
     when:
@@ -195,7 +202,7 @@ signatures:
     capture:
       id: [{field: msg, regex: 'id=([^,]+),'}]
       address: [{field: msg, regex: 'addr=(\S+)'}]
-    meaning: "A release before 1.4 is about to found a raft cluster. The line has its id and address."
+    meaning: Versions before 1.4 log their ID and address just before bootstrapping a cluster.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:1","level":"info","msg":"adding bootstrap server id=ctrl1, addr=tls:127.0.2.1:6262","time":"2026-11-22T19:32:10.394Z"}'
@@ -203,14 +210,14 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:1","level":"info","msg":"min cluster member count met, bootstrapping cluster","time":"2026-11-22T19:32:10.394Z"}'
 
   - id: raft-blank
-    title: "Raft found no state on this node"
+    title: Controller started with no Raft state
     category: raft
     severity: info
     when:
       - {msg: initial configuration, servers: '[[]]'}
       - {msg: initial configuration, servers: {is: '[]'}}
     effect: blank
-    meaning: "The raft store is empty: this is a new node, or one whose data directory is gone."
+    meaning: The Raft store is empty, so the controller is either new or has lost its data directory.
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/api.go","func":"github.com/hashicorp/raft.NewRaft","index":0,"level":"info","msg":"initial configuration","servers":"[[]]","time":"2026-11-22T19:32:15.525Z"}'
@@ -222,12 +229,12 @@ signatures:
         - '{"level":"info","msg":"updating configuration","servers":"[[]]","time":"2026-11-22T19:32:15.525Z"}'
 
   - id: raft-already-bootstrapped
-    title: "The node has raft state from before"
+    title: Controller started with existing Raft state
     category: raft
     severity: info
     when:
       - {"msg": {"is": "raft already bootstrapped"}}
-    meaning: "At this start the raft store already had a configuration."
+    meaning: The Raft store already contained a cluster configuration.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:1","level":"info","msg":"raft already bootstrapped","time":"2026-11-22T19:32:37.748Z"}'

@@ -2,26 +2,28 @@ version: 1
 
 signatures:
   - id: cert-expired
-    title: Certificate expired or not yet valid
+    title: Certificate has expired or is not yet valid
     category: certificates
     severity: critical
     when:
       - {error: certificate has expired or is not yet valid}
       - {msg: certificate has expired or is not yet valid}
     meaning: >-
-      A certificate was checked outside its validity. The end of the text says how: `is after` means expired, `is before`
-      means not yet valid. Open connections are not cut, so members and routers drop off one by one as they reconnect.
-      Between controllers the side that dials checks the other's server certificate; the affected node can often still
-      dial out.
+      In the error, `is after` means expired and `is before` means not yet valid. Established connections stay up, so
+      controllers and routers drop off one by one as they reconnect. An affected controller can often still dial out.
     causes:
-      - "expired certificate or intermediate - `current time ... is after ...`, and it does not end by itself"
-      - new certificate or a clock that is behind - `is before`; compare the clock of this host with the others
-      - "a router's own certificate - the line comes from the router's connection: `connection handler error for`"
+      - cause: The certificate or an intermediate has expired.
+        if: {not-text: [is before]}
+        confirmed-by: [is after]
+      - cause: The certificate was just issued, or this host's clock is behind.
+        if: {not-text: [is after]}
+        confirmed-by: [is before]
+      - The certificate belongs to a connecting router, if the message starts with `connection handler error for`.
     remedy: >-
-      Find whose certificate it is: the address that was dialled, or the remote of the refused connection. Check
-      certificate and intermediate with `openssl x509 -noout -subject -dates -in <file>` and the clocks with
-      `timedatectl`. Issue a new one with `ziti pki create server` or `ziti pki create client` and `--spiffe-id
-      controller/<id>` for a controller; re-enroll a router. Restart the process, so that it uses the new file.
+      Identify the certificate's owner from the dialed or remote address. Check the certificate and its intermediate
+      with `openssl x509 -noout -subject -dates -in <file>`, and the clocks with `timedatectl`. For a controller,
+      reissue it with `ziti pki create server` or `ziti pki create client` and `--spiffe-id controller/<id>`. For a
+      router, re-enroll. Then restart the process.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -33,27 +35,26 @@ signatures:
         - '{"error":"error dialing peer tls:127.0.3.3:6262: tls: failed to verify certificate: x509: certificate is valid for 192.0.2.10, not 127.0.3.3","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicateTo","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.3.3:6262"},"time":"2026-11-22T19:48:06.972Z"}'
 
   - id: cert-remote-expired
-    title: The other side says that our certificate has expired
+    title: TLS peer rejected this node's certificate as expired
     category: certificates
     severity: critical
     when:
       - {error: "remote error: tls: expired certificate"}
       - {msg: "remote error: tls: expired certificate"}
     meaning: >-
-      The other side of a connection told this process that its certificate is not valid at this time. If this process
-      dialled, that is its client certificate. If the line is about an incoming connection (`handshake failed`, with
-      `remote`), it is the server certificate of that port, and a client that is not written in Go said so. The same
-      message comes if the clock of the other side is wrong.
+      On an outgoing connection, this refers to the client certificate. On an incoming one (`handshake failed` with
+      `remote`), a non-Go client rejected the listener's server certificate. A wrong clock on the peer has the same
+      effect.
     causes:
-      - "this node's client certificate (`identity.cert`) expired - its own dials fail, at several servers"
+      - The client certificate in `identity.cert` has expired, so dials to several servers fail.
       - >-
-        the server certificate of a port (`identity.server_cert`, or the `identity` of a web section) expired - the port
-        is in `_context`, and many clients say so
-      - "the clock of the other side is wrong - only that one says so"
+        The server certificate in `identity.server_cert` or a web listener's `identity` has expired, so many clients
+        fail on the port shown in `_context`.
+      - The peer's clock is wrong, in which case only that peer reports the error.
     remedy: >-
-      Check `openssl x509 -noout -dates -in <file>` for `identity.cert` and `identity.server_cert` on this host and
-      `timedatectl` on both. Issue a new certificate with `ziti pki create client` or `ziti pki create server` (a
-      router: re-enroll it) and restart.
+      Check `identity.cert` and `identity.server_cert` with `openssl x509 -noout -dates -in <file>`, and run
+      `timedatectl` on both hosts. Reissue an expired certificate with `ziti pki create client` or `ziti pki create
+      server`, or re-enroll a router, then restart the process.
     samples:
       match:
         - '{"address":"tls:127.0.2.3:6262","error":"error dialing peer tls:127.0.2.3:6262: remote error: tls: expired certificate","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:39.501Z"}'
@@ -62,7 +63,7 @@ signatures:
         - '{"_context":"tls:127.0.1.3:6262","error":"remote error: tls: bad certificate","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:257","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:39074","time":"2026-11-22T19:38:01.356Z"}'
 
   - id: peer-cert-expired
-    title: "A controller refuses a peer whose certificate has expired"
+    title: Controller rejected a peer's expired certificate
     category: certificates
     severity: critical
     when:
@@ -77,14 +78,15 @@ signatures:
       until: [{field: error, regex: 'is after (\S+?)\)*$'}, {field: msg, regex: 'is after (\S+?)\)*$'}]
       until-start: [{field: error, regex: 'is before (\S+?)\)*$'}, {field: msg, regex: 'is before (\S+?)\)*$'}]
     meaning: >-
-      The controller that dials checks the certificate of the one it dials. From 2.0 on the one that is dialled checks,
-      too, so such a controller stays out. Go has one text for expired and for not yet valid; the words after it say
-      which.
+      Controllers verify a peer's certificate on outgoing connections and, in 2.0 and later, on incoming ones, which
+      keeps the peer out of the cluster. In the error, `is after` means expired and `is before` means not yet valid.
     causes:
-      - 'the certificate was not renewed in time - `openssl x509 -noout -enddate` shows a date in the past'
-      - 'it was renewed on disk, and the process still shows the old one - it started before the renewal'
-      - 'this node''s clock is wrong - the current time in the text differs from the peers'' log times'
-    remedy: 'Renew the peer''s certificate from the same CA and restart that peer; if the times in the text are wrong, set this node''s clock first.'
+      - The certificate was not renewed, in which case `openssl x509 -noout -enddate` shows a past date.
+      - The peer has not restarted since the renewal and still presents the old certificate.
+      - This controller's clock is wrong, in which case the error's current time differs from the peers' timestamps.
+    remedy: >-
+      If the error's current time is wrong, fix this controller's clock. Otherwise, renew the peer's certificate from
+      the same CA and restart the peer.
     samples:
       match:
         - '{"error":"error dialing peer tls:127.0.1.3:6262: tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time 2026-11-22T19:38:01Z is after 2026-11-20T19:37:59Z","file":"github.com/hashicorp/raft@v1.7.1/replication.go","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T19:32:15.525Z"}'
@@ -96,7 +98,7 @@ signatures:
         - '{"level":"error","msg":"connection handler error for [tls:127.0.0.1:36244] (x509: certificate has expired or is not yet valid: current time 2026-11-22T19:38:01Z is after 2026-11-20T19:37:59Z)","time":"2026-11-22T19:32:15.525Z"}'
 
   - id: dialer-cert-early
-    title: "A peer's or router's certificate is not valid yet, and its connection was refused"
+    title: 'Controller rejected a connection: certificate is not yet valid'
     category: certificates
     severity: error
     when:
@@ -105,13 +107,13 @@ signatures:
     capture:
       address: [{field: msg, regex: 'error for \[([^\]]+)\]'}, address]
       until-start: [{field: msg, regex: ' is before ([^\s)]+)'}, {field: error, regex: ' is before ([^\s)]+)'}]
-    meaning: >-
-      The certificate of the router or controller that dialled starts in the future, or this controller's clock is behind.
+    meaning: The connecting router's or controller's certificate has a start date later than this controller's clock.
     causes:
-      - 'this node''s clock is behind - the current time in the text is earlier than the peers'' log times'
-      - 'the host that issued the certificate was ahead'
+      - This controller's clock is behind, in which case the error's current time is earlier than the peers' timestamps.
+      - The clock on the issuing host was ahead.
     remedy: >-
-      Compare `timedatectl` on both hosts; once the clocks agree, wait for the start of the certificate or issue it again.
+      Compare `timedatectl` on both hosts and synchronize the clocks. Then wait for the certificate's start date or
+      reissue it.
     samples:
       match:
         - '{"level":"error","msg":"connection handler error for [tls:127.0.0.1:36244] (x509: certificate has expired or is not yet valid: current time 2026-11-22T20:03:01Z is before 2026-11-23T20:02:59Z)","time":"2026-11-22T20:03:01.000Z"}'
@@ -121,88 +123,121 @@ signatures:
 
 diagnoses:
   - id: certificate-expired
-    title: A controller's certificate has expired
+    title: Controller certificate has expired
+    headline: "{refusal.address.name}'s server certificate has expired"
     kind: fault
     severity: critical
-    summary: "The certificate of the controller at {refusal.address} expired at {refusal.until}; {node} refuses it."
-    cause: >-
-      A peer checks a controller's certificate when it dials it, from 2.0 on also when it is dialled, and refuses an
-      expired one. Open connections go on, so the problem starts with the next restart.
+    summary: >-
+      {node} cannot connect to the controller at {refusal.address}, whose certificate expired at {refusal.until}.
+    cause: Established connections stay up, which can make the cluster look healthy until a controller restarts.
     remedy:
-      - {do: "See until when the certificate in the file is valid.", command: 'sudo openssl x509 -noout -subject -dates -in "${CERT:?the file of identity.server_cert}"', machine: "{refusal.address.name,refusal.address|the controller that is refused}"}
-      - {do: "If it is valid, restart that controller: it still uses the old one.", command: "sudo systemctl restart ziti-controller", machine: "{refusal.address.name,refusal.address|the controller that is refused}", danger: "Not if it has expired: the controller would not start again; one controller at a time; its routers and clients use another member, or wait", takes: stop, member: "{refusal.address.name,refusal.address}"}
-      - {do: "If not, issue it again, as follows."}
-      - {recipe: recipe-controller-certificate, with: {node: "{refusal.address.name,refusal.address|the controller that is refused}", id: "{refusal.address.id}"}}
-      - {do: "See until when the certificates of the others are valid, before they expire too.", command: 'sudo openssl x509 -noout -subject -dates -in "${CERT:?the file of identity.server_cert}"', machine: "every other controller"}
-    prevention: "Check the end dates, and renew early; a running connection gives no warning."
+      - do: Check the dates of the `identity.server_cert` certificate.
+        command: sudo openssl x509 -noout -subject -dates -in "${CERT:?the identity.server_cert path}"
+        machine: '{refusal.address.name,refusal.address|the rejected controller}'
+      - do: If the file holds a valid certificate, restart the controller to load it.
+        command: sudo systemctl restart ziti-controller
+        machine: '{refusal.address.name,refusal.address|the rejected controller}'
+        danger: >-
+          do not restart with an expired certificate, because the controller will not start. Restart one controller at
+          a time. Its routers and clients must fail over or wait.
+        takes: stop
+        member: '{refusal.address.name,refusal.address}'
+      - do: If the certificate has expired, reissue it as follows.
+      - recipe: recipe-controller-certificate
+        with: {node: '{refusal.address.name,refusal.address|the rejected controller}', id: '{refusal.address.id}'}
+      - do: Check whether the other controllers' certificates expire soon.
+        command: sudo openssl x509 -noout -subject -dates -in "${CERT:?the identity.server_cert path}"
+        machine: every other controller
+    prevention: >-
+      Monitor certificate expiration dates and renew early, because established connections hide an expired
+      certificate.
     confirm:
-      - {command: "openssl s_client -alpn ziti-ctrl -connect {refusal.address.host|its host}:{refusal.address.port|its port} </dev/null | openssl x509 -noout -dates", expect: "notAfter is in the past"}
+      - command: openssl s_client -alpn ziti-ctrl -connect {refusal.address.host|the hostname}:{refusal.address.port|the port} </dev/null | openssl x509 -noout -dates
+        expect: a notAfter date in the past
     rivals:
-      - {cause: "The clock of the refusing node is wrong", tell: "compare the 'current time' in the text with the real time"}
+      - cause: The rejecting controller's clock is wrong.
+        tell: compare `current time` in the error with the actual time.
     explains: [quorum-loss, not-initialized]
     hides: [join-unreachable]
     shows: [cert-expired, cert-bad-remote, cert-remote-expired, cluster-peer-not-connected, incoming-conn-error]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     when:
       - {confidence: certain, blame: [refusal.address], steps: [{see: peer-cert-expired, at: node, as: refusal, where: {until: "!", address: "!"}}]}
-      - name: seen by a controller that it dials, and in its own log
+      - name: rejected on an incoming connection, owner known
         confidence: certain
         blame: [owner]
-        summary: "The certificate of {owner} expired at {refusal.until}; {node}, which it dials, refuses it."
+        summary: '{node} rejects connections from {owner}, whose certificate expired at {refusal.until}.'
         steps:
           - {see: peer-cert-expired, at: node, as: refusal, where: {until: "!", address: ""}}
           - {see: [cert-remote-expired, cert-bad-remote], at: owner, not-at: [node], within: {of: refusal, from: -2s, to: 2s}}
-      - {name: seen by a controller that it dials, confidence: certain, summary: "A controller whose certificate expired at {refusal.until} dials {node}, which refuses it.", steps: [{see: peer-cert-expired, at: node, as: refusal, where: {until: "!", address: ""}}]}
+      - {name: rejected on an incoming connection, confidence: certain, summary: '{node} rejects connections from a controller whose certificate expired at {refusal.until}.', steps: [{see: peer-cert-expired, at: node, as: refusal, where: {until: "!", address: ""}}]}
 
   - id: certificate-not-yet-valid
-    title: A controller's certificate is not valid yet
+    title: Controller certificate is not yet valid
+    headline: "{refusal.address.name}'s server certificate is not yet valid"
     kind: fault
     severity: critical
-    summary: "The certificate of the controller at {refusal.address} is valid only from {refusal.until-start}; {node} refuses it."
-    cause: >-
-      The certificate starts in the future, or the clock of the node that issued it or of the one that checks it is wrong.
-      Go's text is the same as for an expired one; only 'is before' shows the difference.
+    summary: >-
+      {node} cannot connect to the controller at {refusal.address}, whose certificate is not valid until
+      {refusal.until-start}.
+    cause: The start date is in the future, or the clock on the issuing or verifying host is wrong.
     remedy:
-      - {do: "See whether the clocks are right.", command: "timedatectl", machine: "{node}, and where the certificate was issued"}
-      - {do: "Let a wrong clock be set by a time server.", command: "sudo timedatectl set-ntp true", machine: "the host whose clock is wrong", danger: "A large jump of the clock can end logins on this host"}
-      - {do: "If the clocks are right, wait until the certificate is valid, or issue it again. This tells the steps.", command: "zlog rules show recipe-controller-certificate"}
+      - do: Check the clocks.
+        command: timedatectl
+        machine: "{node} and the CA's host"
+      - do: If a clock is wrong, enable NTP.
+        command: sudo timedatectl set-ntp true
+        machine: the host with the wrong clock
+        danger: a large clock jump can invalidate API sessions on this host.
+      - do: If the clocks are correct, wait for the start date or reissue the certificate with this procedure.
+        command: zlog rules show recipe-controller-certificate
     confirm:
-      - {command: "openssl s_client -alpn ziti-ctrl -connect {refusal.address.host|its host}:{refusal.address.port|its port} </dev/null | openssl x509 -noout -dates", expect: "notBefore is in the future"}
+      - command: openssl s_client -alpn ziti-ctrl -connect {refusal.address.host|the hostname}:{refusal.address.port|the port} </dev/null | openssl x509 -noout -dates
+        expect: a notBefore date in the future
     rivals:
-      - {cause: "An expired certificate", tell: "the text says 'is after', not 'is before'"}
-      - {cause: "A wrong clock on the node that checks", tell: "its 'current time' differs from its peers' log times"}
+      - cause: The certificate has expired.
+        tell: the error would contain `is after` instead of `is before`.
+      - cause: The verifying controller's clock is wrong.
+        tell: "`current time` in the error differs from the peers' timestamps."
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     explains: [quorum-loss, clock-skew, not-initialized]
     hides: [join-unreachable]
     shows: [cert-expired, cert-bad-remote]
     when:
       - {confidence: certain, blame: [refusal.address], steps: [{see: peer-cert-expired, at: node, as: refusal, where: {until-start: "!", address: "!"}}]}
-      - name: seen by a controller that it dials, and in its own log
+      - name: rejected on an incoming connection, owner known
         confidence: certain
         blame: [owner]
-        summary: "The certificate of {owner} is valid only from {refusal.until-start}; {node}, which it dials, refuses it."
+        summary: '{node} rejects connections from {owner}, whose certificate is not valid until {refusal.until-start}.'
         steps:
           - {see: peer-cert-expired, at: node, as: refusal, where: {until-start: "!", address: ""}}
           - {see: [cert-remote-expired, cert-bad-remote], at: owner, not-at: [node], within: {of: refusal, from: -2s, to: 2s}}
-      - {name: seen by a controller that it dials, confidence: certain, summary: "A controller whose certificate is valid only from {refusal.until-start} dials {node}, which refuses it.", steps: [{see: peer-cert-expired, at: node, as: refusal, where: {until-start: "!", address: ""}}]}
-      - {name: the certificate of a router, confidence: likely, summary: "{node} refuses {refusal.address}, whose certificate is valid only from {refusal.until-start}.", steps: [{see: dialer-cert-early, at: node, as: refusal, times: 2}, {absent: peer-cert-expired, during: refusal}]}
+      - {name: rejected on an incoming connection, confidence: certain, summary: '{node} rejects connections from a controller whose certificate is not valid until {refusal.until-start}.', steps: [{see: peer-cert-expired, at: node, as: refusal, where: {until-start: "!", address: ""}}]}
+      - {name: router certificate, confidence: likely, summary: '{node} rejects connections from {refusal.address}, whose certificate is not valid until {refusal.until-start}.', steps: [{see: dialer-cert-early, at: node, as: refusal, times: 2}, {absent: peer-cert-expired, during: refusal}]}
 
   - id: clock-skew
-    title: The clocks of the controllers differ
+    title: Clock skew between controllers
+    headline: "Clock skew: {node}'s clock differs from its peers' by {skew.offset}"
     program: any
     kind: fault
     severity: warning
-    summary: "The clock of {node} differs by {skew.offset} from its peers' clocks."
+    summary: "{node}'s clock is offset from its peers' by {skew.offset}."
     cause: >-
-      Events that two nodes wrote at the same moment have times that always differ by the same amount. It is not a time
-      zone: those differ by whole quarters of an hour.
+      Simultaneous events show a consistent difference that is not a multiple of 15 minutes, which rules out time
+      zones.
     remedy:
-      - {do: "See whether a time server sets the clock.", command: "timedatectl", machine: "{node}, and its peers"}
-      - {do: "If not, let one set it.", command: "sudo timedatectl set-ntp true", machine: "the host whose clock is wrong", danger: "A large jump of the clock can end logins on this host"}
+      - do: Check whether the clocks are synchronized.
+        command: timedatectl
+        machine: '{node} and its peers'
+      - do: If a clock is not synchronized, enable NTP.
+        command: sudo timedatectl set-ntp true
+        machine: the host with the wrong clock
+        danger: a large clock jump can invalidate API sessions on this host.
     confirm: [{command: "timedatectl", expect: "System clock synchronized: no"}]
     rivals:
-      - {cause: "Another time zone", tell: "the difference would be whole quarters of an hour"}
+      - cause: The hosts use different time zones.
+        tell: the offset would be a multiple of 15 minutes.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     when:
-      - {name: set while the node ran, confidence: likely, summary: "The clock of {node} was changed by {skew.offset} while it ran, at line {skew.line}, or its peers' clocks were changed by as much in the other direction.", steps: [{see: fact:clock-skew, at: node, as: skew, where: {line: "!"}}]}
+      - {name: clock changed while running, confidence: likely, summary: "{node}'s clock jumped by {skew.offset} at line {skew.line}, or its peers' clocks jumped the opposite way.", steps: [{see: fact:clock-skew, at: node, as: skew, where: {line: "!"}}]}
       - {confidence: likely, steps: [{see: fact:clock-skew, at: node, as: skew}]}

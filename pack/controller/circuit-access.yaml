@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: dial-certificate-not-of-session
-    title: The client changed its certificate after its login
+    title: 'Dial failed: client certificate does not match the API session'
     category: circuits
     severity: error
     program: controller
@@ -12,28 +12,29 @@ signatures:
     capture: [sessionId, operation, apiSessionFingerprints, clientFingerprints]
     harmless:
       - {lasts: 1m, same: [sessionId]}
-    meaning: The certificate with which the client connected to the router is not one of those its login was made with.
+    meaning: The client connected to the router with a certificate that is not associated with its API session.
     causes:
-      - cause: the client renewed its certificate after it had logged in
-        check: clientFingerprints differs from apiSessionFingerprints
-      - cause: a login of the new kind with a session certificate (1.4.0 to 1.4.2)
-        check: the controller's release
+      - cause: The client renewed its certificate after authenticating.
+        check: '`clientFingerprints` differs from `apiSessionFingerprints`.'
+      - cause: Controllers 1.4.0 to 1.4.2 reject OIDC API sessions that use a session certificate.
+        check: confirm the controller's version.
+        if: {versions: '>=1.4.0 <1.4.3'}
     steps:
-      - do: Restart the client, so that it logs in with the certificate that it uses.
-        machine: the client's machine
-        danger: Its open connections end.
-      - do: If it comes back with a controller of 1.4.0 to 1.4.2, upgrade the controller to 1.4.3 or later.
-        machine: the controller's machine
+      - do: Restart the client so that it re-authenticates with its current certificate.
+        machine: the client's host
+        danger: restarting drops the client's open connections.
+      - do: If the error recurs on 1.4.0 to 1.4.2, upgrade the controller to 1.4.3 or later.
+        machine: the controller's host
         danger: >-
-          Nobody can log in or open a connection while the controller restarts. Save its data first: ziti agent controller
-          snapshot-db FILE
+          authentication and new connections fail while the controller restarts. Back up first with `ziti agent
+          controller snapshot-db FILE`.
         versions: '>=1.4.0 <1.4.3'
     beside: >-
-      Next line: `responded with error` with `invalid api session`. Known defect: openziti/ziti#2865: connections with
-      session certificates fail to dial; fixed in 1.4.3, which removed the check
+      The controller then logs `responded with error` with `invalid api session`. The session certificate bug is
+      openziti/ziti#2865, fixed in 1.4.3 by removing this check.
 
   - id: dial-session-of-wrong-type
-    title: A client program uses a Dial session to host, or the reverse
+    title: Client used the wrong session type for a dial or bind
     category: circuits
     severity: warning
     program: controller
@@ -42,16 +43,16 @@ signatures:
       - wrong session type # controller/handler_edge_ctrl/common.go
       - incorrect session type # controller/handler_edge_ctrl/errors.go
     capture: [sessionId, operation, error]
-    meaning: A dial came with a session for hosting, or the reverse.
+    meaning: The client dialed with a Bind session or tried to host with a Dial session.
     causes:
-      - cause: a program built on an SDK mixes up its sessions
-        check: find out which application owns the session
+      - cause: An SDK application is mixing up its sessions.
+        check: identify the application that owns the session.
     steps:
-      - do: Find out which application it is, and report it to its author. Nothing in the network has to be changed.
+      - do: Identify the application and report the bug to its developer. No network change is needed.
 
   - id: dial-router-not-allowed
     was: [edge-router-not-allowed]
-    title: The policies forbid this router for the service
+    title: Policies do not allow this edge router for the service
     category: circuits
     severity: error
     program: controller
@@ -60,47 +61,46 @@ signatures:
       - invalid edge router for session # controller/handler_edge_ctrl/errors.go
       - 'edge router %s may not be used for service %s by identity %s: %s' # controller/handler_edge_ctrl/common.go, from 2.1.0-pre2
     capture: [routerId, operation, error]
-    normal: For a moment while policies are being created; a router's tunneler tries again after 2 to 3 minutes.
+    normal: This is expected briefly while policies are being created. A router's tunneler retries after 2 to 3 minutes.
     harmless:
       - {lasts: 5m, same: [error]}
     meaning: >-
-      The policies do not let this identity use this service over this very router. From 2.1.0 the text names the missing
-      policy where no session is involved. `session` in the old text misleads: no session is the cause.
+      The identity is not allowed to use the service through this router. Despite the wording `invalid edge router for
+      session`, the session is not at fault. Versions 2.1.0 and later report the missing policy for sessionless
+      requests.
     causes:
-      - cause: no service edge router policy joins the service and this router
-        check: ziti edge list service service-edge-router-policies SERVICE
-      - cause: no edge router policy joins the identity and this router
-        check: ziti edge list identity edge-router-policies IDENTITY
+      - cause: No service edge router policy assigns this router to the service.
+        check: run `ziti edge list service service-edge-router-policies SERVICE`.
+      - cause: No edge router policy assigns this router to the identity.
+        check: run `ziti edge list identity edge-router-policies IDENTITY`.
       - cause: >-
-          operation begins with `tunnel.`: a router's own tunneler can use no other router than its own, so the service must
-          be allowed on just that router; the policy advisor does not see this
-        check: ziti edge list service edge-routers SERVICE (the router must be listed)
+          A router's tunneler can use only its own router, which is not assigned to the service. The policy advisor
+          does not detect this.
+        check: >-
+          `operation` starts with `tunnel.` and the router is missing from `ziti edge list service edge-routers
+          SERVICE`.
     steps:
       - do: >-
-          See whether the service may use this router: it must be in the list. If `operation` begins with `tunnel.`, no other
-          router will do.
+          Check that this router is assigned to the service. A router's tunneler (`operation` starts with `tunnel.`)
+          cannot use any other router.
         command: ziti edge list service edge-routers {.service}
-      - do: If it is missing, allow it.
+      - do: If the service does not have the router, create a service edge router policy.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles @{.service} --edge-router-roles @{routerId}
-        machine: where you are logged in
-      - do: See whether the client or host may use this router.
+      - do: Check that this router is assigned to the dialing or hosting identity.
         command: ziti edge list identity edge-routers {.identity}
-      - do: If it is missing, allow it.
+      - do: If the identity does not have the router, create an edge router policy.
         command: ziti edge create edge-router-policy {.policy} --identity-roles @{.identity} --edge-router-roles @{routerId}
-        machine: where you are logged in
       - do: >-
-          Or allow all services on all routers, as many networks do. The service policies still decide who may use a
-          service.
+          If you do not restrict services by router, allow all services on all routers. Service policies still control
+          access.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles '#all' --edge-router-roles '#all'
-        machine: where you are logged in
-        danger: Services that were limited to certain routers lose that limit.
+        danger: this removes every existing restriction of a service to specific routers.
     beside: >-
-      Router: `failed to dial fabric` / `tunnel failed` with the same text; for hosting, before 2.1.0, nothing at all.
-      Known defect: openziti/ziti#4193: the text does not name the missing policy, and the router logs nothing; fixed in
-      2.1.0
+      The router logs the same error in `failed to dial fabric` or `tunnel failed`. Before 2.1.0, it logs nothing for
+      hosting and the error omits the missing policy (openziti/ziti#4193).
 
   - id: dial-encryption-key-missing
-    title: One side cannot encrypt, but the service requires it
+    title: 'Dial failed: service requires end-to-end encryption'
     category: circuits
     severity: error
     program: controller
@@ -110,36 +110,42 @@ signatures:
       - encryption required on service, terminator did not send public header # controller/handler_edge_ctrl/common.go
     capture: [routerId, operation, token, error]
     meaning: >-
-      The service requires end-to-end encryption and one side sent no key: `initiator` is the client, `terminator` the
-      host.
+      One end of the circuit sent no public key. In the error, `initiator` is the client and `terminator` is the host.
     causes:
-      - cause: '`terminator`: the terminator was made by hand with binding transport, which cannot encrypt'
-        check: ziti edge list service terminators NAME (column Binding)
-      - cause: '`terminator`: the host registered while the service was still set to unencrypted'
-        check: see whether encryption was enabled after the host's start
-      - cause: '`initiator`: the client learned of the service while it was still set to unencrypted'
-        check: restart the client
+      - cause: The terminator was created manually with the `transport` binding, which cannot encrypt.
+        check: look at the Binding column in `ziti edge list service terminators NAME`.
+        if: {text: [terminator did not send]}
+      - cause: The host bound the service before encryption was enabled.
+        check: encryption was enabled after the host started.
+        if: {text: [terminator did not send]}
+      - cause: The client cached the service before encryption was enabled.
+        check: restarting the client fixes it.
+        if: {text: [initiator did not send]}
     steps:
-      - do: If the text says `terminator`, look at the column Binding.
+      - do: Check the terminator's Binding column.
         command: ziti edge list service terminators {.service}
+        if: {text: [terminator did not send]}
       - do: >-
-          If Binding is not `transport`, restart the side that sent no key: the host for `terminator`, the client for
-          `initiator`.
-        danger: Its open connections end.
-      - do: >-
-          If Binding is `transport`, somebody made this terminator by hand, and it cannot encrypt. Make one that can, to
-          the same address.
+          Restart the end that sent no key: the client for `initiator`, or the host for `terminator` unless its
+          binding is `transport`.
+        danger: restarting drops its open connections.
+      - do: If the binding is `transport`, create a terminator that supports encryption at the same address.
         command: ziti fabric create terminator {.service} {.router} tcp:{.host}:{.port}
-        machine: where you are logged in
-      - do: Test the service. Some attempts still fail, because they use the old terminator.
-      - do: Delete the old terminator by its id. Encryption can stay on.
+        if: {text: [terminator did not send]}
+      - do: Test the service. Dials that use the old terminator will still fail.
+        if: {text: [terminator did not send]}
+      - do: Delete the old terminator, leaving encryption enabled.
         command: ziti fabric delete terminator {.id|the ID of the terminator}
-        machine: where you are logged in
-        danger: A deleted terminator does not come back by itself. Make sure that ID is the one with Binding `transport`.
-    beside: The client gets the same text. With `terminator` a circuit had been made and is removed again.
+        danger: >-
+          confirm that the ID belongs to the `transport` terminator. A deleted terminator is not recreated
+          automatically.
+        if: {text: [terminator did not send]}
+    beside: >-
+      The client receives the same error. When the terminator is at fault, the controller creates the circuit and then
+      removes it.
 
   - id: router-tunneler-not-enabled
-    title: The router may not act as a tunneler
+    title: Tunneling is not enabled for the router
     category: circuits
     severity: error
     program: controller
@@ -147,25 +153,28 @@ signatures:
     texts:
       - tunneling not enabled # controller/handler_edge_ctrl/errors.go
     capture: [routerId, operation, error]
-    meaning: A router's own tunneler wants to dial or host, but the controller does not allow this router to be a tunneler.
+    meaning: >-
+      The router's built-in tunneler tried to dial or host a service, but the controller does not have the router
+      marked as tunneler-enabled.
     causes:
-      - cause: the router was created without --tunneler-enabled while its configuration has a binding `tunnel`
-        check: ziti edge list edge-routers 'name="ROUTER"' -j (isTunnelerEnabled)
+      - cause: The router has a `tunnel` binding but was created without `--tunneler-enabled`.
+        check: look at `isTunnelerEnabled` in `ziti edge list edge-routers 'name="ROUTER"' -j`.
     steps:
-      - do: 'Make sure that it should be one: its configuration has a listener with binding `tunnel`.'
-        machine: the router's machine
-      - do: Allow it.
+      - do: Confirm that the router is meant to have the `tunnel` listener in its configuration.
+        machine: the router's host
+      - do: Enable tunneling for the router.
         command: ziti edge update edge-router {routerId} --tunneler-enabled
-        machine: where you are logged in
-        danger: The router gets its own identity. Policies for `#all` identities then apply to it, too.
-      - do: If it still does not work after some minutes, restart the router.
+        danger: >-
+          this creates an identity for the router, which gains access from every policy that matches `#all`
+          identities.
+      - do: If the error persists after a few minutes, restart the router.
         command: sudo systemctl restart ziti-router
-        machine: the router's machine
-        danger: This cuts the connections that run over the router.
-    beside: The router's log has `failed to dial fabric` or `failed to authenticate` with the same text.
+        machine: the router's host
+        danger: restarting drops all connections through the router.
+    beside: The router logs the same error in `failed to dial fabric` or `failed to authenticate`.
 
   - id: router-ended-as-no-tunneler
-    title: The router ended, since it may not be a tunneler
+    title: Router exited because tunneler mode is not enabled
     category: circuits
     severity: critical
     program: router
@@ -174,56 +183,59 @@ signatures:
       - xgress_edge_tunnel unable to authenticate to controller. ensure tunneler mode is enabled for this router or disable tunnel listener. exiting # router/xgress_edge_tunnel/servicepoll.go
     capture: [error]
     meaning: >-
-      The router's configuration has a listener with binding `tunnel`, but the controller does not allow this router to be a
-      tunneler. The router ends on purpose, and does so at every start.
+      The router has a `tunnel` listener, but the controller does not have it marked as tunneler-enabled. It will exit
+      at every startup until the two agree.
     causes:
-      - cause: the router was created without --tunneler-enabled
-        check: ziti edge list edge-routers 'name="ROUTER"' -j (isTunnelerEnabled)
-      - cause: its configuration was taken from a router that is a tunneler
-        check: the entry `tunnel` under `listeners` in its configuration
+      - cause: The router was created without `--tunneler-enabled`.
+        check: look at `isTunnelerEnabled` in `ziti edge list edge-routers 'name="ROUTER"' -j`.
+      - cause: The configuration was copied from a tunneler-enabled router.
+        check: look for a `tunnel` binding under `listeners`.
     steps:
-      - do: If it should be a tunneler, allow it. The service manager then starts it again.
-        command: ziti edge update edge-router {.router|the name of the router} --tunneler-enabled
-        machine: where you are logged in
-        danger: The router gets its own identity. Policies for `#all` identities then apply to it, too.
-      - do: If not, take the entry with binding `tunnel` out of the listeners in its configuration, and start it.
+      - do: If the router should be a tunneler, enable tunneling. systemd then restarts it automatically.
+        command: ziti edge update edge-router {.router|the router name} --tunneler-enabled
+        danger: >-
+          this creates an identity for the router, which gains access from every policy that matches `#all`
+          identities.
+      - do: If it should not be a tunneler, remove the `tunnel` listener from its configuration and start it.
         command: sudo systemctl start ziti-router
-        machine: the router's machine
+        machine: the router's host
 
   - id: router-tunneler-switched-off
-    title: A router's own tunneler was disabled
+    title: Router's tunneler identity was deleted or disabled
     category: circuits
     severity: error
     program: router
     attempt: run a router's tunneler
     texts:
       - {text: 'identity deleted or disabled %s, eventType: %s', level: info} # router/xgress_edge_tunnel/tunneler.go, from 1.4.0
-    normal: If the router should no longer be a tunneler.
+    normal: This is expected if you deliberately turned off tunneling for the router.
     meaning: >-
-      The identity of this router's own tunneler was deleted or disabled. The tunneler stops intercepting and hosting at once;
-      the router works on for its other clients. The id in the line is the router's.
+      The built-in tunneler immediately stops intercepting and hosting, but the router keeps serving other clients.
+      The logged ID is the router's.
     causes:
-      - cause: '`identity.deleted`: the router may no longer be a tunneler, or it was deleted'
-        check: ziti edge list edge-routers 'id="ROUTERID"' -j (isTunnelerEnabled)
-      - cause: 'another event type: the identity was disabled'
-        check: ziti edge list identities 'id="ROUTERID"' -j (disabled)
+      - cause: Tunneling was turned off for the router, or the router was deleted.
+        check: look at `isTunnelerEnabled` in `ziti edge list edge-routers 'id="ROUTERID"' -j`.
+        if: {text: [identity.deleted]}
+      - cause: The router's identity was disabled.
+        check: look at `disabled` in `ziti edge list identities 'id="ROUTERID"' -j`.
+        if: {not-text: [identity.deleted]}
     steps:
-      - do: Ask whether somebody did it on purpose.
-      - do: If not, and the identity is gone, allow the tunneler again.
-        command: ziti edge update edge-router {.routerid} --tunneler-enabled
-        machine: where you are logged in
-        danger: The new identity has no role attributes, and policies that named the old one directly do not know it.
-      - do: If the identity is only disabled, enable it through the management API (identities/ROUTERID/enable).
-      - do: If it still does not work after some minutes, restart the router.
+      - do: Confirm whether the change was intentional.
+      - do: >-
+          If the identity was deleted by mistake, re-enable tunneling. The new identity needs its role attributes and
+          direct policy references restored.
+        command: ziti edge update edge-router {.routerid|the router ID} --tunneler-enabled
+      - do: If the identity is disabled, enable it with the management API's `identities/ROUTERID/enable` endpoint.
+      - do: If the tunneler does not recover within a few minutes, restart the router.
         command: sudo systemctl restart ziti-router
-        machine: the router's machine
-        danger: This cuts the connections that run over the router.
+        machine: the router's host
+        danger: restarting drops all connections through the router.
     beside: >-
-      `identity updated` with the same id: it is on again. The controller refuses what the tunneler still asks for with
-      `tunneling not enabled`.
+      The router logs `identity updated` with the same ID on recovery. Until then, the controller rejects the
+      tunneler's requests with `tunneling not enabled`.
 
   - id: dial-v2-refused-by-controller
-    title: The client may no longer use the service
+    title: Controller denied a connect-v2 dial
     category: circuits
     severity: error
     program: controller
@@ -234,30 +246,29 @@ signatures:
       - create circuit v3 request identity does not match api session identity # controller/handler_edge_ctrl/create_circuit_v3.go, from 2.0.3
       - identity does not have dial access to service # controller/handler_edge_ctrl/create_circuit_v3.go, from 2.0.0-pre8
     capture: [routerId, requestedIdentityId, apiSessionIdentityId, identityId, serviceId, operation, error]
-    normal: For seconds after a policy change.
+    normal: This is expected for a few seconds after a policy change.
     harmless:
       - {lasts: 2m, same: [identityId, serviceId]}
     meaning: >-
-      The router had allowed a dial of the new kind (connect-v2) by itself, and the controller's check of the login or of
-      the Dial policy refuses it.
+      The router authorized the dial locally, but the controller rejected the API session or found no Dial policy.
     causes:
-      - cause: the policy was taken away a moment ago and the router has not heard of it
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: the client's token expired or was revoked
-        check: '`error` says which'
+      - cause: Dial access was just removed, and the router has not received the update.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        confirmed-by: [does not have dial access]
+      - cause: The client's API session token expired or was revoked.
+        check: read the `error` field.
     steps:
-      - do: 'See whether the client may use the service: Dial must be Y.'
+      - do: Check that the policy advisor shows Dial as Y for the client.
         command: ziti edge policy-advisor identities {identityId} {serviceId} -q
-      - do: If it is N and that was a mistake, give it the policy again.
+      - do: If access was removed by mistake, recreate the Dial policy.
         command: ziti edge create service-policy {.policy} Dial --service-roles @{serviceId} --identity-roles @{identityId}
-        machine: where you are logged in
-      - do: 'If it is Y, the login has ended: restart the client, so that it logs in again.'
-        machine: the client's machine
-        danger: Its open connections end.
-    beside: Followed by `responded with error` with `invalid service` or `invalid api session`.
+      - do: If Dial is Y, restart the client to get a new API session.
+        machine: the client's host
+        danger: restarting drops the client's open connections.
+    beside: The controller then logs `responded with error` with `invalid service` or `invalid api session`.
 
   - id: controller-cannot-check-access
-    title: The controller could not read its database
+    title: Controller could not read its database to verify access
     category: circuits
     severity: error
     program: controller
@@ -267,16 +278,17 @@ signatures:
       - unable to verify edge router access to bind service # controller/handler_edge_ctrl/common.go, from 1.1.8
       - unable to verify dial access to service # controller/handler_edge_ctrl/create_circuit_v3.go, from 2.0.0-pre8
     capture: [routerId, identityId, serviceId, operation, error]
-    normal: During the controller's shutdown.
+    normal: This is expected while the controller shuts down.
     harmless:
       - {stop: 30s}
       - {lasts: 1m}
-    meaning: The controller could not read its database to check a policy; the dial or bind is refused.
+    meaning: >-
+      The policy lookup failed, so the controller rejected the dial or bind. The policies themselves are not at fault.
     causes:
-      - cause: 'the controller''s database is closed: the controller is stopping, or is just replacing its data with a snapshot'
-        check: '`error`; the controller''s other lines at the same second'
+      - cause: The database is closed for a shutdown or snapshot restore.
+        check: read `error` and the controller's other messages from the same second.
     steps:
-      - do: See whether the controller is stopping, or has just got other data. The policies are not the cause.
+      - do: Check whether the controller is stopping or has just restored a snapshot.
         command: systemctl status ziti-controller
-        machine: the controller's machine
-      - do: Let the client try again once the controller runs.
+        machine: the controller's host
+      - do: Retry from the client once the controller is running.

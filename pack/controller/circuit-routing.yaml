@@ -3,7 +3,7 @@ version: 1
 signatures:
   - id: circuit-attempt-failed
     was: [circuit-failed]
-    title: One attempt to reach the host failed
+    title: Circuit route attempt failed
     category: circuits
     severity: warning
     program: controller
@@ -13,32 +13,29 @@ signatures:
       - {text: 'received failed route status from [r/%s] for attempt [#%s] of [s/%s] (%s)', weak: true} # controller/network/routesender.go
       - {text: 'error creating route for [s/%s] on [r/%s] (%s)', weak: true} # controller/network/routesender.go
     capture: [circuitId, serviceId, serviceName, sessionId, apiSessionId, attemptNumber, error]
-    normal: If no `circuit creation failed after` with the same circuitId follows, the next attempt worked.
+    normal: The retry succeeded if no `circuit creation failed after` message follows for the same `circuitId`.
     harmless:
       - {without: [circuit-retries-exceeded], within: 2m, same: [circuitId]}
       - {lasts: 5m}
     meaning: >-
-      One attempt to build a connection failed at the router named in [r/…]; the text in the innermost brackets is that
-      router's reason. The controller tries twice by default (network.createCircuitRetries), the second time perhaps with
-      another host.
+      The router in `[r/…]` could not set up its part of the circuit, for the reason in the innermost parentheses. The
+      controller makes two attempts by default (`network.createCircuitRetries`) and may choose another terminator.
     causes:
-      - cause: the application behind the service refused or did not answer
-        check: 'the innermost text: `connection refused`, `rejected by application`, `i/o timeout`'
-      - cause: the host has just gone, its terminator was still there
-        check: 'innermost text: `host for terminator address … not found`'
+      - cause: The application behind the service rejected the connection or timed out.
+        confirmed-by: [connection refused, rejected by application, i/o timeout]
+      - cause: The hosting application disconnected and left a stale terminator.
+        confirmed-by: [host for terminator address … not found]
     steps:
-      - do: >-
-          See whether the next attempt worked: then no `circuit creation failed after` with this circuitId follows, and
-          you need to do nothing.
+      - do: Search for `circuit creation failed after` with this circuit ID. If it is absent, the retry succeeded.
         command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep {circuitId}
-        machine: the controller's machine
-      - do: If it failed as well, act on the text in the innermost brackets, at the router named in [r/…].
+        machine: the controller's host
+      - do: If the retry also failed, resolve the innermost error on the router in `[r/…]`.
     beside: >-
-      The hosting router's log has `failure while handling route update` with the same circuitId. attemptNumber: 1.x counts 1,
-      2 (and 3 in the closing line); from 2.0 it is 1, 1 and 2. [s/…] is the circuit id, not a session.
+      The terminating router logs `failure while handling route update` for the same circuit, whose ID appears in
+      `[s/…]`. In 1.x, `attemptNumber` runs 1, 2 and then 3 in the final message. In 2.0 and later, it runs 1, 1, 2.
 
   - id: routers-did-not-answer-in-time
-    title: A router did not answer in time
+    title: Controller timed out creating routes for a circuit
     category: circuits
     severity: error
     program: controller
@@ -46,44 +43,43 @@ signatures:
     texts:
       - timeout creating routes for [s/%s] # controller/network/routesender.go
     capture: [circuitId, serviceId, serviceName, sessionId, attemptNumber, error]
-    normal: Once, while a router goes down.
+    normal: A single timeout is expected when a router goes down.
     harmless:
       - {lasts: 2m}
-    meaning: >-
-      One of the routers on the path did not report within network.routeTimeoutSeconds (10 by default) that its part of
-      the connection is ready.
+    meaning: A router on the path did not confirm its route within `network.routeTimeoutSeconds` (10 by default).
     causes:
       - cause: >-
-          a terminator made by hand (binding edge_transport or transport): the router waits for the server as long as its
-          operating system does, and the server drops packets silently
-        check: 'hosting router: `failure while handling route update` with this circuitId, a minute or two later'
-      - cause: the hosting router is overloaded
-        check: 'hosting router: `error queuing route processing to pool`'
-      - cause: the control channel to a router is overloaded or dead
-        check: 'controller: `failure sending route message`, `heartbeat not received in time` with a routerId of the path'
+          The server behind a manually created `edge_transport` or `transport` terminator drops packets, so the router
+          waits for the OS connect timeout.
+        check: the terminating router logs `failure while handling route update` for this circuit a minute or two later.
+      - cause: The terminating router is overloaded.
+        check: it logs `error queuing route processing to pool`.
+      - cause: A router's control channel is congested or down.
+        check: >-
+          the controller logs `failure sending route message` or `heartbeat not received in time` for a router on the
+          path.
     steps:
-      - do: First look at the router in front of the host. It may write only a minute or two later why it failed.
+      - do: Search the terminating router's log for the circuit. The error may appear a minute or two later.
         command: journalctl -u ziti-router -o cat --since '1 hour ago' | grep {circuitId}
-        machine: the hosting router's machine
-      - do: See whether the server behind it answers.
+        machine: the terminating router's host
+      - do: Test the connection to the service's server.
         command: nc -vz {.host} {.port}
-        machine: the hosting router's machine
-      - do: >-
-          See whether the routers on the way are overloaded or cut off: look for `heartbeat not received in time` in the
-          controller's log.
+        machine: the terminating router's host
+      - do: Search the controller's log for missed heartbeats from routers on the path.
         command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep 'heartbeat not received'
-        machine: the controller's machine
+        machine: the controller's host
       - do: >-
-          If somebody made the terminator by hand (binding edge_transport or transport), set `connectTimeout: 5s` under
-          `options` of that binding in `dialers:`. Then the reason comes in time.
-        machine: the hosting router's machine
-        danger: The router must be restarted for it, which cuts the connections that run over it.
+          If the terminator uses `edge_transport` or `transport`, set `connectTimeout: 5s` in that binding's `options`
+          under `dialers:` so that the router reports errors in time.
+        machine: the terminating router's host
+        danger: this requires a router restart, which drops all connections through it.
     beside: >-
-      At debug the controller writes `received successful route status from [r/…]` for each router that did answer. A late
-      answer shows as `not routing circuit (and not smart re-route)`. Circuit event: ROUTER_RESPONSE_TIMEOUT.
+      At debug level, the controller logs `received successful route status from [r/…]` for each router that
+      responded. A late response appears as `not routing circuit (and not smart re-route)`. The circuit event's cause
+      is `ROUTER_RESPONSE_TIMEOUT`.
 
   - id: terminator-misconfigured
-    title: The terminator is set up wrongly
+    title: Terminator has an invalid binding or address
     category: circuits
     severity: error
     program: controller
@@ -92,40 +88,38 @@ signatures:
       - unhandled error code # controller/network/routesender.go
     capture: [circuitId, serviceId, sessionId, attemptNumber, errorCode]
     meaning: >-
-      The hosting router cannot use the terminator at all: it does not know the binding, or the address is no address.
-      Dials fail until somebody corrects it. errorCode is 2; in text logs it may show as a memory address.
+      The terminating router cannot use the terminator, so dials fail until it is corrected. The `errorCode` is 2,
+      although text logs may print it as a memory address.
     causes:
-      - cause: a terminator that was made by hand has a mistyped binding, or an address without `tcp:`
-        check: ziti fabric list terminators 'service.name="NAME"' (columns Binding, Address)
-      - cause: the router's configuration has no `edge:` section, or wrong options under `dialers:`
-        check: the next line says `unable to create dialer`
+      - cause: A manually created terminator has a misspelled binding or an address without `tcp:`.
+        check: review the Binding and Address columns in `ziti fabric list terminators 'service.name="NAME"'`.
+      - cause: The router's configuration has no `edge:` section or has invalid `dialers:` options.
+        check: the next message contains `unable to create dialer`.
     steps:
-      - do: 'Read the next line of this log: it names the router and the reason.'
+      - do: Read the next log message, which identifies the router and the reason.
       - do: >-
-          If it names an `xgress factory` or an `invalid address`, look for the wrong terminator (columns Binding and
-          Address).
+          If it mentions an `xgress factory` or `invalid address`, find the terminator with the wrong binding or
+          address.
         command: ziti fabric list terminators 'service.id="{serviceId}"'
-      - do: Make a right one first.
+      - do: Create a correct replacement terminator.
         command: ziti fabric create terminator {.service} {.router} tcp:{.host}:{.port}
-        machine: where you are logged in
-      - do: Then delete the wrong one by its own id.
+      - do: Delete the faulty terminator by its ID.
         command: ziti fabric delete terminator {.id|the ID of the terminator}
-        machine: where you are logged in
         danger: >-
-          A deleted terminator does not come back by itself. Do not touch those with binding `edge` and `tunnel`: hosts
-          and routers manage them.
+          deleting a terminator is permanent. Do not delete `edge` or `tunnel` terminators, which hosting applications
+          and routers manage.
       - do: >-
-          If it says `unable to create dialer`, correct that router's configuration instead: `edge:` must be there, and the
-          options under `dialers:` must be right. Then restart the router.
+          If the next message reports `unable to create dialer`, fix the router's `edge:` section and `dialers:`
+          options instead, then restart it.
         command: sudo systemctl restart ziti-router
-        machine: that router's machine
-        danger: This cuts the connections that run over the router.
+        machine: that router's host
+        danger: restarting drops all connections through the router.
     beside: >-
-      The next line names router and reason: `xgress factory […] not found` or `cannot dial on invalid address`. The circuit
-      event says only ROUTER_ERR_GENERIC.
+      The next message contains `xgress factory […] not found` or `cannot dial on invalid address`. The circuit event
+      reports only `ROUTER_ERR_GENERIC`.
 
   - id: late-answer-of-a-router
-    title: A router's answer came too late to count
+    title: Controller received a late route response from a router
     category: circuits
     severity: info
     program: controller
@@ -136,22 +130,24 @@ signatures:
       - 'received successful route status from [r/%s] for alien attempt [#%s (not #%s)] of [s/%s]' # controller/network/routesender.go
       - 'received failed route status from [r/%s] for alien attempt [#%s (not #%s)] of [s/%s]' # controller/network/routesender.go
     capture: [circuitId, routerId]
-    normal: '`did not find route sender` alone: always. The others: they only follow a dial that had failed already.'
+    normal: >-
+      The message `did not find route sender` alone is always harmless. The others are side effects of an earlier dial
+      failure.
     meaning: >-
-      A router's answer about a connection came when the controller no longer waited for it. `did not find route sender`
-      alone comes whenever a live connection is moved to another path: nothing is wrong. With `not routing circuit` after
-      it, the dial had failed before, and the unfinished parts are removed.
+      The controller was no longer waiting for this response. On its own, `did not find route sender` means that a
+      live circuit was rerouted. If `not routing circuit` follows, the dial had already failed and its partial routes
+      are being removed.
     causes:
-      - cause: another router on the path had already refused
-        check: 'just before, with the same circuitId: `route attempt for circuit failed` with a reason'
-      - cause: the router was slower than the controller waits
-        check: 'some seconds before: `timeout creating routes` with the same circuit id'
+      - cause: Another router on the path had already rejected the route.
+        check: '`route attempt for circuit failed` appears just before with the same `circuitId`.'
+      - cause: The router responded after the route timeout.
+        check: '`timeout creating routes` appears seconds earlier for the same circuit.'
     steps:
-      - do: These lines need nothing. If a dial had failed before, act on that one.
-    beside: '`rerouting circuit` or `rerouted circuit` with the same circuit id means a moved connection.'
+      - do: Investigate the earlier dial failure, if there is one. These messages need no action.
+    beside: A `rerouting circuit` or `rerouted circuit` message with the same circuit ID confirms a reroute.
 
   - id: route-message-not-sent
-    title: A router was not told about a connection
+    title: Controller failed to send a route message to a router
     category: circuits
     severity: error
     program: controller
@@ -160,31 +156,31 @@ signatures:
       - failure sending route message # controller/network/routesender.go
       - error sending route message # controller/network/network.go
     capture: [routerId, circuitId, sessionId, serviceId, attemptNumber, timeout, error]
-    normal: Once, at the moment a router goes away.
+    normal: A single failure is expected when a router disconnects.
     harmless:
       - {lasts: 2m}
     meaning: >-
-      The controller could not send a router its part of a connection within some seconds. `error sending route message`
-      also comes when the router got it but did not answer in time.
+      The route could not be sent within a few seconds. `error sending route message` can also mean that the router
+      received it but did not respond in time.
     causes:
-      - cause: the control channel to the router just broke
-        check: 'controller: `disconnected` with the routerId'
-      - cause: the control channel is overloaded (slow network, overloaded router)
-        check: '`heartbeat not received in time`, `unable to check queue time`'
+      - cause: The router's control channel just closed.
+        check: the controller logs `disconnected` for this `routerId`.
+      - cause: A slow network or an overloaded router is congesting the control channel.
+        check: look for `heartbeat not received in time` or `unable to check queue time`.
     steps:
-      - do: See whether the router is online.
+      - do: Check whether the router is online.
         command: ziti fabric list routers 'id="{routerId}"'
       - do: >-
-          If it is offline, or this goes on, repair the connection between router and controller. Test it from the router;
-          the address is under `ctrl:` in its configuration.
-        command: nc -vz {.controller|the host of the controller} {.port}
-        machine: the router's machine
+          If the router is offline or the error persists, test its connection to the controller address under `ctrl:`
+          in its configuration.
+        command: nc -vz {.controller|the controller's hostname} {.port}
+        machine: the router's host
     beside: >-
-      Ends in `timeout creating routes` for the dial. The text is the same for a connection that is moved to another path
-      (`rerouting circuit` before it).
+      The dial then fails with `timeout creating routes`. The same message after `rerouting circuit` refers to a
+      reroute instead.
 
   - id: circuit-response-not-delivered
-    title: The controller's answer did not reach a router
+    title: Controller could not send a circuit response to a router
     category: circuits
     severity: warning
     program: controller
@@ -198,16 +194,14 @@ signatures:
       - unable to respond with failure to create circuit request for service # controller/handler_ctrl/circuit_request.go
       - failed to send error response # controller/handler_edge_ctrl/common.go
     capture: [token, routerId, serviceId, service, sendError, error]
-    normal: Once, next to `disconnected`.
+    normal: A single failure next to a `disconnected` message is expected.
     harmless:
       - {lasts: 2m, same: [routerId]}
-    meaning: >-
-      The controller had finished a dial, with or without success, and could not tell the router because their connection
-      had broken. The client runs into its timeout.
+    meaning: The control channel closed before the result of a dial could be delivered, so the client times out.
     causes:
-      - cause: the control channel closed in that moment
-        check: 'controller: `disconnected` with the routerId'
+      - cause: The router disconnected while the dial was in progress.
+        check: the controller logs `disconnected` for this `routerId`.
     steps:
-      - do: 'Find out why the router lost the controller at that moment: look for `disconnected` with the same routerId.'
+      - do: Find the router's `disconnected` message to learn why its control channel closed.
         command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep disconnected
-        machine: the controller's machine
+        machine: the controller's host

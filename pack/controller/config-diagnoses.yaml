@@ -2,18 +2,25 @@ version: 1
 
 diagnoses:
   - id: config-malformed
-    title: The configuration file cannot be parsed
+    title: Controller configuration file is invalid
+    headline: '{node} cannot start: its configuration file is invalid'
+    resolved-headline: '{node} failed to start with an invalid configuration file'
     kind: fault
     severity: critical
-    summary: "{node} did not start: its configuration is not valid: {bad.error}"
-    cause: "The file is not valid YAML, or a value has the wrong kind."
+    summary: '{node} could not load its configuration and did not start ({bad.error}).'
+    cause: The file has a YAML syntax error or an invalid value.
     remedy:
-      - {do: "Correct the file at the place that the message names. Tabs and missing colons are the usual cause.", machine: "{node}", danger: "Leave db and dataDir as they were: with other values it starts without its data"}
-      - {recipe: recipe-start, with: {node: "{node}"}}
+      - do: Fix the setting or line reported in the error. Tabs and missing colons are common causes.
+        machine: '{node}'
+        danger: do not change `db` or `dataDir`, or the controller will start without its data.
+      - recipe: recipe-start
+        with: {node: '{node}'}
     confirm:
-      - {command: "sudo python3 -c 'import sys,yaml; yaml.safe_load(open(sys.argv[1]))' \"${CONFIG:?its configuration file}\"", expect: "the same complaint"}
+      - command: sudo python3 -c 'import sys,yaml; yaml.safe_load(open(sys.argv[1]))' "${CONFIG:?the configuration file}"
+        expect: the same parse error
     rivals:
-      - {cause: "A section with another release's name", tell: "the file would parse, and the section be missing"}
+      - cause: A section uses a name from a different version.
+        tell: the file would parse, and the error would report a missing section.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     hides: [controller-panic, restart-loop, killed-without-trace]
     shows: [start-failed-config, go-panic, panic-config, panic-at-start, panic-logged, raft-start-failed, controller-did-not-start, raft-timing-invalid, edge-address-not-found, peer-conn-refused]
@@ -22,28 +29,43 @@ diagnoses:
     when:
       - {confidence: certain, steps: [{see: config-yaml-invalid, at: node, as: bad}]}
       - {confidence: likely, steps: [{see: config-value-wrong, at: node, as: bad}]}
-      - {name: raft refuses the timing, confidence: certain, steps: [{see: raft-timing-invalid, at: node, as: bad}]}
-      - {name: settings that do not fit together, confidence: certain, steps: [{see: [edge-address-not-found, advertise-unparsable, xweb-binding-unknown], at: node, as: bad}]}
-      - {name: a panic while the configuration is loaded, confidence: possible, steps: [{see: panic-config, at: node, as: bad, where: {error: "!~x509: "}}, {absent: [spiffe-bad-path, no-spiffe-self, spiffe-subject-mismatch, spiffe-multiple-uris, trust-domain-panic, identity-load-failed, identity-file-unreadable, no-db-section, no-datadir, no-advertise-config, config-nil-text, config-section-missing, config-file-unreadable, db-open-failed], at: node}]}
-      - {name: a setting that the start gives up for, confidence: possible, steps: [{see: start-failed-config, at: node, as: bad, where: {error: "!~x509: "}}, {absent: [spiffe-bad-path, no-spiffe-self, spiffe-subject-mismatch, spiffe-multiple-uris, trust-domain-panic, identity-load-failed, identity-file-unreadable, no-db-section, no-datadir, no-advertise-config, config-nil-text, config-section-missing, config-file-unreadable, db-open-failed, config-yaml-invalid, config-value-wrong, peer-cert-wrong-name], at: node}]}
+      - {name: invalid Raft timeouts, confidence: certain, steps: [{see: raft-timing-invalid, at: node, as: bad}]}
+      - {name: conflicting settings, confidence: certain, steps: [{see: [edge-address-not-found, advertise-unparsable, xweb-binding-unknown], at: node, as: bad}]}
+      - {name: panic while loading the configuration, confidence: possible, steps: [{see: panic-config, at: node, as: bad, where: {error: "!~x509: "}}, {absent: [spiffe-bad-path, no-spiffe-self, spiffe-subject-mismatch, spiffe-multiple-uris, trust-domain-panic, identity-load-failed, identity-file-unreadable, no-db-section, no-datadir, no-advertise-config, config-nil-text, config-section-missing, config-file-unreadable, db-open-failed], at: node}]}
+      - {name: setting rejected at startup, confidence: possible, steps: [{see: start-failed-config, at: node, as: bad, where: {error: "!~x509: "}}, {absent: [spiffe-bad-path, no-spiffe-self, spiffe-subject-mismatch, spiffe-multiple-uris, trust-domain-panic, identity-load-failed, identity-file-unreadable, no-db-section, no-datadir, no-advertise-config, config-nil-text, config-section-missing, config-file-unreadable, db-open-failed, config-yaml-invalid, config-value-wrong, peer-cert-wrong-name], at: node}]}
 
   - id: config-wrong-section
-    title: A required section of the configuration is missing or has the name of another release
+    title: Controller configuration is missing a required section
     kind: fault
     severity: critical
-    summary: "{node} did not start: its configuration has no section for its database or cluster."
+    summary: '{node} did not start because it found no database or cluster settings.'
     cause: >-
-      The section was called raft up to 1.3 and cluster later; db is for a controller that stands alone. A release ignores
-      a name that it does not know, and then nothing is left.
+      Clustered controllers need `raft` in 1.3 and earlier or `cluster` in 1.4 and later, and standalone controllers
+      need `db`. Unrecognized section names are ignored.
     remedy:
-      - {do: "See which sections the configuration has.", command: "sudo grep -nE '^(db|raft|cluster):' \"${CONFIG:?its configuration file}\"", machine: "{node}"}
-      - {do: "Add the section that this release knows: raft, with the dataDir that it had.", versions: "<1.4", machine: "{node}", danger: "With another dataDir it starts without its data; a controller that stands alone needs db instead, with the file that it had"}
-      - {do: "Add the section that this release knows: cluster, with the dataDir that it had.", versions: ">=1.4", machine: "{node}", danger: "With another dataDir it starts without its data; a controller that stands alone needs db instead, with the file that it had"}
-      - {recipe: recipe-start, with: {node: "{node}"}}
+      - do: Check which of these sections the configuration has.
+        command: sudo grep -nE '^(db|raft|cluster):' "${CONFIG:?the configuration file}"
+        machine: '{node}'
+      - do: >-
+          Add a `raft` section with the original `dataDir`. For a standalone controller, add `db` with the original
+          database file instead.
+        versions: <1.4
+        machine: '{node}'
+        danger: do not use a different path, or the controller will start without its data.
+      - do: >-
+          Add a `cluster` section with the original `dataDir`. For a standalone controller, add `db` with the original
+          database file instead.
+        versions: '>=1.4'
+        machine: '{node}'
+        danger: do not use a different path, or the controller will start without its data.
+      - recipe: recipe-start
+        with: {node: '{node}'}
     confirm:
-      - {command: "sudo grep -nE '^(db|raft|cluster):' \"${CONFIG:?its configuration file}\"", expect: "none, or one that this release does not know"}
+      - command: sudo grep -nE '^(db|raft|cluster):' "${CONFIG:?the configuration file}"
+        expect: no section, or one that this version does not recognize
     rivals:
-      - {cause: "A file that does not parse", tell: "the message would begin with yaml:"}
+      - cause: The file is not valid YAML.
+        tell: the error would start with `yaml:`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     hides: [controller-panic, restart-loop, config-malformed]
     shows: [no-db-section, no-datadir, config-section-missing, start-failed-config, panic-config, panic-at-start, peer-conn-refused]
@@ -51,22 +73,34 @@ diagnoses:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: [no-db-section, no-datadir], at: node}]}
-      - {name: another section, confidence: certain, summary: "{node} did not start: {lacks.error}", steps: [{see: config-section-missing, at: node, as: lacks}]}
+      - {name: different section missing, confidence: certain, summary: '{node} did not start because its configuration is incomplete ({lacks.error}).', steps: [{see: config-section-missing, at: node, as: lacks}]}
 
   - id: config-missing-advertise-address
-    title: No advertise address is configured
+    title: Controller has no advertise address configured
+    headline: '{node} cannot start: ctrl.options.advertiseAddress is missing'
+    resolved-headline: '{node} failed to start without ctrl.options.advertiseAddress'
     kind: fault
     severity: critical
-    summary: "{node} did not start: ctrl.options.advertiseAddress is missing."
-    cause: "A controller in a cluster must say at which address the other controllers reach it."
+    summary: '{node} did not start because `ctrl.options.advertiseAddress` is missing.'
+    cause: A clustered controller needs this setting so that its peers can reach it.
     remedy:
-      - {do: "Set ctrl.options.advertiseAddress to the address under which the other controllers reach it, such as tls:host:6262. Its certificate must cover that host.", machine: "{node}", danger: "A member keeps the address that it has in `ziti agent cluster list`"}
-      - {recipe: recipe-start, with: {node: "{node}"}}
+      - do: >-
+          Set `ctrl.options.advertiseAddress` to an address that peers can reach, such as `tls:host:6262`. The host
+          must be in the certificate's SANs.
+        machine: '{node}'
+        danger: >-
+          for an existing member, use the address in `ziti agent cluster list`, or its peers will be unable to reach
+          it.
+      - recipe: recipe-start
+        with: {node: '{node}'}
     confirm:
-      - {command: 'sudo grep -n advertiseAddress "${CONFIG:?its configuration file}"', expect: "nothing"}
+      - command: sudo grep -n advertiseAddress "${CONFIG:?the configuration file}"
+        expect: no output
     rivals:
-      - {cause: "An address that the certificate does not cover", tell: "the message would name the host"}
-      - {cause: "Another key with nothing after it, where 1.x panics", tell: "advertiseAddress is there, and dataDir, db or listener is empty"}
+      - cause: The advertised hostname is not in the certificate's SANs.
+        tell: the error would include the hostname.
+      - cause: A different setting is empty, which also causes a panic in 1.x.
+        tell: '`advertiseAddress` is set, but `dataDir`, `db` or `listener` has no value.'
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     hides: [controller-panic, restart-loop, config-malformed]
     shows: [no-advertise-config, config-nil-text, start-failed-config, panic-config, panic-at-start, peer-conn-refused]
@@ -74,22 +108,33 @@ diagnoses:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: no-advertise-config, at: node}]}
-      - {name: a release that panics, confidence: likely, steps: [{see: config-nil-text, at: node}]}
+      - {name: version that panics, confidence: likely, steps: [{see: config-nil-text, at: node}]}
 
   - id: config-file-missing
-    title: The configuration file does not exist
+    title: Controller configuration file is missing or unreadable
+    headline: '{node} cannot start: its configuration file is unreadable'
+    resolved-headline: '{node} failed to start with an unreadable configuration file'
     kind: fault
     severity: critical
-    summary: "{node} did not start: its configuration file could not be read."
-    cause: "The path on the command line or in the unit is wrong, or the service's user may not read the file."
+    summary: '{node} did not start because it could not open the file.'
+    cause: The path on the command line or in the systemd unit is wrong, or the service user lacks read permission.
     remedy:
-      - {do: "See which file the service starts with, and in which directory.", command: "systemctl cat ziti-controller", machine: "{node}"}
-      - {do: "Correct the path there, or restore the file and allow the user of the service to read it.", machine: "{node}", danger: "Do not make a new configuration for a controller that had one: with another dataDir it starts without its data"}
-      - {recipe: recipe-start, with: {node: "{node}"}}
+      - do: Check the service's configuration path and working directory.
+        command: systemctl cat ziti-controller
+        machine: '{node}'
+      - do: Correct the path, or restore the file and make it readable by the service user.
+        machine: '{node}'
+        danger: >-
+          do not generate a new configuration for an existing controller. A different `dataDir` would start it without
+          its data.
+      - recipe: recipe-start
+        with: {node: '{node}'}
     confirm:
-      - {command: 'sudo ls -l "${CONFIG:?the file in that command}"', expect: "no such file, or no permission"}
+      - command: sudo ls -l "${CONFIG:?the file in that command}"
+        expect: a missing file, or permissions that exclude the service user
     rivals:
-      - {cause: "A file of the identity is missing", tell: "the message would be about loading an identity"}
+      - cause: A certificate or key file is missing.
+        tell: the error would mention loading an identity.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     hides: [controller-panic, restart-loop]
     shows: [start-failed-config, go-panic, panic-config, panic-at-start, peer-conn-refused]
@@ -99,20 +144,38 @@ diagnoses:
       - {confidence: certain, steps: [{see: config-file-unreadable, at: node}]}
 
   - id: port-in-use
-    title: A port is already in use
+    title: 'Controller cannot listen: address already in use'
+    headline: '{node} cannot listen on {taken.address}: address already in use'
+    resolved-headline: '{node} could not listen on {taken.address}: address already in use'
     kind: fault
     severity: critical
-    summary: "{node} cannot listen on {taken.address}: another process uses the port."
-    cause: "Another controller, an old process that did not end, or another service has the port; or the address is not this host's. Without its control port the controller ends; without its web port it may run on without the API."
+    summary: '{node} cannot listen on {taken.address} because another process has the port.'
+    cause: >-
+      A controller exits if it cannot bind its control port, but may keep running without its API if only the web port
+      fails.
     remedy:
-      - {do: "See which process has the port {taken.address.port|of the listener}.", command: "sudo ss -ltnp", machine: "{node}"}
-      - {do: "If it is another controller, find out which of the two has the right configuration and data before you stop one.", command: "systemctl status ziti-controller", machine: "{node}", danger: "If you stop the wrong one, you cut off the network that works"}
-      - {do: "If it is another program that you need, give the listener another port.", machine: "{node}", danger: "Routers, clients and the other controllers know the old port"}
-      - {do: "If the address is not this host's, give it back to the host, or correct the address on which the listener binds.", command: "ip addr", machine: "{node}", danger: "Leave the advertised address as it is: the others know it"}
-      - {recipe: recipe-start, with: {node: "{node}"}}
-    confirm: [{command: "ss -ltnp", expect: "another process on {taken.address}"}]
+      - do: Find the process that is using the port {taken.address.port|shown in the error}.
+        command: sudo ss -ltnp
+        machine: '{node}'
+      - do: If it is another controller, determine which has the correct configuration and data before stopping either.
+        command: systemctl status ziti-controller
+        machine: '{node}'
+        danger: stopping the wrong controller takes down the working network.
+      - do: If it is a process that you need, move the controller's listener to a different port.
+        machine: '{node}'
+        danger: routers, clients and peer controllers that use the old port will be unable to connect.
+      - do: If the address is not assigned to the host, restore it or correct the listener's bind address.
+        command: ip addr
+        machine: '{node}'
+        danger: do not change the advertised address, which other nodes use to connect.
+      - recipe: recipe-start
+        with: {node: '{node}'}
+    confirm:
+      - command: ss -ltnp
+        expect: another process listening on {taken.address}
     rivals:
-      - {cause: "An address that is not this host's", tell: "the error is 'cannot assign requested address', and ip addr does not list it"}
+      - cause: The bind address is not assigned to this host.
+        tell: the error is `cannot assign requested address`, and `ip addr` does not list the address.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     hides: [controller-panic, restart-loop]
     shows: [addr-in-use, addr-not-local, listener-register-failed, panic-at-start, controller-did-not-start, xweb-start-error, web-listener-absent, peer-conn-refused]
@@ -120,22 +183,29 @@ diagnoses:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: addr-in-use, at: node, as: taken}]}
-      - {name: the line that says why is lost, confidence: likely, summary: "{node} could not listen for its web API: the port is in use, or the address is not its host's. The line that says which is not in its log.", steps: [{see: web-listener-absent, at: node}]}
-      - {name: the address is not this host's, confidence: certain, summary: "{node} cannot listen on {taken.address}: that is no address of its host.", steps: [{see: addr-not-local, at: node, as: taken}]}
+      - {name: bind error not logged, confidence: likely, summary: '{node} could not open its web listener. The log does not show whether the port is in use or the address is not assigned to the host.', steps: [{see: web-listener-absent, at: node}]}
+      - {name: address not assigned to the host, confidence: certain, summary: '{node} cannot listen on {taken.address} because that address is not assigned to its host.', steps: [{see: addr-not-local, at: node, as: taken}]}
 
   - id: advertise-address-unresolvable
-    title: A controller's host name does not resolve
+    title: Controller's advertised hostname does not resolve
+    headline: "{node} cannot resolve a peer's advertise address"
+    resolved-headline: "{node} could not resolve a peer's advertise address"
     kind: fault
     severity: error
-    summary: "{node} cannot resolve the host of {dial.address}."
-    cause: "The resolver of the host that dials does not know the advertised name."
+    summary: DNS resolution of {dial.address} fails on {node}.
+    cause: The peer is unreachable from that host until the name resolves.
     remedy:
-      - {do: "Look up the name by hand.", command: "getent hosts {dial.address.host|the host in that address}", machine: "{node}"}
-      - {do: "Add the name to DNS again, or to the hosts file of each member. Then nothing else is needed.", danger: "If you change the advertised address too, it has to be added to the cluster again"}
+      - do: Test DNS resolution of the hostname.
+        command: getent hosts {dial.address.host|the host in that address}
+        machine: '{node}'
+      - do: Restore the DNS record, or add the name to each member's hosts file.
+        danger: do not change the advertised address instead, or the controller must be re-added to the cluster.
     confirm:
-      - {command: "getent hosts {dial.address.host|the host in that address}", expect: "nothing"}
+      - command: getent hosts {dial.address.host|the host in that address}
+        expect: no output
     rivals:
-      - {cause: "A host that is down", tell: "the name would resolve and the dial be refused or time out"}
+      - cause: The peer's host is down.
+        tell: the name would resolve, and the dial would be refused or time out.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     explains: [quorum-loss]
     hides: [join-unreachable]
@@ -146,27 +216,34 @@ diagnoses:
       - {confidence: certain, steps: [{see: peer-dns, at: node, as: dial, where: {address: "!"}, times: 2}]}
 
   - id: advertise-address-changed
-    title: A controller's address differs from the one stored in the cluster
+    title: Controller's address does not match the Raft configuration
     kind: fault
     severity: error
-    summary: "{change.member} is stored as {change.old} but is now at {change.new}."
-    cause: >-
-      Raft dials the stored address. While that still leads to the node nobody notices; when it does not, the member is
-      cut off.
+    summary: The cluster lists {change.member} at {change.old}, but it is now at {change.new}.
+    cause: Raft dials the stored address, so the member is unreachable unless that address still reaches it.
     remedy:
-      - {do: "Let {change.old} lead to it again, by DNS or as a second address of its host. Then nothing else is needed.", danger: "If half of the voters have moved there is no leader, and this is the only way: make the old addresses work, then move one after another"}
-      - {recipe: recipe-add-member, with: {do: "Or add it under its new address, which its certificate must cover. Its data stays.", address: "{change.new}"}}
-      - {recipe: recipe-agent}
-    confirm: [{command: "ziti agent cluster list", expect: "the ADDRESS column has the old address"}]
+      - do: Point {change.old} back to the controller, using DNS or a secondary IP address. No other change is needed.
+        danger: >-
+          if half of the voters have moved, the cluster has no leader and this is the only fix. Restore the old
+          addresses, then move one controller at a time.
+      - recipe: recipe-add-member
+        with: {do: "If you want the new address, re-add the controller with it. The certificate's SANs must include that address. The controller keeps its data.", address: '{change.new}'}
+      - recipe: recipe-agent
+    confirm:
+      - command: ziti agent cluster list
+        expect: the old address in the ADDRESS column
     rivals:
-      - {cause: "Two controllers of one id", tell: "the old address would still answer"}
+      - cause: Two controllers share an ID.
+        tell: the old address would still respond.
     references: ["https://github.com/openziti/fabric/issues/606"]
     explains: [quorum-loss]
     when:
       - {confidence: likely, steps: [{see: fact:address-changed, at: node, as: change}]}
-      - name: it runs, and nothing answers where the cluster has it
+      - name: running but unreachable at the stored address
         confidence: likely
-        summary: "{change.member} runs, but for {change.for} nothing listens at {change.old}, where {node} and the cluster have it."
+        summary: >-
+          {change.member} is running, but {node}'s connections to its stored address, {change.old}, were refused for
+          {change.for}.
         steps:
           - {see: fact:address-left, at: node, as: change}
           - {absent: [addr-in-use, addr-not-local], during: change}

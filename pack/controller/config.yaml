@@ -2,20 +2,18 @@ version: 1
 
 signatures:
   - id: no-datadir
-    title: Data directory is not configured
+    title: Controller configuration is missing dataDir
     category: startup
     severity: critical
     when:
       - {error: dataDir configuration missing}
       - {msg: dataDir configuration missing}
-    meaning: >-
-      The configuration has a `cluster` section (before 1.4 `raft`) without `dataDir`, so the controller does not know where to keep
-      its data, and ends.
+    meaning: The `cluster` section (`raft` before 1.4) has no data directory, so the controller exits.
     causes:
-      - "`dataDir` missing, mistyped or wrongly indented in that section"
+      - The `dataDir` key is missing, misspelled or incorrectly indented.
     remedy: >-
-      Set `cluster.dataDir` (before 1.4: `raft.dataDir`) to an absolute path on persistent storage. On an old node it must be the
-      old directory.
+      Set `cluster.dataDir` (`raft.dataDir` before 1.4) to an absolute path on persistent storage. An existing
+      controller must keep its original directory.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     samples:
       match:
@@ -29,7 +27,7 @@ signatures:
         - '{"dir":"/etc/ziti/vol/none/ctrl3","error":"mkdir /etc/ziti/vol/none: read-only file system","file":"github.com/openziti/ziti/controller/raft/raft.go:550","func":"github.com/openziti/ziti/controller/raft.(*Controller).Init","level":"error","msg":"failed to initialize data directory","time":"2026-11-22T20:00:13.949Z"}'
 
   - id: config-section-missing
-    title: Required part of the configuration is missing
+    title: Controller configuration is missing a required setting
     category: startup
     severity: critical
     when:
@@ -40,13 +38,10 @@ signatures:
       - {msg: "panic: controllerConfig must provide [ctrl"}
     capture:
       error: [error, {field: msg, regex: '^panic: (.*)'}]
-    meaning: >-
-      The configuration lacks a section or a value that every controller needs; it is in brackets. The process ends before
-      it logs its name.
+    meaning: The controller exits before logging its ID. The error shows the missing section or value in brackets.
     causes:
-      - the section is missing, mistyped or wrongly indented - then everything in it is ignored
-    remedy: >-
-      Add what the text names; compare with the configuration of a controller that works.
+      - The section is missing, or is ignored because of a typo or incorrect indentation.
+    remedy: Add the reported setting, using a working controller's configuration as a reference.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     samples:
       match:
@@ -68,20 +63,20 @@ signatures:
           github.com/openziti/ziti/controller/config.LoadConfig({0x7ffc3edc5d84?, 0x32753a95d860?})
 
   - id: no-db-section
-    title: Configuration has neither a database nor a cluster section
+    title: Controller configuration has no db or cluster section
     category: startup
     severity: critical
     when:
       - {msg: "controllerConfig must provide [db] or"}
     meaning: >-
-      The controller found neither `db` nor its cluster section and ends with only a panic before it logs its name. The
-      text names the section that this version expects: `[cluster]` from 1.4 on, `[raft]` before.
+      The controller panics before logging its ID. The message shows the expected section: `[cluster]` in 1.4 and
+      later, or `[raft]` in earlier versions.
     causes:
-      - the section has the name of another version - `cluster` before 1.4, or `raft` from 1.4 on
-      - the section is missing, mistyped or wrongly indented
+      - 'The section has the wrong name for this version: `cluster` before 1.4, or `raft` in 1.4 and later.'
+      - The section is missing, misspelled or incorrectly indented.
     remedy: >-
-      Rename the section as the text says. Do not add `db:` to get past it: that would start a standalone controller or a
-      migration.
+      Rename the section to match the message. Do not add `db:` as a workaround, which would start a standalone
+      controller or a migration.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     samples:
       match:
@@ -104,21 +99,20 @@ signatures:
           github.com/openziti/ziti/ziti/controller.run(0x19765e243c00?, {0x19765d834500, 0x1, 0x3bd0a7e?})
 
   - id: no-advertise-config
-    title: Advertise address is not configured
+    title: Clustered controller has no advertiseAddress
     category: startup
     severity: critical
     when:
       - {error: "[ctrl/options/advertiseAddress] is required when raft is enabled"}
       - {msg: "[ctrl/options/advertiseAddress] is required when raft is enabled"}
     meaning: >-
-      A clustered controller must tell its peers where they can reach it, and this one has no
-      `ctrl.options.advertiseAddress`, so it ends. If `options:` exists but is empty, 1.6 ends with only an `interface
-      conversion` panic instead.
+      The controller exits because it needs `ctrl.options.advertiseAddress` to tell peers where to connect. In 1.6, an
+      empty `options:` section causes an `interface conversion` panic instead.
     causes:
-      - "`advertiseAddress` missing or wrongly indented under `ctrl.options`"
+      - The `advertiseAddress` key is missing or incorrectly indented under `ctrl.options`.
     remedy: >-
-      Set `ctrl.options.advertiseAddress` to `tls:<name>:<port>` with a name that all peers resolve and that the server
-      certificate covers.
+      Set `ctrl.options.advertiseAddress` to `tls:<name>:<port>`, using a hostname that all peers can resolve and that
+      is in the server certificate's SANs.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     samples:
       match:
@@ -132,7 +126,7 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/config/config.go:588","func":"github.com/openziti/ziti/controller/config.LoadConfig","level":"fatal","msg":"provided value for ctrl/options/advertiseAddress is invalid (identity is not valid for provided host: [127.0.2.3]. is valid for: [192.0.2.10, ctrl3.example.com])","time":"2026-11-22T20:04:17.355Z"}'
 
   - id: bad-advertise
-    title: Own certificate does not cover the advertise address
+    title: Controller's advertise address is not in its certificate's SANs
     category: startup
     severity: critical
     versions: ">=1.4"
@@ -140,16 +134,17 @@ signatures:
       - {msg: provided value for ctrl/options/advertiseAddress is invalid}
     effect: start-failed
     meaning: >-
-      The controller checks that its own server certificate covers the host of `ctrl.options.advertiseAddress`, and ends
-      if not. The text says invalid, but the form of the address is right, and the controller does not even resolve its
-      name. Before 1.4 nothing checks this; there the peers refuse the certificate.
+      The controller exits because its server certificate is not valid for the host in
+      `ctrl.options.advertiseAddress`. The address format and DNS are not at fault. Before 1.4, the controller starts
+      and its peers reject the certificate instead.
     causes:
-      - certificate renewed without this name or IP - the list in the text lacks it
-      - advertise address changed or mistyped - the list has the old name
-      - files of another node are used - the list has another node's names
+      - The certificate was renewed without this hostname or IP address.
+      - The advertise address changed or is misspelled, in which case the error lists the original name.
+      - The certificate belongs to another node, in which case the error lists that node's names.
     remedy: >-
-      Issue the server certificate with the host (`ziti pki create server ... --dns <name> --ip <ip>`), or correct
-      `ctrl.options.advertiseAddress`, then start again. A member that changes its address must be removed and added again.
+      Reissue the server certificate with `ziti pki create server ... --dns <name> --ip <ip>` or correct
+      `ctrl.options.advertiseAddress`, then restart. If a member's address changes, remove it from the cluster and add
+      it back.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -158,7 +153,7 @@ signatures:
         - '{"error":"error parsing value ''ctrl1.example.com:6262'' for [ctrl/options/advertiseAddress]: address (ctrl1.example.com:6262) not parsed","file":"github.com/openziti/ziti/ziti/run/run_controller.go:68","func":"github.com/openziti/ziti/ziti/run.(*ControllerAction).Run","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T20:07:35.837Z"}'
 
   - id: advertise-unparsable
-    title: Advertise address has the wrong form
+    title: Controller's advertiseAddress is malformed
     category: startup
     severity: critical
     when:
@@ -167,13 +162,12 @@ signatures:
       - {msg: "for [ctrl/options/advertiseAddress]"}
     capture:
       error: [error, msg]
-    meaning: '`ctrl.options.advertiseAddress` is set but cannot be read as an address, so the controller ends.'
+    meaning: The controller exits because it cannot parse `ctrl.options.advertiseAddress`.
     causes:
-      - the protocol is missing - it must start with `tls:`
-      - the port is missing or not a number
-      - the value is not a text - for example only a number
-    remedy: >-
-      Write it as `tls:<name>:<port>` and start again.
+      - The address does not start with `tls:`.
+      - The port is missing or not numeric.
+      - The value is not a string, for example a bare number.
+    remedy: Use the format `tls:<name>:<port>` and restart the controller.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     samples:
       match:
@@ -188,7 +182,7 @@ signatures:
         - '{"arch":"amd64","build-date":"2020-01-01 01:01:01","error":"[ctrl/options/advertiseAddress] is required when raft is enabled","file":"github.com/openziti/ziti/ziti/controller/run.go:56","func":"github.com/openziti/ziti/ziti/controller.run","go-version":"go1.26.8","level":"error","msg":"error starting ziti-controller","os":"linux","revision":"local","time":"2026-11-22T19:50:32.621Z","version":"v0.0.0"}'
 
   - id: raft-timing-invalid
-    title: Raft timing settings rejected
+    title: Controller's Raft timeout settings are invalid
     category: startup
     severity: critical
     when:
@@ -199,14 +193,15 @@ signatures:
     capture:
       error: error
     meaning: >-
-      Raft refused the timeouts in the configuration, and the process ends. An election timeout must not be shorter than
-      the heartbeat timeout, and the leader lease must not be longer than it.
+      Raft rejected the configured timeouts, so the controller exits. The heartbeat timeout must lie between the
+      leader lease timeout and the election timeout.
     causes:
-      - one of the values was changed alone - the text names the wrong one
-      - a value without unit or far too small - `is too low`
+      - The timeout in the error was changed without adjusting the others.
+      - cause: A timeout has no unit or is far too small.
+        confirmed-by: [is too low]
     remedy: >-
-      Keep `electionTimeout` >= `heartbeatTimeout` >= `leaderLeaseTimeout` in the `cluster` section, the same on all
-      controllers, or remove all three to get the defaults.
+      Set `electionTimeout` >= `heartbeatTimeout` >= `leaderLeaseTimeout` identically in every controller's `cluster`
+      section, or remove all three to use the defaults.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     samples:
       match:
@@ -218,19 +213,16 @@ signatures:
         - '{"error":"failed to init FSM (unable to open controller database [/var/lib/ziti/ctrl3/ctrl-ha.db] (invalid database))","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T19:59:41.447Z"}'
 
   - id: leaderless-config-low
-    title: Setting of the leaderless warning is too low and ignored
+    title: Controller ignored a warnWhenLeaderlessFor value that is too low
     category: startup
     severity: info
     versions: ">=1.3"
     when:
       - {msg: "for raft.warnWhenLeaderlessFor, must be"}
-    meaning: >-
-      `warnWhenLeaderlessFor` is below ten seconds and is ignored. The warning about a missing leader then comes after the
-      default of one minute.
+    meaning: The minimum is ten seconds, so the controller uses the default of one minute.
     causes:
-      - the value is too small, or its unit is wrong (milliseconds)
-    remedy: >-
-      Set it to `10s` or more, or remove it.
+      - The value is too small or has the wrong unit, such as milliseconds.
+    remedy: Set `warnWhenLeaderlessFor` to at least `10s`, or remove it.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/config/config.go:304","func":"github.com/openziti/ziti/controller/config.LoadConfig","level":"info","msg":"invalid value 5s for raft.warnWhenLeaderlessFor, must be \u003e= 10s","time":"2026-11-22T19:59:41.447Z"}'
@@ -238,21 +230,19 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/config/config_edge.go:244","func":"github.com/openziti/ziti/controller/config.(*EdgeConfig).loadApiSection","level":"warning","msg":"[edge.api.sessionTimeout] defaulted to 30m0s","time":"2026-11-22T19:44:53.762Z"}'
 
   - id: session-timeout-default
-    title: Default session timeout is used
+    title: Controller is using the default API session timeout
     category: startup
     severity: info
     when:
       - {msg: "[edge.api.sessionTimeout] defaulted to"}
     effect: starting
-    normal: >-
-      The setting is optional. Nearly every controller prints this warning as the first line of its log.
+    normal: The setting is optional, and almost every controller logs this warning first at startup.
     meaning: >-
-      `edge.api.sessionTimeout` is not set or is below one minute, and API sessions end after the time in the text. A
-      value such as `30s` becomes 30 minutes, not one minute. The line comes before the controller logs its name, so it
-      also marks the very beginning of a start.
+      `edge.api.sessionTimeout` is unset or below one minute, so the logged default applies. For example, `30s`
+      becomes 30 minutes.
     causes:
-      - the setting is not set - usual
-      - its value is below one minute
+      - The setting is absent, which is typical.
+      - The configured value is below one minute.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/config/config_edge.go:244","func":"github.com/openziti/ziti/controller/config.(*EdgeConfig).loadApiSection","level":"warning","msg":"[edge.api.sessionTimeout] defaulted to 30m0s","time":"2026-11-22T19:44:53.762Z"}'
@@ -261,23 +251,19 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/config/config.go:214","func":"github.com/openziti/ziti/controller/config.LoadConfig","level":"warning","msg":"invalid or empty ''network'' stanza","time":"2026-11-22T19:44:53.762Z"}'
 
   - id: network-stanza-invalid
-    title: Section of the configuration is ignored
+    title: Controller ignored an invalid network or healthChecks section
     category: startup
     severity: warning
     when:
       - msg: {regex: '^invalid or empty .network. stanza'}
         hint: "invalid or empty "
       - {msg: "invalid [healthChecks"}
-    normal: >-
-      An empty section only means that the defaults are used.
-    meaning: >-
-      The section `network` or `healthChecks` exists, but it is not a list of settings. Everything in it is ignored and
-      the defaults are used.
+    normal: An empty section is harmless.
+    meaning: The section is not a map of settings, so the controller uses the defaults.
     causes:
-      - the section is empty or all its lines are comments
-      - wrong indentation - the settings are at the wrong level
-    remedy: >-
-      Correct the indentation or remove the section.
+      - The section is empty or contains only comments.
+      - The settings are indented at the wrong level.
+    remedy: Fix the indentation or remove the section.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/config/config.go:214","func":"github.com/openziti/ziti/controller/config.LoadConfig","level":"warning","msg":"invalid or empty ''network'' stanza","time":"2026-11-22T19:44:53.762Z"}'
@@ -287,21 +273,20 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/config/config_edge.go:244","func":"github.com/openziti/ziti/controller/config.(*EdgeConfig).loadApiSection","level":"warning","msg":"[edge.api.sessionTimeout] defaulted to 30m0s","time":"2026-11-22T19:44:53.762Z"}'
 
   - id: oidc-auto-added
-    title: OIDC API was added automatically
+    title: Controller added the OIDC API automatically
     category: startup
     severity: info
     versions: ">=2.0"
     when:
       - {msg: edge OIDC API not explicitly configured}
-    normal: >-
-      The controller adds the missing API by itself, and clients that fail over between controllers work.
+    normal: This is harmless, and client failover works with the added API.
     meaning: >-
-      Clients need the OIDC API to use their sessions on every controller of a cluster. The configuration does not list it, so
-      2.x adds it to a web listener. As a warning it says that no bind point matched `edge.api.address` and that it was a guess.
+      Clients need OIDC to use one API session across a cluster, so 2.x adds it to a web listener when it is not
+      configured. A warning means that no bind point matched `edge.api.address` and the controller guessed.
     causes:
-      - configuration from an older release - usual
-      - "`edge.api.address` fits no bind point - the text says so"
-    remedy: Add the binding `edge-oidc` to the web section that has `edge-client`.
+      - The configuration was written for an older version, which is typical.
+      - No bind point matches `edge.api.address`, if the message is a warning.
+    remedy: Add an `edge-oidc` binding to the web listener that has `edge-client`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     samples:
       match:
@@ -311,7 +296,7 @@ signatures:
         - '{"error":"could not find [edge.api.address] value [ctrl.example.com:1280] as a bind point any instance of ApiConfig [edge-client]","level":"fatal","msg":"unable to create fabric controller","nodeId":"ctrl1","time":"2026-11-22T20:04:17.355Z"}'
 
   - id: api-factory-fatal
-    title: An API could not be prepared, so the process ends
+    title: Controller failed to create an API factory and exited
     category: startup
     severity: critical
     when:
@@ -322,13 +307,12 @@ signatures:
       - {msg: failed to create Edge Client API factory}
       - {msg: failed to create OIDC API factory}
     meaning: >-
-      The controller could not register one of its APIs at its start, before any port is opened. The reason is in `error`
-      or at the end of the text.
+      An API could not be registered at startup, before any port was opened. The reason is in `error` or at the end of
+      the message.
     causes:
-      - a defect of the program or of a changed build - the same configuration works with another version
-      - a web section of another version - see the reason
-    remedy: >-
-      Go back to the version that worked, and report it with the `web` section of the configuration.
+      - This version or custom build has a bug, if the same configuration works with another version.
+      - The `web` section was written for a different version.
+    remedy: Revert to the last working version, and report the error with your `web` configuration.
     samples:
       match:
         - '{"error":"factory already registered","file":"github.com/openziti/ziti/controller/controller.go:340","func":"github.com/openziti/ziti/controller.(*Controller).initWeb","level":"fatal","msg":"failed to create health checks api factory","time":"2026-11-22T20:04:17.355Z"}'
@@ -342,39 +326,38 @@ signatures:
 
   - id: agent-start-failed
     was: [router-agent-not-started]
-    title: '`ziti agent` cannot reach this program'
+    title: CLI agent failed to start
     category: startup
     severity: info
     program: common
     texts:
       - unable to start CLI agent # ziti/run/run_controller.go, router/router.go
       - {text: unable to register agent log-level handlers, level: error} # ziti/run/run_controller.go, router/router.go, from 2.1.0-pre1
-    normal: >-
-      The controller works; only `ziti agent` commands cannot reach this process.
+    normal: Only `ziti agent` commands are affected. The process otherwise runs normally.
     meaning: >-
-      The local socket for `ziti agent` could not be opened. `ziti agent cluster list` and the other local commands fail for
-      this process until it is restarted.
+      The process could not open its local agent socket. Commands such as `ziti agent cluster list` will fail until it
+      restarts.
     causes:
-      - the socket's directory is not writable - `permission denied` or `read-only file system`
-      - fixed agent address used twice - `address already in use`
+      - cause: The socket's directory is not writable.
+        confirmed-by: [permission denied, read-only file system]
+      - cause: Another process uses the same fixed agent address.
+        if: {text: [address already in use]}
     remedy: >-
-      Give another address with `--cli-agent-addr` and restart, or use the REST commands until then (`ziti ops cluster
-      list`; before 1.4: `ziti fabric raft list-members`).
+      Restart with a different `--cli-agent-addr`. Until then, use `ziti ops cluster list` (`ziti fabric raft
+      list-members` before 1.4), which uses the REST API.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
 
   - id: edge-initialized
-    title: Controller has its administrator
+    title: Controller is initialized and has a default admin
     category: startup
     severity: info
     when:
       - msg: {is: edge initialized}
         func: checkEdgeInitialized
-    meaning: >-
-      The model of this node has a default administrator: it was initialised, has joined a cluster, or has an old data
-      directory. Only 1.x prints it.
+    meaning: The controller was initialized, joined a cluster or started with existing data. Only 1.x logs this message.
     causes:
-      - start of an initialised node - right after the start
-      - end of an init or a join - after `has not been initialized` lines
+      - An initialized controller has just started.
+      - An initialization or join has just completed, if `has not been initialized` messages precede this one.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/server/controller.go:283","func":"github.com/openziti/ziti/controller/server.(*Controller).checkEdgeInitialized","level":"info","msg":"edge initialized","time":"2026-11-22T19:44:58.908Z"}'
@@ -382,21 +365,21 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/server/controller.go:275","func":"github.com/openziti/ziti/controller/server.(*Controller).checkEdgeInitialized","level":"warning","msg":"the Ziti Edge has not been initialized, no default admin exists. Please run ''ziti agent controller init'' to configure the default admin''","time":"2026-11-22T19:44:57.906Z"}'
 
   - id: raft-recover-exit
-    title: Member list was reset to this node alone
+    title: Raft configuration was reset to the local controller only
     category: startup
     severity: warning
     versions: "<2.1"
     when:
       - {msg: raft configuration reset to only include local node}
     meaning: >-
-      A recovery reset the raft member list to this node only, and the process ended on purpose. No setting of the
-      released versions does this, so it comes from a changed build. From 2.1 on `ziti ops cluster recover
-      <controller-config>` does this on a stopped node.
+      A recovery removed all other members, and the process exited deliberately. No official version has a setting for
+      this, so the message comes from a custom build. In 2.1 and later, `ziti ops cluster recover <controller-config>`
+      does the same on a stopped controller.
     causes:
-      - a build that was changed for a recovery - `version` and `revision` in the start line
+      - A custom recovery build was run, as shown by `version` and `revision` in the startup message.
     remedy: >-
-      Start this node again, then add the other controllers, each with fresh data; `zlog rules show recipe-fresh-data`
-      tells the steps. Do not start them with their old data.
+      Restart this controller, then reset the other controllers' data directories and add them back. Do not start them
+      with their old data. For the procedure, see `zlog rules show recipe-fresh-data`.
     references: ["https://github.com/openziti/ziti/issues/3849", "https://github.com/openziti/ziti/pull/3850"]
     samples:
       match:
@@ -405,19 +388,19 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.3/api.go","func":"github.com/hashicorp/raft.NewRaft","index":0,"level":"info","msg":"initial configuration","servers":"[[]]","time":"2026-11-22T20:04:17.355Z"}'
 
   - id: web-listener-absent
-    title: "The web API has no listener, and the process panics on it"
+    title: Controller panicked after failing to open its web listener
     category: startup
     severity: critical
     when:
       - {msg: {prefix: 'panic: runtime error: '}, frames: {regex: 'onceCloseListener\)\.Accept(.|\n)*xweb/v\d+\.\(\*Server\)\.Start'}, hint: onceCloseListener}
     effect: panicked
     meaning: >-
-      From 2.0 on the web server goes on without a listener if it cannot open one, and Go's HTTP server then panics. The
-      line before says why; 2.1.0-pre2 ends before it is written.
+      In 2.0 and later, the web server starts even if it cannot bind, and then panics. The preceding message has the
+      bind error, although 2.1.0-pre2 exits before logging it.
     causes:
-      - another process, or an older one of this controller, uses the port
-      - 'the address in `web.bindPoints.interface` is not one of this host'
-    remedy: 'See which process uses the port, and whether the host has the address: `ss -ltnp`, `ip addr`.'
+      - Another process, possibly an earlier instance of this controller, is using the port.
+      - The address in `web.bindPoints.interface` is not assigned to this host.
+    remedy: Check the port with `ss -ltnp` and the host's addresses with `ip addr`.
     samples:
       match:
         - "panic: runtime error: invalid memory address or nil pointer dereference\n[signal SIGSEGV: segmentation violation code=0x1 addr=0x28 pc=0x923d5e]\n\ngoroutine 71 [running]:\nnet/http.(*onceCloseListener).close(...)\n\tnet/http/server.go:3940\npanic({0x2865c40?, 0x5466be0?})\n\truntime/panic.go:860 +0x13a\nnet/http.(*onceCloseListener).Accept(0x33ad988?)\n\t<autogenerated>:1 +0x15\nnet/http.(*Server).Serve(0x1c07688e1b00, {0x0, 0x0})\n\tnet/http/server.go:3434 +0x30c\ngithub.com/openziti/xweb/v3.(*Server).Start.func1()\n\tgithub.com/openziti/xweb/v3@v3.0.5/server.go:196 +0x338"
@@ -426,7 +409,7 @@ signatures:
         - "panic: unable to bind\n\ngoroutine 71 [running]:\nnet/http.(*onceCloseListener).Accept(0x33ad988?)\n\t<autogenerated>:1 +0x15\ngithub.com/openziti/xweb/v3.(*Server).Start.func1()\n\tgithub.com/openziti/xweb/v3@v3.0.5/server.go:196 +0x338"
 
   - id: config-yaml-invalid
-    title: "The configuration is not valid YAML"
+    title: Controller configuration is not valid YAML
     category: startup
     severity: critical
     when:
@@ -435,11 +418,11 @@ signatures:
       - {msg: {prefix: 'panic: yaml: '}}
     capture:
       error: [error, {field: msg, regex: '^panic: (.*)'}]
-    meaning: "The YAML parser stopped at the line that the text names."
+    meaning: The controller cannot start. The error gives the line where parsing failed.
     causes:
-      - 'a tab, a wrong indent or a missing colon - at or just above the line in the text'
-      - 'a template was not filled in - braces or a dollar sign at that line'
-    remedy: 'Correct the line and check the file with a YAML parser before the next start.'
+      - There is a tab, incorrect indentation or a missing colon at or just above that line.
+      - A template variable was not expanded, leaving braces or a dollar sign on that line.
+    remedy: Fix the line and validate the file with a YAML parser before restarting.
     samples:
       match:
         - '{"error":"yaml: line 3: did not find expected key","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
@@ -451,7 +434,7 @@ signatures:
         - '{"error":"policy: yaml: line 3: did not find expected key","level":"error","msg":"could not read policy","time":"2026-11-22T19:32:15.525Z"}'
 
   - id: config-value-wrong
-    title: "A value in the configuration has the wrong kind"
+    title: Controller configuration value has the wrong type
     category: startup
     severity: critical
     when:
@@ -463,12 +446,13 @@ signatures:
       - {msg: 'is nil, not string'}
     capture:
       error: [error, {field: msg, regex: '^panic: (.*)'}]
-    meaning: "A setting is empty, or has text where a number or a section is expected. Older releases panic on it."
+    meaning: >-
+      A setting is empty or has a string where a number or section is expected. Older versions panic on such values.
     causes:
-      - 'a duration without a unit, or text where a number belongs'
-      - 'a number where a text belongs - quote it'
-      - 'a key with nothing after it'
-    remedy: 'Correct the value that the text names.'
+      - A duration has no unit, or a numeric setting contains text.
+      - A string setting contains an unquoted number.
+      - A key has no value.
+    remedy: Correct the value reported in the error.
     samples:
       match:
         - "panic: interface conversion: interface {} is int, not string\n\ngoroutine 1 [running]:\ngithub.com/openziti/ziti/controller/config.LoadConfig({0x7fff, 0x1})\n\tgithub.com/openziti/ziti/controller/config/config.go:420 +0x49e8"
@@ -484,17 +468,17 @@ signatures:
         - "panic: interface conversion: interface {} is int, not string\n\ngoroutine 7 [running]:\ngithub.com/openziti/ziti/controller/model.(*EntityManager).Read(0x1)\n\tgithub.com/openziti/ziti/controller/model/x.go:42 +0x4"
 
   - id: config-nil-text
-    title: "A setting that must be a text is absent"
+    title: Controller panicked on a missing configuration value
     category: startup
     severity: critical
     when:
       - {msg: 'panic: interface conversion: interface {} is nil, not string', frames: controller/config.LoadConfig}
     meaning: >-
-      Releases 1.4 to 1.8 read ctrl.options.advertiseAddress without checking whether it is set. It is the only setting
-      that ends so when it is missing; dataDir, db or ctrl.listener do only if they are there with an empty value.
+      Versions 1.4 to 1.8 panic if `ctrl.options.advertiseAddress` is missing. An empty `dataDir`, `db` or
+      `ctrl.listener` causes the same panic.
     causes:
-      - a key was commented out, mistyped or left empty - `advertiseAddress`, `listener` or `dataDir`
-    remedy: Add what is missing; the first OpenZiti function of the dump shows which part of the file was being read.
+      - The `advertiseAddress`, `listener` or `dataDir` setting is commented out, misspelled or empty.
+    remedy: Add the missing value. The first OpenZiti function in the stack trace shows which section was being loaded.
     samples:
       match:
         - "panic: interface conversion: interface {} is nil, not string\n\ngoroutine 1 [running]:\ngithub.com/openziti/ziti/controller/config.LoadConfig({0x7fff, 0x1})\n\tgithub.com/openziti/ziti/controller/config/config.go:585 +0x45fa"
@@ -503,7 +487,7 @@ signatures:
         - "panic: interface conversion: interface {} is nil, not string\n\ngoroutine 7 [running]:\ngithub.com/openziti/ziti/controller/model.(*EntityManager).Read(0x1)\n\tgithub.com/openziti/ziti/controller/model/x.go:42 +0x4"
 
   - id: config-file-unreadable
-    title: "The configuration file could not be read"
+    title: Controller cannot read its configuration file
     category: startup
     severity: critical
     when:
@@ -512,12 +496,14 @@ signatures:
       - {error: {regex: '^(open|read) \S+: is a directory$'}, msg: error starting ziti-controller}
     capture:
       path: [{field: error, regex: '^open (\S+):'}]
-    meaning: "The file that the command line names does not exist or may not be read."
+    meaning: The file specified on the command line is missing or unreadable.
     causes:
-      - 'the path on the command line or in the unit is wrong - `systemctl cat ziti-controller`'
-      - 'the service''s user may not read it - `ls -l`'
-      - 'a mount is missing at the time of the start'
-    remedy: Correct the path, or allow the service's user to read the file; start the service after its mounts.
+      - The path is wrong on the command line or in the unit shown by `systemctl cat ziti-controller`.
+      - cause: The service user lacks permission to read the file.
+        if: {text: [permission denied]}
+      - cause: A volume was not yet mounted at startup.
+        if: {not-text: [permission denied]}
+    remedy: Correct the path or file permissions, and make the service start after its mounts.
     samples:
       match:
         - '{"error":"open /etc/ziti/ctrl1.yml: no such file or directory","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'

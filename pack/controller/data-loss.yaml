@@ -2,20 +2,33 @@ version: 1
 
 diagnoses:
   - id: raft-log-lost
-    title: A member came back without its raft log
+    title: Cluster member lost its Raft log
     kind: fault
     severity: error
-    summary: "{node} was a member, and started with an empty raft store but an old model database."
-    cause: "raft.db was deleted, or the directory was restored from a backup without it. The leader sends the log again; until then the node's vote may contradict one it gave before."
+    summary: '{node} restarted with its existing database but an empty Raft store.'
+    cause: >-
+      `raft.db` was deleted or lost in a restore. Until the leader resends the log, the member may cast a vote that
+      contradicts an earlier one.
     remedy:
-      - {do: "Find out what removed or replaced raft.db. Make sure that the data directory is on persistent storage.", command: 'sudo ls -lR "${DATADIR:?the directory of cluster.dataDir}"; findmnt -T "$DATADIR"', machine: "{node}"}
-      - {do: "It may vote against its own earlier vote, and its data may lack changes. Give it fresh data, as follows."}
-      - {recipe: recipe-rejoin-node, with: {node: "{node}", id: "{node.id}", address: "{node.address}"}}
-      - {do: "Only if it is the sole member: its model is in ctrl-ha.db. Restore that file like a backup. This tells the steps.", command: "zlog rules show recipe-restore-alone", danger: "Do not initialise it, though its log proposes that: changes would be lost without a message"}
-    confirm: [{command: "ziti agent cluster list", expect: "on the leader: the member is connected and a voter"}]
+      - do: Find out what removed or replaced `raft.db`, and confirm that the data directory is on persistent storage.
+        command: sudo ls -lR "${DATADIR:?the cluster.dataDir path}"; findmnt -T "$DATADIR"
+        machine: '{node}'
+      - do: >-
+          Reset the member's data directory and rejoin it as follows, because it may be missing changes or vote
+          inconsistently.
+      - recipe: recipe-rejoin-node
+        with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
+      - do: If this is the only member, restore its `ctrl-ha.db` as you would a backup, using this procedure.
+        command: zlog rules show recipe-restore-alone
+        danger: do not initialize the controller, even though its log suggests it. Changes would be silently lost.
+    confirm:
+      - command: ziti agent cluster list
+        expect: the member listed on the leader as a connected voter
     rivals:
-      - {cause: "A new member", tell: "no member list would have named it before"}
-      - {cause: "The whole data directory lost", tell: "the model database would be created again, too"}
+      - cause: The controller is a new member.
+        tell: it would not appear in any earlier member list.
+      - cause: The entire data directory was lost.
+        tell: the controller database would also have been recreated.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     explains: [divergent-state]
     hides: [not-initialized]
@@ -28,27 +41,42 @@ diagnoses:
         steps:
           - {see: fact:blank-again, at: node, as: lost}
           - {absent: db-migrated, at: node, where: {from: "0"}, within: {of: lost, from: -3s, to: 15s}}
-      - name: an older copy was put back
+      - name: older copy restored
         confidence: certain
         summary: >-
-          {node} had applied raft entry {back.had}, and came back with a raft log that ends at {back.last}: its data was
-          replaced by an older copy.
+          {node} had applied Raft index {back.had} but restarted with a log ending at {back.last}, so its data was
+          replaced with an older copy.
         steps:
           - {see: fact:rolled-back, at: node, as: back}
 
   - id: data-dir-lost
-    title: A member started on an empty data directory
+    title: Cluster member started with an empty data directory
     kind: fault
     severity: warning
-    summary: "{node} was a member, and started with nothing on disk; the leader filled it again."
-    cause: "The data directory was deleted, or is not on persistent storage (a container without a volume, a mount that was missing)."
+    summary: '{node} restarted with no data on disk, and the leader resynchronized it.'
+    cause: >-
+      The directory was deleted or is not on persistent storage, as with a container that has no volume or a missing
+      mount.
     remedy:
-      - {do: "See where the data directory is. Put it on persistent storage, and let the service start only when that is mounted.", command: 'findmnt -T "${DATADIR:?the directory of cluster.dataDir}"', machine: "{node}", danger: "Until then each restart deletes a voter's data, and with it the votes that it gave"}
-      - {do: "Only if it is the sole member: mount the disk with its data, and restart it. If the data is gone, restore the latest backup. This tells the steps.", command: "zlog rules show recipe-restore-alone", danger: "Do not initialise it, though its log proposes that: it would found a new network"}
-    confirm: [{command: "ziti agent cluster list", expect: "on the leader: the member is connected and a voter"}]
+      - do: Check that the data directory is on persistent storage that is mounted before the service starts.
+        command: findmnt -T "${DATADIR:?the cluster.dataDir path}"
+        machine: '{node}'
+        danger: until it is, every restart erases this voter's data and its record of past votes.
+      - do: >-
+          If this is the only member, mount its data disk and restart it. If the data is lost, restore the latest
+          backup with this procedure.
+        command: zlog rules show recipe-restore-alone
+        danger: >-
+          do not initialize the controller, even though its log suggests it. That would bootstrap a new, empty
+          network.
+    confirm:
+      - command: ziti agent cluster list
+        expect: the member listed on the leader as a connected voter
     rivals:
-      - {cause: "A wipe on purpose after a removal", tell: "the removal of the member would come before"}
-      - {cause: "Only raft's store lost", tell: "the model database would not be created again"}
+      - cause: The member was removed and then deliberately reset.
+        tell: a member removal would be logged first.
+      - cause: Only the Raft store was lost.
+        tell: the controller database would not have been recreated.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     explains: [raft-log-lost]
     hides: [not-initialized]
@@ -61,34 +89,45 @@ diagnoses:
         steps:
           - {see: fact:blank-again, at: node, as: lost, where: {removal: none}}
           - {see: db-migrated, at: node, where: {from: "0"}, within: {of: lost, from: -3s, to: 15s}}
-      - name: the log of who led then, which would show a removal, is not here
+      - name: leader's log is missing, so a removal cannot be ruled out
         confidence: possible
         severity: info
         summary: >-
-          {node} was a member, and started with nothing on disk. That is right if it was removed from the cluster first;
-          only the log of the leader of that time shows that.
+          {node} restarted with no data on disk. That is expected if it was first removed from the cluster, which only
+          the leader's log from that time can confirm.
         steps:
           - {see: fact:blank-again, at: node, as: lost, where: {removal: unseen}}
           - {see: db-migrated, at: node, where: {from: "0"}, within: {of: lost, from: -3s, to: 15s}}
 
   - id: model-database-lost
-    title: A member lost its model database but kept its raft log
+    title: Cluster member lost its database but kept its Raft log
+    headline: '{node} lost its database and is rebuilding it from the Raft log'
     kind: fault
     severity: warning
-    summary: "{node} created its model database again while it still had its raft log; it applies the log to it again."
+    summary: '{node} recreated `ctrl-ha.db` after it was deleted or emptied, and is replaying the Raft log into it.'
     cause: >-
-      ctrl-ha.db was deleted or replaced by an empty file. At a start raft replays only the entries after its last
-      snapshot and does not read the snapshot itself. So everything in the snapshot is missing from the model, without an
-      error. The model is complete only if there was no snapshot yet.
+      Raft replays only the entries after its last snapshot, so any data in that snapshot is silently missing. The
+      database is complete only if no snapshot existed.
     remedy:
-      - {do: "See whether the node has snapshots from before the loss. If it has none, its model is complete, and the rest is not needed.", command: 'sudo ls -lR "${DATADIR:?the directory of cluster.dataDir}"', machine: "{node}", danger: "Until it has fresh data it may answer with a nearly empty network: let nobody make changes there"}
-      - {do: "Give it fresh data from the others, as follows."}
-      - {recipe: recipe-rejoin-node, with: {node: "{node}", id: "{node.id}", address: "{node.address}"}}
-      - {do: "Only if it is the sole member: its model is still in its snapshots. This tells how to take it from there.", command: "zlog rules show recipe-model-from-snapshot"}
+      - do: >-
+          Check for snapshots that predate the loss. If there are none, the database is complete and no action is
+          needed.
+        command: sudo ls -lR "${DATADIR:?the cluster.dataDir path}"
+        machine: '{node}'
+        danger: >-
+          do not make changes through this controller until it has been reset. It may serve an almost empty data
+          model.
+      - do: Reset the member's data directory and rejoin it as follows.
+      - recipe: recipe-rejoin-node
+        with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
+      - do: If this is the only member, recover the database from a Raft snapshot with this procedure.
+        command: zlog rules show recipe-model-from-snapshot
     confirm:
-      - {command: 'sudo ls -l "${DATADIR:?the directory of cluster.dataDir}/snapshots"', expect: "there is a snapshot: then the model lacks everything in it"}
+      - command: sudo ls -l "${DATADIR:?the cluster.dataDir path}/snapshots"
+        expect: a snapshot, whose contents are missing from the database
     rivals:
-      - {cause: "A new member", tell: "its raft store would be empty, too"}
+      - cause: The controller is a new member.
+        tell: its Raft store would also be empty.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     hides: [divergent-state]
     shows: [rdm-out-of-order]
@@ -97,7 +136,7 @@ diagnoses:
         steps:
           - {see: raft-initial-config, at: node, as: config, where: {servers: "~Voter"}}
           - {see: db-migrated, at: node, where: {from: "0"}, within: {of: config, from: -3s, to: 20s}}
-      - name: raft's lines are in no log, and no peer told of the members
+      - name: no Raft messages or member list in the logs
         confidence: likely
         steps:
           - {see: db-migrated, at: node, as: built, where: {from: "0"}}
@@ -106,29 +145,38 @@ diagnoses:
           - {absent: members-updated, at: node, within: {of: known, from: -5s, to: -1ms}} # a blank node writes an empty list first, a founder one of itself
 
   - id: divergent-state
-    title: Members applied different histories
+    title: Controller databases have diverged (split brain)
+    headline: Raft logs of {node} and {conflict.other} have diverged
     kind: fault
     severity: critical
-    summary: "At raft index {conflict.index} {node} applied another command than {conflict.other}."
-    cause: >-
-      Two members hold different entries under one index: a split brain. Their databases differ, and no replication will
-      repair that.
+    summary: '{node} and {conflict.other} applied different commands at Raft index {conflict.index}.'
+    cause: Their databases now differ, and replication cannot repair them.
     remedy:
-      - {do: "Find out which member is right: log in to each, and compare what they have.", command: "ziti edge list identities", machine: "where you are logged in", danger: "Change nothing until all members agree"}
-      - {recipe: recipe-copy-model, with: {node: "each member"}}
-      - {do: "Give fresh data to the member that is wrong, as follows.", danger: "Data that only that member has is lost to the cluster; its backup keeps it"}
-      - {recipe: recipe-rejoin-node, with: {node: "the member that is wrong"}}
-    confirm: [{command: "ziti edge list identities", expect: "logged in to each member in turn, the lists differ, or those of services, routers or policies do"}]
+      - do: Log in to each member and compare their data to determine which is correct.
+        command: ziti edge list identities
+        danger: do not make changes until all members are consistent. They could be lost.
+      - recipe: recipe-copy-model
+        with: {node: each member}
+      - do: Reset the diverged member's data directory and rejoin it as follows.
+        danger: anything that exists only on that member will be lost, except in its backup.
+      - recipe: recipe-rejoin-node
+        with: {node: the affected member}
+    confirm:
+      - command: ziti edge list identities
+        expect: different identities, services, routers or policies on each member
     rivals:
-      - {cause: "The same error on every member", tell: "then the request was wrong, and all members agree"}
+      - cause: Every member logged the same error.
+        tell: that would indicate an invalid request, with all databases still consistent.
     references: ["https://github.com/openziti/ziti/issues/2221"]
     when:
       - confidence: certain
         blame: [node]
         steps:
           - {see: fact:history-conflict, at: node, as: conflict}
-      - name: an entry failed on one node only
-        summary: "{node} failed to apply raft index {failure.index} ({failure.error}), which {failure.other} applied without an error."
+      - name: entry failed on one member only
+        summary: >-
+          {node} failed to apply Raft index {failure.index} ({failure.error}), but {failure.other} applied it
+          successfully.
         confidence: likely
         blame: [node]
         steps:

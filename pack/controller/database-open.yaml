@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: db-open-failed
-    title: Model database cannot be opened
+    title: Controller cannot open its database
     category: storage
     severity: critical
     when:
@@ -10,18 +10,20 @@ signatures:
       - {msg: "unable to open controller database ["}
     capture:
       path: [{field: error, regex: 'database \[([^\]]+)\]'}]
-    meaning: >-
-      The controller could not open its model database and ends. The reason is in the last pair of parentheses in the
-      text.
+    meaning: The controller exits. The reason is in the last parentheses of the error.
     causes:
-      - "`(timeout)` - another process has the file open; this one waits one second for the lock"
-      - "`(invalid database)` - the file is damaged or is not a database"
-      - "`permission denied` - the service user may not write it, often after a start as root"
-      - "`no space left on device` or `read-only file system` - the volume"
+      - cause: Another process holds the file lock, and the one-second wait timed out.
+        if: {text: [timeout]}
+      - cause: The file is corrupt or is not a database.
+        if: {text: [invalid database]}
+      - cause: The service user cannot write the file, often because the controller was once run as root.
+        if: {text: [permission denied]}
+      - cause: The volume is full or read-only.
+        if: {text: [no space left on device, read-only file system]}
     remedy: >-
-      If `fuser -v` on the file shows another process, stop the one that should not run. Give file and directory to the
-      service user. A damaged file on a member: give it fresh data; `zlog rules show recipe-rejoin-node` tells the steps.
-      If it is the only node, it needs its last backup; see `zlog rules show recipe-restore-alone`.
+      If `fuser -v` shows another process using the file, stop the unwanted one. Make sure that the service user owns
+      the file and directory. If the file is corrupt, reset and rejoin a cluster member (`zlog rules show
+      recipe-rejoin-node`), or restore a sole controller from backup (`zlog rules show recipe-restore-alone`).
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -35,7 +37,7 @@ signatures:
         - '{"error":"open /etc/ziti/vol/ctrl3/raft.db: read-only file system","file":"github.com/openziti/ziti/controller/raft/raft.go:565","func":"github.com/openziti/ziti/controller/raft.(*Controller).Init","level":"error","msg":"failed to initialize raft bolt storage","time":"2026-11-22T20:00:03.276Z"}'
 
   - id: db-folder-missing
-    title: The directory of the model database is missing
+    title: Controller's database directory does not exist
     category: storage
     severity: critical
     when:
@@ -45,16 +47,14 @@ signatures:
         hint: "unable to open controller database ["
     capture:
       path: [{field: error, regex: 'database \[([^\]]+)\]'}, {field: msg, regex: 'database \[([^\]]+)\]'}]
-    meaning: >-
-      A controller makes a new database file where there is none, but no directory. So the directory that the configuration
-      names is not there.
+    meaning: The controller creates a missing database file, but not the directory that contains it.
     causes:
-      - the volume with the data was not mounted when the controller started
-      - the path is relative, and the service starts in another directory
-      - "`db` or `dataDir` was changed or mistyped"
+      - The data volume was not mounted at startup.
+      - The path is relative, and the service has a different working directory.
+      - The `db` or `dataDir` setting was changed or misspelled.
     remedy: >-
-      Find the old file and let the controller have it where it was. In an empty directory the controller would start
-      without its data.
+      Locate the original database and make it available at the configured path. Do not create an empty directory, or
+      the controller will start without its data.
     samples:
       match:
         - '{"error":"unable to open controller database [/persistent/ctrl.db] (open /persistent/ctrl.db: no such file or directory)","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
@@ -64,7 +64,7 @@ signatures:
         - 'panic: unable to open controller database [/persistent/ctrl.db] (timeout)'
 
   - id: db-lock-timeout
-    title: Model database is locked by another process
+    title: Controller database is locked by another process
     category: storage
     severity: critical
     when:
@@ -73,15 +73,14 @@ signatures:
       - msg: {regex: 'unable to open controller database \[.*\] \(timeout\)'}
         hint: "unable to open controller database ["
     meaning: >-
-      Another process has the model database open. On a clustered controller this text is rare: there `raft.db` is opened
-      first and waits for its lock forever, so a second process hangs without a message after `starting ziti-controller`.
+      The controller timed out waiting for the file lock. This is rare in a cluster, where a second process instead
+      hangs silently on `raft.db` after `starting ziti-controller`.
     causes:
-      - a second controller process on the same data directory - `fuser -v <file>` shows both
-      - the old process is still shutting down - it works some seconds later
-      - a backup or inspection tool has the file open
+      - A second controller is using the same data directory, in which case `fuser -v <file>` shows it.
+      - The previous process is still shutting down, in which case a retry succeeds within seconds.
+      - A backup or inspection tool has the file open.
     remedy: >-
-      Find the program with `fuser -v <dataDir>/raft.db <dataDir>/ctrl-ha.db`, stop the extra process, and start one
-      controller only.
+      Find the process with `fuser -v <dataDir>/raft.db <dataDir>/ctrl-ha.db`, stop it, and run only one controller.
     samples:
       match:
         - '{"error":"failed to init FSM (unable to open controller database [/var/lib/ziti/ctrl3/ctrl-ha.db] (timeout))","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T19:59:41.447Z"}'
@@ -95,18 +94,18 @@ signatures:
         - '{"error":"msgpack decode error [pos 0]: timeout","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).heartbeat","level":"error","msg":"failed to heartbeat to","peer":"tls:127.0.3.3:6262","time":"2026-11-22T19:50:22.448Z"}'
 
   - id: storage-opened
-    title: Controller opens its model database
+    title: Controller is opening its database
     category: storage
     severity: info
     when:
       - msg: {is: initializing fsm}
     effect: storage-opened
     meaning: >-
-      A clustered controller has the lock on `raft.db` and opens its model database (`dbPath`). The line normally follows
-      `starting ziti-controller` within a second. If it never comes, another process has `raft.db` open, and this one
-      waits for it forever and without a message.
+      A clustered controller has locked `raft.db` and is opening `dbPath`. This normally follows `starting
+      ziti-controller` within a second. If it never appears, the controller is silently waiting for another process to
+      release `raft.db`.
     causes:
-      - every start of a clustered controller - expected
+      - A clustered controller logs this at every startup.
     samples:
       match:
         - '{"dbPath":"/var/lib/ziti/ctrl2/ctrl-ha.db","file":"github.com/openziti/ziti/controller/raft/fsm.go:58","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Init","level":"info","msg":"initializing fsm","time":"2026-11-22T19:54:37.563Z"}'
@@ -114,7 +113,7 @@ signatures:
         - '{"error":"failed to init FSM (unable to open controller database [/var/lib/ziti/ctrl3/ctrl-ha.db] (invalid database))","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T19:59:41.447Z"}'
 
   - id: migration-source-empty
-    title: Database to migrate from is empty
+    title: 'Cluster migration failed: source database is empty'
     category: storage
     severity: error
     versions: ">=2.0"
@@ -122,14 +121,14 @@ signatures:
       - {error: source db has no default admin identity}
       - {msg: source db has no default admin identity}
     meaning: >-
-      The file given for the migration to a cluster has no initialised controller, so it was refused and nothing was
-      changed. Opening a wrong path creates an empty database there, so the file may be new. Older versions migrate it
-      without a message.
+      The source has no default admin, so the controller rejected it and changed nothing. Opening a wrong path creates
+      an empty database, which older versions migrate without warning.
     causes:
-      - wrong path in `db:` or on the command line - the file is small and new
-      - the path inside a container or service differs from the path in your shell
+      - The path in `db:` or on the command line is wrong, in which case the file is small and new.
+      - The path points to a different location inside the container or service than in your shell.
     remedy: >-
-      Let `db:` name the database of the old controller (look at size and date), delete the empty file, and start again.
+      Point `db:` to the original controller's database, checking its size and date. Then delete the empty file and
+      restart.
     references: ["https://github.com/openziti/ziti/issues/4104"]
     samples:
       match:
@@ -139,22 +138,22 @@ signatures:
         - '{"error":"source db not found at [/var/lib/ziti/ctrl.db], either remove ''db'' config setting or fix path : stat /var/lib/ziti/ctrl.db: no such file or directory","file":"github.com/openziti/ziti/controller/controller.go:314","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error bootstrapping raft","time":"2026-11-22T20:00:03.276Z"}'
 
   - id: migration-source-missing
-    title: Database to migrate or restore from not found
+    title: Source database for migration or restore not found
     category: storage
     severity: error
     when:
       - {error: "source db not found at ["}
       - {msg: "source db not found at ["}
     meaning: >-
-      The controller process opens the path, not the command that you typed. A relative path, a path of another container,
-      or the temporary directory of a service with private directories do not exist there.
+      The controller process opens this path, so it must exist from the controller's point of view instead of your
+      shell's.
     causes:
-      - relative path - the controller looks for it in its own working directory
-      - container or private temporary directory - the file exists in your shell only
-      - left-over `db:` setting - the text asks to remove it, and the old file is gone
+      - A relative path was resolved against the controller's working directory.
+      - The controller runs in a container or has a private temporary directory, so it cannot see the file.
+      - An obsolete `db:` setting points to a deleted file.
     remedy: >-
-      Copy the file to a directory that the controller can read, such as its data directory, and give the absolute path. Remove
-      `db:` from the configuration once the migration is done.
+      Copy the file somewhere the controller can read, such as its data directory, and use the absolute path. Remove
+      `db:` from the configuration after a migration.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -165,20 +164,28 @@ signatures:
 
 diagnoses:
   - id: database-folder-missing
-    title: The directory of a controller's database is missing
+    title: Controller's database directory is missing
+    headline: '{node} cannot start: its database directory does not exist'
+    resolved-headline: '{node} failed to start without its database directory'
     kind: fault
     severity: critical
-    summary: "{node} did not start: there is no directory for {gone.path}."
-    cause: >-
-      The volume with the data was not mounted yet, or the configuration names another place than before. Where there is only no
-      file, a controller makes a new one.
+    summary: '{node} did not start because the directory for {gone.path} does not exist.'
+    cause: The data volume was not mounted yet, or the configured path has changed.
     remedy:
-      - {do: "See which part of the path is missing, and which database files the host has.", command: 'sudo namei -l {gone.path}; sudo find / -xdev -name "*.db" -size +32k 2>/dev/null', machine: "{node}"}
-      - {do: "If the volume is not mounted, mount it. If the path changed, correct it in the configuration. Then start the controller.", command: "sudo systemctl start ziti-controller", machine: "{node}", danger: "Do not just make the directory: the controller would start with an empty database, without its identities and services"}
+      - do: Find the missing part of the path and locate any database files on the host.
+        command: sudo namei -l {gone.path}; sudo find / -xdev -name "*.db" -size +32k 2>/dev/null
+        machine: '{node}'
+      - do: Mount the data volume or correct the configured path, then start the controller.
+        command: sudo systemctl start ziti-controller
+        machine: '{node}'
+        danger: >-
+          do not create the directory. The controller would start with an empty database and no identities or
+          services.
     confirm:
       - {command: "sudo ls -ld {gone.path}", expect: "no such file or directory"}
     rivals:
-      - {cause: "Another user owns the directory", tell: "the error would be 'permission denied'"}
+      - cause: A different user owns the directory.
+        tell: the error would be `permission denied`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     hides: [controller-panic, restart-loop]
     shows: [db-folder-missing, db-open-failed, start-failed-config, raft-start-failed, panic-logged, go-panic, panic-at-start, controller-did-not-start, peer-conn-refused]
@@ -188,27 +195,37 @@ diagnoses:
       - {confidence: certain, steps: [{see: db-folder-missing, at: node, as: gone}]}
 
   - id: database-corrupt
-    title: A controller's database is damaged
+    title: Controller database is corrupt
+    headline: "{node}'s database is corrupt"
     kind: fault
     severity: critical
-    summary: "The database of {node} is damaged and cannot be used."
-    cause: >-
-      Pages of the file are damaged: a disk error, a copy made while the controller ran, or a file cut off by a full disk.
+    summary: '{node} cannot use its database because the file has corrupt pages.'
+    cause: Typical causes are a disk error, a copy taken while the controller was running, or truncation on a full disk.
     remedy:
-      - {do: "Check the disk before it is used again.", command: "sudo dmesg | grep -iE 'i/o error|bad sector'", machine: "{node}", danger: "Keep the damaged files as they are: the newest data may be next to them"}
-      - {do: "If it is one of several: let it fetch all data again, as follows. If it is one of two voters, leave out the removal: without it nobody leads, and the other one has every change."}
-      - {recipe: recipe-rejoin-node, with: {node: "{node}", id: "{node.id}", address: "{node.address}"}}
-      - {do: "Only if it is the sole member of a cluster: restore the latest backup. This tells the steps.", command: "zlog rules show recipe-restore-alone", danger: "Changes since that backup are lost"}
-      - do: "Only if it stands alone, with db: in its configuration: replace that file with the latest backup."
-        command: ': "${DB:?the file that db names}" "${COPY:?its latest sound copy}" && sudo systemctl stop ziti-controller && sudo mv -n "$DB" "$DB.damaged" && sudo cp -an "$COPY" "$DB" && sudo systemctl start ziti-controller'
-        machine: "{node}"
-        danger: "Changes since that backup are lost"
+      - do: Check the disk for errors before reusing it.
+        command: sudo dmesg | grep -iE 'i/o error|bad sector'
+        machine: '{node}'
+        danger: do not modify or delete the corrupt files. The most recent data may be stored with them.
+      - do: >-
+          If the cluster has other members, reset this one and rejoin it as follows. With only two voters, skip the
+          removal step: there is no leader without this member, and the other has every change.
+      - recipe: recipe-rejoin-node
+        with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
+      - do: If this is the cluster's only member, restore the latest backup with this procedure.
+        command: zlog rules show recipe-restore-alone
+        danger: all changes since the backup will be lost.
+      - do: If this is a standalone controller, replace its `db:` file with the latest backup.
+        command: ': "${DB:?the db path}" "${COPY:?the latest good backup}" && sudo systemctl stop ziti-controller && sudo mv -n "$DB" "$DB.damaged" && sudo cp -an "$COPY" "$DB" && sudo systemctl start ziti-controller'
+        machine: '{node}'
+        danger: all changes since the backup will be lost.
         takes: stop
-        member: "{.another}" # it is in no cluster
+        member: '{.another}'
     confirm:
-      - {command: 'bbolt check "${DATADIR:?the directory of cluster.dataDir}/ctrl-ha.db"', expect: "with the controller stopped: errors are printed, for this file or for raft.db"}
+      - command: bbolt check "${DATADIR:?the cluster.dataDir path}/ctrl-ha.db"
+        expect: errors for this file or for raft.db, with the controller stopped
     rivals:
-      - {cause: "A database of a newer release", tell: "the error would name a schema version"}
+      - cause: A newer version wrote the database.
+        tell: the error would mention a schema version.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     explains: [divergent-state]
     hides: [controller-panic, restart-loop]
@@ -217,20 +234,33 @@ diagnoses:
       - {confidence: certain, steps: [{see: [db-invalid, page-damaged, raft-crc-failed, panic-database], at: node}]}
 
   - id: database-locked
-    title: Two processes use one data directory
+    title: Controller's data directory is locked by another process
+    headline: "{node}'s database is locked by another process"
+    resolved-headline: "{node}'s database was locked by another process"
     kind: fault
     severity: error
-    summary: "A start of {node} never finished opening its storage: another process has it open."
+    summary: >-
+      {node} could not open its storage at startup because another process, typically a second controller, holds the
+      lock.
     cause: >-
-      A second controller was started on the data directory of a running one. raft.db is opened without a time limit, so
-      it waits without a message; a standalone database gives up after a second.
+      A clustered controller waits silently and indefinitely for `raft.db`, while a standalone controller gives up
+      after one second.
     remedy:
-      - {do: "Find the processes that use the files.", command: 'sudo fuser -v "${DATADIR:?the directory of cluster.dataDir}/raft.db"', machine: "{node}"}
-      - {do: "See which of them the service started. Stop the other one in the ordinary way. Make sure that only one unit or container uses the directory.", command: "systemctl status ziti-controller", machine: "{node}", danger: "Not the one in service, and none with kill -9"}
+      - do: List the processes that have the Raft store open.
+        command: sudo fuser -v "${DATADIR:?the cluster.dataDir path}/raft.db"
+        machine: '{node}'
+      - do: >-
+          Identify the service's process and gracefully stop the other one. Make sure that only one unit or container
+          uses the directory.
+        command: systemctl status ziti-controller
+        machine: '{node}'
+        danger: do not stop the controller that is serving the network, and do not use `kill -9`.
     confirm:
-      - {command: 'sudo fuser -v "${DATADIR:?the directory of cluster.dataDir}/raft.db"', expect: "two processes"}
+      - command: sudo fuser -v "${DATADIR:?the cluster.dataDir path}/raft.db"
+        expect: two processes
     rivals:
-      - {cause: "A slow disk", tell: "'initializing fsm' would come, but late"}
+      - cause: The disk is slow.
+        tell: '`initializing fsm` would eventually be logged.'
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     hides: [config-file-missing, controller-panic, restart-loop, duplicate-controller-id, killed-without-trace]
     shows: [db-lock-timeout, db-open-failed, peer-conn-refused]
@@ -241,19 +271,37 @@ diagnoses:
       - {confidence: likely, steps: [{see: fact:start-stuck, at: node}]}
 
   - id: database-too-new
-    title: The database was written by a newer release
+    title: Controller database was upgraded by a newer version
+    headline: '{node} cannot open a database written by a newer version'
+    resolved-headline: '{node} could not open a database written by a newer version'
     kind: fault
     severity: error
-    summary: "{node} runs an older release than its database."
-    cause: "A downgrade: the model's schema was migrated by a newer release and cannot be read by this one."
+    summary: '{node} is running an older version that cannot read the migrated schema.'
+    cause: This happens when a controller is downgraded.
     remedy:
-      - {do: "Stop the service: each start leaves another full copy of the database, until the disk is full.", command: "sudo systemctl stop ziti-controller", machine: "{node}", danger: "Delete none of the copies yet: you need one of them to go back", takes: stop, member: "{node}"}
-      - {do: "Install the newer release again, and start it. Nothing is lost that way.", command: "sudo systemctl start ziti-controller", machine: "{node}"}
-      - {do: "Only to stay with the older release, if the other members run it and one of them leads: give this one fresh data. This tells the steps.", command: "zlog rules show recipe-rejoin-node"}
-      - {do: "Only to stay with the older release, if there is no such member: restore the backup that the upgrade made. This tells the steps.", command: "zlog rules show recipe-restore-alone", danger: "All changes since the upgrade are lost, and access that was removed since then comes back; never replace ctrl-ha.db alone"}
-    confirm: [{command: "ziti --version", expect: "older than the release that wrote the database"}]
+      - do: Stop the service. Each restart writes another full copy of the database and will eventually fill the disk.
+        command: sudo systemctl stop ziti-controller
+        machine: '{node}'
+        danger: do not delete the copies yet. You need one of them to roll back.
+        takes: stop
+        member: '{node}'
+      - do: Reinstall the newer version and start it, which preserves all data.
+        command: sudo systemctl start ziti-controller
+        machine: '{node}'
+      - do: >-
+          If you must keep the older version and the other members run it with a leader, reset this member and rejoin
+          it.
+        command: zlog rules show recipe-rejoin-node
+      - do: If you must keep the older version and have no such members, restore the backup created by the upgrade.
+        command: zlog rules show recipe-restore-alone
+        danger: >-
+          all changes since the upgrade will be lost, and revoked access will return. Never replace only `ctrl-ha.db`.
+    confirm:
+      - command: ziti --version
+        expect: a version older than the one that wrote the database
     rivals:
-      - {cause: "A damaged database", tell: "the error would not name a version"}
+      - cause: The database is corrupt.
+        tell: the error would not mention a version.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/upgrading"]
     hides: [controller-panic, restart-loop]
     shows: [db-version-unsupported, panic-at-start, peer-conn-refused]

@@ -2,26 +2,27 @@ version: 1
 
 signatures:
   - id: db-not-open
-    title: Model database is closed while the process runs
+    title: Controller database is not open
     category: storage
     severity: warning
     when:
       - {error: database not open}
       - {msg: database not open}
     normal: >-
-      Between a snapshot restore and the restart that follows within about five seconds, and during a shutdown, the database
-      is closed on purpose.
+      This is expected during shutdown, and for about five seconds between a snapshot restore and the restart that
+      follows.
     meaning: >-
-      Some part of the controller used the model database after it was closed. If it lasts longer than ten seconds the
-      planned restart did not happen: the process runs, is listed as connected, and does no work.
+      The controller tried to use its database after closing it. If this lasts more than ten seconds, a planned
+      restart failed: the controller still appears connected but cannot do any work.
     causes:
-      - a restart follows after a snapshot restore - `restored snapshot` just before it, and the process ends soon
-      - shutdown - shutdown lines just before it
-      - a failed snapshot restore (1.1) - `failed to restore snapshot` before it, and these lines go on every two seconds
+      - A snapshot was restored, in which case `restored snapshot` appears just before and the process soon exits.
+      - The controller is shutting down.
+      - >-
+        A snapshot restore failed in 1.1, in which case this message repeats every two seconds after `failed to
+        restore snapshot`.
     remedy: >-
-      Nothing if the process ends within seconds; make sure that a service manager starts it again. If the lines go on,
-      restart it. If that does not help, give the member fresh data; `zlog rules show recipe-rejoin-node` tells the
-      steps.
+      If the process exits within seconds, make sure that it restarts automatically. If the messages continue, restart
+      it. If that fails, reset its data directory and rejoin it: see `zlog rules show recipe-rejoin-node`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -31,23 +32,21 @@ signatures:
         - '{"error":"failed to init FSM (unable to open controller database [/var/lib/ziti/ctrl3/ctrl-ha.db] (invalid database))","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T19:59:41.447Z"}'
 
   - id: db-invalid
-    title: Database file is damaged or not a database
+    title: Controller database file is invalid or corrupt
     category: storage
     severity: critical
     when:
       - {error: invalid database}
       - msg: {regex: '^panic: .*invalid database'}
         hint: invalid database
-    meaning: >-
-      Neither of the two header pages of the file is valid. The file was cut off, overwritten, or is something else. Other
-      damage is found only later, when a damaged page is read, and then ends in a panic about pages.
+    meaning: Both meta pages are invalid, so the file is truncated, overwritten or not a database.
     causes:
-      - crash or power loss on storage that reports writes before they are done - it happened at a restart after an outage
-      - incomplete copy - the file was restored or copied while the controller ran
-      - wrong file - size and `file <path>` do not fit a database
+      - A crash or power loss occurred on storage that acknowledges writes before persisting them.
+      - The file was copied or restored while the controller was running.
+      - The path points to the wrong file, as shown by its size and `file <path>`.
     remedy: >-
-      Keep the file. A member: give it fresh data; `zlog rules show recipe-rejoin-node` tells the steps. If it is the only
-      node, it needs its last backup; see `zlog rules show recipe-restore-alone`.
+      Preserve the file. For a cluster member, reset and rejoin it (`zlog rules show recipe-rejoin-node`). For a sole
+      controller, restore the latest backup (`zlog rules show recipe-restore-alone`).
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -61,7 +60,7 @@ signatures:
         - '{"error":"database not open","file":"github.com/openziti/ziti/controller/db/eventual_eventer.go:538","func":"github.com/openziti/ziti/controller/db.(*EventualEventerBbolt).resolveEventualEvents","level":"error","msg":"error during EventualEventerBbolt processing, could not query events","time":"2026-11-22T20:12:03.835Z"}'
 
   - id: page-damaged
-    title: Broken page in a database file
+    title: Controller panicked on a corrupt database page
     category: storage
     severity: critical
     when:
@@ -72,15 +71,15 @@ signatures:
       - msg: {prefix: "panic: invalid page type"}
       - msg: {prefix: "panic: freepages: failed to get all reachable pages"}
     meaning: >-
-      The database code met a damaged page, and ended the process. The header of the file is intact, so the controller
-      starts and ends as soon as it reads the damaged page, often again after each restart.
+      The file's header is intact, so the controller starts but panics when it reads the corrupt page, often after
+      every restart.
     causes:
-      - damaged storage - I/O errors in `dmesg`, other files affected too
-      - incomplete copy or restore of `ctrl-ha.db` or `raft.db` - the file was copied while in use
+      - The storage is failing, in which case `dmesg` shows I/O errors and other files are affected.
+      - A copy of `ctrl-ha.db` or `raft.db` was taken while the file was in use.
     remedy: >-
-      Do not restart it again and again, and keep the files. A member: give it fresh data; `zlog rules show
-      recipe-rejoin-node` tells the steps. If it is the only node, it needs its last backup; see `zlog rules show
-      recipe-restore-alone`.
+      Stop restarting the controller and preserve its files. For a cluster member, reset and rejoin it (`zlog rules
+      show recipe-rejoin-node`). For a sole controller, restore the latest backup (`zlog rules show
+      recipe-restore-alone`).
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -122,7 +121,7 @@ signatures:
           github.com/openziti/ziti/ziti/run.(*ControllerAction).Run(0xfcd39ba80f0, 0xfcd3a3f9b78?, {0xfcd39ba85a0, 0x1, 0x0?})
 
   - id: db-version-unsupported
-    title: This program is too old for the database
+    title: Controller does not support the datastore version
     category: storage
     severity: critical
     program: controller
@@ -131,48 +130,49 @@ signatures:
       - {error: Unsupported edge datastore version}
       - {msg: Unsupported edge datastore version}
     meaning: >-
-      An older program was started on a database that a newer one has upgraded. It refuses it and ends, but each attempt
-      first leaves a full copy of the database next to it (`snapshotting database to file`): under `Restart=always` the
-      copies fill the disk within minutes or hours. Schema numbers: 36 = 1.0 to 1.1.9, 37 = 1.1.10 to 1.5, 38 to 40 =
-      1.6.0 to 1.6.7, 41 = 1.6.8 and later 1.6, 43 = 1.7.0 and 1.7.1, 44 = 1.7.2 and 2.0, 47 and 48 = the pre-releases of
-      2.1. A number below 13 means the opposite: the database is too old for this program.
+      A newer version upgraded this database, so the older controller exits. Each attempt first writes a full copy
+      (`snapshotting database to file`), which can fill the disk within minutes under `Restart=always`. A schema
+      version below 13 instead means that the database is too old.
     causes:
-      - cause: a downgrade, or an old package or image was installed again
-        check: the number in the text against the release in the start line
-      - cause: two releases use the same volume in turn
-        check: '`starting ziti-controller` with changing `version`'
+      - cause: The controller was downgraded, or an old package or image was reinstalled.
+        check: >-
+          compare the schema in the error with the running version: 36 is 1.0 to 1.1.9, 37 is 1.1.10 to 1.5, 38 to 40
+          are 1.6.0 to 1.6.7, 41 is 1.6.8 and later 1.6, 43 is 1.7.0 and 1.7.1, 44 is 1.7.2 and 2.0, and 47 and 48 are
+          2.1 prereleases.
+      - cause: Two different versions take turns using the same volume.
+        check: '`version` changes between `starting ziti-controller` messages.'
     steps:
-      - do: 'Stop the service: each further start leaves another full copy of the database.'
+      - do: Stop the service so that it creates no more database copies.
         command: sudo systemctl stop ziti-controller
-        machine: on the controller's host
-        danger: Delete none of the copies yet. You need one of them to go back.
+        machine: the controller's host
+        danger: do not delete the copies yet. You need one of them to roll back.
         takes: stop
-      - do: Install the newer program again, and start it. Nothing is lost that way, and nothing else is needed.
+      - do: Reinstall the newer version and start it. This preserves all data and completes the fix.
         command: sudo systemctl start ziti-controller
-        machine: on the controller's host
-      - do: 'Only to go back to the older release permanently: copy the directory of the database.'
+        machine: the controller's host
+      - do: If you must downgrade permanently instead, back up the database directory.
         command: sudo cp -a {.dir|the directory} {.safe-dir|a directory on another disk}/
-        machine: on every controller, while it is stopped
+        machine: every controller, while it is stopped
       - do: >-
-          On a standalone controller restore the backup that the upgrade made. Its time is that of the first start of the
-          newer release, whose log has `Migrated edge datastore from`.
-        command: sudo cp -a {.database|the database file}-{.yyyymmdd}-{.hhmmss} {.database|the database file}
-        machine: on the controller's host
+          If you are downgrading a standalone controller, restore the backup created by the upgrade. Its timestamp
+          matches the `Migrated edge datastore from` message.
+        command: sudo cp -a {.database|the database file}-{.yyyymmdd|the date}-{.hhmmss|the time as HH:MM:SS} {.database|the database file}
+        machine: the controller's host
         danger: >-
-          All changes since the upgrade are lost, and access that was removed since then comes back. The present file is
-          overwritten: the copy of the step before must be there.
+          this overwrites the current database, so confirm that the previous step's backup exists. All changes since
+          the upgrade will be lost, and revoked access will return.
       - do: >-
-          In a cluster stop all members. Build the cluster again with the older release from the backup made before the
-          upgrade, as if no member were left:
+          If you are downgrading a cluster, stop all members and rebuild it on the older version from the pre-upgrade
+          backup, as follows.
         danger: >-
-          All changes since the upgrade are lost. Never replace `ctrl-ha.db` alone: the members would differ without a
-          message.
-      - {recipe: recipe-restore-cluster}
-      - do: When the controller runs, delete the copies made since the older program was started.
-        danger: 'Keep all older ones: you need them to go back.'
+          all changes since the upgrade will be lost. Never replace only `ctrl-ha.db`, which makes the members
+          silently diverge.
+      - recipe: recipe-restore-cluster
+      - do: Delete the copies created by the failed startups once the controller is running.
+        danger: do not delete any earlier copies. You need them to roll back.
     beside: >-
-      `ziti ops db get-db-version FILE` (from 2.0 on) shows the number of a file. Use a copy of the file, because the
-      command opens it for writing.
+      In 2.0 and later, `ziti ops db get-db-version FILE` prints a file's schema version. Run it on a copy, because it
+      opens the file for writing.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/upgrading"]
     samples:
       match:
@@ -186,7 +186,7 @@ signatures:
         - '{"file":"github.com/openziti/storage@v0.3.2/boltz/migration.go:95","func":"github.com/openziti/ziti/controller/db.RunMigrations.(*migrationManager).Migrate.func1","level":"info","msg":"Migrated edge datastore from 0 to 37","time":"2026-11-22T19:44:53.813Z"}'
 
   - id: db-migrated
-    title: Database schema was created or upgraded
+    title: Controller created or migrated its database schema
     category: storage
     severity: info
     when:
@@ -195,13 +195,13 @@ signatures:
     capture:
       from: [{field: msg, regex: 'datastore from (\d+) to'}]
     meaning: >-
-      The database was brought to the schema of this program. From 0 means that it was empty; from a higher number, that an
-      older database was upgraded, after which an older program can no longer use it.
+      A migration from 0 means that the database was empty. A migration from any other number is an upgrade, after
+      which older versions cannot use the database.
     causes:
-      - upgrade - from a number above 0, at the first start of a new version
-      - new node - from 0
-      - lost or misplaced data directory - from 0 on a node that had data before
-    remedy: If it says from 0 on an old node, stop it and look for the right data directory before the node joins anything.
+      - A new version started for the first time, if the original schema is above 0.
+      - The controller is new, if the original schema is 0.
+      - The data directory is lost or misconfigured, if an existing controller migrates from 0.
+    remedy: If an existing controller migrates from 0, stop it and locate its data directory before it joins a cluster.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/upgrading"]
     samples:
       match:
@@ -211,17 +211,17 @@ signatures:
         - '{"file":"github.com/openziti/storage@v0.3.2/boltz/migration.go:100","func":"github.com/openziti/ziti/controller/db.RunMigrations.(*migrationManager).Migrate.func1","level":"info","msg":"edge datastore is up to date at version 37","time":"2026-11-22T19:44:53.813Z"}'
 
   - id: db-up-to-date
-    title: Database is open and has the schema of this program
+    title: Controller database schema is up to date
     category: storage
     severity: info
     when:
       - {msg: " datastore is up to date at version "}
     effect: model-opened
     meaning: >-
-      The model database could be opened, and its schema is the one that this program needs. A controller that stands
-      alone has no raft store, so this is its first sign that no other process has its database open.
+      The database opened with the expected schema. For a standalone controller, this also confirms that no other
+      process has it locked.
     causes:
-      - every start - expected
+      - The controller logs this at every startup.
     samples:
       match:
         - '{"file":"github.com/openziti/storage@v0.3.2/boltz/migration.go:100","func":"github.com/openziti/ziti/controller/db.RunMigrations.(*migrationManager).Migrate.func1","level":"info","msg":"edge datastore is up to date at version 37","time":"2026-11-22T19:44:53.813Z"}'
@@ -229,20 +229,22 @@ signatures:
         - '{"file":"github.com/openziti/storage@v0.3.2/boltz/migration.go:95","func":"github.com/openziti/ziti/controller/db.RunMigrations.(*migrationManager).Migrate.func1","level":"info","msg":"Migrated edge datastore from 0 to 37","time":"2026-11-22T19:44:53.813Z"}'
 
   - id: db-snapshot-failed
-    title: Requested database snapshot failed
+    title: Controller failed to write a database snapshot
     category: storage
     severity: error
     when:
       - {msg: failed to snapshot db}
     meaning: >-
-      Somebody asked for a database snapshot, and the controller could not write it. There is no backup from this attempt.
-      The path is that of the controller process, not of your shell.
+      The requested backup was not created. The controller process resolves the path, so it may differ from what your
+      shell sees.
     causes:
-      - the controller may not write there - `permission denied`, `no such file or directory` or a private temporary directory
-      - disk full - `no space left on device`
+      - cause: The path is missing, not writable by the controller or hidden by a private temporary directory.
+        confirmed-by: [permission denied, no such file or directory]
+      - cause: The disk is full.
+        if: {text: [no space left on device]}
     remedy: >-
-      Repeat it without a path, and it writes next to the database: `ziti agent controller snapshot-db`. One copy a minute
-      is the limit.
+      Run `ziti agent controller snapshot-db` without a path to write the snapshot next to the database. Snapshots are
+      limited to one per minute.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -251,29 +253,27 @@ signatures:
         - '{"error":"failed to create snapshot: write /etc/ziti/small/ctrl3/snapshots/2-108-1795376563912.tmp/meta.json: no space left on device","file":"github.com/hashicorp/raft@v1.7.3/snapshot.go","func":"github.com/hashicorp/raft.(*Raft).runSnapshots","level":"error","msg":"failed to take snapshot","time":"2026-11-22T19:42:43.913Z"}'
 
   - id: integrity-error
-    title: The database check found a contradiction
+    title: Database integrity check found an error
     category: storage
     severity: warning
     program: controller
     attempt: check or watch the network
     when:
       - {msg: data integrity error reported. fixed}
-    normal: With `true`.
-    meaning: The check that somebody started found an inconsistency; the text ends in `true` if it was repaired.
+    normal: No action is needed when the message ends in `true`.
+    meaning: A requested integrity check found inconsistent data. The message ends in `true` if the error was fixed.
     causes:
-      - cause: left over from a defect of an earlier release
-        check: 'the whole list: `ziti fabric db check-integrity-status`'
+      - cause: A bug in an earlier version left inconsistent data.
+        check: list all findings with `ziti fabric db check-integrity-status`.
     steps:
-      - do: Read the whole list. Lines that end in `true` are already repaired.
+      - do: Review the findings. Those ending in `true` are already fixed.
         command: ziti fabric db check-integrity-status
-      - do: Leave it as it is unless you see a problem.
-      - do: If you do, let the controller repair what it can, when few people work.
+      - do: Leave the data unchanged unless it causes a problem.
+      - do: If it does cause a problem, run the check in fix mode during a quiet period.
         command: ziti fabric db start-check-integrity -f
-        machine: where you are logged in
         danger: >-
-          It removes references to things that no longer exist, and blocks all changes while it runs. It first copies the
-          database next to itself. In a cluster it changes only the controller that you are logged in to: run it on each,
-          one after the other, and check again.
+          fix mode copies the database, then deletes dangling references and blocks all writes while it runs. It
+          repairs only the controller you are logged in to, so run it on each member in turn and recheck.
     samples:
       match:
         - '{"error":"service policy abc is missing role attribute link","file":"github.com/openziti/ziti/controller/api_impl/database_router.go:195","func":"github.com/openziti/ziti/controller/api_impl.(*DatabaseRouter).runDataIntegrityCheck.func1","level":"warning","msg":"data integrity error reported. fixed? false","time":"2026-11-22T20:12:03.835Z"}'
@@ -281,22 +281,23 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/api_impl/database_router.go:180","func":"github.com/openziti/ziti/controller/api_impl.(*DatabaseRouter).runDataIntegrityCheck","level":"info","msg":"data integrity check started","time":"2026-11-22T20:12:03.835Z"}'
 
   - id: eventual-events-failed
-    title: Background cleanup could not read its queue
+    title: Controller could not read its background cleanup queue
     category: storage
     severity: warning
     when:
       - {msg: "EventualEventerBbolt processing, could not query events"}
     normal: >-
-      With the error `database not open` it only shows that the database is closed: a restart follows, or the program is
-      stopping. The queue is processed after the restart.
-    meaning: >-
-      The task that finishes deletions in the background runs every few seconds and could not read the model database.
+      The error `database not open` is harmless during a restart or shutdown. The queue is processed after the next
+      startup.
+    meaning: The task that completes deletions every few seconds could not query the database.
     causes:
-      - database closed for a restart or shutdown - ends within seconds
-      - database closed permanently after a failed snapshot restore - repeats every two seconds; restart the process
-      - disk problem - another error text
-    remedy: >-
-      If it goes on for more than ten seconds, restart the controller.
+      - cause: The database is closed for a restart or shutdown, in which case the messages stop within seconds.
+        if: {text: [database not open]}
+      - cause: A failed snapshot restore left the database closed, in which case the message repeats every two seconds.
+        if: {text: [database not open]}
+      - cause: The disk has a problem.
+        if: {not-text: [database not open]}
+    remedy: If the messages continue for more than ten seconds, restart the controller.
     samples:
       match:
         - '{"error":"database not open","file":"github.com/openziti/ziti/controller/db/eventual_eventer.go:538","func":"github.com/openziti/ziti/controller/db.(*EventualEventerBbolt).resolveEventualEvents","level":"error","msg":"error during EventualEventerBbolt processing, could not query events","time":"2026-11-22T20:12:03.835Z"}'
@@ -304,18 +305,17 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/internal/policy/api_session_enforcer.go:91","func":"github.com/openziti/ziti/controller/internal/policy.(*ApiSessionEnforcer).Run","level":"error","msg":"encountered error querying for API sessions to remove: database not open","time":"2026-11-22T20:12:05.830Z"}'
 
   - id: timeline-check
-    title: Identity of the data model was checked
+    title: Controller checked its data model timeline ID
     category: storage
     severity: info
     when:
       - {msg: checking timeline id. reset required}
     meaning: >-
-      Routers keep a copy of the data model, and the timeline id tells them whether they may still update it. With `reset
-      required? true` the id changes and all routers load the whole model again. All members of a cluster must have the
-      same id.
+      Routers use the timeline ID, which all members must share, to decide whether their copy of the data model can be
+      updated incrementally. With `reset required? true`, the ID changes and every router reloads the full model.
     causes:
-      - start of a controller - `false`
-      - restore or migration from a file - `true`
+      - The controller started normally, if the result is `false`.
+      - The database was restored or migrated from a file, if the result is `true`.
     samples:
       match:
         - '{"file":"github.com/openziti/storage@v0.4.26/boltz/db.go:400","func":"github.com/openziti/storage/boltz.(*DbImpl).GetTimelineId.func1","level":"info","msg":"checking timeline id. reset required? true timelineId: nil","time":"2026-11-22T19:48:50.780Z"}'
@@ -324,20 +324,20 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/controller.go:781","func":"github.com/openziti/ziti/controller.(*Controller).RaftRestoreFromBoltDb","level":"info","msg":"restoring from bolt db","path":"/etc/ziti/snap.db","time":"2026-11-22T19:48:50.781Z","timelineId":"rqgGnnRdg"}'
 
   - id: restoring-from-bolt-db
-    title: Model of the whole cluster is being replaced from a file
+    title: Controller is restoring the cluster from a database file
     category: storage
     severity: warning
     when:
       - msg: {is: restoring from bolt db}
     meaning: >-
-      Somebody restores or migrates a database file (`path`) into the cluster. All changes since that file was made are
-      lost. Every member gets the new data and restarts, so for a short time many processes end and there is no leader.
+      The file in `path` replaces the cluster's data, discarding all later changes. Every member restarts, so the
+      cluster briefly has no leader.
     causes:
-      - "`ziti agent cluster restore-from-db <path>` - no restart just before it"
-      - "`db:` setting of a new cluster - at the first start"
+      - An operator ran `ziti agent cluster restore-from-db <path>`, if no restart precedes the message.
+      - A new cluster is migrating from its `db:` setting at first startup.
     remedy: >-
-      If it was planned, make sure that every member comes back (`ziti agent cluster list`). If not, find out who ran the
-      command; the old state is only in database snapshots.
+      If this was planned, confirm with `ziti agent cluster list` that every member returns. Otherwise, find out who
+      ran it. The previous data survives only in database snapshots.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     samples:
       match:
@@ -346,7 +346,7 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/raft/fsm.go:202","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Restore","level":"info","msg":"restoring from snapshot","time":"2026-11-22T20:12:01.899Z"}'
 
   - id: storage-denied
-    title: "The data directory may not be written"
+    title: 'Controller cannot write to its data directory: permission denied'
     category: storage
     severity: critical
     when:
@@ -354,11 +354,13 @@ signatures:
       - {error: {contains: 'raft.db: operation not permitted'}}
       - {error: {regex: 'unable to open controller database \[.*(permission denied|operation not permitted)'}, hint: 'unable to open controller database ['}
       - {error: {regex: '^mkdir \S+: (permission denied|operation not permitted)'}, msg: failed to initialize data directory}
-    meaning: "The service's user has no right to write where the controller keeps its data."
+    meaning: The service user lacks permission to write the controller's database files.
     causes:
-      - 'the files belong to another user, often root after a start by hand - `ls -l <dataDir>`'
-      - 'a security profile or an immutable flag - `operation not permitted` although the owner is right; `lsattr`'
-    remedy: 'Give the data directory to the service''s user, and start the service only through its unit.'
+      - Another user owns the files, often root after a manual start, as shown by `ls -l <dataDir>`.
+      - cause: A security profile or an immutable flag (see `lsattr`) blocks access despite correct ownership.
+        confirmed-by: [operation not permitted]
+    remedy: >-
+      Make the service user the owner of the data directory, and always start the controller through its systemd unit.
     samples:
       match:
         - '{"error":"open /var/lib/ziti/ctrl3/raft.db: permission denied","level":"error","msg":"failed to initialize raft bolt storage","time":"2026-11-22T19:32:15.525Z"}'

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: disk-full
-    title: Disk full
+    title: 'Disk full: no space left on device'
     category: storage
     severity: critical
     when:
@@ -13,17 +13,16 @@ signatures:
     capture:
       path: [{field: error, regex: '(?:write|create|open|mkdir) (\S+): no space'}]
     meaning: >-
-      A write failed because the volume has no free space or no free inodes. On a controller it affects the raft log, the
-      model database, snapshots or the event log. A change that cannot be applied on a full disk still counts as applied
-      on this node, so its data then differs from that of the others.
+      The volume has run out of space or inodes. On a controller, this affects the Raft log, database, snapshots and
+      event log. A change that fails to apply is still marked as applied, so the member's data diverges.
     causes:
-      - raft log, snapshots or database grew - `du -sh <dataDir>/*`
-      - event or log files fill the same volume - they are the largest files
-      - another program on the volume - the data directory itself is small
+      - The Raft log, snapshots or database grew, as shown by `du -sh <dataDir>/*`.
+      - Event or log files filled the same volume.
+      - Another application filled the volume, if the data directory itself is small.
     remedy: >-
-      See with `df -h` what is full, and move event and log files to another volume; delete nothing in the data
-      directory. If `applying log resulted in error` was among the failures, the member lacks changes: give it fresh
-      data; `zlog rules show recipe-rejoin-node` tells the steps.
+      Find the full volume with `df -h` and move event and log files elsewhere. Do not delete anything in the data
+      directory. If the controller logged `applying log resulted in error`, it missed changes, so reset and rejoin it:
+      see `zlog rules show recipe-rejoin-node`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     samples:
       match:
@@ -39,7 +38,7 @@ signatures:
         - '{"error":"open /etc/ziti/vol/ctrl3/raft.db: read-only file system","file":"github.com/openziti/ziti/controller/raft/raft.go:565","func":"github.com/openziti/ziti/controller/raft.(*Controller).Init","level":"error","msg":"failed to initialize raft bolt storage","time":"2026-11-22T20:00:03.276Z"}'
 
   - id: disk-io-error
-    title: Disk error or read-only volume
+    title: Disk I/O error or read-only file system
     category: storage
     severity: critical
     when:
@@ -48,14 +47,15 @@ signatures:
       - {msg: input/output error}
       - {msg: read-only file system}
     meaning: >-
-      The system refused a file operation because the disk fails or the volume is mounted read-only. A volume often
-      becomes read-only after its first disk error.
+      A file operation failed because the disk is faulty or mounted read-only. Volumes are often remounted read-only
+      after an I/O error.
     causes:
-      - failing disk or lost network storage - errors in `dmesg`
-      - mounted read-only on purpose or by a container setting - it fails from the first start on
+      - The disk is failing or network storage was lost, in which case `dmesg` shows errors.
+      - cause: The volume or container is configured as read-only, in which case it fails from the first startup.
+        if: {text: [read-only file system]}
     remedy: >-
-      Look at `dmesg`, and move the node to a healthy volume. A member gets fresh data there; `zlog rules show
-      recipe-rejoin-node` tells the steps.
+      Check `dmesg` and move the node to a healthy volume. For a cluster member, start with an empty data directory
+      and rejoin it: see `zlog rules show recipe-rejoin-node`.
     samples:
       match:
         - '{"error":"open /etc/ziti/vol/ctrl3/raft.db: read-only file system","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T20:00:03.276Z"}'
@@ -75,19 +75,38 @@ signatures:
 
 diagnoses:
   - id: disk-full
-    title: The disk with a controller's data is full
+    title: Controller's data disk is full
+    headline: "{node}'s disk is full: no space left on device"
     kind: fault
     severity: critical
-    summary: "{node} has no space left for {full.path}."
-    cause: "Raft cannot store entries or snapshots. A leader steps down again and again; a change that failed to apply may be recorded as applied, and then it is lost on this member."
+    summary: '{node} has no space left for {full.path}, so Raft cannot store entries or snapshots.'
+    cause: >-
+      A leader will repeatedly step down. A change that fails to apply may still be marked as applied, leaving it
+      missing on this member.
     remedy:
-      - {do: "See which file system is full, and what fills it.", command: "df -h", machine: "{node}"}
-      - {do: "Free some space, and restart the controller.", command: "sudo systemctl restart ziti-controller", machine: "{node}", danger: "Delete nothing in its data directory to free space. Copies named DATABASE-DATE-TIME next to the database are your only way back: keep at least the newest intact one", takes: stop, member: "{node}"}
-      - {do: "Only if 'applying log resulted in error' has the same cause: this member lacks a change. If others have it, give it fresh data. This tells the steps.", command: "zlog rules show recipe-rejoin-node"}
-    confirm: [{command: "df -h", expect: "100% in use"}]
+      - do: Find the full file system and what is filling it.
+        command: df -h
+        machine: '{node}'
+      - do: Free up space, then restart the controller.
+        command: sudo systemctl restart ziti-controller
+        machine: '{node}'
+        danger: >-
+          do not delete files in the data directory. The DATABASE-DATE-TIME copies next to the database are your only
+          rollback, so keep at least the newest intact one.
+        takes: stop
+        member: '{node}'
+      - do: >-
+          If the full disk also caused `applying log resulted in error` and other members applied that change, reset
+          this member and rejoin it.
+        command: zlog rules show recipe-rejoin-node
+    confirm:
+      - command: df -h
+        expect: usage at 100%
     rivals:
-      - {cause: "A file system mounted read-only", tell: "the error would say so"}
-      - {cause: "A quota of the service's user", tell: "df shows free space"}
+      - cause: The file system is mounted read-only.
+        tell: the error would be `read-only file system`.
+      - cause: The service user exceeded a disk quota.
+        tell: '`df` shows free space.'
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     explains: [divergent-state, leadership-flapping, quorum-loss]
     hides: [failover, controller-panic, restart-loop, snapshot-install-loop, join-unreachable]
@@ -96,19 +115,35 @@ diagnoses:
       - {confidence: certain, steps: [{see: disk-full, at: node, as: full}]}
 
   - id: storage-unwritable
-    title: The data directory cannot be written
+    title: Controller's data directory is not writable
+    headline: '{node} cannot write to its data directory'
+    resolved-headline: '{node} could not write to its data directory'
     kind: fault
     severity: critical
-    summary: "{node} cannot write to its data directory."
-    cause: "The file system is mounted read-only (often after an I/O error), or the service's user may not write there."
+    summary: '{node} cannot save its data.'
+    cause: The file system is read-only, often after an I/O error, or the service user lacks write permission.
     remedy:
-      - {do: "See how the data directory is mounted, and who owns it.", command: 'findmnt -T "${DATADIR:?the directory of cluster.dataDir}"; sudo ls -la "$DATADIR"', machine: "{node}"}
-      - {do: "If it is mounted read-only, look for disk errors. Copy the data to another disk before anything else.", command: "sudo dmesg | grep -iE 'remount|i/o error'", machine: "{node}", danger: "Do not make it writable again before the copy is safe"}
-      - {do: "If files belong to another user, usually after a command that was run as root: give them back, and restart the controller.", command: 'sudo chown -R --reference="${DATADIR:?the directory of cluster.dataDir}" "$DATADIR" && sudo systemctl restart ziti-controller', machine: "{node}", danger: "First make sure that the directory itself belongs to the user of the service", takes: stop, member: "{node}"}
+      - do: Check the data directory's mount options and ownership.
+        command: findmnt -T "${DATADIR:?the cluster.dataDir path}"; sudo ls -la "$DATADIR"
+        machine: '{node}'
+      - do: If the mount is read-only, check for disk errors and copy the data to another disk before making changes.
+        command: sudo dmesg | grep -iE 'remount|i/o error'
+        machine: '{node}'
+        danger: do not remount it read-write until the copy is complete. A failing disk could lose more data.
+      - do: >-
+          If another user owns the files, typically after a command run as root, restore their ownership and restart
+          the controller.
+        command: sudo chown -R --reference="${DATADIR:?the cluster.dataDir path}" "$DATADIR" && sudo systemctl restart ziti-controller
+        machine: '{node}'
+        danger: confirm first that the service user owns the directory itself, because every file gets that owner.
+        takes: stop
+        member: '{node}'
     confirm:
-      - {command: 'findmnt -T "${DATADIR:?the directory of cluster.dataDir}"', expect: "ro among the options"}
+      - command: findmnt -T "${DATADIR:?the cluster.dataDir path}"
+        expect: '`ro` in the mount options'
     rivals:
-      - {cause: "A full disk", tell: "the error would be 'no space left on device'"}
+      - cause: The disk is full.
+        tell: the error would be `no space left on device`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     hides: [controller-panic, restart-loop, database-corrupt]
     shows: [cluster-log-not-opened, disk-io-error, raft-start-failed, db-open-failed, panic-logged, peer-conn-refused]

@@ -2,19 +2,20 @@ version: 1
 
 signatures:
   - id: event-type-invalid
-    title: An event subscription names an unknown type
+    title: Controller ignored an invalid event subscription type
     category: events
     severity: warning
     when:
       - {msg: invalid event type. valid types are}
     meaning: >-
-      A subscription under `events` has a `type` that this release does not know. The controller goes on without it, so
-      these events are missing without a message. The text lists the types that it knows.
+      This version does not recognize a `type` under `events`, so those events are not emitted. The message lists the
+      valid types.
     causes:
-      - "a configuration copied between releases: 1.1 calls them `fabric.cluster`, `fabric.circuits`, `edge.sessions`; later releases `cluster`, `circuit`, `session`"
-      - "a mistyped type"
-    remedy: >-
-      Replace `type` by one of the listed names and restart the controller.
+      - >-
+        The configuration is from another version: 1.1 uses `fabric.cluster`, `fabric.circuits` and `edge.sessions`,
+        while later versions use `cluster`, `circuit` and `session`.
+      - The type is misspelled.
+    remedy: Change `type` to one of the listed values and restart the controller.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/events/dispatcher.go:304","func":"github.com/openziti/ziti/controller/events.(*Dispatcher).ProcessSubscriptions","level":"warning","msg":"invalid event type. valid types are fabric.cluster,fabric.circuits,edge.sessions,services,metrics","time":"2026-11-22T19:43:15.356Z","type":"cluster"}'
@@ -22,18 +23,18 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/events/dispatcher.go:310","func":"github.com/openziti/ziti/controller/events.(*Dispatcher).ProcessSubscriptions","level":"info","msg":"Registration of event handler succeeded","time":"2026-11-22T19:43:15.356Z","type":"cluster"}'
 
   - id: event-handler-failed
-    title: An event output could not be set up
+    title: Controller could not create an event handler
     category: events
     severity: critical
     when:
       - {msg: Unable to create event handler}
       - {msg: Unable to process subscription for event handler}
     meaning: >-
-      One output or subscription under `events` is not usable, so the controller gives up its start and ends with a
-      panic. The text after the colon says what is wrong.
+      A handler or subscription under `events` is invalid, so the controller panics at startup. The reason follows the
+      colon in the message.
     causes:
-      - "unknown handler type or format, or a missing setting"
-      - "the output file cannot be opened, or the broker's address is not valid"
+      - The handler has an unknown type or format, or is missing a setting.
+      - The output file cannot be opened, or the broker address is invalid.
     remedy: >-
       Correct the `events` section and restart the controller.
     samples:
@@ -44,7 +45,7 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/events/dispatcher.go:304","func":"github.com/openziti/ziti/controller/events.(*Dispatcher).ProcessSubscriptions","level":"warning","msg":"invalid event type. valid types are fabric.cluster","time":"2026-11-22T19:43:15.356Z","type":"cluster"}'
 
   - id: event-queue-full
-    title: Events were dropped because the message broker is too slow
+    title: 'Controller dropped events: message broker queue is full'
     category: events
     severity: warning
     when:
@@ -52,14 +53,11 @@ signatures:
       - {error: amqp queue full. Message}
       - {msg: service bus queue full. Message}
       - {error: service bus queue full. Message}
-    meaning: >-
-      The queue in front of the broker is full and an event was dropped; the text contains the event. The cluster itself
-      is not affected.
+    meaning: The dropped event is included in the message. The cluster is unaffected.
     causes:
-      - "the broker is down: connection errors next to it"
-      - "the broker or the network to it is slower than the events come"
-    remedy: >-
-      Restore the broker; raise the handler's buffer or subscribe to fewer events.
+      - The broker is down, in which case connection errors appear nearby.
+      - The broker or the network cannot keep up with the event rate.
+    remedy: Restore the broker, increase the handler's buffer or subscribe to fewer events.
     samples:
       match:
         - '{"level":"error","msg":"amqp queue full. Message: {\"namespace\":\"metrics\"}","time":"2026-11-22T19:43:15.356Z"}'
@@ -70,18 +68,16 @@ signatures:
         - '{"body":"{}","file":"github.com/openziti/ziti/controller/events/amqp_logger.go:112","func":"github.com/openziti/ziti/controller/events.(*AMQPWriteCloser).handleAMQPMessages","level":"error","msg":"error sending message to amqp","time":"2026-11-22T19:43:15.356Z"}'
 
   - id: event-amqp-failed
-    title: The message broker for events cannot be reached
+    title: Controller cannot deliver events to the AMQP broker
     category: events
     severity: warning
     when:
       - {msg: amqp connection failed after exponential backoff}
       - {msg: error sending message to amqp}
-    meaning: >-
-      The controller cannot deliver events to the AMQP broker. Monitoring that uses these events sees nothing; the cluster
-      itself is not affected.
+    meaning: Monitoring that depends on these events receives nothing. The cluster is unaffected.
     causes:
-      - "the broker is down or its address, name or password is wrong"
-      - "the broker refused a message or closed the channel"
+      - The broker is down, or its address or credentials are wrong.
+      - The broker rejected a message or closed the channel.
     remedy: >-
       Check the broker and the handler's `url`.
     samples:
@@ -92,18 +88,16 @@ signatures:
         - '{"level":"error","msg":"amqp queue full. Message: {\"namespace\":\"metrics\"}","time":"2026-11-22T19:43:15.356Z"}'
 
   - id: metrics-decode
-    title: A counter was not updated
+    title: Controller could not update a metric
     category: events
     severity: error
     when:
       - {msg: could not update metrics for}
-    normal: >-
-      A single internal counter missed a step. Only a graph can be off by one.
-    meaning: >-
-      An internal event came without the value that a gauge needed.
+    normal: This is harmless, although one metric may be off by one.
+    meaning: An internal event was missing a value that a gauge needs.
     causes:
-      - "a defect in the release"
-    remedy: Nothing. That one graph may be wrong until the next start.
+      - This is an OpenZiti bug.
+    remedy: Ignore the message. The metric may be inaccurate until the next restart.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/env/appenv.go:975","func":"github.com/openziti/ziti/controller/env.(*AppEnv).addEventualEventMetrics","level":"error","msg":"could not update metrics for eventual.events gauge on add, event argument length was 0","time":"2026-11-22T19:43:15.356Z"}'
@@ -111,49 +105,51 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/events/dispatcher.go:224","func":"github.com/openziti/ziti/controller/events.(*Dispatcher).WireEventHandlers","level":"error","msg":"Unable to process subscription for event handler: invalid metric filter","time":"2026-11-22T19:43:15.356Z"}'
 
   - id: event-leadership-gained
-    title: "Event: the controller became leader"
+    title: 'Cluster event: controller gained leadership'
     category: events
     severity: info
     when:
       - {eventType: {is: leadership.gained}, namespace: cluster}
     effect: became-leader
-    meaning: "The controller's event stream says that it leads."
+    meaning: This controller is now the Raft leader.
     samples:
       match: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:42.208449Z","eventType":"leadership.gained"}', '{"namespace":"fabric.cluster","timestamp":"2026-11-22T19:22:42.208449Z","eventType":"leadership.gained"}']
       other: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:42.208449Z","eventType":"leadership.lost"}', '{"namespace":"service","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:42.208449Z","eventType":"leadership.gained"}']
 
   - id: event-leadership-lost
-    title: "Event: the controller lost leadership"
+    title: 'Cluster event: controller lost leadership'
     category: events
     severity: info
     when:
       - {eventType: {is: leadership.lost}, namespace: cluster}
     effect: became-follower # for whatever reason
-    meaning: "The controller's event stream says that it is no longer the leader."
+    meaning: This controller is no longer the Raft leader.
     samples:
       match: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:42.208449Z","eventType":"leadership.lost"}']
       other: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:42.208449Z","eventType":"leadership.gained"}']
 
   - id: event-leaderless
-    title: "Event: the cluster has no leader"
+    title: 'Cluster event: no leader'
     category: events
     severity: warning
     when:
       - {eventType: {is: state.is_leaderless}, namespace: cluster}
     effect: leaderless
-    normal: "Right after a start, and on a node that waits to be initialised or joined, there is no leader yet."
-    meaning: "The controller sees no leader. It says so at every start, too."
+    normal: This is expected at every startup and on a controller that is waiting to be initialized or joined.
+    meaning: This controller does not currently know of a Raft leader.
     causes:
-      - 'a start, or a node that waits to be joined - it comes once, seconds after the start'
-      - 'the leader was lost - `event-has-leader` follows within seconds'
-      - 'no majority is left - none follows'
-    remedy: 'Wait for the next leader; if none comes, see how many voters run.'
+      - >-
+        The controller just started or is waiting to join, in which case the event occurs once, within seconds of
+        startup.
+      - The leader was lost, in which case `event-has-leader` follows within seconds.
+      - The cluster lost quorum, in which case no leader event follows.
+    remedy: Wait for an election. If no leader emerges, check how many voters are running.
     samples:
       match: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:33.979082604Z","eventType":"state.is_leaderless"}']
       other: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:42.208486814Z","eventType":"state.has_leader","leaderId":"ctrl1"}']
 
   - id: event-has-leader
-    title: "Event: the cluster has a leader"
+    title: 'Cluster event: leader available'
     category: events
     severity: info
     when:
@@ -161,13 +157,13 @@ signatures:
     effect: sees-leader
     capture:
       leader: leaderId
-    meaning: "The controller knows a leader again; leaderId names it."
+    meaning: This controller recognizes the member in `leaderId` as the Raft leader.
     samples:
       match: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:42.208486814Z","eventType":"state.has_leader","leaderId":"ctrl1"}']
       other: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:33.979082604Z","eventType":"state.is_leaderless"}']
 
   - id: event-members-changed
-    title: "Event: the members of the cluster changed"
+    title: 'Cluster event: membership changed'
     category: events
     severity: info
     when:
@@ -175,13 +171,13 @@ signatures:
     effect: named
     capture:
       id: event_src_id
-    meaning: "The event lists the members, and names the controller whose events these are."
+    meaning: The event lists the current members and identifies the controller that emitted it.
     samples:
       match: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:23:14.759926378Z","eventType":"members.changed","index":7,"peers":[{"id":"ctrl1","addr":"tls:localhost:27362","apiAddresses":null}]}']
       other: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:23:14.759926378Z","eventType":"peer.connected","peers":[{"id":"ctrl1","addr":"tls:localhost:27362","apiAddresses":null}]}']
 
   - id: event-peer-connected
-    title: "Event: a peer connected"
+    title: 'Cluster event: peer connected'
     category: events
     severity: info
     when:
@@ -190,13 +186,13 @@ signatures:
     capture:
       peer: peers.0.id
       address: peers.0.addr
-    meaning: "There is a connection to another controller."
+    meaning: A connection to another controller was established.
     samples:
       match: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:23:14.759926378Z","eventType":"peer.connected","peers":[{"id":"ctrl2","addr":"tls:localhost:27362","apiAddresses":null}]}']
       other: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:23:14.759926378Z","eventType":"peer.disconnected","peers":[{"id":"ctrl2","addr":"tls:localhost:27362","apiAddresses":null}]}']
 
   - id: event-peer-disconnected
-    title: "Event: a peer disconnected"
+    title: 'Cluster event: peer disconnected'
     category: events
     severity: info
     when:
@@ -205,14 +201,14 @@ signatures:
     capture:
       peer: peers.0.id
       address: peers.0.addr
-    normal: "One disconnect of one peer is no problem; raft works with the majority."
-    meaning: "The connection to another controller ended."
+    normal: A single peer disconnect is harmless while the cluster has quorum.
+    meaning: A connection to another controller closed.
     samples:
       match: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:23:14.759926378Z","eventType":"peer.disconnected","peers":[{"id":"ctrl2","addr":"tls:localhost:27362","apiAddresses":null}]}']
       other: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:23:14.759926378Z","eventType":"peer.connected","peers":[{"id":"ctrl2","addr":"tls:localhost:27362","apiAddresses":null}]}']
 
   - id: event-broker-unreachable
-    title: The message broker for events cannot be used
+    title: Controller cannot connect to the event message broker
     category: controllers
     severity: warning
     program: controller
@@ -227,27 +223,28 @@ signatures:
     harmless:
       - {works: 10m}
     meaning: >-
-      The message broker for events cannot be used. The controller tries again forever, with pauses of 1 second to 5
-      minutes; a small number of events waits, and all later ones are lost. The first text contains the address with user
-      and password in plain text.
+      The controller retries indefinitely, backing off from 1 second to 5 minutes, and drops events once its small
+      buffer fills. The `unable to dial amqp server` message exposes the broker's username and password in plain text.
     causes:
-      - cause: the broker is down or its address is wrong
-        check: the end of the text
-      - cause: wrong user or password
-        check: '`username or password not allowed` (AMQP)'
-      - cause: '`error declaring queue`: the queue exists with other properties'
-        check: '`durable`, `autoDelete` and `exclusive` in `events` against the queue, `PRECONDITION_FAILED` in the text'
+      - cause: The broker is down, or its address is wrong.
+        check: read the end of the error.
+        stage: connect
+      - cause: The broker credentials are wrong.
+        confirmed-by: [username or password not allowed]
+      - cause: The queue already exists with different properties.
+        check: compare `durable`, `autoDelete` and `exclusive` under `events` with the queue.
+        if: {text: [error declaring queue]}
+        confirmed-by: [PRECONDITION_FAILED]
     steps:
-      - do: Start the broker again, or correct its address, user or queue.
-        machine: at the broker, or in the configuration, section `events`
-      - do: 'Change the password of the broker: it is in the log, so everyone who reads the log has seen it.'
-        danger: >-
-          Soon after that enter the new one in the configuration and restart the controller: until then events can be
-          lost.
-    beside: '`connected to amqp server at` ends it. The network itself is not affected.'
+      - do: Restart the broker, or correct its address, credentials or queue settings.
+        machine: at the broker or in the `events` configuration
+      - do: Rotate the broker password, which is exposed in the log.
+        danger: events can be lost until you put the new password in the configuration and restart the controller.
+        if: {text: [unable to dial amqp server]}
+    beside: The controller logs `connected to amqp server at` on recovery. The network is unaffected.
 
   - id: event-not-written
-    title: An event could not be written and is lost
+    title: Controller failed to write an event
     category: controllers
     severity: warning
     program: controller
@@ -259,20 +256,19 @@ signatures:
     harmless:
       - {stop: 30s}
     meaning: >-
-      An event could not be written to its file or sent to its broker, and is lost. Metrics, accounting or alarms that use
-      events have a gap.
+      The event never reached its file or broker and is lost, leaving a gap in metrics, usage accounting or alerts.
     causes:
-      - cause: >-
-          the disk with the event file is full, often by its own old files: they are kept forever unless `maxbackups` is
-          set
-        check: ls -lh of the directory in `events`
-      - cause: the queue to the broker is full
-        check: '`queue full` in `error`; see `event-broker-unreachable`'
+      - cause: The disk is full, often with old event files, which are kept indefinitely unless `maxbackups` is set.
+        check: run `ls -lh` on the directory configured under `events`.
+        confirmed-by: [no space left on device]
+      - cause: The broker queue is full (see `event-broker-unreachable`).
+        if: {text: [queue full]}
     steps:
-      - do: See whether the disk is full.
+      - do: Check the free space in the event directory.
         command: df -h {.dir|the directory}; ls -lh {.dir|the directory}
-        machine: on the controller's host, the directory in `events`
-      - do: Free some space, and set `maxbackups` in the file handler, or start the broker again.
-        machine: in the configuration, section `events`
-        danger: 'Old event files may be your only record for accounting: copy them before you delete them.'
-    beside: The network itself is not affected.
+        machine: the controller's host, in the directory set in `events`
+        if: {not-text: [queue full]}
+      - do: Free up space and set `maxbackups` for a file handler, or restart the broker for a queue handler.
+        machine: in the `events` configuration
+        danger: archive old event files before deleting them. They may be your only usage records.
+    beside: The network is unaffected.

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: identity-load-failed
-    title: Certificate or key files cannot be loaded
+    title: Controller cannot load its identity certificates or key
     category: certificates
     severity: critical
     when:
@@ -11,15 +11,19 @@ signatures:
     capture:
       error: [error, {field: msg, regex: '^panic: (.*)'}]
     meaning: >-
-      A file of the `identity` section is missing, unreadable or not valid, so the process ends. The reason is in
-      parentheses. The controller has not named itself in the log yet at this point.
+      A file in the `identity` section is missing, unreadable or invalid, so the process exits before logging its ID.
+      The reason is in parentheses.
     causes:
-      - no such file - a wrong path, or a relative one that a service manager resolves in another directory
-      - permission denied - the service user may not read the file
-      - a PEM or key text - the file is truncated, of another kind, or the key does not fit
+      - cause: The path is wrong, or is relative to a different working directory.
+        if: {not-text: [permission denied]}
+        confirmed-by: [no such file]
+      - cause: The service user lacks permission to read the file.
+        if: {text: [permission denied]}
+      - cause: The PEM file is truncated or of the wrong type, or the key does not match the certificate.
+        if: {not-text: [permission denied, no such file]}
     remedy: >-
-      Use absolute paths in the `identity` section, give the service user read access, and check the file with
-      `openssl x509 -noout -text -in <file>` or `openssl pkey -noout -in <file>`. Then start again.
+      Use absolute paths in the `identity` section and give the service user read access. Validate the files with
+      `openssl x509 -noout -text -in <file>` or `openssl pkey -noout -in <file>`, then restart.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -34,17 +38,17 @@ signatures:
         - '{"arch":"amd64","build-date":"2020-01-01 01:01:01","error":"open /etc/ziti/ctrl1.yml: no such file or directory","file":"github.com/openziti/ziti/ziti/run/run_controller.go:68","func":"github.com/openziti/ziti/ziti/run.(*ControllerAction).Run","go-version":"go1.26.8","level":"error","msg":"error starting ziti-controller","os":"linux","revision":"local","time":"2026-11-22T20:07:35.837Z","version":"v0.0.0"}'
 
   - id: identity-reload
-    title: Certificate files changed and are reloaded
+    title: Identity certificates are being reloaded
     category: certificates
     severity: info
     when:
       - msg: {is: reloading identity configuration}
     meaning: >-
-      The process watches its certificate files and loads them again one second after a change. New connections use the
-      new certificate; existing ones keep the old.
+      The process reloads its certificate files one second after they change. New connections use the new certificate,
+      while existing ones keep the old one.
     causes:
-      - a renewal - expected
-      - somebody replaced the files - compare with your change log
+      - The certificate was renewed.
+      - An administrator or tool replaced the files.
     samples:
       match:
         - '{"file":"github.com/openziti/identity@v1.0.111/identity.go:635","func":"github.com/openziti/identity.(*ID).queueReload.func1","level":"info","msg":"reloading identity configuration","time":"2026-11-22T20:04:17.355Z"}'
@@ -52,21 +56,22 @@ signatures:
         - '{"file":"github.com/openziti/identity@v1.0.111/identity.go:637","func":"github.com/openziti/identity.(*ID).queueReload.func1","level":"error","msg":"could not reload identity configuration: tls: private key does not match public key","time":"2026-11-22T20:04:17.355Z"}'
 
   - id: identity-reload-failed
-    title: New certificate files could not be loaded
+    title: Identity certificate reload failed
     category: certificates
     severity: error
     when:
       - {msg: could not reload identity configuration}
     meaning: >-
-      The files changed but cannot be used, so the process keeps the certificate in memory. That one will expire, and the
-      next restart will fail.
+      The changed files are unusable, so the process keeps its current certificate in memory. That certificate will
+      eventually expire, and the next restart will fail.
     causes:
-      - the key does not belong to the new certificate - the text says so
-      - the renewal replaced the files one after another - a successful reload follows the line
-      - truncated file or missing permission - the text names the file
+      - cause: The key does not match the new certificate.
+        confirmed-by: [does not match]
+      - A renewal replaced the files one at a time, in which case a successful reload follows.
+      - The file in the error is truncated or unreadable.
     remedy: >-
-      Repair the files, then touch them or restart the process, and watch for the line `reloading identity configuration`
-      without an error.
+      Fix the files, then touch them or restart the process. Confirm that `reloading identity configuration` is logged
+      with no error after it.
     samples:
       match:
         - '{"file":"github.com/openziti/identity@v1.0.111/identity.go:637","func":"github.com/openziti/identity.(*ID).queueReload.func1","level":"error","msg":"could not reload identity configuration: tls: private key does not match public key","time":"2026-11-22T20:04:17.355Z"}'
@@ -75,7 +80,7 @@ signatures:
 
   - id: identity-watch-failed
     was: [router-certificate-files-not-watched]
-    title: Certificate files are not watched for changes
+    title: Certificate file watching could not be enabled
     category: certificates
     severity: info
     program: common
@@ -83,21 +88,22 @@ signatures:
     texts:
       - 'could not enable file watching on identity: %s' # router/env/config.go, from 1.1.5
       - 'could not enable file watching on edge router identity: %s' # router/env/config_edge.go, from 1.1.5
-    normal: If the program renews its certificate itself, as routers do, nothing is missing.
+    normal: This is harmless for a process that renews its own certificate, as routers do.
     meaning: >-
-      The process cannot watch the file. A renewed certificate is used only after a restart, so an automatic renewal
-      without restart leads to an expired certificate in use.
+      The process will load a renewed certificate only when it restarts. Otherwise, it keeps using the old one past
+      its expiration.
     causes:
-      - cause: the host has run out of file watches
-        check: '`too many open files` or `no space left on device`; sysctl fs.inotify'
-      - cause: the file system cannot report changes
-        check: mount
+      - cause: The host has reached its inotify limits.
+        check: run `sysctl fs.inotify`.
+        confirmed-by: [too many open files, no space left on device]
+      - cause: The file system does not support change notifications.
+        check: find its type with `mount`.
     remedy: >-
-      Restart the program after each change of its certificate files. To solve it permanently, raise `fs.inotify.max_user_instances`
-      and `fs.inotify.max_user_watches` with `sysctl`, and restart it once.
+      Raise `fs.inotify.max_user_instances` and `fs.inotify.max_user_watches` with `sysctl`, then restart the process.
+      Until then, restart it after every certificate change.
 
   - id: enrollment-signer-missing
-    title: No server certificate covers the host name of the API
+    title: No server certificate matches the controller's API hostname
     category: certificates
     severity: error
     when:
@@ -106,14 +112,14 @@ signatures:
     texts:
       - 'could not find a configured server certificate that matches hostname [%s]' # controller/env/appenv.go; clients repeat it
     meaning: >-
-      To sign enrollment tokens the controller needs a server certificate whose names cover `edge.api.address`. Without it,
-      creating enrollments fails with an internal error, while everything else works.
+      Signing enrollment tokens requires a server certificate with the `edge.api.address` host in its SANs. Creating
+      enrollments fails with an internal error, but nothing else is affected.
     causes:
-      - "`edge.api.address` was changed - it worked before the last restart"
-      - the server certificate was renewed without that name - show its subject alternative names
+      - The `edge.api.address` setting changed, in which case enrollment worked before the last restart.
+      - The server certificate was renewed without that SAN.
     remedy: >-
-      Issue the server certificate with the host of `edge.api.address` among its names
-      (`ziti pki create server ... --dns <name>`), or correct `edge.api.address`. Restart.
+      Reissue the server certificate with that host (`ziti pki create server ... --dns <name>`) or correct
+      `edge.api.address`, then restart the controller.
     references: ["https://github.com/openziti/ziti/issues/2468"]
     samples:
       match:
@@ -123,7 +129,7 @@ signatures:
         - '{"error":"could not find [edge.api.address] value [ctrl.example.com:1280] as a bind point any instance of ApiConfig [edge-client]","file":"github.com/openziti/ziti/ziti/run/run_controller.go:76","func":"github.com/openziti/ziti/ziti/run.(*ControllerAction).Run","level":"error","msg":"unable to create fabric controller","time":"2026-11-22T20:04:17.355Z"}'
 
   - id: identity-file-unreadable
-    title: "A file of the identity could not be read"
+    title: Identity certificate, key or CA file is unreadable
     category: startup
     severity: critical
     when:
@@ -140,12 +146,15 @@ signatures:
       - {error: {regex: 'error loading \[edge\.enrollment\.signingCert\]: .*(no such file or directory|no file found at|permission denied|is a directory)'}, hint: 'error loading [edge.enrollment.signingCert'}
     capture:
       path: [{field: error, regex: 'open (\S+):'}, {field: msg, regex: 'open (\S+):'}, {field: error, regex: 'no file found at \[([^\]]+)\]'}]
-    meaning: "A certificate, key or CA file that the identity section names does not exist or may not be read."
+    meaning: A file in the `identity` section is missing or cannot be opened.
     causes:
-      - 'the path in the identity section is wrong, or relative to another directory'
-      - 'the file belongs to another user - `ls -l`'
-      - 'the secret or volume is not mounted'
-    remedy: Correct the path that the text names, or allow the service's user to read the file.
+      - cause: The path is wrong, or is relative to a different working directory.
+        if: {not-text: [permission denied]}
+      - cause: Another user owns the file.
+        if: {text: [permission denied]}
+      - cause: The secret or volume is not mounted.
+        if: {not-text: [permission denied]}
+    remedy: Correct the path in the error, or give the service user read access to the file.
     samples:
       match:
         - '{"error":"unable to load identity (open /etc/ziti/server.chain.pem: no such file or directory)","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
@@ -177,11 +186,11 @@ signatures:
       - {error: private key type does not match public key type}
       - {msg: private key does not match public key}
       - {msg: private key type does not match public key type}
-    meaning: "Go refuses a certificate and a key that do not belong together."
+    meaning: The configured key and certificate are not a pair, so they cannot be used for TLS.
     causes:
-      - 'a renewal replaced only the key or only the certificate'
-      - 'the identity section names files of two different nodes'
-    remedy: Use a key and a certificate that were issued together, and start again.
+      - A renewal replaced only one of the two files.
+      - The `identity` section mixes files from different nodes.
+    remedy: Configure a matching key and certificate, then restart.
     samples:
       match:
         - '{"error":"unable to load identity (tls: private key does not match public key)","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
@@ -193,20 +202,30 @@ signatures:
 
 diagnoses:
   - id: identity-file-missing
-    title: A certificate or key file is missing
+    title: Controller's certificate or key file is missing or unreadable
     kind: fault
     severity: critical
-    summary: "{node} did not start: it could not read {lost.path|a file with a certificate or key}."
-    cause: "A path in the identity section is wrong, or the service's user may not read the file."
+    summary: '{node} did not start because it could not read {lost.path|a certificate or key file}.'
+    cause: A path in the `identity` section is wrong, or the service user lacks read permission.
     remedy:
-      - {do: "See whether the files under identity in the configuration exist, and who owns them.", command: "sudo namei -l {lost.path|the file that the message names}; systemctl show -p User ziti-controller", machine: "{node}"}
-      - {do: "Correct the path, or allow the user of the service to read the file.", machine: "{node}", danger: "Do not make a key readable for everybody"}
-      - {do: "If the file is gone, restore it from a backup of the host. Only if there is none, issue the certificate again. This tells the steps.", command: "zlog rules show recipe-controller-certificate"}
-      - {recipe: recipe-start, with: {node: "{node}"}}
+      - do: Check that the identity file exists and that the service user can read it.
+        command: sudo namei -l {lost.path|the file named in the message}; systemctl show -p User ziti-controller
+        machine: '{node}'
+      - do: Correct the path or give the service user read access.
+        machine: '{node}'
+        danger: do not make a private key world-readable.
+      - do: >-
+          If the file is lost, restore it from a host backup. If there is no backup, reissue the certificate with this
+          procedure.
+        command: zlog rules show recipe-controller-certificate
+      - recipe: recipe-start
+        with: {node: '{node}'}
     confirm:
-      - {command: "sudo ls -l {lost.path|the file that the message names}", expect: "no such file, or no permission"}
+      - command: sudo ls -l {lost.path|the file named in the message}
+        expect: a missing file, or permissions that exclude the service user
     rivals:
-      - {cause: "The configuration file itself is missing", tell: "the message would not name an identity"}
+      - cause: The configuration file is missing.
+        tell: the error would not mention an identity.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     hides: [controller-panic, restart-loop, config-file-missing, config-malformed]
     shows: [identity-load-failed, start-failed-config, panic-config, panic-at-start, panic-logged, peer-conn-refused]
@@ -214,25 +233,32 @@ diagnoses:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: identity-file-unreadable, at: node, as: lost}]}
-      - {name: the file holds something else, confidence: likely, summary: "{node} did not start: {bad.error}", steps: [{see: identity-load-failed, at: node, as: bad}, {absent: [identity-file-unreadable, identity-key-wrong], at: node}]}
+      - {name: file has invalid contents, confidence: likely, summary: '{node} did not start because an identity file is invalid ({bad.error}).', steps: [{see: identity-load-failed, at: node, as: bad}, {absent: [identity-file-unreadable, identity-key-wrong], at: node}]}
 
   - id: start-certificate-not-valid
-    title: A certificate keeps the controller from starting
+    title: Controller cannot start with an invalid certificate
     kind: fault
     severity: critical
-    summary: "{node} did not start: a certificate that its configuration names is not valid: {bad.error}"
+    summary: '{node} rejected a configured certificate at startup ({bad.error}).'
     cause: >-
-      The certificate has expired, comes from a CA that is not in the CA file, or its file is damaged. The message says
-      which. A running controller does not notice that its certificate has expired; the next start fails.
+      The certificate is expired, corrupt or not issued by a CA in the bundle. A running controller does not detect
+      its own expiration, so the failure appears at the next restart.
     remedy:
-      - {do: "See whether the clock is right: with a wrong clock a valid certificate is refused.", command: "timedatectl", machine: "{node}"}
-      - {do: "See whose certificate it is, who issued it and until when it is valid. Look at those of the web section, too.", command: 'sudo openssl x509 -noout -subject -issuer -dates -in "${CERT:?the file of identity.server_cert}"', machine: "{node}"}
-      - {do: "Issue the one that is not valid again, as follows."}
-      - {recipe: recipe-controller-certificate, with: {node: "{node}"}}
+      - do: Check the clock, because a wrong time can invalidate a good certificate.
+        command: timedatectl
+        machine: '{node}'
+      - do: Check the subject, issuer and dates of `identity.server_cert` and any certificates in the `web` section.
+        command: sudo openssl x509 -noout -subject -issuer -dates -in "${CERT:?the identity.server_cert path}"
+        machine: '{node}'
+      - do: Reissue the invalid certificate as follows.
+      - recipe: recipe-controller-certificate
+        with: {node: '{node}'}
     confirm:
-      - {command: 'sudo openssl verify -CAfile "${CA:?the file of identity.ca}" -untrusted "${CERT:?the file of identity.server_cert}" "$CERT"', expect: "the same complaint"}
+      - command: sudo openssl verify -CAfile "${CA:?the identity.ca path}" -untrusted "${CERT:?the identity.server_cert path}" "$CERT"
+        expect: the same verification error
     rivals:
-      - {cause: "A wrong clock on this host", tell: "the 'current time' in the message would differ from the real time"}
+      - cause: The host's clock is wrong.
+        tell: '`current time` in the error would differ from the actual time.'
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     explains: [quorum-loss]
     hides: [controller-panic, restart-loop, killed-without-trace]
@@ -243,22 +269,28 @@ diagnoses:
       - {confidence: certain, steps: [{see: [start-failed-config, panic-config], at: node, as: bad, where: {error: "~x509: "}}, {absent: [identity-load-failed, peer-cert-wrong-name], at: node}]}
 
   - id: identity-key-mismatch
-    title: The private key does not belong to the certificate
+    title: Controller's private key does not match its certificate
     kind: fault
     severity: critical
-    summary: "{node} cannot use its identity: key and certificate do not belong together."
-    cause: "The key file belongs to another certificate, often after a renewal that replaced only one of the two."
+    summary: '{node} cannot use its identity for TLS.'
+    cause: This usually happens when a renewal replaces only the key or only the certificate.
     remedy:
-      - do: "Find the key that belongs to the certificate: both have the same sum."
-        command: 'sudo openssl x509 -noout -pubkey -in "${CERT:?the certificate file}" | openssl sha256; sudo openssl pkey -pubout -in "${KEY:?the key file}" | openssl sha256'
-        machine: "{refusal.address.name,refusal.address,node|the controller with the wrong key}"
-      - {do: "Use a key and a certificate that were issued together.", machine: "{refusal.address.name,refusal.address,node|the controller with the wrong key}", danger: "Copy both old files first: a key that is lost cannot be made again"}
-      - {do: "Only if no such pair is left, issue the certificate again. This tells the steps.", command: "zlog rules show recipe-controller-certificate"}
-      - {recipe: recipe-start, with: {node: "{refusal.address.name,refusal.address,node|the controller with the wrong key}"}}
+      - do: Compare the public key hashes to find the key that matches the certificate.
+        command: sudo openssl x509 -noout -pubkey -in "${CERT:?the certificate file}" | openssl sha256; sudo openssl pkey -pubout -in "${KEY:?the key file}" | openssl sha256
+        machine: '{refusal.address.name,refusal.address,node|the controller with the wrong key}'
+      - do: Configure the matching key and certificate.
+        machine: '{refusal.address.name,refusal.address,node|the controller with the wrong key}'
+        danger: back up both files first. A lost private key cannot be recovered.
+      - do: If no matching pair exists, reissue the certificate with this procedure.
+        command: zlog rules show recipe-controller-certificate
+      - recipe: recipe-start
+        with: {node: '{refusal.address.name,refusal.address,node|the controller with the wrong key}'}
     confirm:
-      - {command: 'sudo openssl x509 -noout -pubkey -in "${CERT:?the certificate file}" | openssl sha256; sudo openssl pkey -pubout -in "${KEY:?the key file}" | openssl sha256', expect: "the two differ"}
+      - command: sudo openssl x509 -noout -pubkey -in "${CERT:?the certificate file}" | openssl sha256; sudo openssl pkey -pubout -in "${KEY:?the key file}" | openssl sha256
+        expect: two different hashes
     rivals:
-      - {cause: "A missing file", tell: "the message would name a path"}
+      - cause: A key or certificate file is missing.
+        tell: the error would include a path.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     explains: [quorum-loss]
     hides: [controller-panic, restart-loop, identity-file-missing, config-malformed, join-unreachable]
@@ -267,6 +299,6 @@ diagnoses:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: identity-key-wrong, at: node}]}
-      - {name: seen by a peer that dials it, confidence: certain, summary: "The key of the controller at {refusal.address} does not belong to its certificate; {node} refuses it.", blame: [refusal.address], steps: [{see: peer-key-wrong, at: node, as: refusal}]}
-      - {name: its peers tell it, confidence: likely, summary: "The peers of {node} refuse it: its key does not belong to the certificate that it shows.", steps: [{see: own-key-wrong, at: node, times: 2}]}
-      - {name: seen by a peer that it dials, confidence: likely, summary: "Somebody dials {dialled} again and again with a certificate that its key does not belong to.", steps: [{see: tls-invalid-client-signature, at: dialled, times: 4, in: 5m}]}
+      - {name: detected by a dialing peer, confidence: certain, summary: '{node} rejects the controller at {refusal.address}, which is using the wrong key.', blame: [refusal.address], steps: [{see: peer-key-wrong, at: node, as: refusal}]}
+      - {name: reported by its peers, confidence: likely, summary: 'Peers reject {node} because it is using the wrong key.', steps: [{see: own-key-wrong, at: node, times: 2}]}
+      - {name: detected on an incoming connection, confidence: likely, summary: '{dialled} repeatedly receives connections from a peer that is using the wrong key.', steps: [{see: tls-invalid-client-signature, at: dialled, times: 4, in: 5m}]}

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: program-inconsistency
-    title: An internal check of the program failed
+    title: Controller failed an internal consistency check
     category: access
     severity: info
     program: controller
@@ -35,13 +35,11 @@ signatures:
       - could not convert failure values of %s for posture check %s, expected domain # controller/internal/routes/posture_data_api_model.go
       - could not convert failure values of %s for posture check %s, expected mac # controller/internal/routes/posture_data_api_model.go
       - could not convert failure values of %s for posture check %s, expected mfa # controller/internal/routes/posture_data_api_model.go
-    meaning: >-
-      These are checks inside the program that a released build does not fail, or details left out of an output. Nobody
-      loses access by them.
+    meaning: An internal assertion failed or a detail was omitted from a response. Access is unaffected.
 
   - id: panic-in-a-controller-worker
     was: [router-msg-panic]
-    title: An internal error of the controller stopped one task
+    title: Controller recovered from a panic in a worker
     category: circuits
     severity: error
     program: controller
@@ -53,22 +51,23 @@ signatures:
       - panic during command processing # controller/handler_peer_ctrl/command.go
     capture: [backtrace, routerId, component, error]
     meaning: >-
-      A defect in the program itself hit one task of the controller (a message to a router, a command of the cluster). The
-      controller goes on, the task is lost.
+      A bug aborted one task, such as a router message or cluster command. The task is lost, but the controller keeps
+      running.
     causes:
-      - cause: a defect of the product
-        check: '`error` and `backtrace`'
+      - cause: This is an OpenZiti bug.
+        check: read the `error` and `backtrace` fields.
     steps:
-      - do: After `panic during command processing`, see whether the change that somebody made is there. Repeat it if not.
-      - do: Save the record with its `backtrace`.
-      - do: Upgrade the controller. If it has the newest release already, report the defect with the record.
-        machine: the controller's machine
+      - do: Check whether the requested change was applied, and retry it if not.
+        if: {text: [panic during command processing]}
+      - do: Save the log message, including its `backtrace`.
+      - do: Upgrade the controller. If it already runs the latest version, report the bug with that message.
+        machine: the controller's host
         danger: >-
-          While it restarts, nobody can log in or open a connection. Open connections go on. Save its data first: ziti
-          agent controller snapshot-db FILE
+          authentication and new connections fail during the restart, but existing connections stay up. Back up first
+          with `ziti agent controller snapshot-db FILE`.
 
   - id: forwarded-error-unreadable
-    title: The leader's refusal came in an unknown form
+    title: Controller could not decode an error from the leader
     category: controllers
     severity: info
     program: controller
@@ -82,11 +81,11 @@ signatures:
       - 'invalid api error encoding, invalid message, not string: %s' # controller/raft/raft.go
       - 'invalid api error encoding, no cause: %s' # controller/raft/raft.go
     meaning: >-
-      The leader refused a change that this member had sent to it, and its answer was not in the expected form, as between
-      members of different releases. The leader's real answer is after the colon.
+      The leader rejected a forwarded change with a response in an unexpected format, which can happen with mixed
+      versions. The original response follows the colon.
 
   - id: agent-request-unreadable
-    title: A request on the socket of `ziti agent` was no request
+    title: CLI agent received an invalid request
     category: controllers
     severity: info
     program: common
@@ -95,11 +94,11 @@ signatures:
       - invalid magic number on gops connection%s # common/agent/agent.go
       - unable to set read deadline on gops connection # common/agent/agent.go
     meaning: >-
-      Something connected to the socket of `ziti agent` and sent no proper request within a second: a probe, a scanner, or
-      another tool. Nothing was done.
+      A probe, scanner or other tool connected to the `ziti agent` socket and sent no valid request within a second.
+      It was ignored.
 
   - id: cluster-answer-not-sent
-    title: An answer to another controller could not be sent
+    title: Controller could not send a response to a peer
     category: controllers
     severity: info
     program: controller
@@ -109,13 +108,11 @@ signatures:
       - error while sending error response # controller/handler_peer_ctrl/response.go
       - unable to encode api error # controller/handler_peer_ctrl/response.go
     capture: [error, apiErr]
-    normal: When a controller stops.
-    meaning: >-
-      A controller had done (or refused) what another one asked, and could not answer. The other one runs into a timeout
-      although the change may have been made.
+    normal: This is expected while a controller shuts down.
+    meaning: The request was processed, but the peer will time out even if its change was applied.
 
   - id: snapshot-leftover
-    title: A temporary copy of the database was left over
+    title: Controller left a temporary database snapshot on disk
     category: controllers
     severity: info
     program: controller
@@ -125,12 +122,11 @@ signatures:
       - error closing snapshot db # controller/raft/fsm.go, from 1.2.0
       - failed to removed snapshot after failing to mark snapshot # controller/storage/boltz/db.go
     meaning: >-
-      A temporary copy of the database was left on the disk; `path` names it. You may delete a name that ends in `.stage`
-      while the controller is stopped, if `ctrl-ha.db` is next to it and the last start of the controller with it
-      succeeded. Delete no other file for this line.
+      The file is shown in `path`. Delete it only if its name ends in `.stage`, the controller is stopped, and
+      `ctrl-ha.db` is in the same directory and last started successfully. Do not delete any other file.
 
   - id: session-cleanup-failed
-    title: Ended sessions could not be cleaned up
+    title: Controller failed to clean up after a deleted API session
     category: controllers
     severity: info
     program: controller
@@ -143,11 +139,11 @@ signatures:
       - panic caught during asynchronous event %s handler %s # controller/db/eventual_eventer.go
       - event has no handlers # controller/db/eventual_eventer.go
     meaning: >-
-      Sessions of an ended login could not be cleaned up. They give no access any more, but stay in the database. Frequent
-      lines mean that the database cannot be written.
+      The leftover service sessions grant no access but remain in the database. Frequent messages indicate that the
+      database is not writable.
 
   - id: model-events-incomplete
-    title: Events about changes may be missing or come twice
+    title: Entity change or terminator events may be lost or duplicated
     category: controllers
     severity: info
     program: controller
@@ -156,12 +152,10 @@ signatures:
       - error while flushing committed tx entity change events # controller/events/dispatcher_entity_change.go
       - failure while generating terminator events for %s with terminator %s on router %s # controller/events/dispatcher_terminator.go
       - failure while generating terminator events for %s for router %s # controller/events/dispatcher_terminator.go
-    meaning: >-
-      Events about changes of the model or about terminators may be missing or come twice in what subscribers get. The changes
-      themselves were made.
+    meaning: The changes were applied, but event subscribers may miss them or receive them twice.
 
   - id: profile-not-written
-    title: A file with performance data cannot be written
+    title: Profiler cannot write its output file
     category: controllers
     severity: info
     program: common
@@ -169,10 +163,10 @@ signatures:
       - unexpected error launching cpu profiling (%s) # controller/controller.go
       - error capturing memory profile (%s) # common/profiler/memory.go
       - profiler failed to close # common/profiler/memory.go, from 1.7.1
-    meaning: Profiling is enabled (`profile` in the configuration) and its file cannot be written. Nothing else is affected.
+    meaning: The file configured under `profile` could not be written. Nothing else is affected.
 
   - id: database-copied-or-upgraded
-    title: The database was copied
+    title: Controller wrote a database snapshot
     category: controllers
     severity: info
     program: controller
@@ -181,22 +175,22 @@ signatures:
       - snapshotting database to file # controller/storage/boltz/db.go
     capture: [path]
     meaning: >-
-      The controller wrote a copy of its database to the file in `path`: before an upgrade or a repair, or because an
-      administrator asked for it. It is only a problem if many starts each make a copy, see `older-program-on-newer-database`.
+      The database was copied to `path` before an upgrade or repair, or on request. This is a problem only if repeated
+      restarts each create a copy: see `older-program-on-newer-database`.
 
   - id: settings-sent
-    title: Settings were sent to a router
+    title: Controller sent settings to a router and logged a false error
     category: controllers
     severity: info
     program: controller
     texts:
       - error sending settings on router connect # controller/settings.go
     meaning: >-
-      The text is wrong: the line comes when the settings were sent to the router without an error (`error` is empty), and
-      not when that failed. It comes with every router that connects while `ctrl.options.newListener` is set.
+      Despite its wording, this message is logged on success, with an empty `error`. It appears for every router that
+      connects while `ctrl.options.newListener` is set.
 
   - id: leftovers-of-a-stop
-    title: Something was closed twice while the controller stopped
+    title: Controller failed to close a resource during shutdown
     category: controllers
     severity: info
     program: controller
@@ -209,10 +203,10 @@ signatures:
       - error closing db snapshot buffer # controller/controller.go, from 2.0.0
       - 'error closing amqp connections: %s' # controller/events/amqp_logger.go
       - 'error closing service bus connections: %s' # controller/events/servicebus_logger.go, from 1.7.0
-    meaning: Something was closed twice or too late while the controller stopped.
+    meaning: The resource was already closed or was closed too late.
 
   - id: answer-not-delivered
-    title: The asker was gone before the answer came
+    title: Requester disconnected before the controller responded
     category: controllers
     severity: info
     program: controller
@@ -224,12 +218,10 @@ signatures:
       - unable to parse InitRequest, closing channel # controller/agent.go, from 1.2.1
       - error closing mgmt channel # controller/agent.go
       - failed to send result # common/handler_common/common.go
-    meaning: >-
-      The controller did what was asked, but the other side had left before the answer came. The command there reports a
-      closed connection or a timeout.
+    meaning: The controller completed the request, but the calling command reports a closed connection or a timeout.
 
   - id: peer-channel-closing
-    title: A connection between two controllers was closed
+    title: Controller logged an error while closing a peer channel
     category: controllers
     severity: info
     program: controller
@@ -247,13 +239,12 @@ signatures:
       - failed to parse address # controller/raft/mesh/mesh.go
       - {text: failed to close channel, file: controller/handler_mgmt/validate_circuits.go, level: error} # from 0.31.1
     meaning: >-
-      A connection between two controllers that should be closed was already gone, or had a detail that is not needed.
-      Other lines say why the connection was lost. `failed to close channel` can also mean a `ziti fabric validate …` that
-      was ended early.
+      The channel was already closed or was missing a nonessential detail, so look at nearby messages for the cause of
+      the disconnect. An interrupted `ziti fabric validate …` also causes `failed to close channel`.
 
   - id: internal-consistency-messages
     was: [config-future-error, mesh-invalid-connid, mesh-listener-closed, mesh-send-response-failed]
-    title: An internal message of the controller
+    title: Controller logged an internal diagnostic message
     category: controllers
     severity: info
     program: controller
@@ -336,13 +327,12 @@ signatures:
       - unexpected error sending dial # controller/network/assembly.go, older releases
       - unexpected error transmitting link fault # router/handler_link/close.go, older releases
     meaning: >-
-      These are checks of the program on itself, forgotten trace lines, and connections between two controllers that ended
-      in the middle of an answer. An operator can neither cause nor prevent them. `exited` comes with every accepted
-      connection of another controller. One line means nothing; report it to the vendor if there are many of one kind.
+      This is an internal check, leftover trace output or an interrupted peer response, and needs no action. Every
+      accepted peer connection logs `exited`. Report any other message to OpenZiti if it is frequent.
 
   - id: shared-internal-messages
     was: [agent-conn-error]
-    title: An internal message of the program
+    title: Process logged an internal diagnostic message
     category: controllers
     severity: info
     program: common
@@ -358,6 +348,4 @@ signatures:
       - failed to copy dest file (%s) # common/getziti/extract.go
       - failed to removed downloaded release archive %s # common/getziti/github.go
       - error processing security token headers # common/security_tokens.go, from 2.0.0
-    meaning: >-
-      These are checks of the program on itself, and details around a start, a trace or a `ziti agent` command that an
-      operator can neither cause nor prevent.
+    meaning: This is an internal check or a minor startup, tracing or `ziti agent` error, and needs no action.

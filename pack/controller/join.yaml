@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: raft-updating-config
-    title: Leader changes the member list
+    title: Leader is updating the Raft cluster configuration
     category: membership
     severity: info
     when:
@@ -14,14 +14,14 @@ signatures:
       member: server-id
       address: server-addr
     meaning: >-
-      The leader writes a new member list: `command` 0 adds a voter, 1 adds a non-voter, 2 removes the vote, 3 removes the
-      member. `server-id` is what the operator typed, `servers` is the new list. A removal whose server-id was not in the
-      list before changes nothing, although the command reports success.
+      The `command` field is 0 to add a voter, 1 to add a non-voter, 2 to demote or 3 to remove. `server-id` is the
+      requested ID and `servers` is the resulting member list. Removing an unknown ID reports success but changes
+      nothing.
     causes:
-      - "`ziti agent cluster add` or `remove`."
-      - "A member added again with another address or vote: first a removal, then an addition."
+      - An operator ran `ziti agent cluster add` or `remove`.
+      - A member is being re-added with a different address or voter status, which removes it first.
     remedy: >-
-      Nothing by itself. After a removal check that `removed peer, stopping replication` follows; if not, the id was wrong.
+      After a removal, confirm that `removed peer, stopping replication` follows. If it does not, the ID was wrong.
     samples:
       match:
         - '{"command":0,"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).appendConfigurationEntry","level":"info","msg":"updating configuration","server-addr":"tls:127.0.1.2:6262","server-id":"ctrl2","servers":"[[{Suffrage:Voter ID:ctrl1 Address:tls:127.0.1.1:6262} {Suffrage:Voter ID:ctrl2 Address:tls:127.0.1.2:6262}]]","time":"2026-11-22T19:45:00.376Z"}'
@@ -30,7 +30,7 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/api.go","func":"github.com/hashicorp/raft.NewRaft","index":0,"level":"info","msg":"initial configuration","servers":"[[]]","time":"2026-11-22T19:44:53.783Z"}'
 
   - id: members-updated
-    title: Node stored a new member list
+    title: Controller stored a new cluster member list
     category: membership
     severity: info
     versions: ">=2.0.0"
@@ -41,10 +41,10 @@ signatures:
       first: [{field: configuration, regex: '"ID":"([^"]+)"'}, {field: configuration, regex: 'Servers: ([^\s>,\]]+)->'}] # of its members; a blank node of 2.1 writes a list without any
       second: [{field: configuration, regex: '"ID":"[^"]+".*"ID":"([^"]+)"'}, {field: configuration, regex: 'Servers: [^\s>,\]]+->[^\s,\]]+,? ([^\s>,\]]+)->'}]
     meaning: >-
-      The node uses the member list in `configuration`. All nodes must have the same list at the same index. A blank node
-      of 2.1 writes the line with an empty list when it starts, which means nothing.
+      The list in `configuration` must be identical on all members at a given index. An uninitialized 2.1 controller
+      harmlessly logs an empty list at startup.
     causes:
-      - "A membership change, or the first list after a start."
+      - The membership changed, or the controller just started.
     samples:
       match:
         - '{"configuration":"ServersWithIndex[Index: 13, Servers: ctrl1->tls:localhost:27361, ctrl2->tls:localhost:27362]","file":"github.com/openziti/ziti/v2/controller/raft/fsm.go:304","func":"github.com/openziti/ziti/v2/controller/raft.(*BoltDbFsm).StoreConfiguration","level":"info","msg":"updated servers configuration","time":"2026-11-22T19:45:00.376Z"}'
@@ -52,15 +52,15 @@ signatures:
         - '{"configuration":{"Servers":[],"Index":0},"file":"github.com/openziti/ziti/v2/controller/raft/fsm.go:274","func":"github.com/openziti/ziti/v2/controller/raft.(*BoltDbFsm).GetCurrentState","level":"info","msg":"initialized servers configuration","time":"2026-11-22T19:45:00.376Z"}'
 
   - id: already-member
-    title: Add request had nothing to do
+    title: Controller is already a cluster member
     category: membership
     severity: info
     when:
       - {msg: already member of cluster}
-    meaning: The node with this id and address is already a member; the request reports success and changes nothing.
+    meaning: A member with this ID and address exists, so the add request succeeded without changing anything.
     causes:
-      - "The add was run twice."
-      - "The operator tries to repair a member by adding it again: that has no effect, it must be removed first."
+      - The add command was run twice.
+      - An operator tried to repair a member by re-adding it, which has no effect unless it is removed first.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/member.go:111","func":"github.com/openziti/ziti/controller/raft.(*Controller).HandleAddPeerAsLeader","level":"info","msg":"node ctrl2 at tls:127.0.1.2:6262 already member of cluster, ignoring join request","time":"2026-11-22T19:45:00.376Z"}'
@@ -69,17 +69,17 @@ signatures:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.join: (node not member of bootstrapped cluster, unable to add peers)","operation":"cluster.join","time":"2026-11-22T19:33:06.328Z"}'
 
   - id: join-request
-    title: Node got a request to add a member
+    title: Controller received a cluster join request
     category: membership
     severity: info
     when:
       - {msg: "received join request id:"}
     meaning: >-
-      Another controller asked this node to add a member. The word `voter:` in the line is printed the wrong way round in
-      every release so far: `voter: false` means that a voter should be added.
+      A peer asked this controller to add a member. All versions so far log the `voter:` value inverted, so `voter:
+      false` requests a voter.
     causes:
-      - "`ziti agent cluster add` was run on a follower, which sends it to the leader."
-      - "It was run on the blank node itself, which then asks a member."
+      - A follower forwarded a `ziti agent cluster add` command to the leader.
+      - The command was run on the joining controller, which contacted a member.
     samples:
       match:
         - '{"_context":"ch{ctrl.mesh}-\u003eu{classic}-\u003ei{ctrl1/zpLz}","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/add_peer.go:59","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.(*addPeerHandler).handleAddPeer","level":"info","msg":"received join request id: ctrl1, addr: tls:127.0.2.1:6262, voter: false","time":"2026-11-22T19:33:06.328Z"}'
@@ -87,7 +87,7 @@ signatures:
         - '{"_context":"ch{ctrl.mesh}-\u003eu{classic}-\u003ei{6Obr}","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/remove_peer.go:58","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.(*removePeerHandler).handleRemovePeer","level":"info","msg":"received remove request id: ctrl3","time":"2026-11-22T20:12:02.858Z"}'
 
   - id: agent-op-failed
-    title: A cluster command of the operator failed
+    title: ziti agent cluster operation failed
     category: membership
     severity: error
     when:
@@ -100,16 +100,16 @@ signatures:
       peer: {shared: peer}
       address: {shared: address}
     meaning: >-
-      A `ziti agent` command was refused or failed on this node; the reason is in brackets. The v1.1 command line prints
-      the error but ends with exit code 0, so a script may not have noticed.
+      The controller could not complete the command, for the reason in parentheses. The 1.1 CLI exits with status 0 on
+      this error, so scripts may miss it.
     causes:
-      - >-
-        The reason in brackets says why: no leader, a node that cannot be dialled, a cluster id that differs, a node that
-        is not initialised.
-      - >-
-        controller not running in clustered mode: the configuration has no `cluster` section (v1.1: `raft`), or it is
-        mistyped.
-    remedy: Fix the reason and run the command again; check the result with `ziti agent cluster list`.
+      - cause: >-
+          The cluster has no leader, the peer is unreachable, the cluster IDs differ or the controller is
+          uninitialized.
+        if: {not-text: [not running in clustered mode]}
+      - cause: The `cluster` section (`raft` in 1.1) is missing or misspelled.
+        if: {text: [not running in clustered mode]}
+    remedy: Resolve the reported error and retry, then confirm the result with `ziti agent cluster list`.
     samples:
       match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.join: (node not member of bootstrapped cluster, unable to add peers)","operation":"cluster.join","time":"2026-11-22T19:33:06.328Z"}'
@@ -120,7 +120,7 @@ signatures:
         - '{"_context":"ch{ctrl}-\u003eu{classic}-\u003ei{WRHO}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"router-1 error performing create.terminator: (invalid service id)","operation":"create.terminator","time":"2026-11-22T19:33:06.328Z"}'
 
   - id: join-target-not-member
-    title: The member that was asked to add a node is blank itself
+    title: 'Cluster join failed: neither controller is initialized'
     category: membership
     severity: error
     versions: ">=1.2.1"
@@ -128,14 +128,16 @@ signatures:
       - {msg: "node not member of bootstrapped cluster, unable to add peers"}
       - {error: "node not member of bootstrapped cluster, unable to add peers"}
     meaning: >-
-      Both controllers are blank: neither of them belongs to a cluster, so none can add the other. It is the usual sign
-      that the init of the first node never happened or failed unnoticed.
+      An uninitialized controller cannot add peers. This usually means that initialization of the first controller was
+      skipped or failed unnoticed.
     causes:
-      - "The init was forgotten, or ran before the first controller's agent was ready: no `raft cluster bootstrap complete` on any node."
-      - "The wrong address was given: another node does have a cluster."
+      - >-
+        The init command was skipped or ran before the agent was ready, in which case no controller logs `raft cluster
+        bootstrap complete`.
+      - The address points to the wrong controller, and the cluster exists elsewhere.
     remedy: >-
-      On the first node only: `ziti agent cluster init <user> <password> <name>`. Then add the others with
-      `ziti agent cluster add tls:<host>:<port>`.
+      If no cluster exists yet, run `ziti agent cluster init <user> <password> <name>` on the first controller only.
+      Then add the others with `ziti agent cluster add tls:<host>:<port>`.
     samples:
       match:
         - '{"error":"node not member of bootstrapped cluster, unable to add peers","level":"error","msg":"failed to join cluster","time":"2026-11-22T19:33:06.328Z"}'
@@ -144,7 +146,7 @@ signatures:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{mxAZ}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.remove-peer: (no leader, unable to forward request)","operation":"cluster.remove-peer","time":"2026-11-22T19:52:19.181Z"}'
 
   - id: join-peer-unreachable
-    title: Node to be added cannot be reached
+    title: 'Cluster add failed: joining controller is unreachable'
     category: membership
     severity: error
     when:
@@ -157,16 +159,24 @@ signatures:
       - {msg: match peer cluster id}
       - {error: match peer cluster id}
     meaning: >-
-      The controller that adds the new node must connect to it first, and that failed. From 1.6 on that is the leader;
-      before, it is the member on which the command was run. Nothing was changed in the cluster.
+      The leader must connect to a new controller before adding it. Before 1.6, the member that ran the command
+      connects instead. The cluster is unchanged.
     causes:
-      - "connection refused: the new controller is not running, or the port is wrong."
-      - "i/o timeout: a firewall, or a node that accepts no incoming connections."
-      - "no such host: the name does not resolve on the controller that adds it."
-      - "tls or x509 in the text: the two nodes do not trust each other's certificates."
+      - cause: The joining controller is not running, or the port is wrong.
+        confirmed-by: [connection refused]
+        stage: connect
+      - cause: A firewall blocks the connection, or the joining controller accepts no inbound connections.
+        confirmed-by: [i/o timeout]
+        stage: connect
+      - cause: The hostname does not resolve on the controller that is adding it.
+        confirmed-by: [no such host]
+        stage: dns
+      - cause: The controllers do not trust each other's certificates.
+        confirmed-by: [x509, 'remote error: tls']
+        stage: tls
     remedy: >-
-      Check from the machine of that controller that the advertise address of the new node can be reached. From v2.1 a
-      node behind a firewall can be added by running `ziti agent cluster add` on the joining node.
+      Test the joining controller's advertise address from the dialing controller's host. In 2.1 and later, a
+      controller behind a firewall can join if you run `ziti agent cluster add` on it.
     references: ["https://github.com/openziti/ziti/issues/3841"]
     samples:
       match:
@@ -180,7 +190,7 @@ signatures:
         - '{"address":"tls:127.0.2.3:6262","error":"error dialing peer tls:127.0.2.3:6262: dial tcp 127.0.2.3:6262: connect: connection refused","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T20:07:53.200Z"}'
 
   - id: add-peer-failed
-    title: The cluster did not accept a membership change
+    title: Raft cluster membership change failed
     category: membership
     severity: error
     when:
@@ -189,19 +199,15 @@ signatures:
       - {error: error removing existing node}
       - {msg: error removing existing node}
     meaning: >-
-      The leader asked raft to add or remove a member, and raft refused or did not get it confirmed. The member list may
-      or may not have changed: a member that comes with a new address, id or vote is first removed and then added, and
-      only the first half may be done.
+      Raft rejected or could not commit the change, and the member list may be partly updated. Changing a member's
+      address, ID or voter status removes it first, so it may not have been added back.
     causes:
-      - "node is not the leader, leadership lost: another node became leader in between."
-      - >-
-        leadership lost, after a wait: no majority can be reached. The leader waits forever for the change before it, and
-        for this one.
-      - >-
-        need at least one voter in configuration: somebody wanted to remove the only voter, or to add a lone node again
-        with another address or id. Raft never allows that.
-    remedy: >-
-      Look at `ziti agent cluster list` on the leader, make sure that a majority is connected, and repeat the command.
+      - cause: Another controller became leader during the change.
+        confirmed-by: [node is not the leader]
+      - The cluster has no quorum, in which case `leadership lost` follows a long wait.
+      - cause: The change would remove the only voter, which includes re-adding a sole member with a new address or ID.
+        if: {text: [need at least one voter in configuration]}
+    remedy: Run `ziti agent cluster list` on the leader, confirm that a quorum is connected, and retry.
     samples:
       match:
         - '{"error":"add peer failed: leadership lost while committing log","level":"error","msg":"failed to add member","time":"2026-11-22T19:33:06.328Z"}'
@@ -212,19 +218,17 @@ signatures:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:127.0.3.3:6262: dial tcp 127.0.3.3:6262: connect: connection refused)","operation":"cluster.add-peer","time":"2026-11-22T20:03:11.901Z"}'
 
   - id: unsupported-peer-address
-    title: Address in the add command is not usable
+    title: 'Cluster add failed: unsupported peer address format'
     category: membership
     severity: error
     versions: ">=1.6.0"
     when:
       - {error: unsupported peer address format}
       - {msg: unsupported peer address format}
-    meaning: >-
-      The address given to `ziti agent cluster add` could not be read. It must have the form tls:host:port.
+    meaning: '`ziti agent cluster add` requires an address of the form `tls:host:port`.'
     causes:
-      - "The `tls:` in front is missing, or an id or a URL was given."
-    remedy: >-
-      `ziti agent cluster add tls:<host>:<port>` with the advertise address of the new node.
+      - The `tls:` prefix is missing, or the argument is an ID or URL.
+    remedy: Run `ziti agent cluster add tls:<host>:<port>` with the joining controller's advertise address.
     samples:
       match:
         - '{"error":"unsupported peer address format ''ctrl2:6262''","level":"error","msg":"failed to add member","time":"2026-11-22T19:33:06.328Z"}'
@@ -233,7 +237,7 @@ signatures:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:127.0.3.3:6262: dial tcp 127.0.3.3:6262: connect: connection refused)","operation":"cluster.add-peer","time":"2026-11-22T20:03:11.901Z"}'
 
   - id: no-advertise-address
-    title: The dialled node did not tell its cluster address
+    title: Peer controller did not supply an advertise address
     category: membership
     severity: error
     when:
@@ -241,16 +245,13 @@ signatures:
       - {msg: did not supply advertise address}
     capture:
       address: [{field: error, regex: 'peer at (\S+) did not supply'}, {field: msg, regex: 'peer at (\S+) did not supply'}]
-    meaning: >-
-      The connection worked and the certificate names a controller, but the other side runs without a cluster: it did not
-      send the address at which the members can reach it.
+    meaning: The connection reached a controller, but that controller is not running in clustered mode.
     causes:
-      - >-
-        The port belongs to a controller without a `cluster` section (before 1.4 `raft`), or to one whose section is
-        mistyped.
+      - The peer's `cluster` section (`raft` before 1.4) is missing or misspelled.
     remedy: >-
-      Check the address. If the controller there should be a member, give it the `cluster` section (before 1.4 `raft`) and
-      `ctrl.options.advertiseAddress`, start it, and add it with that address. The data of its own database is not copied.
+      Check the address. If that controller should be a member, configure its `cluster` section (`raft` before 1.4)
+      and `ctrl.options.advertiseAddress`, restart it and add it by that address. Its existing data is not copied to
+      the cluster.
     samples:
       match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (peer at tls:127.0.3.3:6262 did not supply advertise address)","operation":"cluster.add-peer","time":"2026-11-22T19:33:06.328Z"}'
@@ -259,17 +260,17 @@ signatures:
         - '{"file":"github.com/openziti/ziti/v2/controller/agent.go:210","func":"github.com/openziti/ziti/v2/controller.(*Controller).agentOpRaftJoinCluster","level":"info","msg":"using peer advertise address ''tls:ctrl1.example.com:6262'' instead of given address ''tls:127.0.2.1:6262''","time":"2026-11-22T19:33:06.328Z"}'
 
   - id: using-peer-advertise
-    title: Join goes on with the peer's own address
+    title: Cluster join is using the peer's advertise address
     category: membership
     severity: info
     versions: ">=2.0.0"
     when:
       - {msg: using peer advertise address}
     meaning: >-
-      The operator gave another name or address for the peer than the one that it advertises. The join uses the
-      advertised one, so this node must be able to reach that.
+      The address in the command differs from the one that the peer advertises. This controller must be able to reach
+      the advertised address.
     causes:
-      - "An alias or an IP address was typed."
+      - The command used an alias or an IP address.
     references: ["https://github.com/openziti/fabric/issues/606"]
     samples:
       match:
@@ -279,32 +280,42 @@ signatures:
 
 diagnoses:
   - id: duplicate-controller-id
-    title: Two controllers have the same id
+    title: Duplicate controller ID in the cluster
+    headline: Two controllers use the same ID, {id}
     kind: fault
     severity: critical
-    summary: "Two controllers say that they are {id}; one replaces the other in the cluster."
+    summary: Two controllers identify as {id}, so one silently replaces the other in the member list.
     cause: >-
-      A controller's id is the last part of the SPIFFE id in its certificate, not a setting. A second controller with a copy of
-      the certificate (or one made with the same id) replaces the first in the member list without a warning.
+      The ID is the last part of the SPIFFE ID in the controller's certificate, so the certificate was copied or
+      issued twice with the same ID.
     remedy:
       - do: >-
-          Find out which of the two processes the cluster needs: usually the older one, at {swap.old|its old address}, not
-          the one at {swap.new|the new address}.
-        command: 'sudo ls -lR "${DATADIR:?the directory of cluster.dataDir}"'
-        machine: "both hosts"
-      - do: "Stop the other one, and keep it from starting again."
-        command: "sudo systemctl disable --now ziti-controller"
-        machine: "the host of the one that should not be"
-        danger: "Stopping the right one can cost the cluster its majority. If the cluster has only two members, do the next step first: without a leader nobody can be added"
+          Determine which controller to keep. It is usually the original at {swap.old|the old address}, not the one at
+          {swap.new|the new address}.
+        command: sudo ls -lR "${DATADIR:?the cluster.dataDir path}"
+        machine: both hosts
+      - do: Stop and disable the duplicate.
+        command: sudo systemctl disable --now ziti-controller
+        machine: the duplicate's host
+        danger: >-
+          stopping the wrong controller can cause quorum loss. In a two-member cluster, do the next step first,
+          because adding a member requires a leader.
         takes: stop
-        member: "{.another}"
-      - {recipe: recipe-add-member, with: {do: "See whether the list has the id with the right one's address. If not, add that one: it comes back with its data.", address: "{swap.old}"}}
-      - {recipe: recipe-agent}
-      - {do: "Only if you need the second controller too: issue its certificates again with an id of its own, and add it with fresh data. These tell the steps.", command: "zlog rules show recipe-controller-certificate; zlog rules show recipe-fresh-data", danger: "With its old certificate it pushes the first one out again"}
+        member: '{.another}'
+      - recipe: recipe-add-member
+        with: {do: 'If the member list does not show the correct address for this ID, re-add the controller you kept. It retains its data.', address: '{swap.old}'}
+      - recipe: recipe-agent
+      - do: >-
+          If you also need the second controller, reissue its certificates with a unique ID, then reset its data
+          directory and add it.
+        command: zlog rules show recipe-controller-certificate; zlog rules show recipe-fresh-data
+        danger: do not start it with its old certificate, or it will displace the first controller again.
     confirm:
-      - {command: "ziti agent cluster list", expect: "the id is listed once, with the address of one of the two"}
+      - command: ziti agent cluster list
+        expect: the ID listed once, with only one of the two addresses
     rivals:
-      - {cause: "A member that moved to another address", tell: "the old process would have stopped before the new one joined"}
+      - cause: A member moved to a new address.
+        tell: the old process would have stopped before the new one joined.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     explains: [duplicate-controller-name, not-initialized, advertise-address-changed, quorum-loss, raft-log-lost, removed-member-still-running]
     hides: [database-locked]
@@ -321,20 +332,23 @@ diagnoses:
           - {absent: fact:start-stuck, where: {id: $id}}
 
   - id: duplicate-controller-name
-    title: Two controllers have the same name
+    title: Duplicate controller name in the cluster
     kind: fault
     severity: error
-    summary: "The record of a controller could not be saved: {failure.error}"
+    summary: The cluster could not save a controller record ({failure.error}).
     cause: >-
-      Controllers are stored with the name from their certificate, and names are unique. Every update of the second one's
-      record is refused.
+      Controller names come from their certificates and must be unique, so every update to the second controller's
+      record fails.
     remedy:
-      - {do: "Issue the server certificate of one of the two again, as follows: it gets a common name of its own, and keeps its id."}
-      - {recipe: recipe-controller-certificate, with: {node: "one of the two controllers"}}
+      - do: Reissue one controller's server certificate with a unique common name and the same ID, as follows.
+      - recipe: recipe-controller-certificate
+        with: {node: one of the two controllers}
     confirm:
-      - {command: "ziti agent cluster list", expect: "two members, or one member with the id of the other"}
+      - command: ziti agent cluster list
+        expect: two members, or one member that has the other's ID
     rivals:
-      - {cause: "API clients that create entities of one name", tell: "the failed command would be about an identity or a service, not about a controller"}
+      - cause: API clients are creating entities with duplicate names.
+        tell: the failed command would concern an identity or service instead of a controller.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     shows: [controller-record-not-updated, cluster-change-failed-here]
     when:
@@ -345,35 +359,46 @@ diagnoses:
           - {absent: raft-entering-leader, at: leader, within: {of: failure, from: -5s, to: 1s}}
 
   - id: join-unreachable
-    title: A member was added at an address that cannot be reached
+    title: New cluster member is unreachable at its advertised address
+    headline: '{member} was added to the cluster but is unreachable'
     kind: fault
     severity: error
-    summary: "{leader} added {member} at {added.address}, but nothing answers there."
+    summary: '{leader} cannot connect to {member}, which it tried to add at {added.address}.'
     cause: >-
-      Every other member dials the address that a member advertises. Older releases store it without a check, so a wrong
-      host or port shows only afterwards, and the new voter counts for the quorum at once.
+      Older versions store the address without testing it, so an unreachable voter immediately counts toward quorum.
     remedy:
-      - do: "Try the port of the new controller."
-        command: "nc -vz -w 5 {added.address.host,member.host|its host} {added.address.port,member.port|its port}"
-        machine: "{leader}"
-      - {do: "If nothing answers, see whether it runs, and where it listens. Its own log says why not.", command: "systemctl status ziti-controller; sudo ss -ltnp", machine: "the new controller's host"}
-      - {do: "Open the port, or correct ctrl.options.advertiseAddress there and restart it.", machine: "the new controller's host"}
-      - {do: "If a controller answers that stands alone: give it the section cluster (raft before 1.4) with an empty dataDir, and start it.", machine: "the new controller's host", danger: "The database that it has is not copied into the cluster: back it up first, and remove the line db:"}
-      - do: "Only if the list has it with a wrong address: remove it, by its id."
-        command: "ziti agent cluster remove {member.id|its id in the list}"
-        machine: "{leader}, as root"
+      - do: Test the connection to the joining controller's port.
+        command: nc -vz -w 5 {added.address.host,member.host|the hostname} {added.address.port,member.port|the port}
+        machine: '{leader}'
+      - do: If the connection fails, check that the controller is running and listening, and review its log.
+        command: systemctl status ziti-controller; sudo ss -ltnp
+        machine: the new controller's host
+      - do: Open the port, or correct `ctrl.options.advertiseAddress` and restart the controller.
+        machine: the new controller's host
+      - do: >-
+          If the controller is standalone, replace `db:` with a `cluster` section (`raft` before 1.4) that has an
+          empty `dataDir`, then start it.
+        machine: the new controller's host
+        danger: its existing database is not copied into the cluster, so back it up first.
+      - do: If the member is listed with the wrong address, remove it by ID.
+        command: ziti agent cluster remove {member.id|the listed ID}
+        machine: '{leader}, as root'
         danger: >-
-          A wrong id removes a healthy member. Without a leader nobody can be removed: then let that address lead to the
-          new controller
+          a wrong ID removes a healthy member. Removal requires a leader, so if there is none, point the stored
+          address to the new controller instead.
         takes: remove
-        member: "{member}"
-      - {recipe: recipe-agent}
-      - {recipe: recipe-add-member, with: {do: "Add it again, with its right address.", address: "{right-address|its address, such as tls:host:6262}"}}
+        member: '{member}'
+      - recipe: recipe-agent
+      - recipe: recipe-add-member
+        with: {do: Add the controller again with the correct address., address: "{right-address|the controller's address, such as tls:host:6262}"}
     confirm:
-      - {command: "ziti agent cluster list", expect: "the member is listed with CONNECTED false"}
+      - command: ziti agent cluster list
+        expect: the member listed with CONNECTED false
     rivals:
-      - {cause: "A member that is only down for a while", tell: "it would have been connected before, and its own log would show the stop"}
-      - {cause: "The controller there did not start, or does not listen yet", tell: "its own log says why, or that it started in those seconds; then add it again"}
+      - cause: The member is only temporarily down.
+        tell: it would have connected earlier, and its own log would show a shutdown.
+      - cause: The joining controller failed to start or was not listening yet.
+        tell: its log shows a startup error or a startup at that time. If so, add it again.
     references: ["https://github.com/openziti/ziti/issues/3841"]
     explains: [quorum-loss]
     hides: [not-initialized]
@@ -385,14 +410,16 @@ diagnoses:
           - {see: raft-updating-config, at: leader, as: added, where: {command: "0|AddVoter"}, bind: {member: member}}
           - {see: [peer-conn-refused, peer-timeout, peer-dns, peer-no-route], at: leader, where: {address: $added.address}, within: {of: added, from: -1s, to: 15s}, as: failed}
           - {absent: [raft-pipelining, peer-connected], at: leader, where: {peer: $member}, after: added}
-      - name: what answers there is no member of a cluster
+      - name: target is not in clustered mode
         confidence: certain
         blame: [leader]
-        summary: "{leader} could not add the controller at {added.address}: it answers there, but runs without a cluster section."
+        summary: >-
+          {leader} reached the controller at {added.address} but could not add it, because it has no `cluster`
+          section.
         steps:
           - {see: no-advertise-address, at: leader, as: added}
           - {absent: peer-connected, at: leader, where: {address: $added.address}, after: added}
-      - name: the join itself failed
+      - name: join failed
         confidence: likely
         blame: [leader]
         steps:

@@ -2,17 +2,15 @@ version: 1
 
 signatures:
   - id: transfer-request
-    title: Leader got a request to hand over the leadership
+    title: Leader received a leadership transfer request
     category: membership
     severity: info
     when:
       - {msg: "received transfer leadership id:"}
     effect: transfer
-    meaning: >-
-      This is a planned change of the leader; the election that follows is no failure. It is printed only if the command
-      was run on a follower: if it is run on the leader itself, there is no such line.
+    meaning: The election that follows is planned. This message appears only when the command was run on a follower.
     causes:
-      - "`ziti agent cluster transfer-leadership` was run on a follower."
+      - An operator ran `ziti agent cluster transfer-leadership` on a follower.
     samples:
       match:
         - '{"_context":"ch{ctrl.mesh}-\u003eu{classic}-\u003ei{6Obr}","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/transfer_leadership.go:59","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.(*transferLeadershipHandler).handleTransferLeadership","level":"info","msg":"received transfer leadership id: ctrl2","time":"2026-11-22T20:12:02.858Z"}'
@@ -21,7 +19,7 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).initiateLeadershipTransfer","level":"info","msg":"cannot transfer leadership to itself","time":"2026-11-22T19:33:06.328Z"}'
 
   - id: non-preferred-leader
-    title: A node that is not preferred became leader
+    title: Non-preferred controller became leader
     category: membership
     severity: info
     versions: ">=2.0.0"
@@ -29,11 +27,12 @@ signatures:
       - {msg: "non-preferred controller gained leadership, scheduling transfer in 10s"}
       - {msg: "non-preferred controller is already leader at setup time, scheduling transfer in 10s"}
     effect: leads
-    meaning: >-
-      The leader is not marked as preferred. After ten seconds it hands over to a connected preferred node, if there is one.
+    meaning: After ten seconds, it transfers leadership to a preferred controller if one is connected.
     causes:
-      - "The election picked this node. With no node marked preferred, which is the default, it comes with every election."
-      - "It comes again every few seconds: the preferred node gets the leadership and loses it again."
+      - >-
+        This controller won an election. With no preferred leader configured, which is the default, every election
+        logs this.
+      - The preferred controller keeps gaining and losing leadership, if the message repeats every few seconds.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/v2/controller/raft/raft.go:729","func":"github.com/openziti/ziti/v2/controller/raft.(*Controller).setupPreferredLeaderTransfer.func1","level":"info","msg":"non-preferred controller gained leadership, scheduling transfer in 10s","time":"2026-11-22T19:33:52.516Z"}'
@@ -42,21 +41,18 @@ signatures:
         - '{"file":"github.com/openziti/ziti/v2/controller/raft/raft.go:722","func":"github.com/openziti/ziti/v2/controller/raft.(*Controller).setupPreferredLeaderTransfer","level":"info","msg":"this controller is NOT a preferred leader, setting up leadership transfer handlers","time":"2026-11-22T19:33:52.516Z"}'
 
   - id: preferred-transfer
-    title: Leader hands over to the preferred node
+    title: Leader is transferring leadership to the preferred controller
     category: membership
     severity: info
     versions: ">=2.0.0"
     when:
       - {msg: {is: "transferring leadership to preferred leader"}}
       - {msg: {is: "leadership transfer to preferred leader succeeded"}}
-    normal: >-
-      It follows every election that a node wins which is not preferred. It is one more change of the leader, and no
-      problem.
-    meaning: >-
-      The leader is not marked as preferred, a preferred node (`targetPeer`) is connected, and the leader hands over to it.
+    normal: This is expected whenever a non-preferred controller wins an election.
+    meaning: A preferred leader, shown in `targetPeer`, is connected and will take over.
     causes:
-      - "The preferred node came back after a restart, and gets the leadership again. Expected."
-      - "It comes again every minute: the preferred node gets the leadership and loses it; look at that node."
+      - The preferred controller restarted and is regaining leadership.
+      - The preferred controller is unstable and keeps losing leadership, if the message repeats every minute.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/v2/controller/raft/raft.go:777","func":"github.com/openziti/ziti/v2/controller/raft.(*Controller).transferToPreferredLeader","level":"info","msg":"transferring leadership to preferred leader","targetPeer":"ctrl2","time":"2026-11-22T19:33:02.328Z"}'
@@ -65,16 +61,16 @@ signatures:
         - '{"error":"error transferring leadership: leadership transfer timeout","file":"github.com/openziti/ziti/v2/controller/raft/raft.go:783","func":"github.com/openziti/ziti/v2/controller/raft.(*Controller).transferToPreferredLeader","level":"warning","msg":"leadership transfer to preferred leader failed, will try next","targetPeer":"ctrl2","time":"2026-11-22T19:33:06.328Z"}'
 
   - id: acting-as-leader
-    title: Leader updates the table of controllers
+    title: Leader is updating the controller records
     category: membership
     severity: info
     when:
       - {msg: "acting as leader, updating controllers"}
     meaning: >-
-      A leader writes the connected controllers into the data model, from which routers and clients learn them. A node
-      that prints this before it was added to a cluster was the leader of its own cluster.
+      The leader records connected controllers in the data model so that routers and clients can discover them. A
+      controller that logs this before joining a cluster had bootstrapped its own.
     causes:
-      - "A controller connected to the leader, or a node became leader."
+      - A controller connected to the leader, or a new leader was elected.
     references: ["https://github.com/openziti/ziti/issues/2221"]
     samples:
       match:
@@ -84,21 +80,21 @@ signatures:
         - '{"error":"controller with id ctrl1 not found","file":"github.com/openziti/ziti/controller/model/controller_manager.go:320","func":"github.com/openziti/ziti/controller/model.(*ControllerManager).PeersDisconnected","level":"error","msg":"could not update controller during peer(s) disconnection","time":"2026-11-22T20:11:46.205Z"}'
 
   - id: raft-new-leader-stepping-down
-    title: Leader saw a newer leader and steps down
+    title: Raft leader stepped down for a newer leader
     category: raft
     severity: warning
     when:
       - {msg: "new leader elected, stepping down"}
-    normal: >-
-      A leader that finds a newer one must step down; that keeps the cluster at one leader. It comes with a transfer or
-      with a failover that this node missed.
+    normal: Stepping down is expected after a leadership transfer or a failover that this controller missed.
     meaning: >-
-      The leader asked the others whether it still leads, and a majority did not confirm it. Raft asks only when it is
-      told to, and no release of the controller up to 2.1 does that, so the line means a changed build.
+      A leadership verification failed to reach quorum. No official version through 2.1 runs this verification, so the
+      message indicates a custom build.
     causes:
-      - "Failover while this node was cut off or paused: another node logs `election won` with a higher term."
-      - "A leadership transfer: a transfer request just before."
-    remedy: Nothing once; if it repeats within minutes, find out what makes the leader slow.
+      - >-
+        The cluster failed over while this controller was partitioned or paused, in which case a peer logs `election
+        won` with a higher term.
+      - Leadership was transferred, in which case a transfer request appears just before.
+    remedy: Ignore a single occurrence. If it recurs within minutes, find out why the leader is slow.
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).leaderLoop","level":"warning","msg":"new leader elected, stepping down","time":"2026-11-22T20:15:32.372Z"}'
@@ -107,22 +103,32 @@ signatures:
 
 diagnoses:
   - id: leadership-flapping
-    title: Leadership changes again and again
+    title: Raft leadership is flapping
+    headline: 'Raft leadership is flapping: {flap.times} leader changes'
+    resolved-headline: Raft leadership flapped {flap.times} times and has stabilized
     kind: fault
     severity: error
-    summary: "The leader changed {flap.times} times, about every {flap.every}."
-    cause: >-
-      Each election stops writes for its length. If changes repeat, the cause is outside raft: the network, a host that
-      hangs, or timeouts that are too short.
+    summary: The leader changed {flap.times} times, about every {flap.every}, and writes stop during each election.
+    cause: Repeated elections point to network problems, a stalling host or timeouts that are too short.
     remedy:
-      - {do: "Look at the leader each time it is lost. If its log stops, its host hangs. If it misses one peer, the network is the cause.", command: "sudo journalctl -k | grep -iE 'hung|stall|oom|i/o error' | tail", machine: "the host of each leader"}
-      - {do: "Until then let the most stable member lead: a voter that the leader's list shows as connected.", command: 'ziti agent cluster transfer-leadership "${NODE_ID:?its id in ziti agent cluster list}"', machine: "any member, as root", danger: "For some seconds nothing can be changed; a node with preferredLeader soon becomes leader again"}
-      - {recipe: recipe-agent}
+      - do: >-
+          Check each former leader's host and log. A gap in the log indicates a stalled host, while lost contact with
+          one peer indicates the network.
+        command: sudo journalctl -k | grep -iE 'hung|stall|oom|i/o error' | tail
+        machine: each leader's host
+      - do: Transfer leadership to the most stable connected voter as a stopgap.
+        command: ziti agent cluster transfer-leadership "${NODE_ID:?the ID shown by ziti agent cluster list}"
+        machine: any member, as root
+        danger: writes fail for a few seconds. A controller with `preferredLeader` set will soon take leadership back.
+      - recipe: recipe-agent
     confirm:
-      - {command: "ziti agent cluster list", expect: "run it some times: the leader changes"}
+      - command: ziti agent cluster list
+        expect: different leaders across repeated runs
     rivals:
-      - {cause: "One failover", tell: "the leader changes once and stays"}
-      - {cause: "Transfers by an operator", tell: "the new leader starts an election without having missed the old one"}
+      - cause: A single failover occurred.
+        tell: the leader would change once and remain stable.
+      - cause: An operator transferred leadership.
+        tell: the new leader would start its election without a missed heartbeat.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     hides: [failover]
     shows: [raft-stepping-down-quorum, raft-entering-leader, raft-failed-to-contact, raft-heartbeat-timeout]
@@ -133,19 +139,31 @@ diagnoses:
           - {see: fact:flapping, at: node, as: flap}
 
   - id: timeouts-too-tight
-    title: The raft timeouts are set too low
+    title: Raft timeouts are too short
     kind: fault
     severity: error
-    summary: "{leader} gives up on a follower after {miss.elapsed} ms without an answer; ordinary delays start elections."
-    cause: "heartbeatTimeout, electionTimeout or leaderLeaseTimeout are far below their defaults. A pause of some milliseconds (garbage collection, a busy disk) already looks like a dead peer."
+    summary: '{leader} treats a follower as down after only {miss.elapsed} ms, so routine delays trigger elections.'
+    cause: >-
+      `heartbeatTimeout`, `electionTimeout` or `leaderLeaseTimeout` is far below its default, making a garbage
+      collection pause or busy disk look like a failure.
     remedy:
-      - {do: "Find the timeouts in the configuration.", command: "sudo grep -nE '(heartbeat|election|leaderLease)Timeout' \"${CONFIG:?its configuration file}\"", machine: "each controller's host"}
-      - {do: "Remove all these lines, or set them well above the longest pause that you see.", machine: "each controller's host", danger: "With electionTimeout below heartbeatTimeout, or leaderLeaseTimeout above it, a controller does not start; without these lines they are 5, 3 and 3 seconds"}
-      - {recipe: recipe-restart-each}
+      - do: Find the configured timeouts.
+        command: sudo grep -nE '(heartbeat|election|leaderLease)Timeout' "${CONFIG:?the configuration file}"
+        machine: each controller's host
+      - do: >-
+          Remove them to use the defaults (election 5s, heartbeat 3s, leader lease 3s), or set them well above the
+          longest observed pause.
+        machine: each controller's host
+        danger: >-
+          the controller will not start if `electionTimeout` is below `heartbeatTimeout` or `leaderLeaseTimeout` is
+          above it.
+      - recipe: recipe-restart-each
     confirm:
-      - {command: "ziti agent cluster list", expect: "the leader changes while no process restarts"}
+      - command: ziti agent cluster list
+        expect: leader changes with no process restarts
     rivals:
-      - {cause: "A network that loses packets", tell: "contact would be missed after the default times, not after milliseconds"}
+      - cause: The network is dropping packets.
+        tell: contact would be lost after the default timeouts instead of milliseconds.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     explains: [leadership-flapping]
     hides: [failover, process-frozen, quorum-loss]
@@ -156,7 +174,7 @@ diagnoses:
         steps:
           - {see: raft-failed-to-contact, at: leader, as: miss, where: {elapsed: "!"}, times: 5}
           - {see: [fact:leader-changed, raft-stepping-down-quorum], within: {of: miss, from: -1m, to: 1h}}
-      - name: one loss is enough if the wait tells how short the time-out is
+      - name: single leader loss with a short measured timeout
         confidence: certain
         blame: [leader]
         steps:
@@ -164,19 +182,19 @@ diagnoses:
           - {see: raft-stepping-down-quorum, at: leader, within: {of: miss, from: 0s, to: 1s}}
 
   - id: failover
-    title: Another controller took over as leader
+    title: Cluster failed over to a new leader
     kind: transient
     severity: info
-    summary: "{taken.from} lost the leadership and {node} became leader in term {taken.term}."
-    cause: >-
-      The leader went away or was too slow, and a follower won the election. That is what raft is for; nothing needs to be
-      repaired.
+    summary: '{node} replaced {taken.from} as leader in term {taken.term}.'
+    cause: The previous leader was down or slow to respond. This is normal Raft behavior and needs no repair.
     remedy:
-      - {do: "Nothing, if it happens only once. Repeat the changes that failed in between."}
+      - do: Retry any changes that failed during the election. A single failover needs no other action.
     confirm:
-      - {command: "ziti agent cluster list", expect: "on the leader: one leader, every member connected"}
+      - command: ziti agent cluster list
+        expect: one leader and all members connected, when run on the leader
     rivals:
-      - {cause: "Flapping", tell: "it repeats within minutes"}
+      - cause: Leadership is flapping.
+        tell: the failover would repeat within minutes.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     shows: [raft-heartbeat-timeout, raft-election-won, raft-leadership-lost-committing]
     when:
@@ -184,31 +202,33 @@ diagnoses:
         blame: [node]
         steps:
           - {see: fact:failover, at: node, as: taken, where: {term: "!"}}
-      - name: no line tells the term
+      - name: term not logged
         confidence: certain
         blame: [node]
-        summary: "{taken.from} lost the leadership and {node} became leader."
+        summary: '{node} replaced {taken.from} as leader.'
         steps:
           - {see: fact:failover, at: node, as: taken}
-      - name: the old leader's log is not here
+      - name: previous leader's log is missing
         confidence: likely
         blame: [node]
-        summary: "{node} lost its leader, {lost.leader}, and became leader itself."
+        summary: '{node} lost contact with {lost.leader} and was elected leader.'
         steps:
           - {see: raft-heartbeat-timeout, at: node, as: lost, where: {leader: "!"}}
           - {see: raft-entering-leader, at: node, as: taken, within: {of: lost, from: 0s, to: 30s}}
           - {absent: [raft-entering-leader, shutdown-begin], not-at: [node], before: lost}
 
   - id: leadership-transfer
-    title: Leadership was moved on purpose
+    title: Raft leadership was transferred
     kind: transient
     severity: info
-    summary: "{node} became leader on request."
-    cause: "An operator, or the preferred-leader setting, asked for it."
-    remedy: [{do: "Nothing."}]
+    summary: '{node} became leader through a planned transfer.'
+    cause: An operator or the preferred leader setting requested it.
+    remedy:
+      - do: No action is needed.
     confirm: [{command: "ziti agent cluster list", expect: "the new leader"}]
     rivals:
-      - {cause: "A failover", tell: "the new leader would first report a missed heartbeat"}
+      - cause: The cluster failed over.
+        tell: the new leader would first log a missed heartbeat.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     hides: [failover]
     shows: [transfer-request]
@@ -217,34 +237,44 @@ diagnoses:
       - {confidence: certain, blame: [node], steps: [{see: transfer-request, at: node}]}
 
   - id: planned-restart
-    title: A controller was stopped cleanly and started again
+    title: Controller restarted cleanly
     kind: transient
     severity: info
-    summary: "{nodes} stopped cleanly and came back."
-    cause: "A stop by signal or by the service manager, and a new start."
-    remedy: [{do: "Nothing."}]
-    confirm: [{command: "ziti agent cluster list", expect: "on the leader: every member connected"}]
+    summary: '{nodes} shut down gracefully and restarted.'
+    cause: A signal or the service manager triggered the shutdown.
+    remedy:
+      - do: No action is needed.
+    confirm:
+      - command: ziti agent cluster list
+        expect: all members connected, when run on the leader
     rivals:
-      - {cause: "A crash", tell: "there would be no shutdown lines"}
+      - cause: The controller crashed.
+        tell: no shutdown messages would be logged.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/upgrading"]
     when:
       - {confidence: certain, steps: [{see: fact:restart, at: node, where: {how: clean}}]}
 
   - id: process-frozen
-    title: A controller froze
+    title: Controller process stalled
+    headline: '{node} hung for {pause.for} and missed its heartbeats'
+    resolved-headline: '{node} hung for {pause.for} and has recovered'
     program: any
     kind: fault
     severity: warning
-    summary: "{node} wrote nothing for {pause.for} while its peers missed it, then went on without a restart."
+    summary: '{node} logged nothing and was unreachable for {pause.for}, then resumed without restarting.'
     cause: >-
-      The process or its machine was stopped for a while: a suspended or migrated VM, a slow disk, memory pressure, a
-      debugger. From outside it looks like a network failure.
+      Typical causes are a suspended or migrated VM, a slow disk, memory pressure or a debugger. To peers, a stall
+      looks like a network failure.
     remedy:
-      - {do: "Look at the host for that time: hypervisor events, steal time, disk latency, memory pressure.", command: "sudo journalctl -k | grep -iE 'hung|stall|oom|i/o error|clocksource' | tail", machine: "{node}"}
+      - do: Check the host for hypervisor events, CPU steal, disk latency or memory pressure at that time.
+        command: sudo journalctl -k | grep -iE 'hung|stall|oom|i/o error|clocksource' | tail
+        machine: '{node}'
     confirm:
-      - {command: "ziti agent stack", expect: "answers at once if the process runs again"}
+      - command: ziti agent stack
+        expect: an immediate response if the process has resumed
     rivals:
-      - {cause: "A network partition", tell: "the node's own log would go on during it"}
+      - cause: The network was partitioned.
+        tell: the controller would have kept logging.
     explains: [leadership-flapping, quorum-loss]
     hides: [network-partition, asymmetric-network-partition, failover]
     shows: [raft-failed-to-contact, raft-stepping-down-quorum, peer-timeout, cluster-peer-not-connected, other-controller-silent, cluster-change-failed-here, controller-record-not-updated]

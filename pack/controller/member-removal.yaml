@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: raft-peer-removed
-    title: Leader stopped serving a removed member
+    title: Leader removed a member and stopped replicating to it
     category: membership
     severity: info
     when:
@@ -12,14 +12,14 @@ signatures:
       peer: {shared: peer}
       address: {shared: address}
     meaning: >-
-      The removal of the member `peer` succeeded. Only the leader prints it, and it is the proof: the removal command
-      itself reports success even for an id that does not exist. The removed process is not stopped by it.
+      This confirms that the member in `peer` was removed, whereas the remove command reports success even for an
+      unknown ID. The removed controller keeps running.
     causes:
-      - "`ziti agent cluster remove <id>`."
-      - "The member is added again with another address or vote, which first removes it."
+      - An operator ran `ziti agent cluster remove <id>`.
+      - The member is being re-added with a different address or voter status, which removes it first.
     remedy: >-
-      Stop the removed controller: left running, it keeps asking for votes. To use it again give it fresh data; `zlog
-      rules show recipe-fresh-data` tells the steps.
+      Stop the removed controller, or it will keep requesting votes. To reuse it, reset its data directory: see `zlog
+      rules show recipe-fresh-data`.
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).startStopReplication","last-index":40,"level":"info","msg":"removed peer, stopping replication","peer":"ctrl3","time":"2026-11-22T20:12:02.860Z"}'
@@ -28,20 +28,22 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).startStopReplication","level":"info","msg":"added peer, starting replication","peer":"ctrl2","time":"2026-11-22T19:45:00.378Z"}'
 
   - id: raft-removed-self
-    title: Leader removed itself
+    title: Leader removed itself from the cluster
     category: membership
     severity: warning
     when:
       - {msg: "removed ourself, transitioning to follower"}
       - {msg: "removed ourself, shutting down"}
     meaning: >-
-      A removal named the current leader. Its raft stops; the others elect a new leader. The process keeps running without
-      a cluster, and after a restart it would start with the old member list.
+      Raft stops on this controller and the remaining members elect a new leader. The process keeps running, and a
+      restart would load its old member list.
     causes:
-      - "An operator removed the leader, on purpose or by the wrong id: `updating configuration` with command 3 and the leader's own id just before."
+      - >-
+        An operator removed the leader's ID, deliberately or by mistake, as shown by a preceding `updating
+        configuration` with command 3.
     remedy: >-
-      On purpose: stop the process. By mistake: add it again with fresh data; `zlog rules show recipe-fresh-data` tells
-      the steps.
+      If the removal was intended, stop the process. Otherwise, reset its data directory and add it back: see `zlog
+      rules show recipe-fresh-data`.
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).leaderLoop","level":"info","msg":"removed ourself, transitioning to follower","time":"2026-11-22T20:12:02.860Z"}'
@@ -50,19 +52,18 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).startStopReplication","last-index":40,"level":"info","msg":"removed peer, stopping replication","peer":"ctrl3","time":"2026-11-22T20:12:02.860Z"}'
 
   - id: remove-request
-    title: Leader got a request to remove a member
+    title: Leader received a request to remove a member
     category: membership
     severity: info
     when:
       - {msg: "received remove request id:"}
     meaning: >-
-      Another controller asked the leader to remove the member with this id. The text is used as it was typed; an address
-      or an unknown id is accepted, reported as success, and removes nothing.
+      A peer forwarded the ID exactly as it was typed. An address or unknown ID reports success but removes nothing.
     causes:
-      - "`ziti agent cluster remove` was run on a follower."
+      - An operator ran `ziti agent cluster remove` on a follower.
     remedy: >-
-      Check that `removed peer, stopping replication` follows on the leader. If not, run
-      `ziti agent cluster list` and remove again by the id shown there.
+      Confirm that the leader then logs `removed peer, stopping replication`. If it does not, retry with the ID shown
+      by `ziti agent cluster list`.
     samples:
       match:
         - '{"_context":"ch{ctrl.mesh}-\u003eu{classic}-\u003ei{6Obr}","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/remove_peer.go:58","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.(*removePeerHandler).handleRemovePeer","level":"info","msg":"received remove request id: ctrl3","time":"2026-11-22T20:12:02.858Z"}'
@@ -70,7 +71,7 @@ signatures:
         - '{"_context":"ch{ctrl.mesh}-\u003eu{classic}-\u003ei{ctrl1/zpLz}","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/add_peer.go:59","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.(*addPeerHandler).handleAddPeer","level":"info","msg":"received join request id: ctrl1, addr: tls:127.0.2.1:6262, voter: false","time":"2026-11-22T19:33:06.328Z"}'
 
   - id: non-member-disconnect
-    title: A new controller was not taken into the cluster
+    title: Leader disconnected a non-member controller
     category: membership
     severity: warning
     program: controller
@@ -80,30 +81,28 @@ signatures:
       - {msg: disconnecting non-member peer after}
     capture: [peer, grace]
     finding: true
-    normal: While a new controller is being set up, until it is added.
+    normal: This is expected while a new controller is waiting to be added.
     harmless:
       - {then: [raft-peer-added], same: [peer]}
     meaning: >-
-      Another controller connected to the leader and had not become a member of the cluster a minute later, so the leader
-      closed the connection. It gets no data.
+      The peer had not joined the cluster within a minute of connecting, so the leader closed the connection. The peer
+      receives no data.
     causes:
-      - cause: nobody has added it yet (`ziti agent cluster add`), or it was removed and still runs
-        check: no `received join request` before
-      - cause: >-
-          the leader cannot reach the address that the new one advertises: a firewall, a port or a name; up to 2.0 it must
-          dial that address before it adds anybody
-        check: '`received join request` just before; nc -vz HOST PORT on the leader''s host'
+      - cause: The peer has not been added with `ziti agent cluster add`, or was removed and is still running.
+        check: no `received join request` message precedes this one.
+      - cause: The leader cannot reach the peer's advertise address, which 2.0 and earlier must dial before adding it.
+        check: "`received join request` appears just before. Run `nc -vz HOST PORT` on the leader's host."
     steps:
-      - do: See whether the leader reaches the address of the new controller, and open the port if not.
-        command: nc -vz {.host|the host in the line received join request or in peerAddr} {.port|the port of the new controller}
-        machine: on the leader's host
-      - do: Add it again.
+      - do: Test the connection to the joining controller, and open the port if it is blocked.
+        command: nc -vz {.host|the host in the join request or in peerAddr} {.port|the port of the new controller}
+        machine: the leader's host
+      - do: Add the controller again.
         command: ziti agent cluster add tls:{.host}:{.port}
-        machine: on a member of the cluster, as root
-        danger: If it was removed on purpose, stop it instead of adding it.
+        machine: a member of the cluster, as root
+        danger: do not re-add a controller that was deliberately removed. Stop it instead.
     beside: >-
-      A failed dial of the leader leaves no line there; `ziti agent cluster add` prints it. Known defect: openziti/ziti#3841:
-      from 2.1.0 on the leader uses the connection that the new controller opened
+      The leader does not log its failed dial, but `ziti agent cluster add` prints it. In 2.1.0 and later, the leader
+      reuses the joining controller's connection (openziti/ziti#3841).
     references: ["https://github.com/openziti/ziti/issues/3841"]
     samples:
       match:
@@ -114,26 +113,29 @@ signatures:
 
 diagnoses:
   - id: member-removal-without-effect
-    title: A removal was answered with success but removed nobody
+    title: Cluster remove reported success but removed no member
+    headline: 'Removing {removal.member} had no effect: no cluster member has that ID'
     kind: fault
     severity: error
-    summary: "{leader} committed the removal of {removal.member}, but no member with that id was removed."
-    cause: >-
-      The command removes a member by its id. It also accepts any other text, such as an address or a wrong id, and
-      reports success, but changes nothing.
+    summary: '{leader} committed the removal of {removal.member}, which does not match any member ID.'
+    cause: The command accepts an address or unknown ID without an error, leaving the cluster unchanged.
     remedy:
-      - {do: "Look up the member's id. Only the id works. With an address or a wrong id the command also reports success, but removes nobody.", command: "ziti agent cluster list", machine: "{leader}, as root"}
-      - {recipe: recipe-agent}
-      - do: "Remove it by that id, and make sure that the list no longer has it as a voter."
-        command: 'ziti agent cluster remove "${NODE_ID:?its id in that list}"; ziti agent cluster list'
-        machine: "{leader}, as root"
+      - do: Look up the member's ID.
+        command: ziti agent cluster list
+        machine: '{leader}, as root'
+      - recipe: recipe-agent
+      - do: Remove the member by that ID and confirm that it is no longer a voter.
+        command: ziti agent cluster remove "${NODE_ID:?the listed ID}"; ziti agent cluster list
+        machine: '{leader}, as root'
         danger: >-
-          A wrong id removes a healthy member; if there are only two members, the one that you remove must run until it is
-          removed
+          a wrong ID removes a healthy member. In a two-member cluster, keep the departing member running until the
+          removal completes, to preserve quorum.
     confirm:
-      - {command: "ziti agent cluster list", expect: "the member is still listed as a voter"}
+      - command: ziti agent cluster list
+        expect: the member still listed as a voter
     rivals:
-      - {cause: "The member was removed and is only still connected", tell: "then it is listed with VOTER false; stop its process"}
+      - cause: The member was removed but is still connected.
+        tell: it would be listed with VOTER false. If so, stop its process.
     references: ["https://github.com/openziti/ziti/issues/2221"]
     shows: [remove-request]
     when:
@@ -145,31 +147,35 @@ diagnoses:
           - {absent: [raft-removed-self, shutdown-begin], at: leader, within: {of: removal, from: -1s, to: 3s}}
 
   - id: removed-member-still-running
-    title: A removed controller goes on running
+    title: Removed controller is still running
     kind: fault
     severity: warning
-    summary: "A controller that is no longer a member still asks for votes; {voter} refuses them."
+    summary: '{voter} is rejecting vote requests from a controller that is no longer a member.'
     cause: >-
-      Removing a member changes the cluster's configuration, not the process. A node that was down (or cut off) when it
-      was removed does not know it, and asks for votes with its old configuration when it comes back.
+      Removal does not stop the process. A controller that was down or partitioned at the time keeps requesting votes
+      with its old member list.
     remedy:
-      - do: "Make sure that the list has no voter at {refusal.address,removed.address|its address}."
-        command: "ziti agent cluster list"
-        machine: "{voter|a member of the cluster}, as root"
-        danger: "If it has one, that controller is a member: do not touch it"
-      - {recipe: recipe-agent}
-      - do: "Stop the removed controller, and keep it from starting again."
-        command: "sudo systemctl disable --now ziti-controller"
-        machine: "{removed,refusal.address.name,refusal.address|the removed controller}"
-        danger: "Routers and clients that know only this controller cannot log in any more"
+      - do: Confirm that no voter is listed at {refusal.address,removed.address|the controller's address}.
+        command: ziti agent cluster list
+        machine: '{voter|a member of the cluster}, as root'
+        danger: if a voter is listed there, do not stop or reset it. It is still a member.
+      - recipe: recipe-agent
+      - do: Stop and disable the removed controller.
+        command: sudo systemctl disable --now ziti-controller
+        machine: '{removed,refusal.address.name,refusal.address|the removed controller}'
+        danger: routers and clients configured with only this controller will be unable to authenticate.
         takes: stop
-        member: "{removed,refusal.address.name,refusal.address}"
-      - {do: "Only if it should come back: give it fresh data and add it, as follows.", danger: "It must never start again with its old data"}
-      - {recipe: recipe-start-fresh, with: {node: "{removed,refusal.address.name,refusal.address|the removed controller}", address: "{refusal.address,removed.address}"}}
+        member: '{removed,refusal.address.name,refusal.address}'
+      - do: If the controller should rejoin, reset its data directory and add it as follows.
+        danger: never restart it with its old data, which conflicts with the cluster's.
+      - recipe: recipe-start-fresh
+        with: {node: '{removed,refusal.address.name,refusal.address|the removed controller}', address: '{refusal.address,removed.address}'}
     confirm:
-      - {command: "ziti agent cluster list", expect: "on a member, the removed one is absent or has VOTER false; on the removed node, the old list"}
+      - command: ziti agent cluster list
+        expect: the controller absent or VOTER false on current members, and the old list on the removed controller
     rivals:
-      - {cause: "A controller of another cluster that dials by mistake", tell: "it would be refused for its cluster id or its certificate, not for its vote"}
+      - cause: A controller from another cluster is dialing by mistake.
+        tell: it would be rejected for its cluster ID or certificate instead of its vote request.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     shows: [raft-reject-vote-not-in-config, raft-not-in-stable-config, non-member-disconnect]
     over:
@@ -179,15 +185,15 @@ diagnoses:
       - confidence: certain
         steps:
           - {see: raft-reject-vote-not-in-config, at: voter, as: refusal, times: 3}
-      - name: it connects again after its removal # who never was a member is turned away with the same line
+      - name: reconnects after removal
         confidence: likely
         steps:
           - {see: raft-peer-removed, as: removal, bind: {peer: member}}
           - {see: non-member-disconnect, at: voter, as: refusal, after: removal, where: {peer: $member}}
-      - name: its own log goes on
+      - name: still logging after removal
         confidence: likely
         blame: [removed]
-        summary: "{removed} was removed from the cluster and still runs, {refusal.for} so far."
+        summary: '{removed} has kept running for {refusal.for} since it was removed from the cluster.'
         steps:
           - {see: fact:removed-running, at: removed, as: refusal}
           - {maybe: raft-peer-removed, where: {peer: $removed.id}}

@@ -3,7 +3,7 @@ version: 1
 signatures:
   - id: incoming-conn-error
     was: [defect-foundation-238]
-    title: Incoming peer or router connection rejected
+    title: Controller rejected an incoming peer or router connection
     category: mesh
     severity: warning
     when:
@@ -11,14 +11,18 @@ signatures:
     unless:
       - {error: already present}
     meaning: >-
-      A peer or router connected to the control port with valid TLS, and this controller then refused it. The `error` field
-      holds the reason. The other side only sees a closed connection.
+      The TLS handshake succeeded, but the controller then closed the connection for the reason in `error`. The dialer
+      sees only a closed connection.
     causes:
-      - cluster id mismatch - the dialling controller belongs to another cluster
-      - no SPIFFE id or no matching CA - the dialling controller's certificate is wrong
-      - bindHandler not initialized - this node is still starting, and the peer tries again
-      - "`router with id X not found`, and X is a controller's id - a controller of a cluster dials this one, which runs without a `cluster` section (before 1.4 `raft`) and takes it for a router"
-    remedy: Act on `error`. Do not look for the reason in the log of the side that dialled.
+      - The dialing controller belongs to a cluster with a different ID.
+      - The dialing controller's certificate has no SPIFFE ID or is from an untrusted CA.
+      - cause: This controller is still starting, and the peer will retry.
+        if: {text: [bindHandler not initialized]}
+      - cause: >-
+          This controller has no `cluster` section (`raft` before 1.4) and mistook a peer for a router, if the
+          reported ID is a controller's.
+        if: {text: [router with id … not found, unknown/unenrolled router]}
+    remedy: Resolve the problem reported in `error`. The dialer's log does not contain the reason.
     samples:
       match:
         - '{"error":"local cluster id 667898f7-d99a-4c9b-8206-4a32a0c4dfab doesn''t match peer cluster id c8297388-d397-4580-bc22-6844e5e36efe","file":"github.com/openziti/channel/v4@v4.2.28/accept_dispatcher.go:83","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"error","msg":"error handling incoming connection, closing connection","time":"2026-11-22T19:36:28.437Z"}'
@@ -27,22 +31,23 @@ signatures:
         - '{"error":"closed","file":"github.com/openziti/channel/v4@v4.2.28/accept_dispatcher.go:63","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"error","msg":"error accepting connection","time":"2026-11-22T20:03:41.726Z"}'
 
   - id: no-type-header
-    title: Connection of an unknown kind on the control port
+    title: Controller has no handler for an incoming connection type
     category: mesh
     severity: warning
     when:
       - {msg: "t have type header, and no default acceptor defined"}
       - {msg: "t have a recognized type header, and no default acceptor defined"}
     meaning: >-
-      A client with valid TLS opened the control port, but this controller has no handler for its kind of connection. The
-      text names the type header, but it also comes when the header exists and its type is not supported. In the releases
-      up to 2.0 the routers' handler takes every connection that no other one takes, so the line means a changed build.
+      A client completed TLS on the control port but sent a missing or unsupported type header. Official versions
+      through 2.0 pass these connections to the router handler, so the message indicates a custom build.
     causes:
-      - "a build in which the routers' handler is not the default one - `version` and `revision` in the start line"
-      - "a controller that dials a node without a `cluster` section (before 1.4 `raft`) - in released versions that node says `router with id <the controller's id> not found`, or `unknown/unenrolled router` (2.x)"
+      - This build has no default router handler, so compare `version` and `revision` in the startup message.
+      - >-
+        A peer dialed a controller that has no `cluster` section (`raft` before 1.4). Official versions log `router
+        with id <the controller's id> not found` or, in 2.x, `unknown/unenrolled router` instead.
     remedy: >-
-      Find the client by the connections of the control port (`ss -tn`). If it is a peer controller, compare the
-      `cluster` section of the two configurations.
+      Identify the client by running `ss -tn` on the control port. If it is a peer controller, compare the `cluster`
+      sections of both configurations.
     samples:
       match:
         - '{"file":"github.com/openziti/channel/v4@v4.2.28/accept_dispatcher.go:80","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"warning","msg":"incoming request didn''t have type header, and no default acceptor defined. closing connection","time":"2026-11-22T19:36:28.437Z"}'
@@ -51,18 +56,16 @@ signatures:
         - '{"error":"local cluster id 667898f7-d99a-4c9b-8206-4a32a0c4dfab doesn''t match peer cluster id c8297388-d397-4580-bc22-6844e5e36efe","file":"github.com/openziti/channel/v4@v4.2.28/accept_dispatcher.go:83","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"error","msg":"error handling incoming connection, closing connection","time":"2026-11-22T19:36:28.437Z"}'
 
   - id: bindhandler-not-initialized
-    title: Mesh was used before start-up finished
+    title: Controller rejected a peer connection during startup
     category: mesh
     severity: info
     when:
       - {error: bindHandler not initialized}
-    normal: >-
-      In the first seconds after a start raft already dials or is dialled while the controller is not ready for
-      connections. The attempt is refused and repeated shortly after.
-    meaning: A connection to or from another controller was refused because this controller has not finished its own start.
+    normal: This is expected in the first seconds after startup, and the connection is retried shortly.
+    meaning: The controller's mesh was not yet ready to accept or open connections.
     causes:
-      - it is still starting - within seconds after `starting ziti-controller`
-      - the start hangs - it repeats for a minute or more; look for what the start waits for
+      - The controller is still starting, if `starting ziti-controller` was logged seconds earlier.
+      - Startup is hung, if the message repeats for a minute or more.
     samples:
       match:
         - '{"address":"tls:127.0.2.1:6262","error":"error dialing peer tls:127.0.2.1:6262: bindHandler not initialized, cannot initialize new channels","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:27.053Z"}'
@@ -71,17 +74,16 @@ signatures:
         - '{"address":"tls:127.0.2.1:6262","error":"error dialing peer tls:127.0.2.1:6262: dial tcp 127.0.2.1:6262: connect: connection refused","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:23.390Z"}'
 
   - id: peer-no-version
-    title: Peer sent no version
+    title: Peer's hello message has no version header
     category: mesh
     severity: error
     when:
       - {error: no version header supplied in hello}
-    meaning: The other controller did not send its version, so its connection was refused. A controller always sends it.
+    meaning: Controllers always send their version, so the connection was rejected.
     causes:
-      - the address belongs to something that is not a controller - for example a router's listener
-      - a much too old controller - its start line shows the version
-    remedy: >-
-      Check the address in the member list (`ziti agent cluster list`), and the version on that host.
+      - The address belongs to something other than a controller, such as a router's listener.
+      - The peer runs a very old controller version.
+    remedy: Check the address in `ziti agent cluster list` and the version running on that host.
     samples:
       match:
         - '{"address":"tls:127.0.2.2:6262","error":"error dialing peer tls:127.0.2.2:6262: no version header supplied in hello, can''t bind peer","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:27.053Z"}'
@@ -90,21 +92,20 @@ signatures:
         - '{"address":"tls:127.0.2.1:6262","error":"error dialing peer tls:127.0.2.1:6262: bindHandler not initialized, cannot initialize new channels","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:27.053Z"}'
 
   - id: hello-too-big
-    title: Greeting of a peer or router exceeds the size limit
+    title: 'Peer or router connection rejected: hello message too big'
     category: mesh
     severity: error
     when:
       - {error: hello message too big}
       - {msg: hello message too big}
     meaning: >-
-      The first message of a connection was larger than this side allows, so the connection was refused. Older versions
-      have a small limit, and newer ones send more in their hello, such as API addresses and certificates.
+      The hello exceeded the receiver's size limit. Older versions have a small limit, while newer ones add API
+      addresses and certificates to their hello.
     causes:
-      - mixed versions - a 2.x controller sends its hello to an older one; 2.x retries without the extra part
-      - very many API addresses or very large certificate headers - also between equal versions
-      - something that does not use this protocol uses the port - absurd lengths in the text
-    remedy: >-
-      Upgrade the older node. Shorten the list of API addresses if all nodes have the same version.
+      - A 2.x controller dialed an older version, in which case it retries with a smaller hello.
+      - The sender has many API addresses or very large certificate headers, which can affect identical versions too.
+      - A client speaking a different protocol connected, in which case the reported lengths are implausible.
+    remedy: Upgrade the older node. If the versions already match, shorten the list of API addresses.
     samples:
       match:
         - '{"address":"tls:127.0.2.2:6262","error":"error dialing peer tls:127.0.2.2:6262: hello message too big. header len: 5230, body len: 0","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:27.053Z"}'
@@ -113,21 +114,23 @@ signatures:
         - '{"file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_dialer.go:120","func":"github.com/openziti/channel/v3.(*reconnectingDialer).Reconnect","level":"error","msg":"hello attempt [#1] failed (EOF)","time":"2026-11-22T19:49:38.087Z"}'
 
   - id: hello-not-received
-    title: A connection ended, or broke, before its greeting was whole
+    title: Controller did not receive a valid hello message
     category: mesh
     severity: info
     when:
       - {msg: {prefix: error receiving hello}}
     unless:
       - {text: hello message too big}
-    normal: This line comes when the dialling side gives up, or is stopped, between its TLS handshake and its hello.
+    normal: This is expected when the dialer stops or times out between the TLS handshake and its hello.
     meaning: >-
-      Something connected to the control port and passed the TLS handshake, but its first message never came, or came
-      damaged. The text in brackets says how it ended.
+      A client completed the TLS handshake on the control port, but its hello was missing or malformed. The reason is
+      in parentheses.
     causes:
-      - the dialling side was stopped or gave up - `EOF` or `i/o timeout`
-      - something between the two changes the data - `bad record MAC`
-    remedy: Nothing for single lines. If they repeat with `bad record MAC`, look at what is between the two hosts.
+      - cause: The dialer stopped or timed out.
+        if: {text: [EOF, i/o timeout]}
+      - cause: A device on the network path is corrupting data.
+        if: {text: [bad record MAC]}
+    remedy: Ignore occasional messages. If `bad record MAC` recurs, investigate the network path between the hosts.
     samples:
       match:
         - '{"_context":"tls:127.0.1.1:6262","file":"github.com/openziti/channel/v4@v4.3.11/classic_listener.go:202","func":"github.com/openziti/channel/v4.(*classicListener).acceptConnection.func1","level":"error","msg":"error receiving hello from [tls:127.0.0.1:34470] (receive error (local error: tls: bad record MAC))","time":"2026-11-22T19:44:14.298Z"}'
@@ -137,18 +140,17 @@ signatures:
         - '{"level":"error","msg":"error receiving handshake from [tls:127.0.0.1:36244]","time":"2026-11-22T19:46:27.053Z"}'
 
   - id: conn-reset-writing
-    title: Connection broke while writing
+    title: Control channel closed with a write error
     category: mesh
     severity: info
     when:
       - {msg: {is: write error}, func: channelImpl, level: [warning, error, fatal, panic]}
       - {msg: [write error, tx error], func: multiChannelImpl, level: [warning, error, fatal, panic]}
       - {msg: {is: error closing underlay}, error: failed to send closeNotify alert}
-    normal: >-
-      When the other side of a connection ends, the next write to it fails. A disconnect of that peer or router follows.
+    normal: This is expected when the remote end closes the connection, and a disconnect message follows.
     meaning: >-
-      A control channel of a peer or a router ended while this side wrote to it, usually with `connection reset by peer`.
-      It says that the other side has gone, not why. `_context` names the kind of channel.
+      A peer or router disconnected, usually with `connection reset by peer`. The message does not show why.
+      `_context` identifies the channel type.
     samples:
       match:
         - '{"_context":"ch{ctrl.mesh}-\u003eu{classic}-\u003ei{ctrl1/lvBl}","error":"write tcp 127.0.0.1:47766-\u003e127.0.1.1:6262: write: connection reset by peer","file":"github.com/openziti/channel/v4@v4.2.28/impl.go:469","func":"github.com/openziti/channel/v4.(*channelImpl).tx","level":"error","msg":"write error","time":"2026-11-22T19:46:02.018Z"}'
@@ -165,21 +167,19 @@ signatures:
         - '{"error":"EOF","func":"example.com/app.(*sink).tx","level":"error","msg":"write error","time":"2026-11-22T19:46:02.018Z"}'
 
   - id: conn-reset
-    title: Connection broke while reading
+    title: Control channel closed with a read error
     category: mesh
     severity: info
     when:
       - {msg: {is: rx error}, level: [warning, error, fatal, panic]}
     effect: connection-broke
-    normal: >-
-      When the other side of a connection ends, its host resets the connection and this read fails. It is printed as an
-      error next to the disconnect of that peer or router.
+    normal: This is expected alongside the disconnect message when a peer or router stops.
     meaning: >-
-      A control channel of a peer or a router ended while reading, usually with `connection reset by peer` or EOF. It says
-      that the other side has gone, not why. `_context` names the kind of channel.
+      A peer or router disconnected, usually with `connection reset by peer` or `EOF`. The message does not show why.
+      `_context` identifies the channel type.
     causes:
-      - the other side exited or was killed - a disconnect line follows in the same second
-      - a firewall or load balancer reset the connection - the other side's process goes on
+      - The remote process exited or was killed, in which case a disconnect is logged in the same second.
+      - A firewall or load balancer reset the connection, in which case the remote process keeps running.
     samples:
       match:
         - '{"_context":"ch{ctrl.mesh}-\u003eu{classic}-\u003ei{2a92}","error":"read tcp 127.0.0.1:55224-\u003e127.0.1.3:6262: read: connection reset by peer","file":"github.com/openziti/channel/v3@v3.0.5/impl.go:320","func":"github.com/openziti/channel/v3.(*channelImpl).rxer","level":"error","msg":"rx error","time":"2026-11-22T20:09:09.714Z"}'
@@ -187,7 +187,7 @@ signatures:
         - '{"error":"EOF","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_impl.go:80","func":"github.com/openziti/channel/v3.(*reconnectingImpl).Rx","level":"error","msg":"rx error. closed peer and starting reconnection process","time":"2026-11-22T19:49:38.087Z"}'
 
   - id: broken-pipe
-    title: Answer could not be written because the other side had gone
+    title: 'Write to a closed connection failed: broken pipe'
     category: mesh
     severity: info
     when:
@@ -195,17 +195,14 @@ signatures:
     unless:
       - {msg: error encountered during shutdown}
     effect: connection-broke
-    normal: >-
-      A client that gives up before it gets its answer leaves a connection that can no longer be written to.
+    normal: This is expected when a client disconnects before receiving its response.
     meaning: >-
-      This process wrote to a connection that the other side had already closed. Many within one second mean that this
-      process was frozen and now answers clients that gave up long ago.
+      The remote end had already disconnected. A burst within one second suggests that this process stalled and is
+      responding to clients that have since timed out.
     causes:
-      - a client timed out or was stopped - single lines
-      - this process was paused - many at once with `handshake failed`, right after a gap in this log
-    remedy: >-
-      Nothing for single lines. If many come at once, find out what froze the process: a VM pause, swapping, or a stopped
-      process.
+      - A client timed out or stopped, if the messages are occasional.
+      - This process stalled, if a burst with `handshake failed` errors follows a gap in the log.
+    remedy: Ignore occasional messages. After a burst, check for a VM pause, swapping or a suspended process.
     samples:
       match:
         - '{"_context":"tls:127.0.2.1:6262","error":"write tcp 127.0.2.1:6262-\u003e127.0.0.1:55858: write: broken pipe","file":"github.com/openziti/transport/v2@v2.0.188/tls/listener.go:260","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:55858","time":"2026-11-22T20:07:17.344Z"}'
@@ -214,20 +211,18 @@ signatures:
         - '{"_context":"ch{ctrl.mesh}-\u003eu{classic}-\u003ei{2a92}","error":"read tcp 127.0.0.1:55224-\u003e127.0.1.3:6262: read: connection reset by peer","file":"github.com/openziti/channel/v3@v3.0.5/impl.go:320","func":"github.com/openziti/channel/v3.(*channelImpl).rxer","level":"error","msg":"rx error","time":"2026-11-22T20:09:09.714Z"}'
 
   - id: mesh-deadline-not-cleared
-    title: Accepted connection was closed again at once
+    title: Controller could not clear a closed connection's deadline
     category: mesh
     severity: info
     when:
       - msg: {prefix: could not clear connection deadline for}
-    normal: >-
-      The connection was refused or closed right after it was accepted, and this line is only the echo. If it matters, the
-      reason is in another line of the same moment.
+    normal: This is a harmless side effect. Any underlying error is logged separately at the same time.
     meaning: >-
-      After the hello the listener wanted to remove the time limit of a connection that was already closed. It comes with
-      a connection that the handler refused, such as a router with an unknown certificate or a peer that ended.
+      The connection closed right after its hello, for example because a router's certificate was unknown or a peer
+      exited.
     causes:
-      - the handler refused the connection - an error with the reason is next to it
-      - the other side closed at once - a `peer disconnected` is next to it
+      - The controller rejected the connection, in which case the reason is logged nearby.
+      - The peer disconnected immediately, in which case `peer disconnected` appears nearby.
     samples:
       match:
         - '{"_context":"tls:127.0.2.2:6262","file":"github.com/openziti/channel/v4@v4.2.28/classic_listener.go:193","func":"github.com/openziti/channel/v4.(*classicListener).acceptConnection.func1.1","level":"error","msg":"could not clear connection deadline for [tls:127.0.0.1:36244] (set tcp 127.0.2.2:6262: use of closed network connection)","time":"2026-11-22T20:02:53.446Z"}'

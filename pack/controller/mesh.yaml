@@ -2,21 +2,20 @@ version: 1
 
 signatures:
   - id: channel-hello-failed
-    title: A connection broke before the greeting was done
+    title: Connection closed during the hello exchange
     category: mesh
     severity: warning
     when:
       - {msg: {is: error initiating channel with hello}}
       - {msg: {prefix: "Retrying dial with protocol version "}}
-    normal: The dialling side tries once more with an older protocol, and then reports the failure in its own line.
+    normal: The dialer retries once with an older protocol version and logs a separate error if that fails.
     meaning: >-
-      The other side closed the connection during the handshake or right after it. `error` has what this side saw of it,
-      usually `EOF`; the reason is in the log of the other side.
+      The remote end disconnected during or just after the handshake. The local error is usually `EOF`, and the reason
+      is in the remote log.
     causes:
-      - "the other side refused the certificate, the id or the cluster: its log says so at the same second"
-      - "the other side is stopping"
-    remedy: >-
-      Read the log of the host in `_context` at that second.
+      - The remote end rejected the certificate, node ID or cluster ID, and logged the reason in the same second.
+      - The remote process is shutting down.
+    remedy: Check the log on the host in `_context` at the same timestamp.
     samples:
       match:
         - '{"_context":"tls:127.0.2.1:6262","error":"EOF","level":"warning","msg":"error initiating channel with hello","time":"2026-11-22T20:02:53.476Z"}'
@@ -27,7 +26,7 @@ signatures:
 
   - id: peer-connected
     was: [cluster-peers-come-and-go]
-    title: Mesh connection to a peer is up
+    title: Peer controller connected
     category: mesh
     severity: info
     when:
@@ -37,11 +36,11 @@ signatures:
       peer: {shared: peer}
       address: {shared: address}
     meaning: >-
-      This controller and another one have a connection, which carries raft traffic and other messages. It says nothing
-      about membership: a node that is only being checked or that belongs to another cluster can show it too.
+      The mesh connection carries Raft and other controller traffic. It does not imply membership, because join checks
+      and controllers from other clusters also connect.
     causes:
-      - a peer started, or the controllers reconnected - expected once per peer after each start
-      - many of these for one peer in a few minutes, each with a `peer disconnected` - the connection is not stable
+      - A peer started or reconnected, which is expected once per peer after each startup.
+      - The connection is flapping, if one peer connects and disconnects many times within minutes.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     samples:
       match:
@@ -53,7 +52,7 @@ signatures:
 
   - id: peer-disconnected
     was: [cluster-peers-come-and-go]
-    title: Mesh connection to a peer is down
+    title: Peer controller disconnected
     category: mesh
     severity: info
     when:
@@ -63,21 +62,21 @@ signatures:
       peer: {shared: peer}
       address: {shared: address}
     normal: >-
-      A controller that is stopped or restarted closes its connections, and the check before a join connects and
-      disconnects within milliseconds. The controllers dial again by themselves.
+      This is expected when a controller stops or restarts, and during the brief check before a join. Controllers
+      reconnect automatically.
     meaning: >-
-      The connection to this peer ended. The line is important although it is only at info level. Until the connection is
-      back, no raft traffic and no messages reach that controller.
+      No Raft traffic or other messages reach the peer until it reconnects. This matters even though it is logged at
+      info level.
     causes:
-      - the peer was stopped or restarted - its log has `shutting down` or a new `starting ziti-controller`
-      - the peer was killed or its host died - its log ends without shutdown lines
-      - network loss or a frozen peer - `heartbeat not received in time, closing link` or i/o timeouts here, and the peer's log goes on
+      - The peer was stopped or restarted, in which case it logs `shutting down` or `starting ziti-controller`.
+      - The peer was killed or its host failed, in which case its log ends with no shutdown messages.
       - >-
-        check before a join - connect and disconnect of the same peer within milliseconds, once, during `ziti agent
-        cluster add`
+        The network failed or the peer stalled, in which case this controller logs `heartbeat not received in time,
+        closing link` or I/O timeouts.
+      - A `ziti agent cluster add` check connected and disconnected once, within milliseconds.
     remedy: >-
-      Look at the peer's log at the same second. If the peer is down, start it again. If it is up, check the network between
-      the two control ports.
+      Check the peer's log at the same timestamp. Start the peer if it is down, or test the network between the
+      control ports if it is up.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     samples:
       match:
@@ -87,7 +86,7 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:168","func":"github.com/openziti/ziti/controller/raft/mesh.(*Peer).closeRaftConn","level":"info","msg":"disconnected peer ctrl1 at tls:127.0.1.1:6262","time":"2026-11-22T20:12:01.903Z"}'
 
   - id: peer-already-present
-    title: Second mesh connection to the same peer refused
+    title: Controller closed a duplicate peer connection
     category: mesh
     severity: info
     when:
@@ -95,17 +94,18 @@ signatures:
         hint: already present
       - msg: {prefix: duplicate peer connection}
     normal: >-
-      Two controllers dialled each other at the same moment. One of the two connections is kept and the other is closed,
-      so nothing is lost. It is normal after restarts, elections and repaired networks.
+      This is expected when two controllers dial each other simultaneously after a restart, election or network
+      recovery. One connection is kept.
     meaning: >-
-      There already was a connection to this peer, so the newer one was closed. It is printed as an error and also appears
-      as the reason of raft errors such as `failed to heartbeat to`, although the peer is connected.
+      The peer was already connected, so the newer connection was closed. This can surface in Raft errors such as
+      `failed to heartbeat to`, even though the peer is reachable.
     causes:
-      - both sides dialled at once - a handful of lines within a few seconds of a start, an election or a network recovery
-      - the old connection is dead but nobody has noticed yet - repeats for up to about 30 s, until the heartbeat closes it
-      - two processes run with the same controller id or advertise address - never stops; check for a copied configuration
-    remedy: >-
-      Nothing, if it stops. If it goes on for minutes, look for a second process with the same identity or advertise address.
+      - Both controllers dialed simultaneously, which causes a few messages within seconds.
+      - >-
+        The old connection is dead but not yet detected, which lasts up to about 30 seconds until the heartbeat closes
+        it.
+      - Two processes share a controller ID or advertise address, in which case the messages never stop.
+    remedy: If the messages continue for minutes, look for a second process with a copied identity or advertise address.
     samples:
       match:
         - '{"error":"connection from peer ctrl1 @ tls:127.0.3.1:6262 already present","file":"github.com/openziti/channel/v3@v3.0.5/accept_dispatcher.go:83","func":"github.com/openziti/channel/v3.(*UnderlayDispatcher).Run","level":"error","msg":"error handling incoming connection, closing connection","time":"2026-11-22T19:54:46.022Z"}'
@@ -116,25 +116,23 @@ signatures:
         - '{"error":"local cluster id 667898f7-d99a-4c9b-8206-4a32a0c4dfab doesn''t match peer cluster id c8297388-d397-4580-bc22-6844e5e36efe","file":"github.com/openziti/channel/v4@v4.2.28/accept_dispatcher.go:83","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"error","msg":"error handling incoming connection, closing connection","time":"2026-11-22T19:36:28.437Z"}'
 
   - id: mesh-dial-wrap
-    title: Raft or agent request failed because a peer could not be dialled
+    title: Controller could not dial a peer
     category: mesh
     severity: warning
     when:
       - {error: "error dialing peer "}
       - {error: "unable to dial tls:"}
       - {msg: "unable to dial tls:"}
-    normal: >-
-      Each raft request to a member that is restarting fails this way until the member is back. Raft repeats the requests
-      by itself.
+    normal: This is expected while a member restarts, and Raft retries automatically.
     meaning: >-
-      The text `error dialing peer <address>: <cause>` is the error of a failed dial, as the one who asked got it: a raft
-      heartbeat, a vote request, or `ziti agent cluster add` (`unable to dial`). The cause is after the address.
+      A Raft heartbeat, vote request or `ziti agent cluster add` failed because the peer was unreachable. The cause
+      follows the address in the error.
     causes:
-      - see the text after the address - refused, timeout, x509, no such host or cluster id
-      - one address fails from every node - that controller is down, frozen or has the wrong certificate
-      - one node fails with every address - that node's own network, certificate or CA bundle is the cause
+      - The peer is down, stalled or has the wrong certificate, if every controller fails to reach it.
+      - This controller's network, certificate or CA bundle is at fault, if it fails to reach every peer.
     remedy: >-
-      Act on the cause after the address.
+      Resolve the error that follows the address, such as a refused connection, timeout, x509 error, DNS failure or
+      cluster ID mismatch.
     samples:
       match:
         - '{"backoff time":10000000,"error":"error dialing peer tls:127.0.1.3:6262: dial tcp 127.0.1.3:6262: connect: connection refused","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).heartbeat","level":"error","msg":"failed to heartbeat to","peer":"tls:127.0.1.3:6262","time":"2026-11-22T19:38:00.334Z"}'
@@ -145,7 +143,7 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/events/amqp_logger.go:130","func":"github.com/openziti/ziti/controller/events.(*AMQPWriteCloser).connect","level":"error","msg":"unable to dial amqp server at amqp://localhost:5672: dial tcp 127.0.0.1:5672: connect: connection refused","time":"2026-11-22T20:03:11.901Z"}'
 
   - id: peer-conn-refused
-    title: Nothing listens on the peer's control port
+    title: Connection refused on the peer's control port
     category: mesh
     severity: warning
     when:
@@ -160,16 +158,14 @@ signatures:
       peer: {shared: peer}
       address: {shared: address}
       why: {text: refused}
-    normal: >-
-      A controller that restarts refuses connections for a few seconds: 10 to 20 such lines per planned restart are usual.
-      They end when the peer is back.
-    meaning: The host answers, but no process listens on the dialled port. The network between the two hosts works.
+    normal: A planned restart typically causes 10 to 20 of these messages over a few seconds.
+    meaning: The peer's host is reachable, but no process is listening on that port.
     causes:
-      - the controller is stopped, crashed or still starting - its log ends, or shows a new `starting ziti-controller`
-      - wrong port in the peer's `ctrl.options.advertiseAddress` - refused from the first dial on, while the peer is up
-      - the peer listens only on another interface - check `ctrl.listener` on it with `ss -ltn`
+      - The peer is stopped, crashed or still starting, in which case its log ends or shows `starting ziti-controller`.
+      - The peer's `ctrl.options.advertiseAddress` has the wrong port, if every dial has failed while the peer is up.
+      - The peer's `ctrl.listener` is bound to a different interface, as `ss -ltn` on its host would show.
     remedy: >-
-      On the refused host check the process (`systemctl status ziti-controller`) and start it. If it runs, compare
+      Run `systemctl status ziti-controller` on the peer's host and start it if needed. If it is running, compare
       `ctrl.listener` and `ctrl.options.advertiseAddress` with the address in the error.
     samples:
       match:
@@ -180,7 +176,7 @@ signatures:
         - '{"address":"tls:10.99.2.3:6262","error":"error dialing peer tls:10.99.2.3:6262: dial tcp 10.99.2.3:6262: connect: no route to host","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T20:13:14.807Z"}'
 
   - id: peer-timeout
-    title: Peer does not answer
+    title: Connection to a peer controller timed out
     category: mesh
     severity: warning
     when:
@@ -196,15 +192,17 @@ signatures:
       address: {shared: address}
       why: [{field: error, regex: 'dial \w+ \S+: (connect: )?i/o timeout|connection timed out', text: timeout}, {field: msg, regex: 'dial \w+ \S+: (connect: )?i/o timeout|connection timed out', text: timeout}, {text: silent}]
     meaning: >-
-      No answer came back within the time limit: neither a refusal nor data. Packets are dropped in the network, or the
-      peer's process or host is frozen.
+      The peer neither accepted nor refused the request in time. Either the network is dropping packets or the peer
+      has stalled.
     causes:
-      - firewall or broken network - some pairs of nodes fail and others work; the peer's own log goes on
-      - frozen process or host (VM pause, swapping, hanging disk) - every node fails with this one, and its log has a gap
-      - loss in one direction - only one direction fails; the peer still sends to this node
+      - >-
+        A firewall or network fault is dropping traffic, if only some pairs of controllers fail and the peer keeps
+        logging.
+      - A VM pause, swapping or a hung disk stalled the peer, if all controllers fail to reach it and its log has a gap.
+      - Packets are being lost in one direction, if this controller still receives traffic from the peer.
     remedy: >-
-      Find the failing pairs first. Test the control port from both sides (`nc -vz <host> <port>`), then check firewall
-      rules between the hosts, and CPU, memory and disk of a node that nobody can reach.
+      Test the control port in both directions with `nc -vz <host> <port>`. Check firewall rules for pairs that fail,
+      and CPU, memory and disk on a controller that no peer can reach.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     samples:
       match:
@@ -219,7 +217,7 @@ signatures:
         - '{"error":"error dialing peer tls:127.0.1.3:6262: dial tcp 127.0.1.3:6262: connect: connection refused","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicateTo","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T19:38:00.096Z"}'
 
   - id: peer-awaited
-    title: Raft waits without success for a connection to a peer
+    title: Raft timed out waiting for a peer connection
     category: mesh
     severity: warning
     versions: ">=2.1.0"
@@ -230,14 +228,14 @@ signatures:
     capture:
       address: [address, {field: error, regex: 'peer at ([^\s)]+)'}, {field: msg, regex: 'peer at ([^\s)]+)'}]
       why: {text: awaited}
-    normal: While another controller restarts it cannot be reached for some seconds. The controller keeps dialling it.
+    normal: This is expected for a few seconds while a peer restarts. The controller keeps dialing it.
     meaning: >-
-      From 2.1 on raft does not dial: the controller keeps a connection to every member, and raft waits for it, ten
-      seconds at most. This line does not say why there is none; `peer dial attempt failed` does.
+      In 2.1 and later, the controller maintains peer connections and Raft waits up to ten seconds for one. The reason
+      is logged separately in `peer dial attempt failed`.
     causes:
-      - the peer is down, cut off or refused - the error of `peer dial attempt failed` says which
-      - the peer was added just now - the controller looks for new members only every five seconds
-    remedy: Read the line of the failed dial to the same address.
+      - The peer is down, partitioned or rejecting the connection.
+      - The peer was just added, and the controller checks for new members only every five seconds.
+    remedy: Read the `peer dial attempt failed` message for the same address.
     samples:
       match:
         - '{"time":"2026-11-22T19:20:36.279513Z","level":"error","msg":"unable to get or connect raft peer channel","file":"github.com/openziti/ziti/v2/controller/raft/mesh/mesh.go:460","func":"github.com/openziti/ziti/v2/controller/raft/mesh.(*impl).Dial","address":"tls:10.99.2.3:6262","error":"timeout waiting for peer at tls:10.99.2.3:6262"}'
@@ -246,7 +244,7 @@ signatures:
         - '{"address":"tls:10.99.2.1:6262","error":"timeout waiting for message reply: context deadline exceeded","level":"error","msg":"failed to send connect message to raft peer, closing channel","time":"2026-11-22T19:36:45.855Z"}'
 
   - id: peer-no-route
-    title: No network route to the peer
+    title: No route to the peer controller's host
     category: mesh
     severity: warning
     when:
@@ -261,15 +259,12 @@ signatures:
       peer: {shared: peer}
       address: {shared: address}
       why: {text: timeout}
-    meaning: >-
-      The kernel of this host, or a gateway in the network, says that the peer's address cannot be reached. It is a
-      network or host problem, not a controller problem.
+    meaning: The local kernel or a gateway reports that the address is unreachable. This is a network or host problem.
     causes:
-      - the peer's host is down or cut off - every other node reports it too
-      - this node lost its own network - it reports it for every peer
-      - a firewall rejects instead of dropping - only some pairs of nodes, while other traffic to that host works
-    remedy: >-
-      Check routes and interfaces on this host (`ip route get <address>`), then the peer's host.
+      - The peer's host is down or partitioned, if every other controller reports it too.
+      - This host has lost network connectivity, if it reports the error for every peer.
+      - A firewall is rejecting the connection, if only some pairs fail and other traffic reaches the host.
+    remedy: Check local routes and interfaces with `ip route get <address>`, then check the peer's host.
     samples:
       match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/v2/common/handler_common/common.go:35","func":"github.com/openziti/ziti/v2/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:10.99.1.3:6262: dial tcp 10.99.1.3:6262: connect: network is unreachable)","operation":"cluster.add-peer","time":"2026-11-22T19:33:06.328Z"}'
@@ -280,7 +275,7 @@ signatures:
         - '{"address":"tls:10.99.2.2:6262","error":"error dialing peer tls:10.99.2.2:6262: dial tcp 10.99.2.2:6262: i/o timeout","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:51:36.073Z"}'
 
   - id: peer-dns
-    title: Peer name does not resolve
+    title: Peer controller's hostname does not resolve
     category: mesh
     severity: warning
     when:
@@ -296,15 +291,15 @@ signatures:
       address: {shared: address}
       why: {text: name}
     meaning: >-
-      This node cannot resolve the name in a member's advertise address. Raft stores the advertise address of each member,
-      so a renamed host keeps its old name in the member list.
+      DNS resolution failed for a member's advertise address. Raft stores that address, so a renamed host keeps its
+      old name in the member list.
     causes:
-      - DNS outage on this node - all names fail, not only one
-      - the host was renamed or its record was removed - one name fails on every node
-      - typing mistake in the address given to `cluster add` - fails from the first dial on
+      - DNS is down on this host, if all lookups fail.
+      - The peer was renamed or its DNS record was removed, if the name fails on every controller.
+      - The address passed to `cluster add` has a typo, if it has never resolved.
     remedy: >-
-      Test with `getent hosts <name>` on this node. Restore the record; or remove the member by its id
-      (`ziti agent cluster remove <id>`) and add it with the right address (`ziti agent cluster add tls:<host>:<port>`).
+      Test the name with `getent hosts <name>` and restore its DNS record. To change the address instead, run `ziti
+      agent cluster remove <id>`, then `ziti agent cluster add tls:<host>:<port>`.
     samples:
       match:
         - '{"backoff time":10000000,"error":"error dialing peer tls:ctrl3.example.com:6262: dial tcp: lookup ctrl3.example.com: no such host","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).heartbeat","level":"error","msg":"failed to heartbeat to","peer":"tls:ctrl3.example.com:6262","time":"2026-11-22T19:38:00.334Z"}'
@@ -314,14 +309,12 @@ signatures:
         - '{"address":"tls:10.99.2.3:6262","error":"error dialing peer tls:10.99.2.3:6262: dial tcp 10.99.2.3:6262: connect: no route to host","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T20:13:14.807Z"}'
 
   - id: mesh-raft-stream-asked
-    title: Peer asks for a raft stream
+    title: Peer opened a Raft connection
     category: mesh
     severity: info
     when:
       - msg: {is: received connect request from raft peer}
-    meaning: >-
-      A peer opens a raft stream to this node: it counts this node among the members of its cluster, and sends it entries or
-      asks for its vote.
+    meaning: The peer considers this controller a member of its cluster and is sending log entries or requesting a vote.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:112","func":"github.com/openziti/ziti/controller/raft/mesh.(*Peer).handleReceiveConnect.func1","level":"info","msg":"received connect request from raft peer","peerId":"ctrl1","time":"2026-11-22T19:46:23.270Z"}'
@@ -329,18 +322,16 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:144","func":"github.com/openziti/ziti/controller/raft/mesh.(*Peer).handleReceiveConnect.func1","level":"info","msg":"raft peer connection sent to listener","peerId":"ctrl1","time":"2026-11-22T19:46:23.271Z"}'
 
   - id: mesh-closing-raft-conn
-    title: Raft stream closed
+    title: Raft peer stream closed
     category: mesh
     severity: info
     when:
       - msg: {is: closing raft peer connection}
       - msg: {is: close called on peer connection}
-    meaning: >-
-      One raft stream to a peer was closed; the connection below it may stay. Raft keeps a few streams per peer and closes
-      those that it no longer needs.
+    meaning: Raft keeps several streams per peer and closes unused ones. The underlying connection may remain open.
     causes:
-      - routine - around elections, snapshots and leadership transfers
-      - the peer went away - together with `peer disconnected`
+      - Raft closed it routinely around an election, snapshot or leadership transfer.
+      - The peer disconnected, in which case `peer disconnected` is also logged.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/peerconn.go:131","func":"github.com/openziti/ziti/controller/raft/mesh.(*raftPeerConn).close","level":"info","msg":"closing raft peer connection","peerId":"ctrl2","time":"2026-11-22T19:46:23.270Z"}'
@@ -349,20 +340,16 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:721","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).PeerDisconnected","level":"info","msg":"peer disconnected","peerAddr":"tls:127.0.2.1:6262","peerId":"ctrl1","time":"2026-11-22T20:04:10.421Z"}'
 
   - id: mesh-accept-exited
-    title: Incoming peer connection was handled
+    title: Controller finished handling an incoming peer connection
     category: mesh
     severity: info
     when:
       - msg: {is: exited}
         func: AcceptUnderlay
-    normal: >-
-      The function that accepts one peer connection prints `exited` as a warning each time it returns, also after success.
-      The controller did not exit.
-    meaning: >-
-      One incoming connection of a controller was accepted or refused, and its handler ended. The word says nothing about
-      the controller or the connection.
+    normal: This warning is logged even on success. The controller itself did not exit.
+    meaning: The `exited` message refers to the accept handler, whether the connection was accepted or rejected.
     causes:
-      - every accepted peer connection - expected
+      - A peer connected.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:653","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).AcceptUnderlay","level":"warning","msg":"exited","time":"2026-11-22T19:45:00.335Z"}'
@@ -372,22 +359,19 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:759","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).AcceptUnderlay","level":"info","msg":"started","time":"2026-11-22T20:04:10.438Z"}'
 
   - id: dispatcher-exited
-    title: Control listener stopped accepting connections
+    title: Controller's control listener stopped accepting connections
     category: mesh
     severity: info
     when:
       - msg: {is: exited}
         func: UnderlayDispatcher
-    normal: >-
-      At every stop of a controller the control listener is closed first, and its loop prints `exited` as a warning.
+    normal: Every controller shutdown logs this `exited` warning.
     meaning: >-
-      The loop that accepts routers and peers on the control port ended, so no new connection is accepted. It is harmless
-      at a shutdown. Otherwise the controller seems to work but nobody can connect.
+      Routers and peers can no longer connect. Outside a shutdown, the controller may appear healthy despite this.
     causes:
-      - clean stop - shutdown lines are just before it
-      - the listener was closed by an error - no shutdown lines, and the process goes on
-    remedy: >-
-      If the controller was not being stopped, restart it.
+      - The controller is stopping, in which case shutdown messages appear just before.
+      - An error closed the listener, in which case the process keeps running with no shutdown messages.
+    remedy: If the controller was not shutting down, restart it.
     samples:
       match:
         - '{"file":"github.com/openziti/channel/v3@v3.0.5/accept_dispatcher.go:65","func":"github.com/openziti/channel/v3.(*UnderlayDispatcher).Run","level":"warning","msg":"exited","time":"2026-11-22T19:45:54.216Z"}'

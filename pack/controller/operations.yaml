@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: private-key-in-log
-    title: A file with CAs holds something else, and it is logged
+    title: Controller logged a non-CA PEM block, possibly a private key
     category: controllers
     severity: error
     program: controller
@@ -13,42 +13,42 @@ signatures:
       - block is not a CA, block will be ignored # controller/config/config_edge.go
     capture: [type, block]
     normal: >-
-      `block is not a CA` for an extra certificate. If it is the signing certificate itself, nobody will trust the
-      certificates that the controller issues.
+      The message `block is not a CA` is harmless for an extra certificate. If it refers to the signing certificate,
+      certificates issued by the controller will not be trusted.
     harmless:
       - {when: {text: block is not a CA}}
     meaning: >-
-      One of the files with CA certificates (`identity.ca`, `edge.enrollment.signingCert.cert` or `.ca`) also contains
-      something else. The controller does not use that part, but prints it in full in the field `block`. If `type` ends in
-      `PRIVATE KEY`, a private key is now in the log, and everywhere the log is sent.
+      The controller ignored an unexpected block in `identity.ca`, `edge.enrollment.signingCert.cert` or
+      `edge.enrollment.signingCert.ca`, but logged it in full. If `type` ends in `PRIVATE KEY`, that key is exposed
+      wherever the log is sent.
     causes:
-      - cause: certificate and key are in one file
-        check: grep -c "PRIVATE KEY" FILE
-      - cause: '`not a CA`: a server or client certificate in the bundle'
-        check: openssl storeutl -noout -text -certs FILE | grep -E "Subject:|CA:"
+      - cause: The file contains both a certificate and a private key.
+        check: run `grep -c "PRIVATE KEY" FILE`.
+        confirmed-by: [PRIVATE KEY]
+      - cause: The CA bundle contains a server or client certificate.
+        check: run `openssl storeutl -noout -text -certs FILE | grep -E "Subject:|CA:"`.
+        if: {text: [not a CA]}
     steps:
-      - do: >-
-          Look at `type`. If it has no `PRIVATE KEY`, just remove the extra certificate from the file. Nothing else is
-          needed.
+      - do: Check each CA file for a private key. If there is none, just remove the extra certificate.
         command: grep -c "PRIVATE KEY" {.file}
-        machine: on the controller's host, for each of the files named above
+        machine: the controller's host, for each of those files
         danger: >-
-          If it is the signing certificate itself, do not remove it but put the right one there: this one is no CA, so
-          nobody trusts what the controller signs with it.
-      - do: Otherwise remove the key from the CA file at once, and see who can read the log.
-        machine: on the controller's host
-        danger: 'If a setting names the key, keep it in a file of its own: the controller does not start without it.'
-      - do: If it was the key of a server or client certificate, make a new key and certificate with the same CA.
-      - do: >-
-          If it was the key of a CA, such as the signing certificate, plan a new CA: anybody who has the key can make
-          valid identities.
+          if it is the signing certificate, replace it with a CA certificate instead of removing it. Nothing signed by
+          a non-CA certificate will be trusted.
+      - do: If a key was logged, remove it from the CA file immediately and review who can read the log.
+        machine: the controller's host
         danger: >-
-          A new CA means new certificates for all routers and clients. Keep the old one among the trusted CAs until all
-          have changed, or they are cut off.
-      - do: Then remove the lines from the log and from every place that collects it.
+          if the configuration refers to that key, move it to a separate file. The controller will not start without
+          it.
+      - do: If it was a server or client key, issue a new key and certificate from the same CA.
+      - do: If it was a CA or signing key, plan a CA rotation, because anyone with the key can create valid identities.
+        danger: >-
+          rotation requires new certificates for all routers and clients. Keep trusting the old CA until they have all
+          migrated, or they will be locked out.
+      - do: Purge the messages from the log and from every log collector.
 
   - id: delayed-cleanup-repeats
-    title: The controller repeats the same cleanup endlessly
+    title: Controller is stuck in a background cleanup loop
     category: controllers
     severity: error
     program: controller
@@ -59,36 +59,35 @@ signatures:
       - error could not load event id %s # controller/db/eventual_eventer.go
       - error adding event for EventualEventerBbolt # controller/db/eventual_eventer.go
     capture: [id]
-    normal: A few lines with `database not open` while the controller stops or loads a snapshot.
+    normal: A few messages with `database not open` are expected during a shutdown or snapshot restore.
     harmless:
       - {when: {text: database not open}}
       - {stop: 30s}
       - {lasts: 1m}
     meaning: >-
-      The controller keeps a list of later cleanups in its database, such as deleting the sessions of an ended login. One
-      was done but could not be removed from the list. The same cleanups then run again at once, without a pause, so the
-      log fills and a processor core stays busy.
+      A completed cleanup task, such as deleting an API session's service sessions, could not be removed from the
+      queue. It repeats continuously, flooding the log and consuming a CPU core.
     causes:
-      - cause: the disk is full or read-only
-        check: df -h DIR; findmnt -T DATABASE
-      - cause: the database is damaged
-        check: '`ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`'
+      - cause: The disk is full or read-only.
+        check: run `df -h DIR` and `findmnt -T DATABASE`.
+        confirmed-by: [no space left on device, read-only file system]
+      - cause: The database is corrupt.
+        check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
     steps:
-      - do: See whether the disk is full or read-only.
+      - do: Check whether the disk is full or read-only.
         command: df -h {.dir|the directory}; findmnt -T {.database|the database file}
-        machine: on the controller's host
-      - do: Make the database writable again, and restart the controller.
+        machine: the controller's host
+      - do: Make the database writable, then restart the controller.
         command: sudo systemctl restart ziti-controller
-        machine: on the controller's host
-        danger: Nobody can log in to it for some seconds. Connections go on.
+        machine: the controller's host
+        danger: authentication to this controller fails for a few seconds, but existing connections stay up.
         takes: stop
-      - do: Check the database. This changes nothing. If it finds errors, see `model-reference-missing`.
+      - do: Run a read-only integrity check. If it finds errors, see `model-reference-missing`.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
-        machine: where you are logged in
-    beside: Other writes fail in the same minute.
+    beside: Other writes fail at about the same time.
 
   - id: event-refused-by-broker
-    title: The message broker refuses an event, again and again
+    title: Service Bus repeatedly rejects a controller event
     category: controllers
     severity: error
     program: controller
@@ -99,29 +98,29 @@ signatures:
     harmless:
       - {lasts: 1m}
     meaning: >-
-      The message broker refuses one event, and the controller sends the same event again at once and forever. Every event
-      after it waits and is then lost, and the log fills with copies of `body`.
+      The controller retries the same event indefinitely with no delay, flooding the log with copies of `body`. Later
+      events queue up and are eventually dropped.
     causes:
-      - cause: the event is larger than the broker allows
-        check: size of `body` against the limit of the queue
-      - cause: the queue is full or closed for writing
-        check: '`status_code` and `error`'
+      - cause: The event exceeds the broker's size limit.
+        check: compare the size of `body` with the queue's limit.
+      - cause: The queue is full or disabled for writes.
+        check: read `status_code` and `error`.
     steps:
-      - do: 'Find out why: compare the size of `body` with the limit of the queue, and read `status_code` and `error`.'
-      - do: Change the limit or the queue at the broker.
-      - do: Restart the controller to drop the event that is stuck.
+      - do: Read `status_code` and `error`, and compare the size of `body` with the queue's limit.
+      - do: Raise the limit or fix the queue on the broker.
+      - do: Restart the controller to discard the stuck event.
         command: sudo systemctl restart ziti-controller
-        machine: on the controller's host
-        danger: The events that wait behind it are lost with it. Nobody can log in to this controller for some seconds.
+        machine: the controller's host
+        danger: all queued events are lost too, and authentication to this controller fails for a few seconds.
         takes: stop
-      - do: If it happens again, leave this type of event out of the handler.
-        machine: in the configuration, section `events`
+      - do: If the problem recurs, remove this event type from the handler's subscriptions.
+        machine: in the `events` configuration
     beside: >-
-      `failed to output event` with `queue full` follows for the events after it. `error sending message to amqp` is the
-      same with the other kind of broker. The network itself is not affected.
+      Later events log `failed to output event` with `queue full`. The AMQP equivalent is `error sending message to
+      amqp`. The network is unaffected.
 
   - id: certificate-renewal-not-noticed
-    title: A renewed certificate will not be noticed by itself
+    title: Certificate file watcher failed, so renewals need a restart
     category: controllers
     severity: warning
     program: common
@@ -133,36 +132,37 @@ signatures:
       - identity file watcher received an error # identity identity_watcher.go:80
       - identity file watcher received !ok from events, no further information # identity identity_watcher.go
       - identity file watcher received !ok from errors, no further information # identity identity_watcher.go
-    normal: The `!ok` lines while the process stops.
+    normal: The `!ok` messages are expected during shutdown.
     harmless:
       - {when: {msg: 'received !ok'}, stop: 30s}
     meaning: >-
-      The process watches its certificate and key files to load a new certificate without a restart, and this does not
-      work now. It uses the certificate that it has, until that expires.
+      The process cannot detect changes to its certificate and key files. It will keep using the loaded certificate
+      until it restarts.
     causes:
-      - cause: the system has no more file watches for this user
-        check: >-
-          sysctl fs.inotify.max_user_instances fs.inotify.max_user_watches; the `error` then says `too many open files` or `no
-          space left on device`
-      - cause: a file is missing or cannot be read
-        check: the `error` field
+      - cause: The user has reached the inotify limits.
+        check: run `sysctl fs.inotify.max_user_instances fs.inotify.max_user_watches`.
+        confirmed-by: [too many open files, no space left on device]
+      - cause: A watched file is missing or unreadable.
+        check: read the `error` field.
     steps:
-      - do: See when the certificate expires.
+      - do: Check the certificate's expiration date.
         command: openssl x509 -noout -enddate -in {.cert|the certificate}
-        machine: on the host of the program
-      - do: After each renewal restart the program, before the old certificate expires.
+        machine: the affected host
+      - do: >-
+          Restart the process after each renewal, before the old certificate expires. For a router, replace
+          `controller` with `router`.
         command: sudo systemctl restart ziti-controller
-        machine: on the host; with `router` for a router
-        danger: A router's restart cuts the connections that run through it.
+        machine: the host
+        danger: restarting a router drops all connections through it.
         takes: stop
-        member: "{.another}"
+        member: '{.another}'
     beside: >-
-      `identity file watcher received event, queuing reload` (info) shows that it works. Even then the controller can miss
-      a renewal: if a file is replaced and not overwritten (`mv`, Kubernetes secrets, most certificate tools), it is no
-      longer watched after the first time, and the CA file is never watched.
+      A working watcher logs `identity file watcher received event, queuing reload` at info level. Even then, it never
+      watches the CA file, and it loses track of a file once that file is replaced instead of overwritten, as `mv`,
+      Kubernetes secrets and most certificate tools do.
 
   - id: upgrade-found-inconsistency
-    title: The upgrade found contradictions in the database
+    title: Database migration found integrity errors
     category: controllers
     severity: warning
     program: controller
@@ -175,33 +175,30 @@ signatures:
       - 'service collapse migration: replaced unexpected pre-existing %s "%s" on service %s with edge service data' # controller/db/migration_collapse_fabric_edge_services.go, from 2.1.0-pre1
       - 'unfixable error during orphaned ottca enrollment integrity check: %s' # controller/db/migration_v16.go
     capture: [error, store, field]
-    normal: The texts with `unexpectedly fixed` and `replaced` are repairs that succeeded.
+    normal: Messages containing `unexpectedly fixed` or `replaced` report successful repairs.
     harmless:
       - {when: {msg: unexpectedly fixed}}
       - {when: {msg: replaced unexpected pre-existing}}
-    meaning: >-
-      While the database was upgraded, entries were found that contradict each other. The upgrade went on; what the text names
-      may be wrong or missing.
+    meaning: The upgrade continued, but the entities in the message may be incorrect or missing.
     causes:
-      - cause: an old inconsistency that nobody had noticed
-        check: '`ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`'
+      - cause: The database had an undetected inconsistency before the upgrade.
+        check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
     steps:
-      - do: Keep the copy `<database>-YYYYMMDD-HHMMSS` that was made before the upgrade.
-        command: sudo ls -l {.datadir|the directory of cluster.dataDir}
-        machine: on the controller's host
-      - do: Check the database, and read the result. This changes nothing.
+      - do: Locate and keep the pre-upgrade backup, `<database>-YYYYMMDD-HHMMSS`.
+        command: sudo ls -l {.datadir|the cluster.dataDir path}
+        machine: the controller's host
+      - do: Run a read-only integrity check.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
-        machine: where you are logged in
-      - do: To repair, run the check with `-f`. It copies the database first.
+      - do: If it finds errors, repair them with `-f`, which backs up the database first.
         command: ziti fabric db start-check-integrity -f
-        machine: where you are logged in; in a cluster on each member, one after the other
+        machine: each cluster member in turn
         danger: >-
-          It removes or corrects references to things that no longer exist, and it changes only the controller that you
-          are logged in to: repair all members, or they will differ.
-    beside: '`snapshotting database to file` names the copy.'
+          this deletes or rewrites dangling references, and only on the controller you are logged in to. Repair every
+          member, or their databases will diverge.
+    beside: The `snapshotting database to file` message gives the backup's path.
 
   - id: model-reference-missing
-    title: An entry of the database refers to a missing one
+    title: Controller database has a dangling reference
     category: controllers
     severity: warning
     program: controller
@@ -213,26 +210,25 @@ signatures:
       - could not get terminators service %s for terminator %s while deleting terminator # controller/db/terminator_store.go
       - could not find strategy %s on service %s for terminator %s while deleting terminator # controller/db/terminator_store.go
       - could not find service %s for terminator %s while deleting # controller/db/terminator_store.go
-    normal: Once, when a service and its terminators were deleted at the same moment.
+    normal: A single message is expected when a service and its terminators are deleted concurrently.
     harmless:
       - {lasts: 1m}
-    meaning: An entry of the database refers to another one that is not there. The change itself was made.
+    meaning: An entity refers to another that does not exist. The requested change was still applied.
     causes:
-      - cause: an inconsistency from an earlier release or a repaired database
-        check: '`ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`'
+      - cause: An earlier version or a database repair left inconsistent data.
+        check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
     steps:
-      - do: Check the database, and read the result. This changes nothing.
+      - do: Run a read-only integrity check.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
-        machine: where you are logged in
-      - do: To repair, run the check with `-f`. It copies the database first.
+      - do: If it finds errors, repair them with `-f`, which backs up the database first.
         command: ziti fabric db start-check-integrity -f
-        machine: where you are logged in; in a cluster on each member, one after the other
+        machine: each cluster member in turn
         danger: >-
-          It removes or corrects references to things that no longer exist, and it changes only the controller that you
-          are logged in to: repair all members, or they will differ.
+          this deletes or rewrites dangling references, and only on the controller you are logged in to. Repair every
+          member, or their databases will diverge.
 
   - id: agent-listener-gone
-    title: The program no longer answers `ziti agent`
+    title: CLI agent listener has closed
     category: controllers
     severity: warning
     program: common
@@ -241,26 +237,26 @@ signatures:
       - error accepting gops connection, closing gops listener # common/agent/agent.go
       - error closing gops listener # common/agent/agent.go
     capture: [error]
-    normal: While the process stops.
+    normal: This is expected during shutdown.
     harmless:
       - {stop: 30s}
       - {when: {error: use of closed network connection}} # which it closes only then
     meaning: >-
-      The process no longer answers `ziti agent …` until it is restarted. Everything else works. It is the same for
-      controller, router and tunneler.
+      The controller, router or tunneler will not respond to `ziti agent` until it restarts. Nothing else is affected.
     causes:
-      - cause: the process has no more file handles
-        check: '`too many open files` in `error`; ls /proc/PID/fd | wc -l'
+      - cause: The process ran out of file descriptors.
+        check: run `ls /proc/PID/fd | wc -l`.
+        confirmed-by: [too many open files]
     steps:
-      - do: Restart the program when few people work. Everything else goes on.
+      - do: Restart the process during a quiet period. For a router, replace `controller` with `router`.
         command: sudo systemctl restart ziti-controller
-        machine: on its host; with `router` for a router
-        danger: A router's restart cuts the connections that run through it.
+        machine: the affected host
+        danger: restarting a router drops all connections through it.
         takes: stop
-        member: "{.another}"
+        member: '{.another}'
 
   - id: first-administrator-input
-    title: The first administrator was not created
+    title: Controller init failed to create the default admin
     category: controllers
     severity: warning
     program: controller
@@ -274,38 +270,44 @@ signatures:
       - could not request or did not receive the password from shell # controller/subcmd/init.go
       - could not request or did not confirmed the password from shell # controller/subcmd/init.go
     meaning: >-
-      `ziti controller edge init` (also `ziti setup controller database`) did not create the administrator. It is only for
-      a standalone controller, and the controller must be stopped while it runs.
+      `ziti controller edge init`, or `ziti setup controller database`, did not complete. The command works only on a
+      stopped, standalone controller.
     causes:
-      - cause: the name or the repeated password does not fit
-        check: the text
-      - cause: no terminal to ask on, as in a script or container
-        check: give `-u USER -p PASSWORD`
-      - cause: 'the controller still runs: then the command ends in a panic `unable to open controller database … (timeout)`'
-        check: systemctl is-active ziti-controller
+      - cause: The name has an invalid length, or the passwords did not match.
+        if: {text: [or more characters, or less characters, passwords did not match]}
+      - cause: The command cannot prompt because it has no terminal, as in a script or container.
+        check: it succeeds with `-u USER -p PASSWORD`.
+        confirmed-by: [from shell]
+      - cause: >-
+          The controller is still running, in which case the command panics with `unable to open controller database …
+          (timeout)`.
+        check: run `systemctl is-active ziti-controller`.
     steps:
-      - do: On a standalone controller stop the service first.
+      - do: If the controller is standalone, stop the service.
         command: sudo systemctl stop ziti-controller
-        machine: on the controller's host
-        danger: 'If the configuration has a section `cluster` or `raft`, do not stop it: do the last step instead.'
+        machine: the controller's host
+        danger: >-
+          do not stop it if the configuration has a `cluster` or `raft` section. Use `ziti agent cluster init`
+          instead.
         takes: stop
-      - do: Run the command with all its answers. The end of the line gives the files back to the user of the service.
-        command: sudo sh -c 'cd /var/lib/ziti-controller && { ziti controller edge init config.yml -u {.user|the user name} -p {.password}; chown -R --reference=. .; }'
-        machine: on the controller's host
-        danger: Without the end of this command the database belongs to root, and the service cannot open it.
+      - do: Run the init command with the username and password as options.
+        command: sudo sh -c 'cd /var/lib/ziti-controller && { ziti controller edge init config.yml -u {.user|the username} -p {.password}; chown -R --reference=. .; }'
+        machine: the controller's host
+        danger: keep the final `chown`. Without it, root owns the database and the service cannot start.
       - do: Start the controller.
         command: sudo systemctl start ziti-controller
-        machine: on the controller's host
+        machine: the controller's host
       - do: >-
-          On the first node of a new cluster do this instead, while the controller runs. The other nodes get the administrator
-          from there.
-        command: ziti agent cluster init {.user|the user name} {.password} {.name}
-        machine: on the controller's host, as root
-        danger: 'Not on a node that should join a cluster: it would found a second one.'
+          If this is the first member of a new cluster, initialize it while it is running instead. The administrator
+          replicates to the other members.
+        command: ziti agent cluster init {.user|the username} {.password} {.name}
+        machine: the controller's host, as root
+        danger: >-
+          do not run this on a controller that should join an existing cluster. It would bootstrap a second cluster.
         versions: '>=1.4'
 
   - id: quickstart-failed
-    title: The trial network did not come up
+    title: Quickstart network failed to start or exited
     category: controllers
     severity: warning
     program: controller
@@ -321,34 +323,34 @@ signatures:
       - could not read persisted controller address from '%s', using flag/default values # ziti/run/quickstart.go, from 2.1.0-pre1
       - could not read persisted router address from '%s', using flag/default values # ziti/run/quickstart.go, from 2.1.0-pre1
       - not all nodes stopped within %s, leaving the environment in place rather than deleting it under a running node # ziti/run/quickstart_cluster.go, from 2.1.0-pre1
-    normal: '`join attempt N failed: …, retrying` while the first node starts.'
+    normal: 'The message `join attempt N failed: …, retrying` is expected while the first controller starts.'
     harmless:
       - {when: {msg: ', retrying'}}
     meaning: >-
-      The network of `ziti edge quickstart` did not start or ended. The reason is in the lines of the controller or router
-      before it. Without `--home` the whole network is deleted at the end, after a failed start too (`Removing temp
-      directory at: …`).
+      The preceding controller or router messages give the reason. Without `--home`, `ziti edge quickstart` deletes
+      the whole network on exit, even after a failed startup (`Removing temp directory at: …`).
     causes:
-      - cause: ports 1280 or 3022 are taken by an earlier quickstart
-        check: ss -ltnp
-      - cause: the address does not resolve to this host
-        check: getent hosts ADDRESS
-      - cause: '`--home` was made with other addresses or by another release'
-        check: ls HOME
+      - cause: An earlier quickstart is using port 1280 or 3022.
+        check: run `ss -ltnp`.
+      - cause: The address does not resolve to this host.
+        check: run `getent hosts ADDRESS`.
+        stage: dns
+      - cause: The `--home` directory was created with different addresses or by another version.
+        check: list the directory's contents.
     steps:
-      - do: See whether an earlier quickstart uses the ports.
+      - do: Check whether an earlier quickstart is using the ports.
         command: ss -ltnp
-        machine: on this host
-      - do: Choose other ports, and a directory for everything that you want to keep.
+        machine: this host
+      - do: Retry with different ports and a `--home` directory to keep the data.
         command: ziti edge quickstart --home {.dir|the directory} --ctrl-port {.port} --router-port {.port}
-        machine: on this host
+        machine: this host
         danger: >-
-          Stop an earlier quickstart only if nobody needs its network: without `--home` all its data is deleted when it
-          ends. Do not use a quickstart for real work.
+          do not stop an earlier quickstart that is still needed, because without `--home` its data is deleted on
+          exit. Do not use a quickstart in production.
 
   - id: log-queue-full
     was: [log-lines-dropped]
-    title: Lines are missing from this log
+    title: Log messages were dropped because the logging queue is full
     category: controllers
     severity: warning
     program: common
@@ -363,23 +365,22 @@ signatures:
     harmless:
       - {lasts: 5m}
     meaning: >-
-      The process logs faster than the output can take it, and left out lines since the last summary; the fields count
-      them by level. With the default settings only `info` and below are dropped, warnings and above never. For that time
-      a missing `info` line proves nothing. It is the same for controller, router and tunneler.
+      The process is logging faster than its output can accept, so the log is incomplete for this period. The fields
+      count dropped messages by level. By default, only `info` and below are dropped.
     causes:
-      - cause: 'a slow reader: a pipe, a busy journal, a remote log driver'
-        check: journalctl --disk-usage; load of the log service
-      - cause: '`debug` or `trace` is on'
-        check: ziti agent set-log-level info --pid PID
+      - cause: The log consumer is slow, such as a pipe, busy journal or remote log driver.
+        check: run `journalctl --disk-usage` and review the log service's load.
+      - cause: The log level is `debug` or `trace`.
+        check: the drops stop after `ziti agent set-log-level info --pid PID`.
     steps:
-      - do: Set a lower log level.
-        command: ziti agent set-log-level info --pid {.pid|the process id}
-        machine: on the host of the program, as root
+      - do: Set the log level to `info`.
+        command: ziti agent set-log-level info --pid {.pid|the process ID}
+        machine: the affected host, as root
       - do: >-
-          If that is not enough, start it with a longer queue (`--log-queue-size`, normally 4096), or with
-          `--log-block-threshold info`, which waits with `info` lines instead of dropping them.
-        machine: in the command of the service
-        danger: While it waits for a slow log, the program itself becomes slow.
+          If drops continue, raise `--log-queue-size` (default 4096), or set `--log-block-threshold info` to block
+          instead of dropping `info` messages.
+        machine: in the service's command line
+        danger: blocking on a slow log consumer slows down the whole process.
     samples:
       match:
         - '{"time":"2026-11-22T19:35:05.123456789Z","level":"WARN","msg":"logging queue full, message drop summary","channel":"logging","dropped":120}'
@@ -387,7 +388,7 @@ signatures:
         - '{"time":"2026-11-22T19:35:05.123456789Z","level":"WARN","msg":"amqp queue full. Message dropped","channel":"events"}'
 
   - id: cleaner-failed
-    title: A regular cleanup failed
+    title: Controller's periodic cleanup (policy enforcer) failed
     category: controllers
     severity: warning
     program: controller
@@ -397,35 +398,35 @@ signatures:
       - could not add revocation enforcer # controller/server/controller.go, from 1.6.15
       - could not add session enforcer # controller/server/controller.go
     capture: [enforcerName, cause]
-    normal: '`database not open` while the controller stops or loads a snapshot.'
+    normal: The error `database not open` is expected during a shutdown or snapshot restore.
     harmless:
       - {when: {text: database not open}}
       - {stop: 30s}
     meaning: >-
-      A regular cleanup, named in `enforcerName`, failed this time and runs again by itself. With `could not add …` it was
-      never set up: then ended sessions or revocations stay in the database, which grows.
+      The enforcer in `enforcerName` failed and will run again automatically. A `could not add …` error means that it
+      never started, so expired sessions or revocations accumulate in the database.
     causes:
-      - cause: the database cannot be read or written
-        check: the `cause` field
-      - cause: the cluster has no leader, so nothing can be changed
-        check: other changes fail too; ziti agent cluster list
-      - cause: '`could not add revocation enforcer`: `edge.oidc.revocationEnforcerFrequency` is above one hour'
-        check: '`error frequency too large` in `cause`'
+      - cause: The database cannot be read or written.
+        check: read the `cause` field.
+      - cause: The cluster has no leader.
+        check: other writes also fail. Run `ziti agent cluster list`.
+      - cause: The `edge.oidc.revocationEnforcerFrequency` setting exceeds one hour.
+        if: {text: [could not add revocation enforcer]}
+        confirmed-by: [frequency too large]
     steps:
-      - do: 'Act on `cause`: restore the leader of the cluster, or make the database writable.'
-        command: ziti agent cluster list; df -h {.datadir|the directory of cluster.dataDir}
-        machine: on the controller's host, as root
-      - do: >-
-          After `could not add revocation enforcer` set `edge.oidc.revocationEnforcerFrequency` to one hour or less, and
-          restart.
+      - do: Check for a cluster leader and free disk space, and fix the problem reported in `cause`.
+        command: ziti agent cluster list; df -h {.datadir|the cluster.dataDir path}
+        machine: the controller's host, as root
+      - do: Set `edge.oidc.revocationEnforcerFrequency` to one hour or less and restart the controller.
         command: sudo systemctl restart ziti-controller
-        machine: on the controller's host
-        danger: Nobody can log in to it for some seconds.
+        machine: the controller's host
+        danger: authentication to this controller fails for a few seconds.
         versions: '>=1.6.15'
         takes: stop
+        if: {text: [could not add revocation enforcer]}
 
   - id: request-refused
-    title: The controller refused a request
+    title: Controller could not complete a router or CLI request
     category: controllers
     severity: info
     program: controller
@@ -434,24 +435,25 @@ signatures:
       - {text: '%s error performing %s: (%s)', weak: true} # common/handler_common/common.go
       - {text: '%s error (%s)', file: common/handler_common/common.go}
     capture: [operation]
-    normal: 'A typing mistake in a command, and `(server too busy)` for some minutes after a restart: routers ask again.'
+    normal: >-
+      This is expected for a mistyped command. So is `(server too busy)` for a few minutes after a restart, because
+      routers retry.
     harmless:
       - {start: 10m, when: {text: server too busy}}
       - {lasts: 5m, same: [operation]}
     meaning: >-
-      A router, `ziti agent …` or another command asked for something that could not be done. First comes who asked
-      (`agent`, `ctrl`, `mgmt`), then what, then the reason in parentheses; the one who asked gets the same reason.
+      The message shows the channel (`agent`, `ctrl` or `mgmt`), the operation and, in parentheses, the reason that
+      the caller also received.
     causes:
-      - cause: '`(server too busy)`: more changes wait than the controller allows, as after a restart with many hosted services'
-        check: metric `command.limiter.queued_count`; the line stops by itself
-      - cause: any other reason
-        check: the text in parentheses
+      - cause: The write queue is full, typically after a restart with many hosted services.
+        check: watch the `command.limiter.queued_count` metric. The messages should stop automatically.
+        if: {text: [(server too busy)]}
     steps:
-      - do: 'Act on the reason in parentheses. `(server too busy)` needs nothing: routers ask again.'
+      - do: Resolve the error in parentheses. No action is needed for `(server too busy)`, because routers retry.
 
   - id: preferred-leader-not-used
     was: [no-preferred-connected, preferred-transfer-failed]
-    title: Another controller leads than the preferred one
+    title: Leadership could not be transferred to a preferred leader
     category: controllers
     severity: info
     program: controller
@@ -460,19 +462,19 @@ signatures:
       - leadership transfer to preferred leader failed, will try next # controller/raft/raft.go, from 2.0.0
       - no preferred leader peers are connected, retaining leadership # controller/raft/raft.go, from 2.0.0
     capture: [targetPeer, error]
-    normal: Always.
-    meaning: The leader is not marked as preferred, and no preferred controller could take over. The cluster works normally.
+    normal: This message is always harmless.
+    meaning: No preferred controller could take over, so the current leader remains. The cluster is operating normally.
     causes:
-      - cause: the preferred controllers are down or not connected
-        check: ziti agent cluster list
+      - cause: The preferred controllers are down or disconnected.
+        check: run `ziti agent cluster list`.
     steps:
-      - do: Later, if you want, let the preferred one lead.
-        command: ziti agent cluster transfer-leadership {.node-id|the id of the node}
-        machine: on any member, as root
-        danger: For some seconds nothing can be changed.
+      - do: Transfer leadership to the preferred controller once it is available, if desired.
+        command: ziti agent cluster transfer-leadership {.node-id|the node ID}
+        machine: any member, as root
+        danger: writes fail for a few seconds during the transfer.
 
   - id: quickstart-leftovers
-    title: A file of the trial network could not be handled
+    title: Quickstart could not remove a JWT or open a log file
     category: controllers
     severity: info
     program: controller
@@ -480,21 +482,23 @@ signatures:
     texts:
       - 'failed to remove router JWT after enrollment: %s' # ziti/run/quickstart.go, from 2.0.0
       - 'could not open log file for node %s: %s' # ziti/run/quickstart_cluster.go, from 2.1.0-pre1
-    meaning: >-
-      A file of the quickstart could not be removed or opened. The network runs; a node without its log file writes to the
-      terminal only.
+    meaning: The network is running. A node without a log file logs only to the terminal.
     causes:
-      - cause: the directory belongs to another user, usually after an earlier run with sudo
-        check: ls -l FOLDER
+      - cause: Another user owns the directory, usually because of an earlier run with sudo.
+        check: run `ls -l DIR`.
+        confirmed-by: [permission denied]
     steps:
-      - do: Correct the owner of the directory before the next start.
+      - do: Fix the directory's ownership before the next run.
         command: sudo chown -R "$USER" {.folder|the directory}
-        machine: on this host
-      - do: 'If an enrolment token was left, delete that one .jwt file: with it the next start can enrol again.'
+        machine: this host
+      - do: >-
+          If a router enrollment token was left behind, delete only that `.jwt` file so that the next run does not
+          enroll with it again.
         machine: in that directory
+        if: {text: [failed to remove router JWT]}
 
   - id: settings-replaced-by-limits
-    title: A setting was out of range and was replaced
+    title: Controller overrode an out-of-range configuration value
     category: controllers
     severity: info
     program: controller
@@ -511,12 +515,10 @@ signatures:
       - 'invalid value ''%s'' for identity status config source, valid values: [''heartbeats'', ''connect-events'', ''hybrid'']' # controller/config/config_edge.go, from 1.2.0
       - invalid or empty 'smart' stanza # controller/config/config_network.go
       - invalid 'routerMessaging' stanza # controller/config/config_network.go
-    meaning: >-
-      A setting in the configuration was out of range or unreadable. The controller replaced it by the value in the text or by
-      its default, and goes on.
+    meaning: A setting was invalid, so the controller is using the logged value or the default.
 
   - id: start-delayed
-    title: The controller waits before it starts
+    title: Controller startup is delayed by DELAY_START_SECONDS
     category: controllers
     severity: info
     program: controller
@@ -525,5 +527,5 @@ signatures:
       - invalid value '%s' for DELAY_START_SECONDS, using default value of 10s # ziti/run/run_controller.go, from 2.0.0
       - failed to set DELAY_START_SECONDS in env for child controller process # controller/raft/fsm.go, from 2.0.0
     meaning: >-
-      The controller waits before it starts because the variable `DELAY_START_SECONDS` says so. The second text is wrong:
-      the controller does use the value in it, so `600` waits ten minutes.
+      The `invalid value` message is misleading, because the controller does use that value. For example, `600` delays
+      startup by ten minutes.

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: log-options-invalid
-    title: An option for the log is wrong, so the program ended
+    title: Process exited because of an invalid logging flag
     category: controllers
     severity: critical
     program: common
@@ -11,22 +11,23 @@ signatures:
       - invalid --log-* flags # ziti/run/root.go, from 2.1.0-pre1
       - unable to build log handler # ziti/run/root.go, from 2.1.0-pre1
     meaning: >-
-      One of the options `--log-formatter`, `--log-queue-size`, `--log-block-threshold` and `--log-summary-interval` has a
-      value that the program does not accept, so it ends before anything else. It is the same for controller, router and
-      tunneler.
+      The controller, router or tunneler rejected the value of `--log-formatter`, `--log-queue-size`,
+      `--log-block-threshold` or `--log-summary-interval`.
     causes:
-      - cause: a typing mistake in the command line or in `ZITI_ARGS` of the package
-        check: systemctl cat ziti-controller (or ziti-router); cat /opt/openziti/etc/controller/service.env (or router)
+      - cause: The command line or the package's `ZITI_ARGS` has a typo.
+        check: >-
+          run `systemctl cat ziti-controller` and `cat /opt/openziti/etc/controller/service.env`, or the router
+          equivalents.
     steps:
-      - do: 'Find the option: in the command of the service, or in `ZITI_ARGS`.'
+      - do: Find the flag in the systemd unit or in `ZITI_ARGS`. For a router, replace `controller` with `router`.
         command: systemctl cat ziti-controller; cat /opt/openziti/etc/controller/service.env
-        machine: on the host; with `router` for a router
-      - do: Correct or remove it, and start again.
+        machine: the host
+      - do: Correct or remove the flag, then start the service.
         command: sudo systemctl start ziti-controller
-        machine: on the host
+        machine: the host
 
   - id: package-not-configured
-    title: The controller is installed, but not configured
+    title: Controller package is installed but not configured
     category: controllers
     severity: critical
     program: controller
@@ -34,30 +35,32 @@ signatures:
     texts:
       - 'ERROR: %s does not exist' # 1.6.8
     meaning: >-
-      The service is installed and started, but there is no `config.yml` in /var/lib/ziti-controller yet. The check runs
-      before the program itself, so there is no line from the controller.
+      The service's pre-start check found no `config.yml` in /var/lib/ziti-controller, so the controller never ran.
     causes:
-      - cause: 'a new installation: the bootstrap script was never run, or did not finish'
-        check: ls -la /var/lib/ziti-controller/
-      - cause: this host had a controller, and its directory was moved, not mounted or not restored
+      - cause: This is a new installation, and the bootstrap script was skipped or did not finish.
+        check: run `ls -la /var/lib/ziti-controller/`.
+      - cause: An existing controller's directory was moved, not mounted or not restored.
         check: >-
-          readlink -f /var/lib/ziti-controller; findmnt -T /var/lib/ziti-controller; ls -la /var/lib/private/ziti-controller
+          run `readlink -f /var/lib/ziti-controller`, `findmnt -T /var/lib/ziti-controller` and `ls -la
+          /var/lib/private/ziti-controller`.
     steps:
-      - do: First find out whether this host had a controller before.
+      - do: Check whether this host previously ran a controller.
         command: ls -la /var/lib/ziti-controller/ /var/lib/private/ziti-controller/; findmnt -T /var/lib/ziti-controller
-        machine: on the controller's host, as root
-      - do: 'If it had, restore its directory: mount it, or restore the backup.'
-        machine: on the controller's host
+        machine: the controller's host, as root
+      - do: If it did, mount the original directory or restore it from backup.
+        machine: the controller's host
         danger: >-
-          Do not run the bootstrap script in that case: it would make a new network, with certificates that no router or
-          client trusts.
-      - do: Only on a new installation run the script that creates certificates and configuration.
+          do not run the bootstrap script on an existing controller's host. It creates a new network with certificates
+          that no router or client trusts.
+      - do: If this is a new installation, run the bootstrap script to generate the PKI and configuration.
         command: sudo /opt/openziti/etc/controller/bootstrap.bash
-        machine: on the controller's host
-    beside: '2.x has no such check: there `error starting ziti-controller` says `open config.yml: no such file or directory`.'
+        machine: the controller's host
+    beside: >-
+      The 2.x package has no such check. Instead, `error starting ziti-controller` reports `open config.yml: no such
+      file or directory`.
 
   - id: package-check-refuses-clustered
-    title: The package's own check stops the controller
+    title: Controller package's pre-start database check failed
     category: controllers
     severity: critical
     program: controller
@@ -66,41 +69,44 @@ signatures:
       - 'ERROR: database file ''%s'' is not writable' # 1.6.8, from 1.1.6, until 1.7.2
       - 'realpath: missing operand' # coreutils
     meaning: >-
-      The 1.x package looks for a line `db:` in config.yml before it starts the controller, and gives up if that file
-      cannot be written. A cluster's configuration has no such line: then the name between the quotes is empty, `realpath:
-      missing operand` comes before it, and the service can never start this way.
+      The 1.x package requires a writable `db:` file before it starts the controller. A cluster configuration has no
+      `db:`, so it always fails with `realpath: missing operand` and an empty file name.
     causes:
-      - cause: the configuration is for a cluster (`cluster:` or `raft:`, no `db:`)
-        check: grep -nE "^(db|cluster|raft):" /var/lib/ziti-controller/config.yml
-      - cause: 'a name is between the quotes: the database is missing, or belongs to another user'
-        check: ls -l FILE
+      - cause: The configuration is clustered, with `cluster:` or `raft:` and no `db:`.
+        check: run `grep -nE "^(db|cluster|raft):" /var/lib/ziti-controller/config.yml`.
+        confirmed-by: ['realpath: missing operand']
+      - cause: The database file named in the error is missing or owned by another user.
+        check: run `ls -l FILE`.
+        if: {not-text: ['realpath: missing operand']}
     steps:
-      - do: Look between the quotes of the text, and see whether the configuration is for a cluster.
+      - do: Check whether the configuration is clustered or standalone.
         command: sudo grep -nE '^(db|cluster|raft):' /var/lib/ziti-controller/config.yml
-        machine: on the controller's host
+        machine: the controller's host
       - do: >-
-          With a name between the quotes the controller is standalone. If that file exists, give it the owner of its
-          directory, and start.
+          If the controller is standalone and its database file exists, give the file the same owner as its directory
+          and restart.
         command: sudo chown --reference={.dir|the directory} {.file} && sudo systemctl restart ziti-controller
-        machine: on the controller's host
-        danger: If the file is missing, find it or restore the last backup. Do not start without it.
+        machine: the controller's host
+        danger: >-
+          do not start the controller if the file is missing, or it will have no data. Locate the file or restore the
+          latest backup.
         takes: stop
       - do: >-
-          With nothing between the quotes the check does not fit a cluster's configuration. Use the 2.x package, or leave
-          out the check: `[Service]` and an empty `ExecStartPre=`.
+          If the controller is clustered, use the 2.x package or disable the check with an empty `ExecStartPre=` under
+          `[Service]`.
         command: sudo systemctl edit ziti-controller
-        machine: on the controller's host
+        machine: the controller's host
         danger: >-
-          Do not add `db:` to a cluster's configuration: a node without raft data would found a new cluster from that
-          file.
+          do not add `db:` to a cluster configuration. A controller with no Raft data would bootstrap a new cluster
+          from that file.
       - do: >-
-          Without this check nothing renews the certificates. See when they expire, and renew them by hand before that,
-          with `--spiffe-id controller/NODE_ID`.
+          If you disable the check, certificates are no longer renewed automatically. Track their expiration and renew
+          them with `--spiffe-id controller/NODE_ID`.
         command: openssl x509 -noout -enddate -in {.server-cert|the server certificate}
-        machine: on the controller's host
+        machine: the controller's host
 
   - id: package-service-user-missing
-    title: The user of the service does not exist
+    title: 'Service failed to start: user does not exist (217/USER)'
     category: controllers
     severity: critical
     program: controller
@@ -110,37 +116,41 @@ signatures:
       - 'Failed at step USER spawning %s: No such process' # systemd
       - code=exited, status=217/USER # systemd
       - 'ERROR: could not stop %s.service; aborting upgrade' # dist/dist-packages/linux/openziti-controller/postinstall.bash, from 2.0.2
-    meaning: >-
-      systemd cannot start the service because the user `ziti-controller` (or `ziti-router`) does not exist. The program
-      itself never ran.
+    meaning: systemd cannot start the process because the `ziti-controller` or `ziti-router` user is missing.
     causes:
-      - cause: the package was upgraded from 1.x to 2.0.0 or 2.0.1 while the service was running
-        check: getent passwd ziti-controller
+      - cause: The package was upgraded from 1.x to 2.0.0 or 2.0.1 while the service was running.
+        check: run `getent passwd ziti-controller`.
     steps:
-      - do: Make sure that the data is there. It is in one of these two places.
+      - do: Confirm that the data is in one of these two directories. For a router, replace `controller` with `router`.
         command: sudo ls -la /var/lib/ziti-controller/ /var/lib/private/ziti-controller/
-        machine: on the host; with `router` for a router
-      - do: Copy it while the service is stopped. If one of the two places is missing, tar says so and keeps the other.
+        machine: the host
+      - do: >-
+          Back up both directories while the service is stopped. You can ignore a tar error about one of them being
+          missing.
         command: sudo tar -C /var/lib -czf {.safe-dir|a directory on another disk}/ziti-controller.tgz ziti-controller private/ziti-controller
-        machine: on the host
-      - do: Install the package again, if possible 2.0.2 or later. This creates the user and moves the data to its new place.
+        machine: the host
+      - do: >-
+          Reinstall the package, preferably 2.0.2 or later, to create the user and migrate the data. The router
+          package is openziti-router. With dnf, use `dnf reinstall`.
         command: sudo apt install --reinstall openziti-controller
-        machine: on the host; with dnf it is `reinstall`; for a router the package is openziti-router
+        machine: the host
         danger: >-
-          If it asks whether to configure the controller now, say no and look for the data: it asks only when there is no
-          `config.yml`.
-      - do: After `could not stop …; aborting upgrade` stop the service by hand, and install again.
+          if prompted to configure the controller, answer no and locate your data. The prompt means that `config.yml`
+          is missing.
+      - do: >-
+          If the installation fails with `could not stop …; aborting upgrade`, stop the service manually and
+          reinstall.
         command: sudo systemctl stop ziti-controller
-        machine: on the host
-        danger: Nobody can log in at this controller until it runs again.
+        machine: the host
+        danger: clients cannot authenticate to this controller while it is stopped.
         takes: stop
       - do: Start the service.
         command: sudo systemctl start ziti-controller
-        machine: on the host
-    beside: 'Known defect: openziti/ziti#4149, fixed in 2.0.2'
+        machine: the host
+    beside: This is a known bug, openziti/ziti#4149, fixed in 2.0.2.
 
   - id: package-bootstrap-input-missing
-    title: The setup of a new controller lacks an answer
+    title: Controller bootstrap script is missing a required input
     category: controllers
     severity: critical
     program: controller
@@ -155,28 +165,29 @@ signatures:
       - 'ERROR: root CA key not found: %s' # dist/dist-packages/linux/openziti-controller/bootstrap.bash, from 2.0.0
       - 'ERROR: something went wrong during bootstrapping' # dist/dist-packages/linux/openziti-controller/bootstrap.bash, from 1.1.6
     meaning: >-
-      The script that creates certificates and configuration for a new controller has no value for one of its questions
-      and stops. In a container this ends the container, which starts again and fails in the same way.
+      The script stopped before it could generate the PKI and configuration. In a container, this causes a restart
+      loop.
     causes:
-      - cause: the variable in the text is not set for the container or in the answers file
-        check: docker compose config; the file given to bootstrap.bash
-      - cause: a joining node was not given the directory with the root certificate and key of the first node
-        check: ls DIR/root/certs DIR/root/keys
+      - cause: The variable in the error is not set in the container environment or answer file.
+        check: run `docker compose config`, or review the file passed to `bootstrap.bash`.
+      - cause: A joining controller was not given the first controller's root CA certificate and key.
+        check: run `ls DIR/root/certs DIR/root/keys`.
+        confirmed-by: [ZITI_CLUSTER_NODE_PKI is required, root CA cert not found, root CA key not found]
     steps:
-      - do: Set the variable that the text names, for the container or in the answer file, and run it again.
+      - do: Set the reported variable in the container environment or answer file, then rerun the script.
         danger: >-
-          Choose `ZITI_CTRL_ADVERTISED_ADDRESS` carefully and do not change it later: certificates, routers and clients
-          depend on it.
+          do not change `ZITI_CTRL_ADVERTISED_ADDRESS` after setup. Certificates, routers and clients all depend on
+          it.
       - do: >-
-          On a node that should join an existing cluster set `ZITI_BOOTSTRAP_CLUSTER=false`, and `ZITI_CLUSTER_NODE_PKI`
-          to a copy of the directory with the certificates of the first node.
+          If the controller is joining a cluster, set `ZITI_BOOTSTRAP_CLUSTER=false` and point `ZITI_CLUSTER_NODE_PKI`
+          to a copy of the first controller's PKI.
         danger: >-
-          With `true` the script makes a separate network with its own certificates. The copy contains the key of the root
-          CA: keep it as safe as the original.
+          setting `ZITI_BOOTSTRAP_CLUSTER=true` creates a separate network with its own PKI. The copy contains the
+          root CA's private key, so protect it like the original.
         versions: '>=2.0'
 
   - id: package-cluster-init-failed
-    title: The new controller has no administrator yet
+    title: Controller bootstrap could not initialize the cluster
     category: controllers
     severity: error
     program: controller
@@ -188,31 +199,33 @@ signatures:
       - 'ERROR: unable to determine controller MainPID for cluster init' # dist/dist-packages/linux/openziti-controller/bootstrap.bash, from 2.0.0
       - 'ERROR: ZITI_PWD must be set to initialize the cluster with a default admin' # dist/dist-packages/linux/openziti-controller/bootstrap.bash, from 2.0.0
       - 'WARN: systemd not available, skipping cluster initialization' # dist/dist-packages/linux/openziti-controller/bootstrap.bash, from 2.0.0
-    meaning: >-
-      The controller was configured and runs, but the first administrator was not created, so nobody can log in and the
-      cluster has no members.
+    meaning: The controller is configured, but it has no default administrator or cluster members, so no one can log in.
     causes:
-      - cause: the controller did not come up in time, often because of its configuration
-        check: journalctl -u ziti-controller
-      - cause: no password was given
-        check: '`ZITI_PWD` in the answers'
-      - cause: 'a container without systemd: its entrypoint has to do this step'
-        check: the last text
+      - cause: The controller did not start in time, often because of a configuration error.
+        check: run `journalctl -u ziti-controller`.
+        confirmed-by: [agent did not become available]
+      - cause: No administrator password was provided.
+        check: look for `ZITI_PWD` in the answer file.
+        confirmed-by: [ZITI_PWD must be set]
+      - cause: The container has no systemd, so its entrypoint must initialize the cluster.
+        if: {text: [systemd not available]}
     steps:
-      - do: Make sure that the controller runs. If not, its log says why.
+      - do: Check that the controller is running, and review its log if it is not.
         command: systemctl status ziti-controller; journalctl -u ziti-controller -n 50 --no-pager
-        machine: on the controller's host
-      - do: 'Only on the first node of a new cluster: create the administrator. `already initialized` means that it was done.'
-        command: ziti agent cluster init {.user|the user name} {.password} {.name}
-        machine: on its host, as root or as the user of the service
+        machine: the controller's host
+      - do: >-
+          If this is the first member of a new cluster, initialize it. An `already initialized` error means that this
+          is already done.
+        command: ziti agent cluster init {.user|the username} {.password} {.name}
+        machine: the affected host, as root or the service user
         danger: >-
-          On a node that should join a cluster do not run this: it would found a second one. The password stays in the
-          history of your shell.
+          do not run this on a controller that should join a cluster, because it would bootstrap a second one. The
+          password will remain in your shell history.
         versions: '>=1.4'
-      - do: 'On a node that should join a cluster: add it, with the address of a member.'
+      - do: If this controller should join an existing cluster, add it using a current member's address.
         command: ziti agent cluster add tls:{.host}:{.port}
-        machine: on the new node, as root
+        machine: the new controller, as root
     beside: >-
-      The controller writes `has not yet been initialized, no default admin exists`. A 2.x container whose `ZITI_PWD` is
-      empty skips the step without a message. `INFO: cluster initialized successfully` proves little: `cluster init`
-      reports success to the script even when the controller refused. See whether you can log in.
+      The controller logs `has not yet been initialized, no default admin exists`. A 2.x container silently skips
+      initialization if `ZITI_PWD` is empty. The script can print `INFO: cluster initialized successfully` even after
+      a failure, so verify by logging in.

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: api-over-the-network-itself
-    title: The API cannot be offered over the network itself
+    title: Controller cannot serve its API over the overlay
     category: controllers
     severity: critical
     program: controller
@@ -13,34 +13,33 @@ signatures:
       - service must be supplied when using an identity binding # common/bindpoints/overlay.go, from 2.0.0
       - The configured certificate verification method [%s] will not support mutual TLS # common/bindpoints/overlay.go, from 2.0.0
     meaning: >-
-      A bind point of the `web` section offers the API as a service of the network itself (`identity:` instead of
-      `interface:`), and that failed. The controller ends: with the text about the configuration, or with the nil pointer
-      of `web-port-not-opened`.
+      A `web` bind point that uses `identity:` instead of `interface:` could not host its service. The controller
+      exits with a configuration error or the nil pointer panic described in `web-port-not-opened`.
     causes:
-      - cause: the network that carries the service is not up, for example because the controller needs itself for it
-        check: the end of the text
-      - cause: the service does not exist, or the identity has no Bind policy for it
-        check: ziti edge policy-advisor identities IDENTITY SERVICE
-      - cause: '`file` (or `env`) or `service` is missing'
-        check: the settings under `identity:` of the bind point
+      - cause: The network that carries the service is down, possibly because it depends on this controller.
+        check: read the end of the error.
+      - cause: The service does not exist, or the identity has no Bind policy for it.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE`.
+      - cause: The bind point's `identity:` section is missing `file` (or `env`) or `service`.
+        if: {text: [no identity configured, service must be supplied]}
     steps:
-      - do: See whether the service exists, and whether the identity may host it.
+      - do: Check that the service exists and that the identity can bind it.
         command: ziti edge policy-advisor identities {.identity} {.service}
-        machine: where you are logged in to the network that carries the service
-      - do: Correct the settings under `identity:` of the bind point, and start again.
-        machine: in the configuration, section `web`
-      - do: To start the controller before that is fixed, remove this bind point.
-        machine: in the configuration, section `web`
+        machine: the network that carries the service
+      - do: Correct the bind point's `identity:` settings and restart the controller.
+        machine: in the `web` configuration
+      - do: If you need the controller running before then, remove the bind point.
+        machine: in the `web` configuration
         danger: >-
-          Nobody can reach the API through that service then. Keep one bind point on a normal port: without it nobody can
-          repair the network when this one fails.
+          the API will be unreachable through that service. Always keep a bind point on a regular port, or an overlay
+          failure will lock you out.
     beside: >-
-      The text about the verification method cannot come with xweb 3.0.4, which always asks for a certificate; the option
-      `tlsClientAuthenticationPolicy` is read and not used.
+      The mutual TLS error cannot occur with xweb 3.0.4, which always requests a client certificate and ignores
+      `tlsClientAuthenticationPolicy`.
 
   - id: peer-of-another-cluster
     was: [cluster-id-mismatch, cluster-id-revalidate-drop]
-    title: Another controller belongs to another cluster
+    title: Peer controller has a mismatched cluster ID
     category: controllers
     severity: critical
     program: controller
@@ -61,29 +60,28 @@ signatures:
       peer: {shared: peer}
       address: {shared: address}
     meaning: >-
-      The other controller belongs to another cluster, so the connection was cut. The two do not share their data and will
-      not join by themselves.
+      The peer belongs to a different cluster, so the connection was closed. The clusters share no data and will not
+      merge.
     causes:
-      - cause: both were initialised (`cluster init`) instead of adding one to the other
-        check: compare with the id that the other members have
-      - cause: one of them runs with the data of another or former cluster
-        check: when its data directory was last restored or copied
+      - cause: Both controllers were initialized with `cluster init` instead of one being added.
+        check: compare their cluster IDs with the other members'.
+      - cause: One controller is running with data from a different or former cluster.
+        check: find out when its data directory was last restored or copied.
     steps:
-      - do: Find out which of the two clusters has the real data.
+      - do: Determine which cluster has the data you want to keep.
         command: ziti edge list identities
-        machine: logged in to each of the two controllers, one after the other
-        danger: Change nothing in that one.
-      - do: Let the other one write a backup of its data, and see whether you need anything in it.
+        machine: each of the two controllers in turn
+        danger: do not modify the cluster that you are keeping, or you may lose its data.
+      - do: Back up the other controller's database and review it for anything you need.
         command: ziti agent controller snapshot-db
-        machine: on the controller that has not the real data, as root
-        danger: 'After the next steps its data is no longer used: everything that was made only there is missing.'
-      - do: 'Only if you need nothing in it, empty that controller and add it to the real cluster:'
-      - {recipe: recipe-rejoin-node}
+        machine: the controller whose data can be discarded, as root
+        danger: anything that exists only on this controller will be lost in the next steps.
+      - do: If you need none of its data, reset that controller and add it to the surviving cluster.
+      - recipe: recipe-rejoin-node
     beside: >-
-      Only the node that had no cluster until just before writes `dropping peer connection …`; usually it is the one that
-      was founded or joined by mistake. `local cluster id … doesn't match …` comes at each later attempt, on both sides:
-      for an incoming connection it is in `error handling incoming connection`, and the first id is that of the controller
-      that wrote the line.
+      Only a controller that just acquired a cluster ID, usually the one initialized or joined by mistake, logs
+      `dropping peer connection …`. Both sides log `local cluster id … doesn't match …` on later attempts, with their
+      own ID first. For incoming connections, it appears in `error handling incoming connection`.
     references: ["https://github.com/openziti/fabric/issues/576", "https://github.com/openziti/ziti/issues/2221", "https://github.com/openziti/ziti/issues/4104"]
     samples:
       match:
@@ -97,7 +95,7 @@ signatures:
 
   - id: cluster-peer-not-connected
     was: [mesh-send-response-failed, mesh-dial-failed, mesh-connect-failed]
-    title: Another controller cannot be reached
+    title: Controller cannot open a Raft peer channel
     category: controllers
     severity: warning
     program: controller
@@ -108,39 +106,40 @@ signatures:
       - non-success response to raft peer connect message, closing channel # controller/raft/mesh/mesh.go, from 1.2.1
       - failed to send disconnect msg response, closing channel # controller/raft/mesh/mesh.go, from 1.2.1
     capture: [address, peerId, error]
-    normal: 'While a member restarts: some 10 to 20 lines are normal, if they then end.'
+    normal: A member restart typically causes 10 to 20 of these messages.
     harmless:
       - {when: {error: already present}}
       - {when: {error: channel closed}}
       - {works: 10m, lasts: 10m, same: [address]}
       - {lasts: 5m, same: [address]}
-    meaning: >-
-      This controller wants to exchange data with another member of the cluster and has no working connection to it. It tries
-      again and again by itself.
+    meaning: This controller has no working connection to another cluster member and keeps retrying.
     causes:
-      - cause: the other controller is stopped or starts
-        check: ziti agent cluster list (column Connected)
-      - cause: its control port cannot be reached from here
-        check: nc -vz HOST PORT
-      - cause: one of the two does not accept the other's certificate, or belongs to another cluster
-        check: lines about the same address or peerId just before
+      - cause: The peer is stopped or still starting.
+        check: look at the Connected column in `ziti agent cluster list`.
+        stage: connect
+      - cause: The peer's control port is unreachable from this host.
+        check: run `nc -vz HOST PORT`.
+        stage: connect
+      - cause: The controllers reject each other's certificates or belong to different clusters.
+        check: look for earlier messages with the same address or `peerId`.
     steps:
-      - do: See which members are missing.
+      - do: Find the disconnected members.
         command: ziti agent cluster list
-        machine: on this member, as root
-      - do: Start the other controller, or repair the network to it.
+        machine: this member, as root
+      - do: Start the peer, or restore network connectivity to it.
         command: sudo systemctl start ziti-controller
-        machine: on the other host
-      - do: 'Only if it is gone forever, and the cluster has a leader: remove it.'
-        command: ziti agent cluster remove {.node-id|the id of the node}
-        machine: on any member, as root
+        machine: the other host
+        stage: connect
+      - do: If the peer is permanently lost and the cluster has a leader, remove it.
+        command: ziti agent cluster remove {.node-id|the node ID}
+        machine: any member, as root
         danger: >-
-          Copy the id from the list: a wrong one removes a healthy member. To return, the removed one needs fresh data
-          (`recipe-rejoin-node`).
+          copy the ID from the member list, because a wrong ID removes a healthy member. A removed controller must be
+          reset before it can rejoin (`recipe-rejoin-node`).
 
   - id: cluster-id-not-added
     was: [cluster-id-backfill-failed, raft-config-store-failed]
-    title: The list of members or the cluster id was not saved
+    title: Controller failed to store the cluster ID or member list
     category: controllers
     severity: warning
     program: controller
@@ -149,33 +148,29 @@ signatures:
       - failed to backfill cluster id # controller/raft/raft.go, from 2.0.3
       - failed to store current raft configuration # controller/raft/fsm.go, from 1.3.0
     capture: [clusterId, index, servers, error]
-    normal: >-
-      Once, during an election. At the first start of a new cluster, with `bucket not found`, the database is still being
-      created.
+    normal: A single failure is expected during an election, or with `bucket not found` when a new cluster first starts.
     harmless:
       - {when: {error: bucket not found, index: 1}}
       - {lasts: 2m}
     meaning: >-
-      The id of the cluster, or the list of its members, could not be written to the database. The cluster works; the id is
-      tried again with the next change of leader, the list with the next change of members. Until then this controller goes
-      back to the old list when it restarts.
+      The cluster keeps working. The ID is retried at the next leader change and the list at the next membership
+      change. Until then, a restart reverts this controller to its old member list.
     causes:
-      - cause: no leader any more at that moment, or no space on the disk
-        check: '`error`; df -h DATADIR'
+      - cause: The cluster had just lost its leader, or the disk is full.
+        check: read `error` and run `df -h DATADIR`.
     steps:
-      - do: Free some space if the disk is full. After `failed to backfill cluster id` nothing else needs to be done.
-        command: df -h {.datadir|the directory of cluster.dataDir}
-        machine: on this controller's host
-      - do: >-
-          After `failed to store current raft configuration` the list must be written again. For that, remove an id that
-          no member has.
+      - do: Check the disk and free up space if it is full. A failed cluster ID backfill needs no other action.
+        command: df -h {.datadir|the cluster.dataDir path}
+        machine: this controller's host
+      - do: Force the member list to be rewritten by removing a nonexistent ID.
         command: ziti agent cluster remove none
-        machine: on any member, as root
-        danger: 'Type no id that is in `ziti agent cluster list`: that member would be removed.'
+        machine: any member, as root
+        danger: do not use an ID from `ziti agent cluster list`. That member would be removed.
+        if: {text: [failed to store current raft configuration]}
     references: ["https://github.com/openziti/ziti/issues/2683", "https://github.com/openziti/ziti/issues/3501"]
 
   - id: peer-dial-failed
-    title: Another controller cannot be reached
+    title: Controller failed to dial a cluster peer
     category: controllers
     severity: warning
     program: controller
@@ -184,39 +179,40 @@ signatures:
       - peer dial attempt failed, will retry with backoff # controller/raft/mesh/peer_dial_events.go, from 2.1.0-pre1
     capture: [address, error, retryDelay, nextDial]
     normal: >-
-      While a member restarts, or when `error` says that the peer is already present: both dialled at once and one of the two
-      connections won.
+      This is expected while a member restarts. It is also harmless if the peer is `already present`, which means that
+      both dialed simultaneously.
     harmless:
       - {when: {error: already present}}
       - {works: 10m, lasts: 10m}
       - {lasts: 5m, same: [address]}
-    meaning: >-
-      The controller cannot reach another member of the cluster at `address`. It tries again after 1 second, then with
-      growing pauses of up to 1 minute.
+    meaning: The member at `address` is unreachable. The controller retries with a backoff of 1 second to 1 minute.
     causes:
-      - cause: that controller is stopped or starts
-        check: see whether every other controller has a line with the same `address`
-      - cause: its control port is not reachable from here
-        check: nc -vz HOST PORT from this host
-      - cause: the cluster still lists a member that is gone forever
-        check: ziti agent cluster list
+      - cause: The peer is stopped or still starting.
+        check: all other controllers log failures for the same `address`.
+        stage: connect
+      - cause: The peer's control port is unreachable from this host.
+        check: run `nc -vz HOST PORT` on this host.
+        stage: connect
+      - cause: The cluster still lists a member that no longer exists.
+        check: run `ziti agent cluster list`.
     steps:
-      - do: 'Act on `error`: start the other controller, or open its port.'
+      - do: Test the peer's control port, then start the peer or open the port as needed.
         command: nc -vz {.host} {.port}
-        machine: on this controller's host
-      - do: 'Only if it is gone forever, and the cluster has a leader: remove it.'
-        command: ziti agent cluster remove {.node-id|the id of the node}
-        machine: on any member, as root
+        machine: this controller's host
+        stage: connect
+      - do: If the peer is permanently lost and the cluster has a leader, remove it.
+        command: ziti agent cluster remove {.node-id|the node ID}
+        machine: any member, as root
         danger: >-
-          Copy the id from `ziti agent cluster list`: a wrong one removes a healthy member. To return, the removed one
-          needs fresh data (`recipe-rejoin-node`).
+          copy the ID from `ziti agent cluster list`, because a wrong ID removes a healthy member. A removed
+          controller must be reset before it can rejoin (`recipe-rejoin-node`).
     beside: >-
-      `successfully connected to peer` with the same `address` ends it. `ziti fabric inspect ctrl-peer-dialer` shows the
-      present state.
+      The controller logs `successfully connected to peer` on recovery. Run `ziti fabric inspect ctrl-peer-dialer` for
+      the current state.
 
   - id: other-controller-silent
     was: [peer-heartbeat-timeout]
-    title: Another controller stopped answering
+    title: Peer controller missed its heartbeats
     category: controllers
     severity: warning
     program: controller
@@ -232,19 +228,22 @@ signatures:
       channelType: channelType
       peer: [channelId, {shared: peer}]
       address: {shared: address}
-    normal: When it restarts.
+    normal: This is expected when the peer restarts.
     harmless:
       - {works: 10m, lasts: 10m}
-    meaning: Another controller of the cluster has not answered for too long; the connection is closed and made again.
+    meaning: >-
+      The peer did not respond within the heartbeat timeout, so this controller closed the connection and will
+      reconnect.
     causes:
-      - cause: that controller or the network between is down or frozen
-        check: its log at that time
+      - cause: The peer is down or stalled, or the network to it has failed.
+        check: review the peer's log at that time.
     steps:
-      - do: Look at the log of the controller named in `channelId`, at that time.
+      - do: Review the log of the controller in `channelId` at that time.
         command: journalctl -u ziti-controller --no-pager -o cat | tail -n 100
-        machine: on the host of that controller
+        machine: the host of that controller
     beside: >-
-      `link` here is the connection between two controllers, not one between routers. Raft lines about the same member follow.
+      In this message, `link` means a controller connection instead of a router link. Raft errors for the same member
+      follow.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     samples:
       match:
@@ -254,7 +253,7 @@ signatures:
         - '{"channelType":"link","file":"github.com/openziti/ziti/router/handler_link/bind.go:196","func":"github.com/openziti/ziti/router/handler_link.(*heartbeatCallback).checkHeartBeat","level":"error","msg":"heartbeat not received in time, closing router link connection","time":"2026-11-22T19:36:45.411Z"}'
 
   - id: peer-did-not-say-who
-    title: A connection did not say which controller it is
+    title: Peer connection is missing its ID, address or version
     category: controllers
     severity: warning
     program: controller
@@ -264,21 +263,21 @@ signatures:
       - can't decode version from returned from dialing peer # controller/raft/mesh/mesh.go
     harmless:
       - {lasts: 1m}
-    meaning: A connection for the cluster came without the name, address or version that every controller sends, and was closed.
+    meaning: Every controller sends these values when it connects, so the connection was closed.
     causes:
-      - cause: a controller of a much older release
-        check: '`version` in the start line of the other controller'
-      - cause: another program with a certificate of this network
-        check: the remote address in the line
+      - cause: The peer runs a much older controller version.
+        check: look at `version` in the peer's startup message.
+      - cause: A different application connected with one of this network's certificates.
+        check: identify it by the logged remote address.
     steps:
-      - do: Compare the releases of the members.
+      - do: Compare the members' versions.
         command: ziti agent cluster list
-        machine: on any member, as root
-      - do: Upgrade them to the newest release.
-        danger: 'One after the other: more than half of the voters must run.'
+        machine: any member, as root
+      - do: Upgrade all members to the newest version.
+        danger: upgrade one at a time to preserve quorum.
 
   - id: router-on-blank-controller
-    title: A router met a controller without a cluster
+    title: Controller has no cluster addresses to send to a router
     category: controllers
     severity: warning
     program: controller
@@ -286,29 +285,29 @@ signatures:
     texts:
       - no addresses to send # controller/settings.go, from 1.3.2
     capture: [routerId, channel]
-    normal: In the seconds before the first initialisation.
+    normal: This is expected just before a new cluster is initialized.
     harmless:
       - {start: 10m}
       - {lasts: 10m}
-    meaning: >-
-      A router connected to a clustered controller that has no members yet, or asked it for the list of controllers, and
-      got no addresses from it.
+    meaning: A router connected or requested the controller list, but this clustered controller has no members yet.
     causes:
-      - cause: this controller was not initialised and did not join a cluster
-        check: ziti agent cluster list
+      - cause: The controller has not been initialized or added to a cluster.
+        check: run `ziti agent cluster list`.
     steps:
       - do: >-
-          First see whether this controller had data before: old dates, or anything in `snapshots`. The files alone prove
-          nothing, because the first start makes them.
-        command: sudo ls -lR {.datadir|the directory of cluster.dataDir}
-        machine: on the controller's host
-        danger: If it had, change nothing here, and see `member-with-new-empty-database`.
-      - do: If it is new and there is a cluster, add it, with its address.
+          Check for old file dates or content in `snapshots`, which show that the controller had data before. The
+          files themselves are created at first startup.
+        command: sudo ls -lR {.datadir|the cluster.dataDir path}
+        machine: the controller's host
+        danger: if it had data, do not continue, or you may lose it. See `member-with-new-empty-database`.
+      - do: If the controller is new and a cluster exists, add it by its address.
         command: ziti agent cluster add tls:{.host}:{.port}
-        machine: on a member of the cluster, as root
-      - do: 'Only if it is the first controller of a new network: found the cluster.'
-        command: ziti agent cluster init {.user|the user name} {.password} {.name}
-        machine: on the controller's host, as root
-        danger: Anywhere else this founds a second cluster, which cannot be merged with the first.
+        machine: a member of the cluster, as root
+      - do: If this is the first controller of a new network, initialize the cluster.
+        command: ziti agent cluster init {.user|the username} {.password} {.name}
+        machine: the controller's host, as root
+        danger: >-
+          do not initialize any other controller. That bootstraps a second cluster, which cannot be merged with the
+          first.
         versions: '>=1.4'
-    beside: '`has not yet been initialized, no default admin exists` on the same controller.'
+    beside: The same controller logs `has not yet been initialized, no default admin exists`.

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: cert-unknown-authority
-    title: Certificate of the other side is not trusted
+    title: Peer's certificate is signed by an unknown authority
     category: certificates
     severity: error
     when:
@@ -13,18 +13,20 @@ signatures:
     harmless:
       - {lasts: 10m}
     meaning: >-
-      This process could not build a chain from the certificate it was shown to a CA in its own `identity.ca` bundle. The
-      refused side only logs `handshake failed` with `remote error: tls: bad certificate`, so the reason is here.
+      The certificate does not chain to any CA in this process's `identity.ca` bundle. The rejected peer logs only
+      `handshake failed` with `remote error: tls: bad certificate`.
     causes:
-      - the other node's certificate comes from another root CA - every node refuses that one node
-      - this node's CA bundle is wrong or out of date - this one node refuses all others
-      - a leaf file instead of the chain file is configured - the intermediate is missing in what `openssl s_client` shows
-      - "a CA was replaced under the same name - the text adds `possibly because of ... verification failure`"
+      - The peer's certificate is from a different root CA, if every node rejects that peer.
+      - This node's CA bundle is wrong or outdated, if it rejects every peer.
+      - >-
+        The peer is configured with a leaf certificate instead of a chain, in which case `openssl s_client` shows no
+        intermediate.
+      - cause: A CA was replaced by another with the same name.
+        confirmed-by: [possibly because of … verification failure]
     remedy: >-
-      See what is presented with `openssl s_client -connect <host>:<port> -alpn ziti-ctrl -showcerts` (a web port:
-      without `-alpn`) and compare the issuers with the `identity.ca` bundle of the node that prints this line. Use
-      `.chain.pem` files for `cert` and `server_cert`, a bundle with the common root for `ca`, and absolute paths. Then
-      restart the node whose files changed.
+      Compare the issuers from `openssl s_client -connect <host>:<port> -alpn ziti-ctrl -showcerts` with this node's
+      `identity.ca` bundle. Omit `-alpn` for a web port. Use `.chain.pem` files for `cert` and `server_cert` and a
+      bundle with the shared root for `ca`, all with absolute paths. Restart any node whose files change.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -34,7 +36,7 @@ signatures:
         - '{"_context":"tls:127.0.1.3:6262","error":"remote error: tls: bad certificate","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:257","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:39074","time":"2026-11-22T19:38:01.356Z"}'
 
   - id: cert-bad-remote
-    title: The other side rejected our certificate
+    title: TLS peer rejected this node's certificate
     category: certificates
     severity: warning
     when:
@@ -44,18 +46,20 @@ signatures:
     capture:
       host: [{field: remote, regex: '^(.+):\d+$'}, {field: msg, regex: 'handshake error from (.+?):\d+: '}, {field: msg, regex: 'hello from \[\w+:(.+?):\d+\]'}, {field: address, regex: '^\w+:(.+):\d+$'}]
     normal: >-
-      The first `ziti edge login` of a client that does not know the CA yet ends in exactly one such line on the API port;
-      it then fetches the CA and tries again.
+      A client's first `ziti edge login` causes one such message on the API port before it fetches the CA and retries.
     meaning: >-
-      The other side looked at this node's certificate and refused it with a TLS alert. The alert carries no detail: the
-      reason (unknown authority, expired, wrong name) is only in the log of the side that refused. On a control port
-      the side that refused is a peer or a router.
+      The TLS alert does not say whether the certificate was untrusted, expired or for the wrong hostname. Only the
+      rejecting client, router or controller logs the reason.
     causes:
-      - a client's first login or a browser - on the API port, single, `_context` shows that port
-      - this node's certificate is not trusted or not valid on a peer - on the control port, repeated, and the peer's log has an x509 text
+      - >-
+        A browser or first-time login does not trust the CA yet, if this is a single message and `_context` shows the
+        API port.
+      - >-
+        A peer considers this node's certificate untrusted or invalid, if the message repeats on the control port and
+        the peer logs an x509 error.
     remedy: >-
-      Find the host in `remote`, and read its log at the same second. Fix the certificate of this node if the text there
-      names it, or the CA bundle there.
+      Check the log on the host in `remote` at the same timestamp. Depending on its error, fix this node's certificate
+      or that host's CA bundle.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -68,7 +72,7 @@ signatures:
         - '{"address":"tls:127.0.2.3:6262","error":"error dialing peer tls:127.0.2.3:6262: remote error: tls: expired certificate","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:39.501Z"}'
 
   - id: mesh-no-certs-matched
-    title: Another controller's certificate comes from a different CA
+    title: Controller cannot validate a peer's certificate chain
     category: certificates
     severity: error
     program: controller
@@ -79,33 +83,33 @@ signatures:
       - {error: certificate has expired or is not yet valid}
     capture: [error]
     meaning: >-
-      Another controller showed a certificate that does not lead to the CA that the members share, so the connection was
-      closed. The two exchange no data, and a new member cannot join.
+      The peer's certificate does not chain to the cluster's CA, so the connection was closed. The peer cannot
+      replicate or join.
     causes:
-      - cause: the other controller shows only its own certificate, without the intermediate CA that issued it
-        check: 'grep -c BEGIN on the file in its `identity.cert`: 1 is too few if an intermediate CA issued it'
-      - cause: the two were set up with different CAs
-        check: openssl x509 -noout -issuer on both, and the `ca` files
+      - cause: The peer presents its certificate without the intermediate CA.
+        check: '`grep -c BEGIN` on its `identity.cert` file prints 1, although an intermediate issued it.'
+      - cause: The controllers were set up with different CAs.
+        check: compare `openssl x509 -noout -issuer` and the `ca` files on both.
     steps:
-      - do: See which certificates the other controller shows, and who issued them.
-        command: openssl crl2pkcs7 -nocrl -certfile {.cert-file|the file of identity.cert} | openssl pkcs7 -print_certs -noout
-        machine: on the other controller's host
+      - do: List the peer's certificates and their issuers.
+        command: openssl crl2pkcs7 -nocrl -certfile {.cert-file|the identity.cert path} | openssl pkcs7 -print_certs -noout
+        machine: the other controller's host
       - do: >-
-          If the intermediate CA is missing, name the file with the whole chain in `identity.cert` (and `server_cert`), and
-          restart that controller.
+          If the intermediate is missing, point `identity.cert` and `server_cert` to full-chain files and restart the
+          peer.
         command: sudo systemctl restart ziti-controller
-        machine: on the other controller's host
-        danger: Its routers and clients use another member, or wait until it is back.
+        machine: the other controller's host
+        danger: its routers and clients must fail over or wait during the restart.
         takes: stop
-        member: "{.another}"
-      - do: If the CAs differ, issue its certificate again with the CA of the cluster.
-        command: ziti pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --key-file {.key} --server-file {.name} --dns {.names} --ip {.addresses} --spiffe-id controller/{.node-id|the id of the node}
-        machine: where the CA of the cluster is kept
-        danger: 'Do not replace the CA of the cluster itself: routers and clients trust no other.'
+        member: '{.another}'
+      - do: If the CAs differ, reissue the peer's certificate from the cluster's CA.
+        command: ziti pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --key-file {.key} --server-file {.name} --dns {.names} --ip {.addresses} --spiffe-id controller/{.node-id|the node ID}
+        machine: the host that holds the cluster's CA
+        danger: do not replace the cluster's CA. Routers and clients trust no other.
     beside: >-
-      The text is in `error handling incoming connection`. The other controller only sees a closed connection, in `unable
-      to get or connect raft peer channel`. Known defect: openziti/ziti#2825: `ziti create config controller` named the
-      file without the chain, fixed in 1.4.1
+      The error appears in `error handling incoming connection`, while the peer logs only `unable to get or connect
+      raft peer channel`. Before 1.4.1, `ziti create config controller` referenced the file without the chain
+      (openziti/ziti#2825).
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -117,22 +121,21 @@ signatures:
         - '{"error":"local cluster id 667898f7-d99a-4c9b-8206-4a32a0c4dfab doesn''t match peer cluster id c8297388-d397-4580-bc22-6844e5e36efe","file":"github.com/openziti/channel/v4@v4.2.28/accept_dispatcher.go:83","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"error","msg":"error handling incoming connection, closing connection","time":"2026-11-22T19:36:28.437Z"}'
 
   - id: client-cert-verify-failed
-    title: A client certificate comes from a CA that is not known here
+    title: Client certificate did not verify against known CAs
     category: certificates
     severity: warning
     when:
       - {error: did not verify against known CAs}
       - {msg: did not verify against known CAs}
-    normal: >-
-      The request was refused and nothing changed. It concerns one client, not the cluster.
+    normal: This affects only that client's request. The cluster is healthy and unchanged.
     meaning: >-
-      A certificate was shown for an identity's authenticator, and it leads to none of the CAs that count here: the
-      network's own, and the registered ones that are verified.
+      The certificate supplied for an authenticator does not chain to the network's CA or to a verified third-party
+      CA.
     causes:
-      - the certificate comes from another network or CA
-      - the network was created again - all old clients are refused
+      - The certificate is from a different network or CA.
+      - The network was recreated, if all existing clients are rejected.
     remedy: >-
-      Enroll the client again, or register its CA with `ziti edge create ca` and verify it with `ziti edge verify ca`.
+      Re-enroll the client, or register its CA with `ziti edge create ca` and verify it with `ziti edge verify ca`.
     samples:
       match:
         - '{"error":"error verifying client certificate [4ad01a2ef1fd4a3b2f1e9c3f4e6a] did not verify against known CAs","file":"github.com/openziti/ziti/controller/model/authenticator_manager.go:166","func":"github.com/openziti/ziti/controller/model.(*AuthenticatorManager).Create","level":"error","msg":"could not create authenticator","time":"2026-11-22T20:04:17.355Z"}'
@@ -141,7 +144,7 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/model/auth_module_cert.go:170","func":"github.com/openziti/ziti/controller/model.(*AuthModuleCert).Process","level":"error","msg":"no client certificates found","time":"2026-11-22T20:04:17.355Z"}'
 
   - id: peer-cert-unknown-authority
-    title: "A controller does not trust the CA of a peer's certificate"
+    title: 'Controller cannot dial a peer: unknown certificate authority'
     category: certificates
     severity: critical
     when:
@@ -152,14 +155,16 @@ signatures:
       peer: {shared: peer}
       address: {shared: address}
       why: {text: certificate}
-    meaning: "The certificate that the peer shows does not lead to a root in the CA bundle of the controller that dials."
+    meaning: The peer's certificate does not chain to a root in the dialing controller's CA bundle.
     causes:
-      - 'the peer has a certificate of another PKI - its issuer is no root in `identity.ca` of this node'
+      - The peer's certificate is from a different PKI, whose root is not in this controller's `identity.ca`.
       - >-
-        the chain file lacks the intermediate - `openssl s_client -alpn ziti-ctrl -showcerts` shows only the certificate
-        itself
-      - 'the root was replaced on some nodes only - the CA bundles differ'
-    remedy: 'Give the peer the whole chain of a certificate from the common root. To replace a root, add the new one to every CA bundle and restart before any certificate is issued from it.'
+        The peer's chain file has no intermediate, in which case `openssl s_client -alpn ziti-ctrl -showcerts` shows
+        only the leaf.
+      - The root CA was rotated on only some controllers, so their bundles differ.
+    remedy: >-
+      Configure the peer with a full certificate chain from the shared root. When rotating a root, add it to every CA
+      bundle and restart before issuing certificates from it.
     samples:
       match:
         - '{"error":"error dialing peer tls:127.0.1.3:6262: tls: failed to verify certificate: x509: certificate signed by unknown authority","level":"error","msg":"failed to heartbeat to","peer":"tls:127.0.3.3:6262","time":"2026-11-22T19:32:15.525Z"}'
@@ -169,7 +174,7 @@ signatures:
         - '{"error":"error dialing peer tls:127.0.1.3:6262: tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time 2026-11-22T19:38:01Z is after 2026-11-20T19:37:59Z","level":"error","msg":"failed to heartbeat to","time":"2026-11-22T19:32:15.525Z"}'
 
   - id: peer-key-wrong
-    title: "A peer's key does not belong to its certificate"
+    title: Peer controller's private key does not match its certificate
     category: certificates
     severity: critical
     when:
@@ -181,12 +186,11 @@ signatures:
       address: {shared: address}
       why: {text: certificate}
     meaning: >-
-      The peer signed the handshake with another key than the one in the certificate that it showed. It starts and runs
-      without a message of its own about it.
+      The peer signed the TLS handshake with the wrong key. It starts normally and logs no error about this itself.
     causes:
-      - 'a renewal replaced only the key or only the certificate - the times of the two files differ'
-      - '`server_cert` and `server_key` were not issued together'
-    remedy: Put a key and a certificate that were issued together on the peer, and restart it.
+      - A renewal replaced only the key or only the certificate, in which case their modification times differ.
+      - The peer's `server_cert` and `server_key` are not a pair.
+    remedy: Install a matching key and certificate on the peer and restart it.
     samples:
       match:
         - '{"backoff time":1500000000,"error":"error dialing peer tls:127.0.1.3:6262: tls: invalid signature by the server certificate: ECDSA verification failure","level":"error","msg":"failed to heartbeat to","peer":"tls:127.0.1.3:6262","time":"2026-11-22T19:32:15.525Z"}'
@@ -196,7 +200,7 @@ signatures:
         - '{"level":"error","msg":"tls: invalid signature by the server certificate: ECDSA verification failure","time":"2026-11-22T19:32:15.525Z"}'
 
   - id: own-key-wrong
-    title: "A peer says that this controller's key does not fit its certificate"
+    title: Peer rejected this controller's key as not matching its certificate
     category: certificates
     severity: critical
     when:
@@ -206,11 +210,11 @@ signatures:
       peer: {shared: peer}
       address: {shared: address}
       why: {text: certificate}
-    meaning: "The peer could not verify this controller's signature with the certificate that this controller showed."
+    meaning: The peer could not verify this controller's TLS signature against the certificate it presented.
     causes:
-      - 'a renewal replaced only the key or only the certificate - the times of the two files differ'
-      - '`cert` and `key` in the identity section were not issued together'
-    remedy: Put a key and a certificate that were issued together on this node, and restart it.
+      - A renewal replaced only the key or only the certificate, in which case their modification times differ.
+      - The `cert` and `key` files in the `identity` section are not a pair.
+    remedy: Install a matching key and certificate on this controller and restart it.
     samples:
       match:
         - '{"address":"tls:127.0.1.1:6262","error":"error dialing peer tls:127.0.1.1:6262: remote error: tls: error decrypting message","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:32:15.525Z"}'
@@ -218,7 +222,7 @@ signatures:
         - '{"_context":"tls:127.0.1.1:6262","error":"remote error: tls: error decrypting message","level":"warning","msg":"error initiating channel with hello","time":"2026-11-22T19:32:15.525Z"}'
 
   - id: peer-cert-wrong-name
-    title: "A peer's certificate does not cover the dialled address"
+    title: Peer's address is not in its certificate's SANs
     category: certificates
     severity: error
     when:
@@ -235,12 +239,14 @@ signatures:
       why: {text: certificate}
       names: [{field: error, regex: 'is valid for (.+?), not '}, {field: msg, regex: 'is valid for: \[([^\]]*)\]'}]
       host: [{field: error, regex: 'valid for .+?, not (\S+)'}, {field: msg, regex: 'provided host: \[([^\]]*)\]'}]
-    meaning: "The host in the advertised address is not among the certificate's subject alternative names. Releases from 1.4 on check their own address at start and stop there."
+    meaning: >-
+      TLS hostname verification failed for the peer's advertised address. Controllers 1.4 and later detect this at
+      startup and exit.
     causes:
-      - 'the advertised host or address changed, and the certificate did not - the names in the text are the old ones'
-      - the certificate was issued for a name, and the advertised address is an IP, or the reverse
-      - 'the name leads to another host - the names in the text are those of another node'
-    remedy: 'Issue the certificate with the advertised host among its alternative names, or advertise a host that it has.'
+      - The advertised address changed without a new certificate, in which case the error lists the old names.
+      - The certificate has a DNS name but the peer advertises an IP address, or vice versa.
+      - The hostname resolves to a different node, in which case the error lists that node's names.
+    remedy: Reissue the certificate with the advertised host as a SAN, or advertise one of its existing SANs.
     samples:
       match:
         - '{"error":"error dialing peer tls:127.0.1.3:6262: tls: failed to verify certificate: x509: certificate is valid for 192.0.2.10, not 127.0.3.3","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T19:32:15.525Z"}'
@@ -255,22 +261,20 @@ signatures:
         - '{"error":"error dialing peer tls:127.0.3.3:6262: dial tcp 127.0.3.3:6262: connect: connection refused","level":"error","msg":"failed to appendEntries to","time":"2026-11-22T19:32:15.525Z"}'
 
   - id: peer-no-certificate
-    title: A member without a known certificate was left out of the table
+    title: 'Leader skipped a controller record: peer has no certificate'
     category: membership
     severity: warning
     versions: ">=1.2.1"
     when:
       - {msg: {suffix: " has no certificate"}, func: ControllerManager, hint: " has no certificate"}
-    normal: >-
-      The leader knows a member's certificate only while it is connected. A member that is down, or one that is just
-      being asked for its id, has none yet; its entry is written when it connects.
+    normal: This is expected for a member that is down or being added. Its record is written when it connects.
     meaning: >-
-      The leader wanted to write the member into the table of controllers but does not have its certificate. It does not
-      mean that the member's certificate is missing or wrong.
+      The leader has not seen this member's certificate, so it cannot update the member's record yet. The certificate
+      itself is not missing or invalid.
     causes:
-      - "The member is not connected, for example right after a failover: the old leader is named."
-      - "A node is being added: one line for the short connection that asks for its id."
-    remedy: Nothing; it is entered when it connects. If it never does, look at the lines about connections to that peer.
+      - The member is disconnected, such as the previous leader just after a failover.
+      - A controller is being added, and the brief connection that fetches its ID caused one message.
+    remedy: Wait for the member to connect. If it never does, review the connection errors for that peer.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/model/controller_manager.go:237","func":"github.com/openziti/ziti/controller/model.(*ControllerManager).UpdateControllerState","level":"error","msg":"peer ctrl1 has no certificate","time":"2026-11-22T20:00:49.022Z"}'
@@ -280,67 +284,97 @@ signatures:
 
 diagnoses:
   - id: certificate-wrong-ca
-    title: A controller's certificate comes from a CA that the others do not trust
+    title: Controller's certificate is signed by an untrusted CA
     kind: fault
     severity: critical
-    summary: "{node} does not trust the CA behind the certificate at {refusal.address}."
+    summary: '{node} rejects the certificate at {refusal.address} because it does not chain to a trusted root.'
     cause: >-
-      The certificate does not lead to a root in the other controllers' CA bundle: it comes from another PKI, or an
-      intermediate is missing in the chain file. The other side only sees 'bad certificate'.
+      The certificate is from a different PKI or is missing its intermediate. The rejected controller logs only `bad
+      certificate`.
     remedy:
-      - {do: "See which certificates are in the file, and who issued them.", command: 'sudo cat "${CERT:?the file of identity.server_cert}" | openssl crl2pkcs7 -nocrl | openssl pkcs7 -print_certs -noout', machine: "{odd,refusal.address.name,refusal.address|the controller that is refused}"}
-      - {do: "If the intermediate CA is missing, name the file with the whole chain in identity.cert and in identity.server_cert, and restart that controller.", command: "sudo systemctl restart ziti-controller", machine: "{odd,refusal.address.name,refusal.address|the controller that is refused}", danger: "One controller at a time; its routers and clients use another member, or wait", takes: stop, member: "{odd,refusal.address.name,refusal.address}"}
-      - {do: "If it comes from another CA, issue it again with the cluster's CA. This tells the steps.", command: "zlog rules show recipe-controller-certificate"}
-      - {do: "Only if the cluster's root was replaced on purpose: add the new root to identity.ca of every controller first, and restart them, one after the other: they read it only when they start.", machine: "each controller's host", danger: "Add it, and do not remove the old one yet: routers and clients still use it", takes: stop, member: "{.another}"}
+      - do: List the certificates in the `identity.server_cert` file and their issuers.
+        command: sudo cat "${CERT:?the identity.server_cert path}" | openssl crl2pkcs7 -nocrl | openssl pkcs7 -print_certs -noout
+        machine: '{odd,refusal.address.name,refusal.address|the rejected controller}'
+      - do: >-
+          If the intermediate is missing, point `identity.cert` and `identity.server_cert` to full-chain files and
+          restart the controller.
+        command: sudo systemctl restart ziti-controller
+        machine: '{odd,refusal.address.name,refusal.address|the rejected controller}'
+        danger: restart one controller at a time. Its routers and clients must fail over or wait.
+        takes: stop
+        member: '{odd,refusal.address.name,refusal.address}'
+      - do: If a different CA issued the certificate, reissue it from the cluster's CA with this procedure.
+        command: zlog rules show recipe-controller-certificate
+      - do: >-
+          If you are deliberately rotating the root CA, first add the new root to every controller's `identity.ca`,
+          then restart them one at a time to load it.
+        machine: each controller's host
+        danger: do not remove the old root yet. Routers and clients still depend on it.
+        takes: stop
+        member: '{.another}'
     confirm:
-      - {command: 'sudo openssl verify -CAfile "${CA:?the file of identity.ca}" -untrusted "${CERT:?the file of identity.server_cert}" "$CERT"', expect: "unable to get local issuer certificate"}
+      - command: sudo openssl verify -CAfile "${CA:?the identity.ca path}" -untrusted "${CERT:?the identity.server_cert path}" "$CERT"
+        expect: unable to get local issuer certificate
     rivals:
-      - {cause: "An expired certificate", tell: "the text would name two times"}
-      - {cause: "A client's first login", tell: "it is one 'bad certificate' from an address that is no controller's"}
+      - cause: The certificate has expired.
+        tell: the error would include the current and expiration times.
+      - cause: A client is logging in for the first time.
+        tell: there would be a single `bad certificate` error from an address that is not a controller.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     explains: [not-initialized]
     hides: [join-unreachable]
     shows: [cert-unknown-authority, cert-bad-remote, peer-cert-unknown-authority, cluster-peer-not-connected, incoming-conn-error]
     when:
       # two that refuse each other look alike: the odd one out refuses several, or is refused by several
-      - name: it refuses several
+      - name: rejects several peers
         confidence: certain
         blame: [odd]
-        summary: >-
-          {odd} does not trust the certificates of the other controllers, and they do not trust its certificate: they come
-          from different CAs.
+        summary: "{odd} and the other controllers reject each other's certificates."
         steps:
           - {see: peer-cert-unknown-authority, at: odd, as: refusal, where: {address: "!"}}
           - {see: peer-cert-unknown-authority, at: odd, where: {address: "!$refusal.address"}, during: refusal}
-      - name: several refuse it
+      - name: rejected by several peers
         confidence: certain
         blame: [refusal.address]
         steps:
           - {see: peer-cert-unknown-authority, at: node, as: refusal, where: {address: "!"}}
           - {see: peer-cert-unknown-authority, at: other, not-at: [node], where: {address: $refusal.address}, during: refusal}
-      - name: one refuses it
+      - name: rejected by one peer
         confidence: certain
         blame: [refusal.address]
         steps:
           - {see: peer-cert-unknown-authority, at: node, as: refusal}
           - {absent: peer-cert-unknown-authority, at: node, where: {address: "!$refusal.address"}, during: refusal}
           - {absent: peer-cert-unknown-authority, not-at: [node], where: {address: "!$node.address"}, during: refusal}
-      - {name: seen by a controller that it dials, confidence: likely, blame: [refusal.peer], summary: "A controller dials {node} with a certificate from a CA that {node} does not trust.", steps: [{see: mesh-no-certs-matched, at: node, as: refusal}]} # no line says who dials
+      - {name: rejected on an incoming connection, confidence: likely, blame: [refusal.peer], summary: '{node} rejects connections from a controller whose certificate does not chain to a trusted root.', steps: [{see: mesh-no-certs-matched, at: node, as: refusal}]} # no line says who dials
 
   - id: certificate-hostname-mismatch
-    title: A controller's certificate does not cover its address
+    title: Controller's hostname is not in its certificate's SANs
+    headline: Controller certificate's SANs do not include {refusal.host}
     kind: fault
     severity: error
-    summary: "The certificate is valid for {refusal.names}, not for {refusal.host}, which the controller advertises."
-    cause: "The host in the advertised address is not among the certificate's subject alternative names. Older releases start and are refused by their peers; later ones stop at once."
+    summary: The controller advertises {refusal.host}, but its certificate is valid only for {refusal.names}.
+    cause: Older versions start and are rejected by their peers, while newer versions exit immediately.
     remedy:
-      - {do: "See for which names the certificate is valid.", command: 'sudo openssl x509 -noout -ext subjectAltName -in "${CERT:?the file of identity.server_cert}"', machine: "{refusal.address.name,refusal.address,node|the controller that is refused}"}
-      - {do: "If {refusal.host} is wrong, correct ctrl.options.advertiseAddress, and restart the controller.", command: "sudo systemctl restart ziti-controller", machine: "{refusal.address.name,refusal.address,node|the controller that is refused}", danger: "A member that gets another address has to be added again with it", takes: stop, member: "{refusal.address.name,refusal.address,node}"}
-      - {do: "If it is right, issue the certificate again, with {refusal.host} and all names that it had. This tells the steps.", command: "zlog rules show recipe-controller-certificate"}
+      - do: List the certificate's SANs.
+        command: sudo openssl x509 -noout -ext subjectAltName -in "${CERT:?the identity.server_cert path}"
+        machine: '{refusal.address.name,refusal.address,node|the rejected controller}'
+      - do: If {refusal.host} is wrong, correct `ctrl.options.advertiseAddress` and restart the controller.
+        command: sudo systemctl restart ziti-controller
+        machine: '{refusal.address.name,refusal.address,node|the rejected controller}'
+        danger: a member whose address changes is unreachable until it is re-added to the cluster.
+        takes: stop
+        member: '{refusal.address.name,refusal.address,node}'
+      - do: >-
+          If the address is correct, reissue the certificate with {refusal.host} and all existing SANs, using this
+          procedure.
+        command: zlog rules show recipe-controller-certificate
     confirm:
-      - {command: 'sudo openssl x509 -noout -ext subjectAltName -in "${CERT:?the file of identity.server_cert}"', expect: "the advertised host is missing"}
+      - command: sudo openssl x509 -noout -ext subjectAltName -in "${CERT:?the identity.server_cert path}"
+        expect: SANs that do not include the advertised host
     rivals:
-      - {cause: "A certificate of another node", tell: "the names in it would be the other node's"}
+      - cause: The certificate belongs to a different node.
+        tell: its SANs would list that node's names.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates", "https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     explains: [quorum-loss]
     hides: [controller-panic, restart-loop, join-unreachable]

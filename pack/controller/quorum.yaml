@@ -2,27 +2,23 @@ version: 1
 
 signatures:
   - id: raft-node-not-leader
-    title: A write reached a node that is no longer leader
+    title: 'Raft write failed: node is not the leader'
     category: raft
     severity: warning
     when:
       - {error: node is not the leader}
       - {msg: node is not the leader}
-    normal: >-
-      While the leadership moves, writes can still arrive at the old leader. It refuses them, nothing was saved, and the
-      client can try again.
+    normal: This is expected during a leader change, and the client can safely retry.
     meaning: >-
-      Raft refused a write because this node is not the leader, or stopped being it a moment ago. Unlike a lost
-      leadership during a commit, the write was certainly not stored. From 1.3 on an API client is told
-      CLUSTER_NO_LEADER for it, and this text is the cause.
+      The write reached a controller that is not, or is no longer, the leader, and was definitely not applied. In 1.3
+      and later, API clients receive `CLUSTER_NO_LEADER` with this as the cause.
     causes:
-      - "An election or a transfer is under way: few lines within a second or two."
-      - >-
-        The node was absorbed by another cluster's leader: the lines come when a node that was leader on its own is added
-        to a cluster.
-      - "The node that sends the change has an old leader address: the lines go on."
+      - An election or transfer is in progress, which causes a few messages within a second or two.
+      - A controller that led its own cluster was just added to another cluster.
+      - The forwarding controller has a stale leader address, if the messages persist.
     remedy: >-
-      Repeat the write. If it goes on, compare `ziti agent cluster list` on every node and look for a lost quorum.
+      Retry the write. If the error persists, compare `ziti agent cluster list` on every controller and check for
+      quorum loss.
     samples:
       match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/v2/common/handler_common/common.go:35","func":"github.com/openziti/ziti/v2/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (node is not the leader)","operation":"cluster.add-peer","time":"2026-11-22T19:33:06.328Z"}'
@@ -31,7 +27,7 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","from":"tls:127.0.3.2:6262","func":"github.com/hashicorp/raft.(*Raft).requestPreVote","level":"warning","msg":"rejecting pre-vote request since node is not a voter","time":"2026-11-22T20:11:47.371Z"}'
 
   - id: cluster-no-leader
-    title: "Write refused: the cluster has no leader"
+    title: 'Write rejected: cluster has no leader'
     category: raft
     severity: error
     when:
@@ -46,16 +42,16 @@ signatures:
       - Cluster has no leader, unable to make model updates # controller/apierror/messages.go; clients repeat it
     effect: write-failed
     meaning: >-
-      The node knows no leader, so it can neither save the change nor send it on. Since v1.3.0 API clients get HTTP 503
-      with the code CLUSTER_NO_LEADER; reading and existing sessions still work.
+      This controller cannot commit or forward the change. In 1.3.0 and later, API clients receive HTTP 503
+      `CLUSTER_NO_LEADER`. Reads and existing sessions still work.
     causes:
-      - "An election is under way: it ends within seconds with `election won` somewhere."
-      - "The quorum is lost: `Election timeout reached` repeats and no node wins."
-      - "Only this node is cut off: other nodes have a leader at the same time."
-      - "A node with its own cluster was absorbed or removed: it was leader on its own before."
+      - An election is in progress, in which case a controller logs `election won` within seconds.
+      - The cluster has lost quorum, in which case `Election timeout reached` repeats with no winner.
+      - Only this controller is partitioned, in which case the others still have a leader.
+      - This controller led its own cluster and was then added to another or removed.
     remedy: >-
-      Wait a few seconds for the election. If no leader comes, start the missing voters; `ziti agent cluster list` on
-      every node shows who sees whom.
+      Wait a few seconds for an election. If no leader emerges, run `ziti agent cluster list` on every controller and
+      start the missing voters.
     references: ["https://github.com/openziti/ziti/issues/2548"]
     samples:
       match:
@@ -69,7 +65,7 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:728","func":"github.com/openziti/ziti/controller/raft.(*Controller).ObserveLeaderChanges.func1","level":"warning","msg":"cluster running without leader for longer than configured threshold","time":"2026-11-22T19:34:05.775Z","timeSinceLeader":"1m0.029770269s"}'
 
   - id: leaderless-threshold
-    title: The cluster has no leader
+    title: Cluster has no leader
     category: raft
     severity: critical
     program: controller
@@ -80,31 +76,30 @@ signatures:
     effect: leaderless
     capture:
       elapsed: timeSinceLeader
-    normal: On a new controller that waits to be added.
+    normal: This is expected on a new controller that is waiting to be added.
     finding: true
     meaning: >-
-      For more than a minute this controller has seen no leader. Existing connections go on and data can be read, but nothing
-      can be changed: no new identities or services, no enrolment, and hosts that restart cannot register. The line comes once
-      each time.
+      This controller has had no leader for over a minute. Existing connections and reads still work, but all writes
+      fail, including enrollment and terminator creation. The message is logged once per outage.
     causes:
-      - cause: half of the voting controllers or more are down or cannot be reached
-        check: ziti agent cluster list (columns Voter and Connected, on several members)
-      - cause: only this member is cut off from the others
-        check: ziti agent cluster list on another member shows a leader
-      - cause: this controller is new and was neither initialised nor added to a cluster
-        check: it never had data; then it is normal
+      - cause: The cluster lost quorum because at least half of its voters are down or unreachable.
+        check: compare the Voter and Connected columns of `ziti agent cluster list` on several members.
+      - cause: Only this member is partitioned.
+        check: '`ziti agent cluster list` on another member shows a leader.'
+      - cause: This controller is new and has not been initialized or added to a cluster.
+        check: it has never had data.
     steps:
-      - do: See which voters are missing.
+      - do: Find the missing voters.
         command: ziti agent cluster list
-        machine: on several members, as root
-      - do: >-
-          Start the missing controllers, or repair the network between them. The cluster then works again by itself, and
-          nothing else is needed.
+        machine: several members, as root
+      - do: Start the missing controllers or restore the network between them. The cluster then recovers automatically.
         command: sudo systemctl start ziti-controller
-        machine: on each missing member
-        danger: 'Do not remove members, empty their data or run `cluster init`: each makes it worse.'
-      - do: 'Only if they are gone forever:'
-      - {recipe: recipe-recover-without-quorum}
+        machine: each missing member
+        danger: >-
+          do not remove members, reset their data or run `cluster init`. Any of these can prolong the outage or lose
+          data.
+      - do: If the missing voters are permanently lost, recover the cluster as follows.
+      - recipe: recipe-recover-without-quorum
     references: ["https://github.com/openziti/ziti/issues/2548"]
     samples:
       match:
@@ -114,7 +109,7 @@ signatures:
         - '{"error":"unable to execute command, cluster has no leader","file":"github.com/openziti/ziti/controller/model/controller_manager.go:261","func":"github.com/openziti/ziti/controller/model.(*ControllerManager).PeersConnected","level":"error","msg":"could not update controller during peer(s) connection","time":"2026-11-22T20:11:46.179Z"}'
 
   - id: raft-failed-to-contact
-    title: Leader does not hear a voter
+    title: Raft leader failed to contact a voter
     category: raft
     severity: warning
     when:
@@ -126,17 +121,19 @@ signatures:
       # milliseconds, of a wait below 300: JSON has nanoseconds, the other formats a duration
       elapsed: [{field: fields.time, regex: '^([12]?\d{1,2})\d{6}$'}, {field: fields.time, regex: '^([12]?\d{1,2})(?:\.\d+)?ms$'}]
     normal: >-
-      A few lines with some hundred milliseconds to a few seconds without contact belong to every restart of a member or a
-      short load peak. The cluster works while the leader still hears a majority.
+      A few messages with gaps of up to a few seconds are expected during a member restart or load spike. The cluster
+      works as long as it has quorum.
     meaning: >-
-      The leader has heard nothing from the voter `server-id` for the time in `fields.time` (nanoseconds). It ends
-      after three lease times even if the voter stays silent, so its end is no sign of recovery.
+      The voter in `server-id` has not responded for `fields.time` nanoseconds. Raft stops logging this after three
+      lease timeouts, so silence does not indicate recovery.
     causes:
-      - "The voter was stopped or crashed: connection refused when the leader dials it."
-      - "The network is cut: timeouts instead."
-      - "The voter hangs (paused VM, disk, overload): msgpack timeouts, and a gap in the voter's log."
-      - "Several voters at once: the cause is probably at the leader, or the quorum is about to be lost."
-    remedy: Start that voter again, or repair the network to it.
+      - The voter stopped or crashed, in which case the leader's dials fail with `connection refused`.
+      - The network is partitioned, in which case the dials time out.
+      - >-
+        The voter stalled because of a VM pause, disk or load, in which case there are msgpack timeouts and a gap in
+        its log.
+      - The leader itself is at fault or is about to lose quorum, if several voters are affected.
+    remedy: Restart the voter or restore network connectivity to it.
     samples:
       match:
         - '{"fields.time":500408954,"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).checkLeaderLease","level":"warning","msg":"failed to contact","server-id":"ctrl3","time":"2026-11-22T19:38:00.471Z"}'
@@ -144,24 +141,24 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).checkLeaderLease","level":"warning","msg":"failed to contact quorum of nodes, stepping down","time":"2026-11-22T20:15:32.372Z"}'
 
   - id: raft-stepping-down-quorum
-    title: Leader lost the majority and steps down
+    title: Raft leader lost quorum and stepped down
     category: raft
     severity: critical
     when:
       - {msg: "failed to contact quorum of nodes, stepping down"}
     effect: stepped-down
     meaning: >-
-      The leader heard no majority of the voters within the lease time and gave up the leadership. No writes are
-      possible until a leader is elected.
+      The leader could not contact a majority of voters within its lease timeout. Writes fail until a new leader is
+      elected.
     causes:
-      - "Most voters are down or cut off: no other node wins an election afterwards."
-      - "Only this node is cut off: another node logs `election won` soon after."
-      - "This node froze (VM pause, disk, CPU): its log has a gap just before."
-      - "The timeouts are too short for the machines: it happens again and again on any leader."
+      - Most voters are down or unreachable, in which case no election succeeds afterward.
+      - Only this controller is partitioned, in which case another soon logs `election won`.
+      - This controller stalled because of a VM pause, disk or CPU, in which case its log has a gap just before.
+      - The Raft timeouts are too short, if this happens repeatedly to every leader.
     remedy: >-
-      Start the voters again. `ziti agent cluster list` on every node shows who sees whom; the leader's list counts. If
-      the other voters are lost forever, v2.1 and later have `ziti ops cluster recover <controller-config>` for a stopped
-      survivor.
+      Restart the missing voters, which you can find with `ziti agent cluster list` on each controller. The leader's
+      view is authoritative. If they are permanently lost, run `ziti ops cluster recover <controller-config>` (2.1 and
+      later) on a stopped survivor.
     harmless:
       - {restart: 1m}
     samples:
@@ -172,29 +169,41 @@ signatures:
 
 diagnoses:
   - id: quorum-loss
-    title: The cluster has lost its quorum
+    title: Cluster lost quorum
+    headline: The cluster has lost quorum and cannot elect a leader
+    resolved-headline: The cluster lost quorum for {duration} and has recovered
     kind: fault
     severity: critical
-    summary: "{node} could not reach {loss.gone} of {loss.voters} voters for {loss.for}; a leader needs {loss.need}."
-    cause: >-
-      So many voters are gone that no leader can be elected. Reads still work; every write fails until enough of them are
-      back.
+    summary: >-
+      {node} could not reach {loss.gone} of {loss.voters} voters for {loss.for}, and quorum requires {loss.need}.
+    cause: Without quorum, the cluster cannot elect a leader or accept writes. Reads still work.
     remedy:
-      - {do: "See which controllers do not run. If all run, the cluster works again, and you only need to find out what stopped them.", command: "systemctl status ziti-controller", machine: "each controller's host"}
-      - do: "Start those. They get the missing data by themselves, and nothing is lost."
-        command: "sudo systemctl start ziti-controller"
-        machine: "each controller that does not run"
-        danger: "Do not remove, empty or initialise a member: each makes it worse. Do not start one that was removed"
-      - {do: "If all run, try the port of each from the others, and repair the network between them.", command: 'nc -vz -w 5 "${PEER_HOST:?the host of another controller}" "${PEER_PORT:?the port in its ctrl.options.advertiseAddress}"', machine: "each controller's host"}
       - do: >-
-          Only if half of the voters or more are gone forever: the cluster can be restored from the member with the newest
-          data. This tells the steps, which begin with a backup.
-        command: "zlog rules show recipe-recover-without-quorum"
-        danger: "Changes that had not reached that member are lost, and the lost members must never start again with their old data"
+          Check which controllers are down. If all are running and the cluster has recovered, find out why they
+          stopped.
+        command: systemctl status ziti-controller
+        machine: each controller's host
+      - do: Start the stopped controllers, which catch up automatically.
+        command: sudo systemctl start ziti-controller
+        machine: each stopped controller
+        danger: >-
+          do not remove, reset or initialize a member, which can prolong the outage or lose data. Do not start a
+          controller that was removed from the cluster.
+      - do: If all are running but have no leader, test each control port from the other hosts and fix the network.
+        command: nc -vz -w 5 "${PEER_HOST:?another controller's hostname}" "${PEER_PORT:?its ctrl.options.advertiseAddress port}"
+        machine: each controller's host
+      - do: >-
+          If at least half of the voters are permanently lost, recover from the member with the newest data. The
+          procedure starts with a backup.
+        command: zlog rules show recipe-recover-without-quorum
+        danger: >-
+          changes that had not reached that member will be lost. Never restart the lost members with their old data.
     confirm:
-      - {command: "ziti agent cluster list", expect: "no member is marked as leader; the missing ones have CONNECTED false"}
+      - command: ziti agent cluster list
+        expect: no leader, and CONNECTED false for the missing members
     rivals:
-      - {cause: "Only this node is cut off", tell: "then another node would have won an election in that time"}
+      - cause: Only this controller was partitioned.
+        tell: another controller would have won an election in the meantime.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     explains: [killed-without-trace]
     hides: [failover]
@@ -211,7 +220,7 @@ diagnoses:
         steps:
           - {see: fact:quorum-unreachable, at: node, as: loss}
           - {absent: [fact:frozen, fact:flapping], during: loss}
-      - name: too many voters stand still
+      - name: too many voters stalled
         confidence: likely
         steps:
           - {see: fact:quorum-unreachable, at: node, as: loss}
@@ -219,16 +228,28 @@ diagnoses:
           - {absent: fact:flapping, during: loss}
 
   - id: events-tell-of-no-leader
-    title: The cluster had no leader
+    title: Cluster events show a period with no leader
+    headline: The cluster has no leader
+    resolved-headline: The cluster had no leader for {duration} and has recovered
     kind: fault
     severity: error
-    summary: "{node} saw no leader for more than a minute. Nothing could be changed in that time; what was connected went on."
-    cause: "More than half of the controllers must reach each other to elect a leader. Its event stream tells that there was none, and not why: the controllers' logs do."
+    summary: '{node} had no leader for over a minute, so writes failed while existing connections stayed up.'
+    cause: >-
+      Electing a leader requires a connected majority. The event stream does not show why it was lost, but the
+      controller logs will.
     remedy:
-      - {do: "See whether all members are there, and which one leads.", command: "ziti agent cluster list", machine: "{node}"}
-      - {do: "Read what the controllers wrote at that time.", command: "sudo journalctl -u ziti-controller -o cat", machine: "each controller's host"}
-    confirm: [{command: "ziti agent cluster list", expect: "no member is marked as leader, if it goes on"}]
-    rivals: [{cause: "Only this controller was cut off", tell: "the events of another one would name a leader in that time"}]
+      - do: Check that all members are connected and that there is a leader.
+        command: ziti agent cluster list
+        machine: '{node}'
+      - do: Review the controller logs for that period.
+        command: sudo journalctl -u ziti-controller -o cat
+        machine: each controller's host
+    confirm:
+      - command: ziti agent cluster list
+        expect: no leader, if the outage is ongoing
+    rivals:
+      - cause: Only this controller was partitioned.
+        tell: another controller's events would show a leader during that time.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     explains: [failover]
     shows: [event-leaderless, event-leadership-lost]
@@ -242,26 +263,40 @@ diagnoses:
           - {absent: [event-has-leader, event-leadership-gained], at: node, within: {of: gone, from: 0s, to: 1m}}
 
   - id: network-partition
-    title: The network cuts a controller off from the others
+    title: Network partition isolated a controller
+    headline: 'Network partition: {node} and {link.peer} cannot reach each other'
+    resolved-headline: A network partition separated {node} and {link.peer} for {duration}
     kind: fault
     severity: critical
-    summary: "{node} and {link.peer} both ran but could not reach each other for {link.for}."
+    summary: '{node} and {link.peer} were both running but could not reach each other for {link.for}.'
     cause: >-
-      Packets between running controllers were lost: dials run into timeouts (a dead process would refuse at once). The
-      side with the majority elects a leader and goes on; the other side cannot write and shows a stale view.
+      Dials timed out instead of being refused, which indicates packet loss. The majority side keeps a leader, while
+      the minority side cannot write and serves stale data.
     remedy:
-      - {do: "Try the port of {link.peer,peer|the other controller}. If it answers, the network works again, and the controllers need nothing.", command: "nc -vz -w 5 {link.address.host,peer.address.host|its host} {link.address.port,peer.address.port|its port}", machine: "{node}"}
-      - {do: "If it does not answer, see whether the controller there runs and listens.", command: "systemctl status ziti-controller; sudo ss -ltnp", machine: "{link.peer,peer|the other controller's host}"}
       - do: >-
-          If it listens, repair what is between them: routes, firewalls, security groups, MTU. The side that was cut off
-          then catches up by itself.
+          Test the connection to {link.peer,peer|the peer}. If it succeeds, the network has recovered and no action is
+          needed.
+        command: nc -vz -w 5 {link.address.host,peer.address.host|the hostname} {link.address.port,peer.address.port|the port}
+        machine: '{node}'
+      - do: If the connection fails, check that the peer is running and listening.
+        command: systemctl status ziti-controller; sudo ss -ltnp
+        machine: "{link.peer,peer|the other controller's host}"
+      - do: >-
+          If it is listening, check routes, firewalls, security groups and MTU between the hosts. The isolated
+          controller catches up automatically.
         danger: >-
-          Do not remove, empty or initialise a controller until then: the one that is cut off may have the newest data
+          do not remove, reset or initialize any controller during the partition. The isolated one may have the newest
+          data.
     confirm:
-      - {command: "ziti agent cluster list", expect: "run on each side: the other side's members have CONNECTED false (before 2.1 also healthy followers to each other)"}
+      - command: ziti agent cluster list
+        expect: >-
+          CONNECTED false for members across the partition, when run on each side (before 2.1, also between healthy
+          followers)
     rivals:
-      - {cause: "The process was down", tell: "its port would refuse connections, and its log would stop"}
-      - {cause: "The process was frozen", tell: "its own log would be silent for the whole time"}
+      - cause: The controller was down.
+        tell: its port would refuse connections and its log would stop.
+      - cause: The controller stalled.
+        tell: its log would have a gap for the entire period.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     explains: [leadership-flapping]
     hides: [asymmetric-network-partition, failover, quorum-loss]
@@ -275,46 +310,58 @@ diagnoses:
         steps:
           - {see: fact:link-down, at: node, as: link, where: {why: timeout, scope: all, peer-state: up, for: ">=6"}}
           - {absent: fact:frozen, during: link}
-      - name: the other side's log is not here
+      - name: peer's log is missing
         confidence: likely
         steps:
           - {see: fact:link-down, at: node, as: link, where: {why: timeout, scope: all, peer-state: unseen, for: ">=6"}}
           - {absent: fact:frozen, during: link}
-      - name: the other side's log is not here, and it may be one link or the whole node
+      - name: peer's log is missing, so the extent is unknown
         confidence: possible
         summary: >-
-          {link.peer} did not answer {node} for {link.for}: it was cut off, from {node} or from all, or its host was down.
-          Only its own log shows which.
+          {link.peer} did not respond to {node} for {link.for}. Its own log is needed to tell whether it was down or
+          partitioned, and from which members.
         steps:
           - {see: fact:link-down, at: node, as: link, where: {why: timeout, scope: one, peer-state: unseen, for: ">=6"}}
           - {absent: fact:frozen, during: link}
           - {absent: raft-reject-vote-has-leader, where: {address: $link.address}, within: {of: link, from: 2s, to: 25s}}
-      - name: a connection that breaks again and again
+      - name: connection drops repeatedly
         confidence: possible
         severity: warning
-        summary: "{node} closed its connection to {peer} again and again, because {peer} did not answer its heartbeats."
+        summary: '{node} repeatedly closed its connection to {peer} after missed heartbeats.'
         steps:
           - {see: other-controller-silent, at: node, as: silent, times: 4, in: 15m, bind: {peer: peer}}
           - {absent: [fact:frozen, fact:restart-loop], within: {of: silent, from: -1m, to: 15m}}
 
   - id: asymmetric-network-partition
-    title: Two controllers cannot reach each other, but both reach the rest
+    title: Partial network partition between two controllers
+    headline: Partial network partition between {node} and {link.peer}
+    resolved-headline: A partial network partition separated {node} and {link.peer} for {duration}
     kind: fault
     severity: error
-    summary: "{node} and {link.peer} lost contact for {link.for}, while both could reach the others."
+    summary: '{node} and {link.peer} lost contact for {link.for}, although both could reach the other members.'
     cause: >-
-      Only one path is broken, perhaps in one direction only: a firewall rule, a route, an ARP entry. The follower behind
-      it hears no leader and starts elections again and again; the others refuse it because they have one.
+      One network path failed, possibly in only one direction. The affected follower keeps starting elections, which
+      the others reject because they have a leader.
     remedy:
-      - {do: "Try the port of {link.peer}. If it answers, and in the other direction too, the network works again.", command: "nc -vz -w 5 {link.address.host|its host} {link.address.port|its port}", machine: "{node}"}
-      - {do: "Try the other direction.", command: "nc -vz -w 5 {node.address.host|the host of the first} {node.address.port|its port}", machine: "{link.peer}"}
-      - do: "Repair the direction that fails: a firewall rule, a route, an ARP entry. The cluster needs nothing else."
-        danger: "Do not remove, empty or initialise one of the two until then"
+      - do: Test the connection to {link.peer}.
+        command: nc -vz -w 5 {link.address.host|the hostname} {link.address.port|the port}
+        machine: '{node}'
+      - do: Test the reverse direction. If both succeed, the network has recovered.
+        command: nc -vz -w 5 {node.address.host|the first controller's hostname} {node.address.port|the port}
+        machine: '{link.peer}'
+      - do: Fix the firewall rule, route or ARP entry for the failing direction. The cluster recovers automatically.
+        danger: >-
+          do not remove, reset or initialize either controller during the partition, or you may lose data or quorum.
     confirm:
-      - {command: "ziti agent cluster list", expect: "run on each node: only this pair shows CONNECTED false for each other (before 2.1 also healthy followers)"}
+      - command: ziti agent cluster list
+        expect: >-
+          CONNECTED false only between this pair, when run on each controller (before 2.1, also between healthy
+          followers)
     rivals:
-      - {cause: "A node that is cut off from all", tell: "it would miss every peer, not one"}
-      - {cause: "A frozen process", tell: "its own log would have a gap"}
+      - cause: A controller is partitioned from all members.
+        tell: it would lose contact with every peer.
+      - cause: A controller stalled.
+        tell: its log would have a gap.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     explains: [leadership-flapping]
     hides: [failover, quorum-loss]
@@ -326,7 +373,7 @@ diagnoses:
         steps:
           - {see: fact:link-down, at: node, as: link, where: {why: timeout, scope: one, peer-state: up, for: ">=6"}}
           - {absent: fact:frozen, during: link}
-      - name: the other side's log is not here, and another node refuses its vote meanwhile, so it runs and reaches that one
+      - name: peer's log is missing, but another member received its vote requests
         confidence: likely
         steps:
           - {see: fact:link-down, at: node, as: link, where: {why: timeout, scope: one, peer-state: unseen, for: ">=6"}}

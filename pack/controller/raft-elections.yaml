@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: raft-heartbeat-timeout
-    title: Follower heard no leader and starts an election
+    title: 'Raft heartbeat timeout: follower is starting an election'
     category: raft
     severity: warning
     when:
@@ -11,24 +11,20 @@ signatures:
     capture:
       leader: last-leader-id
     normal: >-
-      With an empty last-leader-id the node knew no leader: it is its first election after a start or an init, or it was
-      the leader itself until just before. With a named leader, this is how a cluster replaces a leader that stopped: one
-      line and a new leader within seconds is normal.
+      An empty `last-leader-id` is expected after startup, initialization or stepping down. Otherwise, one message
+      followed by a new leader within seconds is a normal failover.
     meaning: >-
-      No heartbeat came within the heartbeat timeout. `last-leader-id` names the leader that stopped answering and is
-      empty if there was none. The line says nothing about the reason: look at that leader or at the network to it.
+      The follower stopped receiving heartbeats from the leader in `last-leader-id`. The cause lies with that leader
+      or the network path to it.
     causes:
-      - "First election after start or init: last-leader-id is empty. Normal."
-      - "The leader stopped or crashed: its log ends or shows a shutdown just before."
-      - "The network to the leader is cut: the leader keeps running and reports `failed to contact` for this node."
-      - "The leader, or this node, froze (CPU, disk, VM pause): its log has a gap at that time."
-      - >-
-        The node was the leader and stepped down: last-leader-id is empty, and `failed to contact quorum of nodes,
-        stepping down` is before it.
+      - This is the first election after startup or initialization, in which case `last-leader-id` is empty.
+      - The leader stopped or crashed, in which case its log ends or shows a shutdown just before.
+      - The network to the leader failed, in which case the leader logs `failed to contact` for this controller.
+      - The leader or this controller stalled because of CPU, disk or a VM pause, leaving a gap in its log.
+      - This controller was the leader and just logged `failed to contact quorum of nodes, stepping down`.
     remedy: >-
-      Look at the log of the named leader at that second. Start it again or repair the network. Change `heartbeatTimeout`,
-      `electionTimeout` and `leaderLeaseTimeout` (in the `cluster` section, before 1.4 `raft`) only for slow long-distance
-      networks.
+      Check the previous leader's log at that timestamp, then restart it or fix the network. Tune `heartbeatTimeout`,
+      `electionTimeout` and `leaderLeaseTimeout` under `cluster` (`raft` before 1.4) only for high-latency networks.
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","last-leader-addr":"","last-leader-id":"","level":"warning","msg":"heartbeat timeout reached, starting election","time":"2026-11-22T19:44:55.367Z"}'
@@ -37,25 +33,23 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","level":"warning","msg":"heartbeat timeout reached, not part of a stable configuration or a non-voter, not triggering a leader election","time":"2026-11-22T20:12:05.330Z"}'
 
   - id: raft-nonvoter-no-election
-    title: A node without a vote lost the leader
+    title: Raft non-voter lost contact with the leader
     category: raft
     severity: warning
     when:
       - {msg: "heartbeat timeout reached, not part of a stable configuration or a non-voter, not triggering a leader election"}
-    normal: >-
-      A non-voter may not start elections, so it only logs that the leader does not answer, and waits. The voters elect
-      the next leader.
+    normal: This is expected on a non-voter, which waits for the voters to elect a leader.
     meaning: >-
-      The node heard no leader for the heartbeat timeout. The newest member list in its log, which may not be committed
-      yet, gives it no vote, so it only waits.
+      The heartbeat timeout expired, but this controller cannot start an election. Its latest member list, which may
+      be uncommitted, does not make it a voter.
     causes:
       - >-
-        The node was removed from the cluster and still runs: it never learns that its own removal is committed. The
-        leader logged `removed peer, stopping replication` for it, and no leader ever comes back.
-      - "A non-voter that was just started or just added, while the leader changes: the voters log an election at the same time."
+        The controller was removed but is still running, in which case the leader logged `removed peer, stopping
+        replication` for it and never contacts it again.
+      - A newly started or added non-voter is waiting out a leader change, in which case the voters log an election.
     remedy: >-
-      Nothing if a leader returns. If the node was removed, stop it; to use it again give it fresh data; `zlog rules
-      show recipe-fresh-data` tells the steps.
+      If a leader returns, no action is needed. If the controller was removed, stop it. To reuse it, reset its data
+      directory: see `zlog rules show recipe-fresh-data`.
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","level":"warning","msg":"heartbeat timeout reached, not part of a stable configuration or a non-voter, not triggering a leader election","time":"2026-11-22T20:12:05.330Z"}'
@@ -63,25 +57,25 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","last-leader-addr":"","last-leader-id":"","level":"warning","msg":"heartbeat timeout reached, starting election","time":"2026-11-22T19:44:55.367Z"}'
 
   - id: raft-no-known-peers
-    title: Blank node waits to be initialised or added
+    title: Uninitialized controller has no known Raft peers
     category: raft
     severity: warning
     when:
       - {msg: "no known peers, aborting election"}
     effect: waiting
-    normal: >-
-      A node with an empty data directory has no member list and may not elect itself. It prints this once after its
-      start and waits for the init or for its join.
+    normal: A new controller logs this once at startup, then waits to be initialized or added.
     meaning: >-
-      The node has no raft configuration: it was neither initialised nor added to a cluster, or it does not find its old
-      data.
+      The controller has no Raft configuration. It has not been initialized or added to a cluster, or it cannot find
+      its existing data.
     causes:
-      - "A fresh node before its init or join. Normal."
-      - "An existing member that lost its data: the directory was emptied, is not mounted, or the path in the configuration changed. An earlier start of the same node shows `initial configuration` with an index above 0."
+      - The controller is new.
+      - >-
+        An existing member's data directory was emptied, unmounted or repointed, in which case an earlier startup
+        logged `initial configuration` with an index above 0.
     remedy: >-
-      Fresh node: `ziti agent cluster add tls:<host>:<port>` from a member, or on the very first node
-      `ziti agent cluster init <user> <password> <name>` (v1.1: `ziti agent controller init`). Existing member: restore
-      the volume or the `dataDir` path before you do anything else, and do not run an init on it.
+      For an existing member, restore the volume or `dataDir` path first and do not initialize it. For a new one, run
+      `ziti agent cluster add tls:<host>:<port>` on a member. Only on the very first controller, run `ziti agent
+      cluster init <user> <password> <name>` (`ziti agent controller init` in 1.1).
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","level":"warning","msg":"no known peers, aborting election","time":"2026-11-22T19:44:55.415Z"}'
@@ -90,27 +84,26 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","level":"warning","msg":"not part of stable configuration, aborting election","time":"2026-11-22T19:32:53.301Z"}'
 
   - id: raft-not-in-stable-config
-    title: A node without a vote lost the leader
+    title: Controller is not a voter and cannot start an election
     category: raft
     severity: warning
     when:
       - {msg: "not part of stable configuration, aborting election"}
-    normal: >-
-      A non-voter may not start elections. When the leader stops it writes this line and waits until the voters have
-      elected another one.
+    normal: This is expected on a non-voter while the voters elect a new leader.
     meaning: >-
-      The node heard no leader for the heartbeat timeout, and its member list gives it no vote: it is a non-voter there,
-      or it is not in the list at all. It starts no election and waits. Raft prints this once for each time without a
-      leader. The text says "not part", but a non-voter that is a normal member writes it, too.
+      The controller lost contact with the leader and is either a non-voter or absent from its member list. Despite
+      the wording `not part of stable configuration`, healthy non-voters also log this once per leader loss.
     causes:
       - >-
-        A real non-voter while the leader changes: `Suffrage:Nonvoter` next to its id in `initial configuration` or
-        `updating configuration`, and a leader comes back.
-      - "The node was removed with `ziti agent cluster remove` and left running: the leader logged `removed peer, stopping replication` for it."
-      - "Two clusters were joined, and the list that was kept does not name this node."
+        A non-voter is waiting out a leader change, in which case `initial configuration` or `updating configuration`
+        shows `Suffrage:Nonvoter` for it.
+      - >-
+        The controller was removed but left running, in which case the leader logged `removed peer, stopping
+        replication` for it.
+      - Two clusters were joined, and the surviving member list omits this controller.
     remedy: >-
-      Look for the node in `ziti agent cluster list` on the leader. Listed, with VOTER false and connected: nothing.
-      Removed: stop it; to use it again give it fresh data; `zlog rules show recipe-fresh-data` tells the steps.
+      Run `ziti agent cluster list` on the leader. A connected member with VOTER false needs no action. If the
+      controller was removed, stop it. To reuse it, reset its data directory: see `zlog rules show recipe-fresh-data`.
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","level":"warning","msg":"not part of stable configuration, aborting election","time":"2026-11-22T19:32:53.301Z"}'
@@ -119,7 +112,7 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","level":"warning","msg":"heartbeat timeout reached, not part of a stable configuration or a non-voter, not triggering a leader election","time":"2026-11-22T20:12:05.330Z"}'
 
   - id: raft-entering-candidate
-    title: Node asks for votes
+    title: Controller became a Raft candidate
     category: raft
     severity: info
     when:
@@ -129,12 +122,11 @@ signatures:
       self: {field: node, regex: '^Node at (\S+) '}
       term: term
     meaning: >-
-      The node started an election for `term`. Each repetition is another try. If the term stays the same, not even the
-      trial vote before the election found a majority.
+      The controller started an election for `term`. Repeats with the same term mean that it is failing the pre-vote.
     causes:
-      - "The leader stopped answering: `heartbeat timeout reached` just before."
-      - "First election after a start or an init."
-      - "A leadership transfer: the target is told to start an election at once."
+      - The leader stopped responding, in which case `heartbeat timeout reached` appears just before.
+      - This is the first election after startup or initialization.
+      - Leadership is being transferred to this controller.
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runCandidate","level":"info","msg":"entering candidate state","node":{},"term":2,"time":"2026-11-22T19:44:55.367Z"}'
@@ -143,27 +135,27 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runLeader","leader":{},"level":"info","msg":"entering leader state","time":"2026-11-22T19:44:55.373Z"}'
 
   - id: raft-election-timeout
-    title: Election brought no winner
+    title: Raft election timed out
     category: raft
     severity: warning
     when:
       - {msg: "Election timeout reached, restarting election"}
     effect: became-candidate
     normal: >-
-      A few of these while members start, restart or ask for votes at the same moment belong to an ordinary election; the
-      next try succeeds or a leader appears.
+      A few timeouts are expected while members start or campaign simultaneously, provided that a leader soon emerges.
     meaning: >-
-      The candidate did not get a majority within the election timeout and tries again. If the term in `entering
-      candidate state` does not rise, it does not even get through the trial vote: a majority cannot be reached, or
-      refuses.
+      The candidate did not win a majority and is retrying. If the term in `entering candidate state` is not
+      increasing, a majority is unreachable or is rejecting the pre-vote.
     causes:
-      - "Most voters are down or cannot be reached: `failed to make requestVote RPC` names them, and the line goes on."
-      - "Two candidates split the votes: one or two lines, then `election won`."
-      - "The others still have a leader and refuse: they log `rejecting pre-vote request since we have a leader`."
-      - "The timeouts are too short for the machines or the network: it happens all the time, on every node."
+      - >-
+        Most voters are down or unreachable, in which case `failed to make requestVote RPC` identifies them and the
+        timeouts continue.
+      - Two candidates split the vote, in which case `election won` follows after one or two timeouts.
+      - The other members still have a leader and log `rejecting pre-vote request since we have a leader`.
+      - The Raft timeouts are too short for the hosts or network, if every controller logs this constantly.
     remedy: >-
-      Start the voters that cannot be reached, or repair the network to them; `ziti agent cluster list` on every node
-      shows who sees whom.
+      Find the unreachable voters with `ziti agent cluster list` on each controller, then start them or fix the
+      network.
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runCandidate","level":"warning","msg":"Election timeout reached, restarting election","time":"2026-11-22T19:38:03.229Z"}'
@@ -172,24 +164,23 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","last-leader-addr":"","last-leader-id":"","level":"warning","msg":"heartbeat timeout reached, starting election","time":"2026-11-22T19:44:55.367Z"}'
 
   - id: raft-prevote-failed
-    title: Trial vote found no majority
+    title: Raft pre-vote failed
     category: raft
     severity: warning
     when:
       - {msg: "pre-vote campaign failed, waiting for election timeout"}
     normal: >-
-      The trial vote stops a node that cannot win from disturbing the cluster. A few failed ones around a start or a
-      restart do no harm.
+      A few failures around a startup or restart are harmless. Pre-vote keeps a controller that cannot win from
+      disrupting the cluster.
     meaning: >-
-      Before an election the node asks the others whether they would vote for it; they refused or did not answer, so
-      the term stays as it is. The field `refused` also counts voters that could not be reached, so it does not prove a refusal.
+      The controller could not get a majority to support an election, so the term is unchanged. The `refused` count
+      includes unreachable voters.
     causes:
-      - "The other voters cannot be reached: `failed to make requestVote RPC` for them at the same time."
+      - The other voters are unreachable, in which case `failed to make requestVote RPC` appears at the same time.
       - >-
-        The others still hear a leader: they log `rejecting pre-vote request since we have a leader`. Only this node, or
-        its network to the leader, is the cause.
-    remedy: >-
-      Repair the connection of this node to the voters named in the failing requests.
+        Only this controller has lost the leader, in which case the others log `rejecting pre-vote request since we
+        have a leader`.
+    remedy: Restore this controller's connectivity to the voters in the failed requests.
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runCandidate","level":"info","msg":"pre-vote campaign failed, waiting for election timeout","refused":2,"tally":1,"term":2,"time":"2026-11-22T19:38:01.641Z","votesNeeded":2}'
@@ -197,7 +188,7 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runCandidate","level":"info","msg":"pre-vote successful, starting election","refused":0,"tally":2,"term":3,"time":"2026-11-22T19:38:01.641Z","votesNeeded":2}'
 
   - id: raft-election-won
-    title: Node won the election
+    title: Controller won a Raft election
     category: raft
     severity: info
     when:
@@ -207,11 +198,10 @@ signatures:
       term: term
       tally: tally
     meaning: >-
-      The node becomes leader of `term` with `tally` votes. A tally of 1 means that it is the only voter of its own
-      member list: a one-node cluster.
+      The controller is leader for `term` with `tally` votes. A tally of 1 means that it is its cluster's only voter.
     causes:
-      - "Ordinary election: tally is a majority of the voters."
-      - "The first node of a new cluster: tally 1, right after its init. If two nodes have it, there are two clusters."
+      - A majority of voters elected it.
+      - It just bootstrapped a new cluster, with a tally of 1. Two controllers that do so have formed two clusters.
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runCandidate","level":"info","msg":"election won","tally":1,"term":2,"time":"2026-11-22T19:44:55.373Z"}'
@@ -220,7 +210,7 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runCandidate","level":"info","msg":"pre-vote successful, starting election","refused":0,"tally":2,"term":3,"time":"2026-11-22T19:38:01.641Z","votesNeeded":2}'
 
   - id: raft-entering-leader
-    title: Node is leader
+    title: Controller became the Raft leader
     category: raft
     severity: info
     when:
@@ -229,11 +219,11 @@ signatures:
     capture:
       self: {field: leader, regex: '^Node at (\S+) '}
     meaning: >-
-      The node is leader from here on. Once for each start of the cluster or failover is normal. Three or more within ten
-      minutes over all nodes, without restarts or transfers, mean that the leader changes too often.
+      This is expected once per cluster startup or failover. Three or more leader changes in ten minutes, without
+      restarts or transfers, indicate flapping.
     causes:
-      - "It won an election, or leadership was transferred to it."
-      - "On a node that is later added to another cluster, it proves that the node had a cluster of its own."
+      - The controller won an election or received a leadership transfer.
+      - The controller bootstrapped its own cluster, if it is added to another one later.
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runLeader","leader":{},"level":"info","msg":"entering leader state","time":"2026-11-22T19:44:55.373Z"}'
@@ -242,7 +232,7 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","follower":{},"func":"github.com/hashicorp/raft.(*Raft).runFollower","leader-address":"","leader-id":"","level":"info","msg":"entering follower state","time":"2026-11-22T19:44:53.791Z"}'
 
   - id: raft-entering-follower
-    title: Node is follower
+    title: Controller became a Raft follower
     category: raft
     severity: info
     when:
@@ -253,13 +243,12 @@ signatures:
       leader: leader-id
       address: leader-address
     meaning: >-
-      The node follows. `leader-id` is empty at a start and right after stepping down, and filled when it follows a
-      leader. If a leader starts to follow a named leader at once, without an election anywhere, another cluster has
-      absorbed it.
+      `leader-id` is empty at startup and just after stepping down. A leader that immediately follows another leader,
+      with no election, has been absorbed by a different cluster.
     causes:
-      - "Start of the process: leader-id empty."
-      - "It lost an election or stepped down: a higher term elsewhere."
-      - "It was added to another cluster while it led its own: it was leader before, and no election came in between."
+      - The controller just started.
+      - The controller lost an election or stepped down for a higher term.
+      - The controller was added to another cluster while leading its own.
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","follower":{},"func":"github.com/hashicorp/raft.(*Raft).runFollower","leader-address":"","leader-id":"","level":"info","msg":"entering follower state","time":"2026-11-22T19:44:53.791Z"}'
@@ -268,7 +257,7 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runCandidate","level":"info","msg":"entering candidate state","node":{},"term":2,"time":"2026-11-22T19:44:55.367Z"}'
 
   - id: raft-reject-vote-has-leader
-    title: Vote refused because there is a leader
+    title: Raft vote request rejected because a leader exists
     category: raft
     severity: warning
     when:
@@ -276,18 +265,14 @@ signatures:
       - {msg: rejecting pre-vote request since we have a leader}
     capture:
       address: from
-    normal: >-
-      The node protects a working leader: somebody asked for votes although this node still hears the leader. A few such
-      lines come with every restart or short interruption.
+    normal: A few rejections are expected after a restart or brief interruption, and they protect the current leader.
     meaning: >-
-      The node in `from` lost the leader and asks for votes, while this one still hears the leader named in `leader-id`.
-      The problem is at `from`, not here.
+      The controller in `from` lost contact with the leader, but this one can still reach it. The problem is on the
+      requester's side.
     causes:
-      - "The member in `from` was restarted or froze for a moment: a few lines, then it follows again."
-      - "The member in `from` reaches this node but not the leader: the lines go on (a network failure in one direction)."
-    remedy: >-
-      Repair the network between `from` and the leader. (A node that was removed and still runs gets another refusal: it
-      is not in the configuration.)
+      - The requester restarted or stalled briefly, in which case the messages soon stop.
+      - The requester can reach this controller but not the leader, in which case the messages continue.
+    remedy: Restore connectivity between the controller in `from` and the leader.
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","from":"tls:127.0.1.3:6262","func":"github.com/hashicorp/raft.(*Raft).requestPreVote","leader":"tls:127.0.1.1:6262","leader-id":"ctrl1","level":"warning","msg":"rejecting pre-vote request since we have a leader","time":"2026-11-22T19:38:01.641Z"}'
@@ -296,7 +281,7 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","from":"tls:127.0.3.2:6262","func":"github.com/hashicorp/raft.(*Raft).requestPreVote","level":"warning","msg":"rejecting pre-vote request since node is not in configuration","time":"2026-11-22T20:11:47.371Z"}'
 
   - id: raft-reject-vote-not-in-config
-    title: A node that is no member asks for votes
+    title: Raft vote request rejected from a non-member
     category: raft
     severity: warning
     when:
@@ -305,15 +290,15 @@ signatures:
     effect: vote-refused
     capture:
       address: from
-    meaning: >-
-      The node in `from` thinks that it is a member, but it is not in this node's member list. Either it was removed and
-      still runs with its old list, or the nodes have different lists.
+    meaning: The controller in `from` considers itself a member but is not in this controller's member list.
     causes:
-      - "A member was removed while it was down or was not stopped: the leader logged `removed peer, stopping replication` for it."
-      - "Two clusters were joined: `ziti agent cluster list` differs from node to node."
+      - >-
+        The requester was removed but is still running, in which case the leader logged `removed peer, stopping
+        replication` for it.
+      - Two clusters were joined, in which case `ziti agent cluster list` differs between controllers.
     remedy: >-
-      Compare `ziti agent cluster list` on every node. Stop the node that does not belong there. If you need it, give it
-      fresh data and add it; `zlog rules show recipe-fresh-data` tells the steps.
+      Compare `ziti agent cluster list` on every controller and stop the one that does not belong. To reuse it, reset
+      its data directory and add it: see `zlog rules show recipe-fresh-data`.
     references: ["https://github.com/openziti/ziti/issues/2221"]
     samples:
       match:
@@ -323,23 +308,20 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","from":"tls:127.0.1.3:6262","func":"github.com/hashicorp/raft.(*Raft).requestPreVote","leader":"tls:127.0.1.1:6262","leader-id":"ctrl1","level":"warning","msg":"rejecting pre-vote request since we have a leader","time":"2026-11-22T19:38:01.641Z"}'
 
   - id: raft-reject-vote-nonvoter
-    title: A node without a vote asks for votes
+    title: Raft vote request rejected from a non-voter
     category: raft
     severity: warning
     when:
       - {msg: rejecting vote request since node is not a voter}
       - {msg: rejecting pre-vote request since node is not a voter}
-    normal: >-
-      The sender has an older member list in which it could vote. Its request is refused, and it learns the new list as
-      soon as a leader reaches it.
+    normal: This is harmless if the requester gets the current list from the leader shortly afterward.
     meaning: >-
-      The node in `from` thinks that it is a voter, but this node knows it as a non-voter. One of the two has an old
-      member list.
+      The controller in `from` considers itself a voter, but this one lists it as a non-voter. One of their member
+      lists is stale.
     causes:
-      - "The member was changed to a non-voter while it was away: the lines end when it has caught up."
-      - "It never catches up: no leader can reach it."
-    remedy: >-
-      Let it catch up; if it does not, check that the leader can reach it.
+      - The requester was demoted while it was down and is catching up.
+      - The leader cannot reach the requester, so it never catches up.
+    remedy: Wait for the requester to catch up. If it does not, check that the leader can reach it.
     references: ["https://github.com/hashicorp/raft/issues/502"]
     samples:
       match:
@@ -349,7 +331,7 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","from":"tls:127.0.3.2:6262","func":"github.com/hashicorp/raft.(*Raft).requestPreVote","level":"warning","msg":"rejecting pre-vote request since node is not in configuration","time":"2026-11-22T20:11:47.371Z"}'
 
   - id: raft-reject-vote-log-newer
-    title: Candidate has an older log than the voter
+    title: "Raft vote rejected: candidate's log is behind"
     category: raft
     severity: warning
     when:
@@ -357,22 +339,21 @@ signatures:
       - {msg: rejecting vote request since our last index is greater}
       - {msg: rejecting pre-vote request since our last term is greater}
       - {msg: rejecting pre-vote request since our last index is greater}
-    normal: >-
-      The refusal protects confirmed writes: a node with an older log may not become leader. A voter with the newest log
-      wins instead, usually within seconds.
+    normal: This protects committed writes, and an up-to-date voter usually wins within seconds.
     meaning: >-
-      The node in `candidate` asks for votes but its log is older than this node's, so this node does not vote for it. It
-      can still win with the votes of others, and this node, or another with a newer log, can win instead: one node of a
-      reachable majority always has the newest log.
+      This controller has a newer log than `candidate`, so it withheld its vote. The election can still succeed as
+      long as a majority is reachable.
     causes:
-      - "The candidate was away or frozen and has not caught up: another node wins soon."
-      - "No majority is left: the refusals go on, and `failed to make requestVote RPC` names the voters that are missing."
+      - The candidate was down or stalled and is still behind.
       - >-
-        The candidate's data directory was replaced by an older one: its last-candidate-index is lower than what it had
-        before.
+        The cluster has no quorum, in which case the rejections continue and `failed to make requestVote RPC`
+        identifies the missing voters.
+      - >-
+        The candidate's data directory was replaced with an older copy, in which case `last-candidate-index` is below
+        its previous index.
     remedy: >-
-      Nothing if a leader is elected within seconds. If none is, start the missing voters. Do not delete data directories
-      while there is no leader.
+      If no leader is elected within seconds, start the missing voters. Do not delete data directories while there is
+      no leader.
     samples:
       match:
         - '{"candidate":"tls:127.0.3.2:6262","file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).requestVote","last-candidate-term":5,"last-term":6,"level":"warning","msg":"rejecting vote request since our last term is greater","time":"2026-11-22T19:33:06.328Z"}'
@@ -383,24 +364,30 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).appendEntries","level":"warning","msg":"previous log term mis-match","ours":5,"remote":2,"time":"2026-11-22T20:11:48.416Z"}'
 
   - id: raft-requestvote-failed
-    title: Vote request could not be delivered
+    title: Raft requestVote RPC failed
     category: raft
     severity: warning
     when:
       - {msg: failed to make requestVote RPC}
-    normal: >-
-      One member that is down or restarting is enough for these lines in every election; the election succeeds as long
-      as a majority answers.
+    normal: This is expected in any election while a member is down. The election succeeds if a majority responds.
     meaning: >-
-      A candidate could not ask the voter in `target`. The `error` gives the reason; EOF and msgpack errors only say that
-      the voter did not answer properly in time.
+      The candidate could not reach the voter in `target`. An EOF or msgpack error means only that no valid response
+      arrived in time.
     causes:
-      - "connection refused: the voter is down."
-      - "i/o timeout, no route to host: the network or a firewall."
-      - "tls or x509 in the error: certificates or the CA differ."
-      - "EOF or msgpack decode error: the voter hangs, or closed the connection."
+      - cause: The voter is down.
+        confirmed-by: [connection refused]
+        stage: connect
+      - cause: A network fault or firewall is blocking the connection.
+        confirmed-by: [i/o timeout, no route to host]
+        stage: connect
+      - cause: The controllers do not trust each other's certificates.
+        confirmed-by: [x509, 'remote error: tls']
+        stage: tls
+      - cause: The voter stalled or closed the connection.
+        confirmed-by: [EOF, msgpack decode error]
     remedy: >-
-      Count the different targets. If they are a majority of the voters, no leader can be elected until they are back.
+      Count the distinct targets. If the reachable voters are not a majority, restore the failed ones so that a leader
+      can be elected.
     samples:
       match:
         - '{"error":"EOF","file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).preElectSelf.(*Raft).preElectSelf.func1.func2","level":"error","msg":"failed to make requestVote RPC","target":{"Suffrage":0,"ID":"ctrl1","Address":"tls:127.0.1.1:6262"},"term":3,"time":"2026-11-22T20:09:12.648Z"}'
@@ -409,19 +396,16 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).requestVote","level":"info","msg":"duplicate requestVote for same term","term":4,"time":"2026-11-22T19:54:50.644Z"}'
 
   - id: raft-vote-asked-twice
-    title: A candidate asks for a vote that it has
+    title: Raft received a duplicate vote request
     category: raft
     severity: info
     when:
       - {msg: {is: duplicate requestVote from}}
-    normal: >-
-      The candidate in `candidate` asked twice in one term, usually because its first request or the answer was late. It
-      gets the same vote again.
-    meaning: It is harmless in itself. Many of them mean that answers come later than the candidate waits for them.
+    normal: This is harmless. The candidate asked twice in one term, usually after a delay, and receives the same vote.
+    meaning: Frequent duplicates mean that responses are arriving after the candidate's timeout.
     causes:
-      - "Raft's timeouts are short for this network, or the machine is loaded."
-    remedy: >-
-      Nothing, unless the leadership changes again and again.
+      - The Raft timeouts are too short for the network, or the host is overloaded.
+    remedy: Ignore the message unless leadership is flapping.
     samples:
       match:
         - '{"candidate":"tls:127.0.3.1:6262","file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).requestVote","level":"warning","msg":"duplicate requestVote from","time":"2026-11-27T03:53:33.859Z"}'

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: raft-append-rejected
-    title: Leader steps back to an older entry for a follower
+    title: Raft follower rejected entries, so the leader is sending older ones
     category: raft
     severity: warning
     when:
@@ -13,22 +13,21 @@ signatures:
       address: {shared: address}
       next: next
     normal: >-
-      A follower is catching up, and this is the leader's line for it: the follower said that its log is shorter, and the
-      leader resends from index `next`. When `pipelining replication` follows for the same peer, the follower has caught
-      up.
+      This is expected while a follower catches up. It has done so once `pipelining replication` appears for that
+      peer.
     meaning: >-
-      A follower refused entries because it lacks the one before them, has another one in its place, or could not store
-      them. The leader resends from index `next`; next 1 means that the follower's log is empty.
+      The follower is missing the previous entry, has a conflicting one or could not store the new ones. The leader
+      resends from index `next`, where 1 means that the follower's log is empty.
     causes:
-      - "An empty member joined: next is 1, once, right after `added peer, starting replication`. Normal."
-      - "A member was restarted or was away: one line, next is its last index plus one. Normal."
+      - A new member joined, which causes one message with `next` 1 right after `added peer, starting replication`.
+      - A member restarted or was offline, which causes one message with `next` just past its last index.
       - >-
-        The two logs differ: many lines for one peer with next falling by one each time, next to `previous log term
-        mis-match` on that peer.
-      - "The follower cannot store what it gets (disk full): the line returns again and again for the same peer."
+        The logs have diverged, in which case `next` keeps decreasing by one and the peer logs `previous log term
+        mis-match`.
+      - The follower's disk is full, in which case the message keeps recurring for that peer.
     remedy: >-
-      Nothing if `pipelining replication` follows. If the line goes on for one peer, look at that peer's log first; if
-      its history differs, give it fresh data; `zlog rules show recipe-rejoin-node` tells the steps.
+      If `pipelining replication` does not follow, check the peer's log. If its history has diverged, reset and rejoin
+      it: see `zlog rules show recipe-rejoin-node`.
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicateTo","level":"warning","msg":"appendEntries rejected, sending older logs","next":1,"peer":{"Suffrage":0,"ID":"ctrl2","Address":"tls:127.0.1.2:6262"},"time":"2026-11-22T19:45:00.395Z"}'
@@ -37,22 +36,26 @@ signatures:
         - '{"error":"EOF","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicateTo","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T20:10:59.948Z"}'
 
   - id: raft-prev-log-term-mismatch
-    title: "Two histories: same index, different term"
+    title: Raft log term mismatch between follower and leader
     category: raft
     severity: error
     when:
       - {msg: previous log term mis-match}
     meaning: >-
-      Follower and leader both have an entry at the same index, but it was written in different terms (`ours` and
-      `remote`). Inside one cluster this can only be a few writes that an old leader never got confirmed. Many such
-      lines, or lines on a node that had a cluster of its own, mean that two histories were joined.
+      Both have an entry at the same index, but from different terms (`ours` and `remote`). A few mismatches can be a
+      former leader's uncommitted writes. Many, or any on a separately bootstrapped controller, mean that two
+      histories were joined.
     causes:
-      - "An old leader returns with writes that nobody confirmed: a few lines, then one `clearing log suffix` above every applied index."
       - >-
-        The node founded its own cluster before it was added: it logged `entering leader state` before the join, and
-        applied entries are deleted.
-      - "The data directory of one member was restored from a backup: its terms or indexes went back at a restart."
-    remedy: If applied entries are deleted, give the node fresh data; `zlog rules show recipe-rejoin-node` tells the steps.
+        A former leader rejoined with uncommitted writes, in which case one `clearing log suffix` follows, above every
+        applied index.
+      - >-
+        The controller bootstrapped its own cluster, in which case it logged `entering leader state` before the join
+        and applied entries are deleted.
+      - A member's data directory was restored from backup, in which case its term or index went backward at a restart.
+    remedy: >-
+      If applied entries were deleted, reset the controller's data directory and rejoin it: see `zlog rules show
+      recipe-rejoin-node`.
     references: ["https://github.com/openziti/ziti/issues/2221"]
     samples:
       match:
@@ -61,21 +64,23 @@ signatures:
         - '{"candidate":"tls:127.0.3.2:6262","file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).requestPreVote","last-candidate-term":5,"last-term":6,"level":"warning","msg":"rejecting pre-vote request since our last term is greater","time":"2026-11-22T19:40:06.072Z"}'
 
   - id: raft-clearing-log-suffix
-    title: Follower throws away the end of its own log
+    title: Raft follower truncated conflicting log entries
     category: raft
     severity: error
     when:
       - {msg: clearing log suffix}
     meaning: >-
-      The entries `from` to `to` conflict with the leader's and are deleted. That is harmless only for entries that were
-      never confirmed. Entries that this node had already applied stay in its database, because the database never goes
-      back: from then on the node has other data than the leader, without a message.
+      Entries `from` through `to` conflicted with the leader's and were deleted. This is harmless if they were
+      uncommitted. Any that were already applied remain in the database, which then silently diverges from the
+      leader's.
     causes:
-      - "An old leader had writes that were not confirmed when it lost the leadership: `from` is above the highest index that the node applied."
-      - "A node with its own cluster was added to another one: `from` is at or below an index that it applied before the join."
+      - A former leader had uncommitted writes, in which case `from` is above its highest applied index.
+      - >-
+        A separately bootstrapped controller joined the cluster, in which case `from` is at or below an index it had
+        applied.
     remedy: >-
-      Compare `from` with the highest `index` in the node's apply lines. If applied entries were dropped, give the node
-      fresh data; `zlog rules show recipe-rejoin-node` tells the steps.
+      Compare `from` with the highest `index` that the controller applied. If applied entries were deleted, reset and
+      rejoin it: see `zlog rules show recipe-rejoin-node`.
     references: ["https://github.com/openziti/ziti/issues/2221"]
     samples:
       match:
@@ -84,26 +89,25 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.3/snapshot.go","from":1,"func":"github.com/hashicorp/raft.(*Raft).compactLogsWithTrailing","level":"info","msg":"compacting logs","time":"2026-11-22T20:07:33.986Z","to":121}'
 
   - id: raft-get-log-not-found-leader
-    title: Leader no longer has the entry a follower needs
+    title: Raft leader has compacted an entry that a follower needs
     category: raft
     severity: warning
     when:
       - {msg: {is: failed to get log}, error: log not found, func: setPreviousLog}
       - {msg: {is: failed to get log}, error: log not found, func: setNewLogs}
-    normal: >-
-      The leader deletes old log entries once they are in a snapshot. A follower that needs a deleted entry gets the whole
-      snapshot instead; raft prints this error when it decides so.
+    normal: Raft logs this error whenever it falls back to sending a snapshot.
     meaning: >-
-      The follower is further behind than the leader's log reaches back. The leader sends a snapshot, and the follower
-      normally ends its process a few seconds after it got it, so that it starts again with the new database.
+      The follower is too far behind to catch up from the log, so the leader sends a snapshot. The follower normally
+      exits a few seconds after receiving it, to restart with the new database.
     causes:
-      - "The follower was away longer than the retained log: it was down or cut off while many writes came in."
-      - "A new member joined a cluster that has already shortened its log."
-      - "The follower never finishes the snapshot: the line returns every few seconds next to `failed to install snapshot`."
+      - The follower was down or partitioned during many writes.
+      - A new member joined after the log was compacted.
+      - >-
+        The snapshot install keeps failing, in which case this repeats every few seconds with `failed to install
+        snapshot`.
     remedy: >-
-      Nothing if the follower comes back by itself; make sure that a service manager restarts it. If it happens again for
-      the same follower, repair what keeps it away, or keep more log with `trailingLogs` and `snapshotThreshold` in the
-      `cluster` section (before 1.4 `raft`).
+      Make sure that the follower restarts automatically. If this recurs, fix its connectivity or retain more entries
+      with `trailingLogs` and `snapshotThreshold` under `cluster` (`raft` before 1.4).
     samples:
       match:
         - '{"error":"log not found","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).setPreviousLog","index":40,"level":"error","msg":"failed to get log","time":"2026-11-22T20:10:31.067Z"}'
@@ -113,22 +117,22 @@ signatures:
         - '{"error":"log not found","file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).appendEntries","last-index":0,"level":"warning","msg":"failed to get previous log","previous-index":5,"time":"2026-11-22T19:45:00.395Z"}'
 
   - id: raft-log-entry-missing
-    title: A node cannot read an entry of its own raft log
+    title: Controller cannot read an entry in its own Raft log
     category: raft
     severity: critical
     when:
       - {msg: {is: failed to get log}, func: raft.NewRaft}
       - {msg: {is: failed to get log}, func: processLogs}
     meaning: >-
-      The node needs an entry of its own log, at the start or while it applies entries, and cannot read it. Its raft log
-      has a gap or is damaged, and the process ends. The same message from a leader about a follower is harmless; this one
-      is about the node's own files.
+      The local log has a gap or is corrupt, so the controller exits. A leader logs the same text harmlessly for a
+      lagging follower, but this message concerns the controller's own files.
     causes:
-      - "raft.db was replaced, cut off or restored without the snapshots next to it."
-      - "The disk returns read errors or the file is damaged: the `error` is then not `log not found`."
+      - The `raft.db` file was replaced, truncated or restored without its snapshots.
+      - cause: The disk has read errors, or the file is corrupt.
+        if: {not-text: [log not found]}
     remedy: >-
-      Do not repair the file. Check the disk, and give the node fresh data; `zlog rules show recipe-rejoin-node` tells
-      the steps.
+      Do not try to repair the file. Check the disk, then reset the controller's data directory and rejoin it: see
+      `zlog rules show recipe-rejoin-node`.
     samples:
       match:
         - '{"error":"log not found","file":"github.com/hashicorp/raft@v1.7.3/api.go","func":"github.com/hashicorp/raft.NewRaft","index":40,"level":"error","msg":"failed to get log","time":"2026-11-22T20:10:31.067Z"}'
@@ -137,7 +141,7 @@ signatures:
         - '{"error":"log not found","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).setPreviousLog","index":40,"level":"error","msg":"failed to get log","time":"2026-11-22T20:10:31.067Z"}'
 
   - id: raft-newer-term-stop-replication
-    title: A peer is in a newer term than the leader
+    title: Raft leader found a peer with a newer term
     category: raft
     severity: warning
     when:
@@ -146,19 +150,19 @@ signatures:
     capture:
       peer: {shared: peer}
       address: {shared: address}
-    normal: >-
-      During a transfer or a failover the old leader learns from a peer that a newer term has begun, and steps down. Raft
-      prints that as an error although it is right.
+    normal: This is expected during a transfer or failover, even though Raft logs it as an error.
     meaning: >-
-      The leader got an answer with a higher term than its own, so it is no longer the leader. Right after `added peer,
-      starting replication` for the same peer it means something else: the added node has its own history, with more
-      elections than this cluster.
+      The leader stops replicating and steps down. If this immediately follows `added peer, starting replication` for
+      the same peer, the added controller has its own Raft history.
     causes:
-      - "A transfer or an election elsewhere: another node logs `election won` with the higher term. Normal."
-      - "The leader was paused or cut off and missed the election: a gap in its log just before."
-      - "The node that was just added had founded its own cluster: the line follows within a second of `added peer, starting replication`."
+      - Leadership moved normally, in which case another controller logs `election won` with the higher term.
+      - The leader was paused or partitioned and missed an election, in which case its log has a gap just before.
+      - >-
+        The newly added controller had bootstrapped its own cluster, if this comes within a second of `added peer,
+        starting replication`.
     remedy: >-
-      With an added node: give it fresh data; `zlog rules show recipe-rejoin-node` tells the steps. Otherwise nothing.
+      If the peer was just added, reset its data directory and rejoin it: see `zlog rules show recipe-rejoin-node`.
+      Otherwise, no action is needed.
     references: ["https://github.com/openziti/ziti/issues/2221"]
     samples:
       match:
@@ -167,26 +171,32 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).startStopReplication","last-index":40,"level":"info","msg":"removed peer, stopping replication","peer":"ctrl3","time":"2026-11-22T20:12:02.860Z"}'
 
   - id: raft-heartbeat-failed
-    title: Leader cannot deliver a heartbeat
+    title: Raft leader failed to send a heartbeat
     category: raft
     severity: warning
     when:
       - {msg: failed to heartbeat to}
     normal: >-
-      While one member is down or restarts, the leader prints one or two of these a second until it is back; ten to twenty
-      for each planned restart. The cluster works with a majority.
+      Expect one or two per second while a member is down, or 10 to 20 for a planned restart. The cluster works as
+      long as it has quorum.
     meaning: >-
-      A heartbeat to the address in `peer` failed; `error` gives the reason. Count these lines by peer and reason; one
-      dead member can produce thousands.
+      The follower at `peer` is unreachable for the reason in `error`. A single down member can generate thousands of
+      these messages.
     causes:
-      - "connection refused: the member's process is down."
-      - "i/o timeout, context deadline exceeded: network, firewall or a frozen machine."
-      - "tls or x509 in the error: certificates or the CA differ."
-      - "EOF, connection closed, msgpack decode error: the member hangs or closed the connection; not damaged data."
-      - "no conn id in connect request: this node runs a release before 1.2, and the member a newer one that refuses it."
-    remedy: >-
-      It depends on the reason: start the member, open the port, repair the certificates, or bring all nodes to one
-      release.
+      - cause: The follower is down.
+        confirmed-by: [connection refused]
+        stage: connect
+      - cause: The network or a firewall is dropping traffic, or the follower's host has stalled.
+        confirmed-by: [i/o timeout, context deadline exceeded]
+        stage: connect
+      - cause: The controllers do not trust each other's certificates.
+        confirmed-by: [x509, 'remote error: tls']
+        stage: tls
+      - cause: The follower stalled or closed the connection, which does not indicate corrupt data.
+        confirmed-by: [EOF, connection closed, msgpack decode error]
+      - cause: This controller is older than 1.2, and the newer follower rejects its connection.
+        if: {text: [no conn id in connect request]}
+    remedy: Start the follower, open its port, fix the certificates or align the versions, depending on the error.
     samples:
       match:
         - '{"backoff time":10000000,"error":"error dialing peer tls:127.0.1.3:6262: dial tcp 127.0.1.3:6262: connect: connection refused","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).heartbeat","level":"error","msg":"failed to heartbeat to","peer":"tls:127.0.1.3:6262","time":"2026-11-22T19:38:00.334Z"}'
@@ -195,21 +205,20 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","last-leader-addr":"","last-leader-id":"","level":"warning","msg":"heartbeat timeout reached, starting election","time":"2026-11-22T19:44:55.367Z"}'
 
   - id: raft-appendentries-failed
-    title: Leader cannot send entries to a follower
+    title: Raft leader failed to replicate entries to a follower
     category: raft
     severity: warning
     when:
       - {msg: failed to appendEntries to}
       - {msg: failed to pipeline appendEntries}
       - {msg: failed to start pipeline replication to}
-    normal: They come next to the failed heartbeats whenever a member is down or restarts, and end when it is back.
-    meaning: >-
-      The leader could not send log entries to the follower in `peer`; `error` gives the reason. The follower falls behind
-      until it works again.
+    normal: This is expected alongside failed heartbeats while a member is down or restarting.
+    meaning: The follower in `peer` falls behind until replication resumes. The `error` field gives the reason.
     causes:
-      - "The same reasons as for failed heartbeats; the heartbeat lines to the same peer carry the same error."
-      - "connection ... already present: both controllers dialled each other at once; one of the two connections is dropped. Normal."
-    remedy: It depends on the reason in `error`; nothing if the follower is back.
+      - The follower is unreachable, in which case heartbeats to it fail with the same error.
+      - cause: Both controllers dialed simultaneously, and the duplicate connection was harmlessly dropped.
+        if: {text: [already present]}
+    remedy: If the follower has not recovered, resolve the problem reported in `error`.
     samples:
       match:
         - '{"error":"error dialing peer tls:127.0.1.3:6262: dial tcp 127.0.1.3:6262: connect: connection refused","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicateTo","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T19:38:00.096Z"}'
@@ -220,7 +229,7 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).pipelineReplicate","level":"info","msg":"aborting pipeline replication","peer":{"Suffrage":0,"ID":"ctrl1","Address":"tls:127.0.3.1:6262"},"time":"2026-11-22T19:55:10.629Z"}'
 
   - id: raft-peer-added
-    title: Leader starts to serve a member
+    title: Raft leader started replicating to a member
     category: raft
     severity: info
     when:
@@ -229,12 +238,10 @@ signatures:
     capture:
       peer: {shared: peer}
       address: {shared: address}
-    meaning: >-
-      The leader starts to send its log to the member `peer`. It comes for every other member each time a node becomes
-      leader, and for a new member when it is added.
+    meaning: A new leader logs this for every other member, and an existing leader logs it when a member is added.
     causes:
-      - "A member was added: `updating configuration` just before."
-      - "A node became leader: `entering leader state` just before."
+      - A member was added, if `updating configuration` appears just before.
+      - A leader was elected, if `entering leader state` appears just before.
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).startStopReplication","level":"info","msg":"added peer, starting replication","peer":"ctrl2","time":"2026-11-22T19:45:00.378Z"}'
@@ -243,7 +250,7 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).startStopReplication","last-index":40,"level":"info","msg":"removed peer, stopping replication","peer":"ctrl3","time":"2026-11-22T20:12:02.860Z"}'
 
   - id: raft-initial-config
-    title: Member list found at the start
+    title: Controller loaded its initial Raft configuration
     category: raft
     severity: info
     when:
@@ -253,12 +260,12 @@ signatures:
       servers: servers
       index: index
     meaning: >-
-      This is what the node found on its disk when it started: `index` and the member list `servers`. Index 0 and servers
-      [[]] mean an empty data directory.
+      The `index` and `servers` fields show the membership stored on disk. Index 0 with servers `[[]]` means that the
+      data directory is empty.
     causes:
       - >-
-        Every start. On a node that ran before, index 0 means that its data is gone; the same index at every start means
-        that it never gets any further.
+        The controller started. On an existing member, index 0 indicates lost data, and the same index at every
+        startup means that its configuration has not advanced.
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/api.go","func":"github.com/hashicorp/raft.NewRaft","index":0,"level":"info","msg":"initial configuration","servers":"[[]]","time":"2026-11-22T19:44:53.783Z"}'
@@ -267,7 +274,7 @@ signatures:
         - '{"command":0,"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).appendConfigurationEntry","level":"info","msg":"updating configuration","server-addr":"tls:127.0.1.2:6262","server-id":"ctrl2","servers":"[[{Suffrage:Voter ID:ctrl1 Address:tls:127.0.1.1:6262} {Suffrage:Voter ID:ctrl2 Address:tls:127.0.1.2:6262}]]","time":"2026-11-22T19:45:00.376Z"}'
 
   - id: raft-transfer-timeout
-    title: Leadership transfer failed
+    title: Raft leadership transfer failed
     category: raft
     severity: warning
     when:
@@ -280,17 +287,20 @@ signatures:
       - {msg: is not a voting member}
     unless:
       - {msg: leadership transfer to preferred leader failed}
-    meaning: >-
-      The leadership was not transferred. The text after it says why: the target did not take over in time, is unknown,
-      has no vote, or is already the leader.
+    meaning: The current leader remains in place. The rest of the message gives the reason.
     causes:
-      - "leadership transfer timeout: the target is behind, down or too slow to take over within the election timeout."
-      - "cannot find peer: there is no other voter that could become leader."
-      - "no cluster node found with id: the id is wrong; ids are case-sensitive and are not addresses."
-      - "is not a voting member: the target is a non-voter."
-      - "cannot transfer leadership to itself: the target is the leader."
+      - cause: The target is down, behind or too slow to take over within the election timeout.
+        if: {text: [leadership transfer timeout]}
+      - cause: There is no other voter to transfer leadership to.
+        if: {text: [cannot find peer]}
+      - cause: The target ID is wrong. IDs are case-sensitive, and addresses are not accepted.
+        if: {text: [no cluster node found with id]}
+      - cause: The target is a non-voter.
+        if: {text: [is not a voting member]}
+      - cause: The target is already the leader.
+        if: {text: [cannot transfer leadership to itself]}
     remedy: >-
-      `ziti agent cluster list`, then `ziti agent cluster transfer-leadership <id>` to a connected voter.
+      Choose a connected voter from `ziti agent cluster list` and run `ziti agent cluster transfer-leadership <id>`.
     samples:
       match:
         - '{"error":"error transferring leadership: leadership transfer timeout","level":"error","msg":"failed to transfer leadership","time":"2026-11-22T19:33:06.328Z"}'
@@ -305,24 +315,20 @@ signatures:
         - '{"_context":"ch{ctrl.mesh}-\u003eu{classic}-\u003ei{6Obr}","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/transfer_leadership.go:59","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.(*transferLeadershipHandler).handleTransferLeadership","level":"info","msg":"received transfer leadership id: ctrl2","time":"2026-11-22T20:12:02.858Z"}'
 
   - id: raft-cant-bootstrap
-    title: Init refused because raft data exists
+    title: 'Cluster bootstrap failed: Raft state already exists'
     category: raft
     severity: error
     when:
       - {error: bootstrap only works on new clusters}
       - {msg: bootstrap only works on new clusters}
-    meaning: >-
-      Somebody wanted to found a new cluster on a node whose raft log is empty, but which still has the term of a cluster.
-      Nothing was changed. A node that has a log writes `raft already bootstrapped` instead.
+    meaning: The controller's Raft log is empty, but it has a term from an existing cluster. Nothing was changed.
     causes:
-      - >-
-        A leader that has this node in its member list has already contacted it, so it has that cluster's term: the node
-        should join, not found a cluster.
-      - "A part of an older data directory was left there, or `raft.db` was replaced."
+      - A leader already lists this controller as a member and has contacted it, so it should join instead.
+      - Part of an old data directory remains, or `raft.db` was replaced.
     remedy: >-
-      If the node should join, do not init it: look for it in `ziti agent cluster list` on a member. If its data is from
-      an older installation and you do not need it, give it fresh data; `zlog rules show recipe-fresh-data` tells the
-      steps.
+      If the controller should join a cluster, do not initialize it, and look for it in `ziti agent cluster list` on a
+      member. If it holds unneeded data from an old installation, reset its data directory: see `zlog rules show
+      recipe-fresh-data`.
     samples:
       match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing init.edge: (unable to bootstrap command dispatcher (failed to bootstrap cluster (bootstrap only works on new clusters)))","operation":"init.edge","time":"2026-11-22T19:33:06.328Z"}'
@@ -331,23 +337,23 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:685","func":"github.com/openziti/ziti/controller/raft.(*Controller).Bootstrap","level":"info","msg":"raft already bootstrapped","time":"2026-11-22T20:10:58.894Z"}'
 
   - id: raft-transport-decode-error
-    title: A raft connection broke in the middle of a message
+    title: Raft connection closed in the middle of a message
     category: raft
     severity: warning
     when:
       - {msg: failed to decode incoming command}
       - {msg: failed to flush response}
     normal: >-
-      The other side closed the connection or gave up waiting; raft opens a new one. It comes with restarts, elections
-      and short stalls and does not mean damaged data.
+      This is expected around restarts, elections and brief stalls, and does not indicate corruption. Raft reconnects
+      automatically.
     meaning: >-
-      A raft request could not be read completely, or the answer could not be sent any more. `unknown rpc type` means that
-      the rest of an abandoned message was read as a new one.
+      A request could not be fully read, or its response could not be sent. `unknown rpc type` means that the
+      remainder of an abandoned message was read as a new one.
     causes:
-      - "The peer stopped, was killed or changed its role: `peer disconnected` or an election in the same second."
-      - "One side froze: timeouts to the same peer just before."
-      - "It never ends, also without restarts: the two nodes run releases that do not understand each other."
-    remedy: 'Nothing around restarts and elections. If it never ends, compare the releases of the two nodes.'
+      - The peer stopped or changed roles, in which case `peer disconnected` or an election appears in the same second.
+      - One of the controllers stalled, in which case timeouts to the same peer appear just before.
+      - The controllers run incompatible versions, if the errors persist without restarts.
+    remedy: If the errors persist outside restarts and elections, compare the controllers' versions.
     samples:
       match:
         - '{"error":"unknown rpc type 160","file":"github.com/hashicorp/raft@v1.7.1/net_transport.go","func":"github.com/hashicorp/raft.(*NetworkTransport).handleConn","level":"error","msg":"failed to decode incoming command","time":"2026-11-22T19:40:06.766Z"}'
@@ -356,22 +362,19 @@ signatures:
         - '{"error":"invalid message type","file":"github.com/openziti/ziti/controller/raft/fsm.go:252","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":8,"level":"error","msg":"failed to create command","time":"2026-11-22T19:18:07.212Z"}'
 
   - id: raft-msgpack-decode
-    title: Raft answer came too late or not at all
+    title: Raft peer response timed out (msgpack decode error)
     category: raft
     severity: warning
     when:
       - {error: "msgpack decode error [pos "}
-    normal: >-
-      It looks like damaged data but is only a late answer: the peer did not answer in time, or its late answer was read
-      as the next one. Raft opens a new connection.
+    normal: Occasional errors are harmless and do not indicate corrupt data. Raft reconnects automatically.
     meaning: >-
-      Raft reports a read timeout on its connection as a decoding error. `timeout` means that the peer did not answer;
-      `invalid byte descriptor` means that an old, late answer came instead.
+      Raft reports read timeouts as decode errors. `timeout` means that the peer did not respond, and `invalid byte
+      descriptor` means that a late response to an earlier request arrived.
     causes:
-      - "The peer hangs or is overloaded: the same peer also misses heartbeats."
-      - "The peer was just restarted or disconnected: a few lines."
-    remedy: >-
-      Treat it as a peer that does not answer: look at that peer's CPU, disk and network.
+      - The peer is stalled or overloaded, in which case it also misses heartbeats.
+      - The peer just restarted or disconnected, if there are only a few messages.
+    remedy: Check the unresponsive peer's CPU, disk and network.
     samples:
       match:
         - '{"backoff time":10000000,"error":"msgpack decode error [pos 3680]: timeout","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).heartbeat","level":"error","msg":"failed to heartbeat to","peer":"tls:10.99.1.3:6262","time":"2026-11-22T19:36:35.716Z"}'
@@ -380,7 +383,7 @@ signatures:
         - '{"error":"unknown rpc type 160","file":"github.com/hashicorp/raft@v1.7.1/net_transport.go","func":"github.com/hashicorp/raft.(*NetworkTransport).handleConn","level":"error","msg":"failed to decode incoming command","time":"2026-11-22T19:40:06.766Z"}'
 
   - id: raft-pipelining
-    title: "The leader replicates to a member without trouble"
+    title: Raft replication to a follower is healthy
     category: raft
     severity: info
     when:
@@ -389,7 +392,7 @@ signatures:
     capture:
       peer: {shared: peer}
       address: {shared: address}
-    meaning: "The member accepted the leader's entries and now gets new ones as they come."
+    meaning: The follower accepted the leader's entries and now receives new ones continuously.
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).pipelineReplicate","level":"info","msg":"pipelining replication","peer":{"Suffrage":0,"ID":"ctrl2","Address":"tls:127.0.2.2:6262"},"time":"2026-11-22T19:32:20.139Z"}'

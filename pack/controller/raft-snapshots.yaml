@@ -2,19 +2,19 @@ version: 1
 
 signatures:
   - id: raft-installing-snapshot
-    title: Leader sends a snapshot to a follower
+    title: Raft leader is sending a snapshot to a follower
     category: raft
     severity: info
     when:
       - {msg: installing snapshot on}
       - {msg: {is: opening snapshot}}
     meaning: >-
-      The follower `peer` is so far behind that the leader sends the whole database. Raft up to 1.7.1 (OpenZiti v1.1)
-      does not print these two lines.
+      The follower in `peer` is too far behind to catch up from the log. Raft 1.7.1 and earlier (OpenZiti 1.1) do not
+      log this.
     causes:
-      - "The follower was away while many writes came in."
-      - "A new member joined a cluster that has shortened its log."
-      - "It returns every few seconds: the follower cannot load it; see `failed to install snapshot`."
+      - The follower was offline during many writes.
+      - A new member joined after the log was compacted.
+      - The follower cannot load the snapshot, if this repeats every few seconds with `failed to install snapshot`.
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.3/replication.go","func":"github.com/hashicorp/raft.(*Raft).sendLatestSnapshot","id":"2-286-1795376582331","level":"info","msg":"installing snapshot on","peer":"ctrl3","size":219207,"time":"2026-11-22T19:43:06.849Z"}'
@@ -23,7 +23,7 @@ signatures:
         - '{"file":"github.com/hashicorp/raft@v1.7.3/file_snapshot.go","func":"github.com/hashicorp/raft.(*FileSnapshotStore).Create","level":"info","msg":"creating new snapshot","path":"/var/lib/ziti/ctrl2/snapshots/2-219-1795378053975.tmp","time":"2026-11-22T20:07:33.975Z"}'
 
   - id: raft-install-snapshot-failed
-    title: Snapshot did not reach the follower
+    title: Raft leader failed to install a snapshot on a follower
     category: raft
     severity: error
     when:
@@ -32,17 +32,23 @@ signatures:
     capture:
       error: error
     meaning: >-
-      The leader could not send a snapshot to a follower; the follower stays behind until it works. The `error` can
-      mislead: EOF looks like a network failure, but it also comes when the follower ended itself after it got the
-      snapshot, or could not unpack it.
+      The follower stays behind until a transfer succeeds. An `EOF` error is not necessarily a network failure: the
+      follower may have exited after receiving the snapshot or failed to unpack it.
     causes:
-      - "connection refused: the follower is down."
-      - "EOF: the follower ended during the transfer; look for `restoring from snapshot` as the last line of its log, or for `failed to restore snapshot`."
-      - "no space left on device: the follower's disk is full; the error comes from the follower."
-      - "timeout: the snapshot is too big for the network, or the follower hangs."
+      - cause: The follower is down.
+        confirmed-by: [connection refused]
+        stage: connect
+      - cause: >-
+          The follower exited during the transfer, in which case its log ends with `restoring from snapshot` or shows
+          `failed to restore snapshot`.
+        if: {text: [EOF]}
+      - cause: The follower's disk is full.
+        if: {text: [no space left on device]}
+      - cause: The snapshot is too large for the network, or the follower has stalled.
+        confirmed-by: [timeout]
     remedy: >-
-      Read the follower's log of the same second. Free its disk, repair the network, or restart it. If it gets the same
-      snapshot again and again, give it fresh data; `zlog rules show recipe-rejoin-node` tells the steps.
+      Check the follower's log at the same timestamp, then free disk space, fix the network or restart it. If it keeps
+      receiving the same snapshot, reset and rejoin it: see `zlog rules show recipe-rejoin-node`.
     samples:
       match:
         - '{"error":"EOF","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).sendLatestSnapshot","id":"2-174-1795378243956","level":"error","msg":"failed to install snapshot","time":"2026-11-22T20:10:59.948Z"}'
@@ -52,17 +58,17 @@ signatures:
         - '{"error":"nothing new to snapshot","file":"github.com/hashicorp/raft@v1.7.1/snapshot.go","func":"github.com/hashicorp/raft.(*Raft).runSnapshots","level":"error","msg":"failed to take snapshot","time":"2026-11-22T20:11:36.113Z"}'
 
   - id: raft-snapshot-installed
-    title: Follower took a snapshot
+    title: Follower installed a Raft snapshot from the leader
     category: raft
     severity: info
     when:
       - {msg: Installed remote snapshot}
     meaning: >-
-      The follower has caught up with a snapshot from the leader. A controller that was already working ends its process
-      about five seconds later, with exit code 0, to start again with the new database.
+      The follower has caught up. A controller that was already running exits with status 0 about five seconds later,
+      to restart with the new database.
     causes:
-      - "The node was away for long, or joined after the log was shortened."
-    remedy: 'Make sure that a service manager restarts the controller also after exit code 0 (systemd: Restart=always).'
+      - The follower was offline for a long time or joined after the log was compacted.
+    remedy: Make sure that the controller restarts automatically after exit status 0 (`Restart=always` in systemd).
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).installSnapshot","level":"info","msg":"Installed remote snapshot","time":"2026-11-22T20:10:59.913Z"}'
@@ -70,17 +76,16 @@ signatures:
         - '{"bytes":114040,"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).installSnapshot","level":"info","msg":"copied to local snapshot","time":"2026-11-22T20:10:59.913Z"}'
 
   - id: raft-skipping-old-log
-    title: Entry was applied already
+    title: Raft skipped an entry that was already applied
     category: raft
     severity: warning
     when:
       - {msg: skipping application of old log}
-    normal: >-
-      Raft skips an entry that the node has applied already, so that nothing is applied twice.
-    meaning: Raft was asked to apply `index` although the node has already applied it.
+    normal: This is harmless and prevents an entry from being applied twice.
+    meaning: The controller had previously applied the entry at `index`.
     causes:
-      - "After a snapshot was restored."
-    remedy: 'Nothing.'
+      - A snapshot was just restored.
+    remedy: No action is needed.
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).processLogs","index":40,"level":"warning","msg":"skipping application of old log","time":"2026-11-22T20:10:59.913Z"}'
@@ -88,21 +93,23 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/raft/fsm.go:130","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":40,"level":"debug","msg":"skipping replay of command","time":"2026-11-22T20:10:59.913Z"}'
 
   - id: snapshot-restoring
-    title: Controller restores its database from a snapshot
+    title: Controller is restoring its database from a Raft snapshot
     category: raft
     severity: info
     when:
       - {msg: {is: restoring from snapshot}}
     meaning: >-
-      The controller replaces its database with a snapshot, from the leader or from its own disk at a start. A v1.1
-      controller that was already running prints only this and then ends with exit code 0, without another message.
+      The snapshot comes from the leader or, at startup, from local disk. A running 1.1 controller then exits with
+      status 0 without logging anything else.
     causes:
-      - "A snapshot came from the leader because the node was far behind."
-      - "The node found a snapshot on its disk at the start."
-      - "It comes at every start and the process ends each time: the restore does not finish; v1.1 is known for this."
+      - The controller was far behind, so the leader sent a snapshot.
+      - The controller found a local snapshot at startup.
+      - >-
+        The restore never completes, a known problem in 1.1, if the controller exits after this message at every
+        startup.
     remedy: >-
-      Make sure that a service manager restarts the controller also after exit code 0. If it happens again and again, give
-      it fresh data; `zlog rules show recipe-rejoin-node` tells the steps.
+      Make sure that the controller restarts automatically after exit status 0. If it keeps looping, reset its data
+      directory and rejoin it: see `zlog rules show recipe-rejoin-node`.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/fsm.go:202","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Restore","level":"info","msg":"restoring from snapshot","time":"2026-11-22T20:10:59.922Z"}'
@@ -111,17 +118,15 @@ signatures:
         - '{"currentIndex":40,"file":"github.com/openziti/ziti/controller/raft/fsm.go:328","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Restore","level":"info","msg":"snapshot index is \u003c= current index, no need to restore snapshot","newIndex":40,"time":"2026-11-22T20:10:59.922Z"}'
 
   - id: snapshot-not-newer
-    title: Snapshot is not newer than the database
+    title: 'Controller skipped a snapshot restore: database is current'
     category: raft
     severity: info
     versions: ">=1.2.0"
     when:
       - {msg: "current index, no need to restore snapshot"}
-    meaning: >-
-      The controller found a snapshot, but its database is already as new (`newIndex` and `currentIndex`), so it keeps the
-      database.
+    meaning: The database (`currentIndex`) is at least as recent as the snapshot (`newIndex`).
     causes:
-      - "An ordinary restart."
+      - The controller restarted normally.
     samples:
       match:
         - '{"currentIndex":40,"file":"github.com/openziti/ziti/controller/raft/fsm.go:328","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Restore","level":"info","msg":"snapshot index is \u003c= current index, no need to restore snapshot","newIndex":40,"time":"2026-11-22T20:10:59.922Z"}'
@@ -129,13 +134,13 @@ signatures:
         - '{"currentIndex":40,"file":"github.com/openziti/ziti/controller/raft/fsm.go:326","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Restore","level":"info","msg":"new index is greater than current index, restoring snapshot","newIndex":67,"time":"2026-11-22T20:10:59.922Z"}'
 
   - id: raft-snapshot-received
-    title: "A follower took over a snapshot from the leader"
+    title: Follower received a Raft snapshot from the leader
     category: raft
     severity: info
     when:
       - {"msg": {"is": "copied to local snapshot"}}
     effect: snapshot-received
-    meaning: "The follower was further behind than the leader's log reaches back, so the leader sent its whole state."
+    meaning: The follower needed entries that the leader had compacted, so the leader sent its full state.
     samples:
       match:
         - '{"bytes":114040,"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).installSnapshot","level":"info","msg":"copied to local snapshot","time":"2026-11-22T20:10:59.913Z"}'

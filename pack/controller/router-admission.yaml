@@ -3,7 +3,7 @@ version: 1
 signatures:
   - id: router-unknown-to-controller
     was: [router-not-found-bind, router-unknown]
-    title: The controller does not know this router
+    title: Controller rejected an unknown or unenrolled router
     category: circuits
     severity: error
     program: controller
@@ -27,51 +27,50 @@ signatures:
     harmless:
       - {lasts: 2m, same: [routerId]}
     meaning: >-
-      A router with an id that this controller does not have tries to connect. It is refused, and everything that is
-      hosted on it cannot be reached.
+      The router's ID is not in the controller's database. The router cannot connect, so the services it hosts are
+      unreachable.
     causes:
-      - cause: the router was deleted, its program still runs
-        check: only this one id is refused; ziti edge list edge-routers 'id="ROUTERID"' is empty
-      - cause: the controller runs on another database (restored, replaced, empty)
-        check: many ids are refused at once
-      - cause: the router's configuration leads to the wrong controller
-        check: '`ctrl:` in the router''s configuration'
+      - cause: The router was deleted but is still running.
+        check: only this ID is rejected, and `ziti edge list edge-routers 'id="ROUTERID"'` returns nothing.
+      - cause: The controller is using a restored, replaced or empty database.
+        check: many router IDs are rejected at the same time.
+      - cause: The router is configured for the wrong controller.
+        check: review `ctrl:` in the router's config file.
     steps:
       - do: >-
-          See how many routers are refused. If there are several, leave them as they are and look at the controller's
-          database: it is the wrong one or an old one.
+          Count the rejected routers. If there are several, leave them unchanged: the controller has a wrong or
+          outdated database.
         command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep 'unknown/unenrolled router'
-        machine: the controller's machine
-      - do: 'If it is only one, make sure that it is really missing: this list must be empty.'
+        machine: the controller's host
+      - do: If only one is rejected, confirm that the router no longer exists.
         command: ziti edge list edge-routers 'id="{routerId}"'
-      - do: If it was deleted on purpose, stop its program.
+      - do: If the deletion was intentional, stop the router.
         command: sudo systemctl disable --now ziti-router
-        machine: the router's machine
-        danger: All connections that still run over the router end.
-      - do: If it was deleted by mistake, create it again. Add -t if it was a tunneler, and -a for its attributes.
-        command: ziti edge create edge-router {.name|a name for the router} -o {.file|a name for the token file}.jwt
-        machine: where you are logged in
-        danger: >-
-          It gets a new id. Policies that named it with @, and terminators that were made by hand, have to be set up
-          again.
+        machine: the router's host
+        danger: this drops any connections still using the router.
       - do: >-
-          Stop the router, and copy the directory with its certificate files to another place. With the Linux packages the
-          directory is /var/lib/ziti-router.
-        command: sudo systemctl stop ziti-router && sudo cp -an {.dir|the directory}/. {.dir|the directory}.old
-        machine: the router's machine
-        danger: All connections that still run over the router end.
-      - do: Enrol the router with the new token.
-        command: sudo ziti router enroll {.config|its configuration file} --jwt {.file|the token file without .jwt}.jwt
-        machine: the router's machine, in the directory where the service runs
+          If the deletion was a mistake, recreate the router. Add `-t` if it was tunneler-enabled and `-a` for its
+          role attributes.
+        command: ziti edge create edge-router {.name|a name for the router} -o {.file|a name for the token file}.jwt
         danger: >-
-          This overwrites the certificate files. They must still belong to the service's user afterwards (ls -l),
-          otherwise the router cannot read them.
+          the router gets a new ID and loses access granted by policies that reference it with `@`. Update those
+          policies and recreate its manually created terminators.
+      - do: Stop the router and back up its certificate directory (/var/lib/ziti-router with the Linux packages).
+        command: sudo systemctl stop ziti-router && sudo cp -an {.dir|the directory}/. {.dir|the directory}.old
+        machine: the router's host
+        danger: this drops any connections still using the router.
+      - do: Enroll the router with the new JWT.
+        command: sudo ziti router enroll {.config|the configuration file} --jwt {.file|the token file without .jwt}.jwt
+        machine: the router's host, in the service's working directory
+        danger: >-
+          enrollment overwrites the certificate files. Keep them owned by the service user (`ls -l`), or the router
+          cannot read them.
       - do: Start the router.
         command: sudo systemctl start ziti-router
-        machine: the router's machine
+        machine: the router's host
     beside: >-
-      The router only sees that the connection is closed: `unable to connect controller` with `EOF`. The controller
-      repeats the reason in `connection handler error`.
+      The router logs only `unable to connect controller` with `EOF`. The controller also logs the reason in
+      `connection handler error`.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/handler_ctrl/connect.go:117","func":"github.com/openziti/ziti/controller/handler_ctrl.(*ConnectHandler).HandleConnection","level":"error","msg":"unknown/unenrolled router","routerId":"3waMmq7w7","time":"2026-11-22T19:48:57.923Z"}'
@@ -88,7 +87,7 @@ signatures:
 
   - id: router-refused-certificate-expired
     was: [dialer-cert-expired]
-    title: A router's certificate has expired
+    title: Router certificate has expired
     category: circuits
     severity: error
     program: controller
@@ -100,27 +99,28 @@ signatures:
     capture:
       address: [{field: msg, regex: 'error for \[([^\]]+)\]'}]
     meaning: >-
-      A router tries to connect with an expired certificate, and is refused. It cannot renew it by itself, since that
-      needs this connection: it has to be enrolled again.
+      The controller rejects the router's connection. Automatic renewal needs that connection, so the router must be
+      re-enrolled.
     causes:
-      - cause: the router was off or cut off during the last week of its certificate, in which it renews by itself
-        check: the last day in the text; the address in the square brackets says which machine it is
-      - cause: this controller's clock is ahead
-        check: '`current time` in the text; timedatectl'
+      - cause: The router was offline during the certificate's last week, when it would have renewed automatically.
+        check: >-
+          compare the outage with the expiry date in the error. The address in square brackets identifies the router's
+          host.
+      - cause: The controller's clock is ahead.
+        check: compare `current time` in the error with the actual time, and run `timedatectl`.
     steps:
-      - do: 'Find the router: it has the address in the square brackets, and is offline in this list.'
+      - do: Find the offline router whose address appears in square brackets in the error.
         command: ziti edge list edge-routers
-      - do: Get a new enrolment token for it. Its id and its policies stay.
+      - do: Create a new enrollment JWT. The router keeps its ID and policies.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
-        machine: where you are logged in
-        danger: Every certificate that this router has is no longer valid afterwards. Make sure that it is the right router.
-      - do: Enrol the router with the new token, then start it.
-        command: sudo ziti router enroll {.config|its configuration file} --jwt {.file|the token file without .jwt}.jwt
-        machine: the router's machine, in the directory where the service runs
+        danger: this invalidates all of the router's certificates, so confirm that you have the right router.
+      - do: Enroll the router with the new JWT, then start it.
+        command: sudo ziti router enroll {.config|the configuration file} --jwt {.file|the token file without .jwt}.jwt
+        machine: the router's host, in the service's working directory
         danger: >-
-          This overwrites the certificate files: copy them to another place first. They must still belong to the service's
-          user afterwards (ls -l), otherwise the router cannot read them.
-    beside: 'The router only sees that the connection is closed: `unable to connect controller` with `EOF`.'
+          enrollment overwrites the certificate files, so back them up first. Keep them owned by the service user (`ls
+          -l`), or the router cannot read them.
+    beside: The router logs only `unable to connect controller` with `EOF`.
     samples:
       match:
         - '{"file":"github.com/openziti/channel/v4@v4.2.28/multi_listener.go:1","level":"error","msg":"connection handler error for [tls:127.0.0.1:36244] (x509: certificate has expired or is not yet valid: current time 2026-11-22T20:03:01Z is after 2026-11-20T20:02:59Z)","time":"2026-11-22T20:03:01.000Z"}'
@@ -130,7 +130,7 @@ signatures:
         - '{"file":"github.com/openziti/channel/v4@v4.2.28/multi_listener.go:1","level":"error","msg":"connection handler error for [tls:127.0.0.1:36244] (unknown/unenrolled router, routerId: abc)","time":"2026-11-22T20:03:01.000Z"}'
 
   - id: dial-router-disabled
-    title: The router is disabled in the controller
+    title: Controller rejected a disabled router
     category: circuits
     severity: warning
     program: controller
@@ -138,24 +138,23 @@ signatures:
     texts:
       - router disabled # controller/handler_ctrl/connect.go
     capture: [routerId]
-    normal: If it should be off.
-    meaning: Somebody disabled this router in the controller.
+    normal: This is expected if the router is meant to be out of service.
+    meaning: An administrator disabled the router, so it cannot connect.
     causes:
-      - cause: '`disabled` is set'
-        check: ziti fabric list routers (column Disabled)
+      - cause: The router's `disabled` flag is set.
+        check: see the Disabled column of `ziti fabric list routers`.
     steps:
-      - do: Find out who disabled it, and why.
-      - do: If it may come back, enable it.
+      - do: Find out who disabled the router and why.
+      - do: If the router should be in service, enable it.
         command: ziti edge update edge-router {routerId} --disabled=false
-        machine: where you are logged in
-        danger: If the machine was lost or stolen, this lets it back into the network.
+        danger: do not enable a router whose host was lost or stolen; it would regain access to the network.
     beside: >-
-      The router only sees that the connection is closed: `unable to connect controller` with `EOF`. The controller
-      repeats the reason in `connection handler error`.
+      The router logs only `unable to connect controller` with `EOF`. The controller also logs the reason in
+      `connection handler error`.
 
   - id: router-connects-a-second-time
     was: [router-already-connected]
-    title: The router connects while it still counts as connected
+    title: Controller rejected a router that is already connected
     category: circuits
     severity: warning
     program: controller
@@ -169,34 +168,30 @@ signatures:
       routerId: routerId
       routerName: routerName
       router: [routerId, {field: msg, regex: 'already connected id: ([^,)\s]+)'}, {field: error, regex: 'already connected id: ([^,)\s]+)'}]
-    normal: For a minute after a broken connection or a quick restart of the router.
+    normal: This is expected for a minute after a dropped connection or a quick router restart.
     harmless:
       - {works: 2m, lasts: 2m, same: [routerId]}
     meaning: >-
-      A router connects while the controller thinks that it is already connected. Within a minute of the last connect
-      (network.routerConnectChurnLimit) it is refused; later the controller drops the old connection and accepts the new
-      one.
+      The controller still holds a control channel for this router ID. It rejects new connections for one minute after
+      the last one (`network.routerConnectChurnLimit`), then lets them replace the old channel.
     causes:
-      - cause: the network between them broke; the router noticed first
-        check: once or twice, then `accepted new router connection`
-      - cause: two router processes with the same identity push each other out
-        check: goes on forever, every minute; compare addresses in `connection handler error`
+      - cause: The network connection dropped and the router noticed before the controller.
+        check: the message appears once or twice, followed by `accepted new router connection`.
+      - cause: Two router processes share one identity and keep displacing each other.
+        check: the message recurs every minute, with different addresses in `connection handler error`.
     steps:
-      - do: 'Wait two minutes: after a broken connection or a quick restart it ends by itself.'
-      - do: >-
-          If it goes on, two machines run under one id. Find the second one: compare the addresses in `connection handler
-          error`.
+      - do: Wait two minutes for the router to reconnect.
+      - do: If the rejections continue, compare the source addresses to find a second host using the same router ID.
         command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep 'connection handler error'
-        machine: the controller's machine
-      - do: Stop the copy.
+        machine: the controller's host
+      - do: Stop the duplicate router.
         command: sudo systemctl disable --now ziti-router
-        machine: the second machine
-        danger: All connections over the copy end. Make sure that it is not the original.
-      - do: If you need both, create a router of its own for the copy, and enrol it.
+        machine: the second host
+        danger: this drops all connections through that router. Confirm that it is the duplicate and not the original.
+      - do: If you need both routers, create and enroll a separate router for the second host.
         command: ziti edge create edge-router {.name|a name for the router} -o {.file|a name for the token file}.jwt
-        machine: where you are logged in
-        danger: 'Do not use `re-enroll` on the existing router for it: that would lock the original out.'
-    beside: Each replacement cuts the router's links and moves its connections.
+        danger: do not `re-enroll` the existing router for this; that would lock out the original.
+    beside: Each replacement drops the router's links and reroutes its circuits.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/handler_ctrl/connect.go:96","func":"github.com/openziti/ziti/controller/handler_ctrl.(*ConnectHandler).HandleConnection","level":"error","msg":"router already connected and churn threshold not met","routerId":"SNF8BGSQV","routerName":"router1","time":"2026-11-22T20:02:53.476Z"}'
@@ -206,41 +201,40 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/handler_ctrl/connect.go:99","func":"github.com/openziti/ziti/controller/handler_ctrl.(*ConnectHandler).HandleConnection","level":"warning","msg":"router already connected, but churn threshold met. replacing connection","routerId":"SNF8BGSQV","routerName":"router1","time":"2026-11-22T20:02:53.476Z"}'
 
   - id: connection-not-queued
-    title: A connection came and was not taken
+    title: Listener could not queue an incoming connection
     category: circuits
     severity: warning
     program: common
     attempt: open a port
     texts:
       - failed to queue connection accept # channel classic_listener.go, from 5.0
-    normal: While the program ends.
+    normal: This is expected during shutdown.
     harmless:
       - {lasts: 2m}
     meaning: >-
-      Somebody connected, and the program had no room to greet them: too many connections came at once, or it is about to
-      end. Who was refused tries again.
+      Too many connections arrived at the same time, or the process is shutting down. The rejected peer will retry.
     causes:
-      - cause: very many routers or clients connect at once, as after an outage of the network
-        check: many `accepted` lines at that time
-      - cause: somebody scans or floods the port
-        check: many `error receiving hello` lines with foreign addresses
+      - cause: Many routers or clients are connecting at once, for example after a network outage.
+        check: look for many `accepted` messages at the same time.
+      - cause: The port is being scanned or flooded.
+        check: look for many `error receiving hello` messages from unfamiliar addresses.
     steps:
-      - do: Wait some minutes. If it goes on, see who connects.
+      - do: If the message persists for more than a few minutes, list the connected peers.
         command: sudo ss -tn state established '( sport = :6262 )'
 
   - id: connection-of-another-joins
-    title: A connection joins a channel that another program began
+    title: New underlay has a different ID from the channel owner
     category: circuits
     severity: info
     program: common
     attempt: open a port
     texts:
       - new underlay has different id than channel owner # channel impl.go, from 5.0
-    meaning: The two ends call themselves by different names. It works all the same.
+    meaning: The IDs do not match, but the channel still works.
 
   - id: router-silent
     was: [router-heartbeat-timeout]
-    title: A router has not answered for 30 seconds
+    title: Router heartbeat timed out
     category: circuits
     severity: warning
     program: controller
@@ -249,35 +243,35 @@ signatures:
       - heartbeat not received in time, closing control channel connection # controller/handler_ctrl/bind.go
       - error while closing control channel connection # controller/handler_ctrl/bind.go
     capture: [channelId, channelType]
-    normal: Once, when a router's machine is switched off.
+    normal: One occurrence is expected when a router's host is powered off.
     harmless:
       - {lasts: 2m}
     meaning: >-
-      A router has not answered for 30 seconds, and the controller drops the connection. Services hosted on it cannot be
-      dialled until it is back.
+      The controller closed the control channel after 30 seconds without a response. Services hosted on the router
+      cannot be dialed until it reconnects.
     causes:
-      - cause: its machine or the network between is down, or it sleeps
-        check: 'the router''s log: a gap or reconnects'
-      - cause: the router is overloaded
-        check: ziti fabric inspect metrics (ctrl.latency:ROUTERID)
-      - cause: 'the controller itself froze: then many routers are silent in the same second'
-        check: channelId of the lines
+      - cause: The router's host is down or suspended, or the network path failed.
+        check: look for a gap or reconnects in the router's log.
+      - cause: The router is overloaded.
+        check: see `ctrl.latency:ROUTERID` in `ziti fabric inspect metrics`.
+      - cause: The controller stalled.
+        check: many different `channelId` values time out in the same second.
     steps:
-      - do: See whether the router runs, and whether its machine is online.
+      - do: Check that the host is online and the router is running.
         command: systemctl status ziti-router
-        machine: the router's machine
-      - do: See whether it can reach the controller. The address is under `ctrl:` in its configuration.
-        command: nc -vz {.controller|the host of the controller} {.port}
-        machine: the router's machine
-      - do: >-
-          If many routers stopped answering in the same second, look at the machine of the controller instead: load, disk,
-          sleep.
+        machine: the router's host
+      - do: Test connectivity to the controller address under `ctrl:` in the router's config file.
+        command: nc -vz {.controller|the controller's hostname} {.port}
+        machine: the router's host
+      - do: If many routers timed out in the same second, check for high load, a full disk or a suspend.
         command: uptime; df -h
-        machine: the controller's machine
-    beside: Then `disconnected` with the routerId (channelId here), and `service … has no online terminators` for its services.
+        machine: the controller's host
+    beside: >-
+      The controller then logs `disconnected` with this `channelId` as `routerId`, and `service … has no online
+      terminators` for the router's services.
 
   - id: dial-router-disconnected
-    title: A router lost its connection to the controller
+    title: Router disconnected from the controller
     category: circuits
     severity: warning
     program: controller
@@ -286,35 +280,35 @@ signatures:
       - {text: disconnected, file: controller/handler_ctrl/close.go}
     capture: [routerId]
     normal: >-
-      With a restart of the router or of the controller, and when the old connection of a router closes that has already
-      connected again.
+      This is expected when the router or controller restarts, or when an old connection closes after the router has
+      reconnected.
     harmless:
       - {works: 10m, lasts: 10m, same: [routerId]}
       - {after: [router-connects-a-second-time, router-accepted], within: 1m, same: [routerId]}
       - {stop: 30s}
     meaning: >-
-      The control connection of a router has ended. The controller moves connections off its links; those that begin or
-      end at that router may be cut. Its terminators stay but count as offline.
+      The router's control channel closed. The controller reroutes circuits around it and treats its terminators as
+      offline. Circuits that start or end at the router may drop.
     causes:
-      - cause: the router was stopped or restarted
-        check: the router's log
-      - cause: the controller closed the connection
-        check: '`heartbeat not received in time` or `router already connected` just before'
+      - cause: The router was stopped or restarted.
+        check: read the router's log for the same time.
+      - cause: The controller closed the control channel.
+        check: '`heartbeat not received in time` or `router already connected` comes just before.'
     steps:
-      - do: >-
-          See whether it is back: then `accepted new router connection` with the same routerId follows, and you need to do
-          nothing.
+      - do: Check whether the same `routerId` has reconnected. If so, no action is needed.
         command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep 'accepted new router connection'
-        machine: the controller's machine
-      - do: If it is not, start the router, or repair its connection to the controller.
+        machine: the controller's host
+      - do: >-
+          If the router is still offline, check its status, then start it or restore its connectivity to the
+          controller.
         command: systemctl status ziti-router
-        machine: the router's machine
+        machine: the router's host
     beside: >-
-      Connections that only pass through the router move to another path, if there is one: `rerouting circuit`, `rerouted
-      circuit`.
+      Circuits that only transit the router move to an alternate path if one exists, logging `rerouting circuit` and
+      `rerouted circuit`.
 
   - id: router-newer-than-controller
-    title: The router is 2.x, but its controller is still 1.x
+    title: Version mismatch between a 2.x router and a 1.x controller
     category: circuits
     severity: critical
     program: router
@@ -322,39 +316,38 @@ signatures:
     texts:
       - controller does not support JWT format legacy sessions, use with controller versions 2.0+ # router/handler_ctrl/bind.go, from 2.0.0-pre1
     capture: [ctrlId]
-    normal: >-
-      While the controllers of a cluster are being upgraded one after the other, as long as the router has a 2.x controller.
+    normal: This is expected during a rolling cluster upgrade, provided the router has a 2.x controller.
     harmless:
       - {lasts: 1h}
     meaning: >-
-      This router is 2.x and the controller in ctrlId is 1.x; the router will not work with it. If it has no 2.x controller,
-      it serves nobody.
+      The router was upgraded ahead of the controller in `ctrlId` and cannot work with it. Without at least one 2.x
+      controller, the router serves no clients.
     causes:
-      - cause: the router was upgraded before the controllers
-        check: ziti version on the router's machine; ziti edge version for the controller
+      - cause: The router was upgraded before the controllers.
+        check: compare `ziti version` on the router's host with `ziti edge version` for the controller.
     steps:
       - do: >-
-          Install the 1.x release that the router had before, and start it with the configuration file of that time. Its
-          certificate files and its enrolment stay valid; nothing is lost.
-        machine: the router's machine
+          Roll the router back to its previous 1.x version and config file. Its certificates and enrollment remain
+          valid.
+        machine: the router's host
         danger: >-
-          If the router also has a 2.x controller, it still works: leave it as it is, otherwise the connections over it
-          are cut.
-      - do: As the lasting solution, first upgrade all controllers to 2.x, from the newest 1.6 on.
-        machine: the controllers' machines
+          do not roll back a router that also has a 2.x controller. It still works, and a restart would drop its
+          connections.
+      - do: Upgrade all controllers to the latest 1.6, then to 2.x.
+        machine: the controllers' hosts
         danger: >-
-          While it restarts, nobody can log in or open a connection. Open connections go on. Save the data first: ziti
-          agent controller snapshot-db FILE
-      - do: Then upgrade the routers, one by one.
-        machine: the routers' machines
-        danger: Each upgrade cuts the connections that run over that router.
+          authentication and new connections fail while the controller restarts; established connections stay up. Back
+          up first with `ziti agent controller snapshot-db FILE`.
+      - do: Upgrade the routers afterward, one at a time.
+        machine: the routers' hosts
+        danger: each upgrade drops the connections through that router.
     beside: >-
-      The router tries again by itself, after seconds or minutes: once the controller is 2.x it connects without a
-      restart. The controller may log each try as a connection that breaks.
+      The router keeps retrying and connects without a restart once the controller runs 2.x. The controller may log
+      each attempt as a dropped connection.
 
   - id: controller-cannot-dial-router
     was: [dial-pool-full]
-    title: The controller cannot reach a router
+    title: Controller cannot dial a router
     category: circuits
     severity: warning
     program: controller
@@ -368,35 +361,39 @@ signatures:
       - failed to create dial pool # controller/handler_ctrl/dialer.go, from 2.0.0-pre4
       - error closing underlay after multi channel creation failure # controller/handler_ctrl/dialer.go, from 2.0.0-pre4
     capture: [routerId, address, retryDelay, nextDial, component, error]
-    normal: While the router restarts.
+    normal: This is expected while the router restarts.
     harmless:
       - {works: 10m, lasts: 10m, same: [routerId]}
       - {lasts: 10m, same: [routerId]}
     meaning: >-
-      From 2.0 a controller can itself open the connection to routers that ask for it, and could not. It tries again with
-      growing pauses.
+      In 2.0 and later, the controller dials routers that have a control channel listener. This dial failed and will
+      be retried with backoff.
     causes:
-      - cause: the router is down, or its control listener is not reachable from the controller
-        check: address; try it from the controller's machine
-      - cause: the address that was set for the router is wrong
-        check: ziti edge list edge-routers 'id="ROUTERID"' -j (ctrlChanListeners)
-      - cause: the router is already connected to this controller, in the other direction
-        check: '`error` has `already current`; nothing to do'
+      - cause: The router is down, or its control channel listener is unreachable from the controller.
+        check: connect to the logged `address` from the controller's host.
+      - cause: The router's registered listener address is wrong.
+        check: see `ctrlChanListeners` in `ziti edge list edge-routers 'id="ROUTERID"' -j`.
+      - cause: The router has already dialed this controller, so the failure is harmless.
+        if: {text: [already current]}
     steps:
-      - do: 'If `error` has `already current`, do nothing: the two are connected in the other direction.'
-      - do: Try the address in the record from the controller's machine.
+      - do: 'Ignore this message: the router already has a control channel to this controller.'
+        if: {text: [already current]}
+      - do: Test connectivity to the logged address.
         command: nc -vz {.host} {.port}
-        machine: the controller's machine
-      - do: If it is the right address, start the router, or open that port for the controller.
-        machine: the router's machine
-      - do: If it is wrong, set the right one.
+        machine: the controller's host
+        stage: connect
+      - do: If the address is correct, start the router or open that port to the controller.
+        machine: the router's host
+        stage: connect
+      - do: If the address is wrong, update it.
         command: ziti edge update edge-router {routerId} --bootstrap-ctrl-chan-listener tls:{.host}:{.port}
-        machine: where you are logged in
-        danger: This replaces all such addresses of the router. Give the option once for each address.
+        danger: >-
+          this replaces all of the router's control channel listener addresses. Repeat the option for each one you
+          need, or it becomes unreachable there.
         versions: '>=2.0'
 
   - id: router-connection-refused-by-controller
-    title: A router's connection could not be set up
+    title: Controller failed to accept a router's control channel
     category: circuits
     severity: warning
     program: controller
@@ -407,19 +404,17 @@ signatures:
       - unable to unmarshal ctrl chan listeners value # controller/handler_ctrl/accept.go, from 2.0.0-pre4
       - unable to unmarshall router metadata value # controller/handler_ctrl/accept.go, until 1.8.0-pre5
     capture: [routerId, version, error]
-    normal: Once, after a broken connection.
+    normal: One occurrence is expected after a dropped connection.
     harmless:
       - {works: 2m, lasts: 2m}
       - {lasts: 2m}
-    meaning: >-
-      A router had passed the first checks, but its connection could not be set up, or it described its listeners in a way
-      that the controller cannot read.
+    meaning: The router passed the initial checks, but channel setup failed or its listener details could not be parsed.
     causes:
-      - cause: another connection of the same router is in use; the router dials again
-        check: '`error` has `another connection is already current`'
-      - cause: the controller cannot read what the router says about its release or its listeners
-        check: '`error`; compare ziti version on both machines'
+      - cause: The router already has an active connection and will redial.
+        if: {text: [another connection is already current]}
+      - cause: The controller cannot parse the router's version or listener details.
+        check: compare `ziti version` on both hosts.
     steps:
-      - do: 'Wait a minute: the router tries again by itself.'
-      - do: If it does not come online, act on `error`, and compare the releases of both sides.
+      - do: Wait a minute for the router to retry.
+      - do: If the router stays offline, address the logged `error` and compare the router and controller versions.
         command: ziti fabric list routers

@@ -2,15 +2,15 @@ version: 1
 
 signatures:
   - id: router-side-underlay-late
-    title: A second connection of a link came when the link was closed
+    title: Router could not add an underlay to a closing link
     category: routers
     severity: info
     when:
       - {msg: dial of new underlay failed}
     normal: >-
-      From 1.7 on a link between routers has several connections. One that is made while the link is being closed, or replaced
-      after a restart of either router, is refused.
-    meaning: A further connection of a link was not accepted. The link itself is dialled again if it is wanted.
+      In 1.7 and later, links use several underlays. A rejection is expected while a link is closing or being replaced
+      after a router restart.
+    meaning: The peer rejected an additional connection for the link. The router redials the link if it is still needed.
     samples:
       match:
         - 'time="2026-11-22T19:49:18Z" level=error msg="dial of new underlay failed" func="github.com/openziti/channel/v4.(*multiChannelImpl).DialUnderlay" file="github.com/openziti/channel/v4@v4.3.11/multi.go:540" _context="ch{l/6r5}->u{classic}->i{hlHa/f1c4}" error="new underlay for ''f1c4'' not accepted: multi-channel is closed" underlayType=link.default'
@@ -18,7 +18,7 @@ signatures:
         - 'time="2026-11-22T19:49:18Z" level=error msg="dial failed" func="github.com/openziti/channel/v4.(*multiChannelImpl).DialUnderlay" error="EOF"'
 
   - id: router-disconnected
-    title: A router's control connection closed
+    title: Router control channel closed
     category: routers
     severity: warning
     when:
@@ -26,19 +26,19 @@ signatures:
     capture:
       router: routerId
     normal: >-
-      When the router or this controller restarts, a control connection closes once and comes back. Only many routers at
-      once, or one router again and again, mean a problem.
+      One disconnect is expected when the router or controller restarts. Investigate only if many routers disconnect
+      together or one does so repeatedly.
     meaning: >-
-      The control connection between this controller and the router in `routerId` has ended. The line does not say which
-      side closed it. Traffic on existing circuits goes on over the links.
+      The controller lost its connection to the router in `routerId`; the message does not show which end closed it.
+      Existing circuits keep carrying traffic over the links.
     causes:
-      - "the router restarted or was deleted: one routerId, and it comes back or is deleted in the same second"
-      - "the controller closed it: 'heartbeat not received in time' or 'router deleted' directly before"
-      - "network between them: one routerId on this controller only, while other controllers keep it"
-      - "this controller or its network: many routerIds in one second"
+      - The router restarted or was deleted, in which case only one `routerId` is affected.
+      - The controller closed the channel, just after logging `heartbeat not received in time` or `router deleted`.
+      - The network path failed, if other controllers stayed connected to the router.
+      - This controller or its network failed, if many routers disconnected in the same second.
     remedy: >-
-      Check with `ziti fabric list routers` whether the router is back. If not, read the router's own log for the same
-      second.
+      Run `ziti fabric list routers` to check whether the router has reconnected. If it has not, read its log for the
+      same time.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/handler_ctrl/close.go:36","func":"github.com/openziti/ziti/controller/handler_ctrl.(*closeHandler).HandleClose","level":"warning","msg":"disconnected","routerId":"3waMmq7w7","time":"2026-11-22T19:48:57.911Z"}'
@@ -48,21 +48,17 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/model/router_manager.go:312","func":"github.com/openziti/ziti/controller/model.(*RouterManager).HandleRouterDelete","level":"warning","msg":"connected router deleted, disconnecting router","routerId":"3waMmq7w7","time":"2026-11-22T19:48:57.912Z"}'
 
   - id: router-replaced
-    title: A router's connection was replaced by a new one
+    title: New router connection replaced an existing control channel
     category: routers
     severity: warning
     when:
       - {msg: 'router already connected, but churn threshold met. replacing connection'}
-    normal: >-
-      The router came back before this controller noticed that the old connection was dead, and the new one replaced it.
-      That is right.
-    meaning: >-
-      A router connected while the controller still had an older connection of the same id. The new connection replaces
-      it.
+    normal: This is expected when a router reconnects before the controller detects that the old connection is dead.
+    meaning: The controller still had a connection for the same router ID and dropped it in favor of the new one.
     causes:
-      - "a reconnect after the network was interrupted: once"
-      - "two routers with the same identity: the line comes back every minute or so, from two source addresses"
-    remedy: 'Nothing once. If it repeats for one router, look for a second process with its identity.'
+      - The router reconnected after a network interruption, if the message appears once.
+      - Two routers share one identity, if the message recurs about every minute from two source addresses.
+    remedy: If this repeats for one router, look for a second process using its identity.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/handler_ctrl/connect.go:99","func":"github.com/openziti/ziti/controller/handler_ctrl.(*ConnectHandler).HandleConnection","level":"warning","msg":"router already connected, but churn threshold met. replacing connection","routerId":"SNF8BGSQV","routerName":"router1","time":"2026-11-22T20:02:53.476Z"}'
@@ -70,7 +66,7 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/handler_ctrl/connect.go:96","func":"github.com/openziti/ziti/controller/handler_ctrl.(*ConnectHandler).HandleConnection","level":"error","msg":"router already connected and churn threshold not met","routerId":"SNF8BGSQV","routerName":"router1","time":"2026-11-22T20:02:53.476Z"}'
 
   - id: router-fp-mismatch
-    title: The router shows another certificate than expected
+    title: Router certificate fingerprint mismatch
     category: routers
     severity: error
     program: controller
@@ -81,51 +77,48 @@ signatures:
       - {error: incorrect fingerprint/unenrolled router}
     capture: [routerId, fp, givenFp, givenFps]
     meaning: >-
-      The router shows another certificate than the one the controller has on record. fp is the expected fingerprint, givenFp
-      (givenFps up to 1.6) the shown one.
+      The router presented a certificate that the controller does not have on record, and was rejected. `fp` is the
+      expected fingerprint and `givenFp` (`givenFps` in 1.6 and earlier) is the presented one.
     causes:
-      - cause: the router had renewed its certificate, and older files came back (container without a lasting volume, backup)
-        check: openssl x509 -noout -fingerprint -sha1 -dates -in the router's certificate file
-      - cause: two machines run under the same router id, and one has renewed
-        check: 'givenFp differs from line to line, or the router is online anyway: ziti edge list edge-routers'
-      - cause: the controller's database was restored to a state before the renewal
-        check: several routers at once, since the restore
+      - cause: >-
+          The router reverted to a certificate from before its last renewal, through a restored backup or a container
+          without a persistent volume.
+        check: run `openssl x509 -noout -fingerprint -sha1 -dates -in FILE` on the router's certificate.
+      - cause: Two hosts share the router ID, and only one has the renewed certificate.
+        check: '`givenFp` varies between messages, or `ziti edge list edge-routers` shows the router online.'
+      - cause: The controller's database was restored from a backup that predates the renewal.
+        check: several routers have been rejected since the restore.
     steps:
-      - do: Stop any second machine that runs under this id. If the right one then connects, nothing else is needed.
+      - do: Stop any duplicate that uses this router ID. If the original then connects, you are done.
         command: sudo systemctl stop ziti-router
-        machine: the second machine
-        danger: 'Make sure which one is the copy: the certificate of the right one has the fingerprint in `fp`.'
-      - do: >-
-          Look for the right certificate in backups and old volumes. Its fingerprint, without colons and in lower case,
-          must be the one in `fp`.
+        machine: the second host
+        danger: stopping the original causes an outage. The original's certificate has the fingerprint in `fp`.
+      - do: Search backups and old volumes for the certificate whose fingerprint matches `fp`, ignoring case and colons.
         command: openssl x509 -noout -fingerprint -sha1 -in {.file|the certificate file}
-        machine: the router's machine
-      - do: If you find it, replace the present one with it, and restart the router.
+        machine: the router's host
+      - do: If you find that certificate, install it and restart the router.
         command: sudo systemctl restart ziti-router
-        machine: the router's machine
-        danger: First copy the present file to another place. This cuts the connections that run over the router.
-      - do: Only if there is none, get a token to enrol the router again. Its id, its policies and its terminators stay.
+        machine: the router's host
+        danger: back up the current certificate before overwriting it. The restart drops connections through the router.
+      - do: If the certificate is lost, create a re-enrollment JWT. The router keeps its ID, policies and terminators.
         command: ziti edge re-enroll edge-router {routerId} -o {.file|a name for the token file}.jwt
-        machine: where you are logged in
-        danger: From then on every older certificate of this router is no longer valid.
-      - do: >-
-          Stop the router, and copy the directory with its certificate files to another place. With the Linux packages the
-          directory is /var/lib/ziti-router.
+        danger: this invalidates all of the router's earlier certificates.
+      - do: Stop the router and back up its certificate directory (/var/lib/ziti-router with the Linux packages).
         command: sudo systemctl stop ziti-router && sudo cp -an {.dir|the directory}/. {.dir|the directory}.old
-        machine: the router's machine
-        danger: All connections that still run over the router end.
-      - do: Enrol the router with the new token.
-        command: sudo ziti router enroll {.config|its configuration file} --jwt {.file|the token file without .jwt}.jwt
-        machine: the router's machine, in the directory where the service runs
+        machine: the router's host
+        danger: this drops any connections still using the router.
+      - do: Enroll the router with the new JWT.
+        command: sudo ziti router enroll {.config|the configuration file} --jwt {.file|the token file without .jwt}.jwt
+        machine: the router's host, in the service's working directory
         danger: >-
-          This overwrites the certificate files. They must still belong to the service's user afterwards (ls -l),
-          otherwise the router cannot read them.
+          enrollment overwrites the certificate files. Keep them owned by the service user (`ls -l`), or the router
+          cannot read them.
       - do: Start the router.
         command: sudo systemctl start ziti-router
-        machine: the router's machine
+        machine: the router's host
     beside: >-
-      The router only sees that the connection is closed: `unable to connect controller` with `EOF`. The controller
-      repeats the reason in `connection handler error`.
+      The router logs only `unable to connect controller` with `EOF`. The controller also logs the reason in
+      `connection handler error`.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/handler_ctrl/connect.go:108","fp":"66d0d8f3","func":"github.com/openziti/ziti/controller/handler_ctrl.(*ConnectHandler).HandleConnection","givenFps":["4fe1e720"],"level":"error","msg":"router fingerprint mismatch","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:53.476Z"}'
@@ -135,7 +128,7 @@ signatures:
         - '{"_context":"tls:127.0.3.1:6262","file":"github.com/openziti/channel/v3@v3.0.5/classic_listener.go:216","func":"github.com/openziti/channel/v3.(*classicListener).acceptConnection.func1","level":"error","msg":"connection handler error for [tls:127.0.0.1:53152] (unknown/unenrolled router, routerId: 3waMmq7w7)","time":"2026-11-22T19:48:57.923Z"}'
 
   - id: router-enroll-incomplete
-    title: The router's new enrolment was not finished
+    title: Router enrollment is incomplete
     category: routers
     severity: error
     program: controller
@@ -146,38 +139,35 @@ signatures:
     capture:
       router: [routerId, {field: msg, regex: 'routerId: ([^):\s]+)'}, {field: error, regex: 'routerId: ([^):\s]+)'}]
     meaning: >-
-      The controller knows the router but has no certificate for it: a new enrolment was begun and not finished. The old
-      certificate is no longer valid.
+      A re-enrollment was started but never completed. The old certificate is invalid and the controller has no new
+      one on record, so the router cannot connect.
     causes:
-      - cause: '`ziti edge re-enroll edge-router` was called and its token not used yet'
-        check: ziti edge list edge-routers 'id="ROUTERID"' -j (isVerified is false, enrollmentExpiresAt)
+      - cause: The JWT from `ziti edge re-enroll edge-router` has not been used.
+        check: >-
+          `ziti edge list edge-routers 'id="ROUTERID"' -j` shows `isVerified` as false and an `enrollmentExpiresAt`
+          time.
     steps:
-      - do: >-
-          Find out whether somebody is enrolling it at the moment, and whether the token is still valid
-          (enrollmentExpiresAt).
+      - do: Check whether an enrollment is in progress and its JWT is still valid (`enrollmentExpiresAt`).
         command: ziti edge list edge-routers 'id="{routerId}"' -j
-      - do: If the token is lost or has expired, get another one. The router's id and its policies stay.
+      - do: If the JWT is lost or expired, create a new one. The router keeps its ID and policies.
         command: ziti edge re-enroll edge-router {routerId} -o {.file|a name for the token file}.jwt
-        machine: where you are logged in
-        danger: The earlier token is no longer valid from then on.
-      - do: >-
-          Stop the router, and copy the directory with its certificate files to another place. With the Linux packages the
-          directory is /var/lib/ziti-router.
+        danger: this invalidates the previous JWT, so any enrollment using it will fail.
+      - do: Stop the router and back up its certificate directory (/var/lib/ziti-router with the Linux packages).
         command: sudo systemctl stop ziti-router && sudo cp -an {.dir|the directory}/. {.dir|the directory}.old
-        machine: the router's machine
-        danger: All connections that still run over the router end.
-      - do: Enrol the router with the new token.
-        command: sudo ziti router enroll {.config|its configuration file} --jwt {.file|the token file without .jwt}.jwt
-        machine: the router's machine, in the directory where the service runs
+        machine: the router's host
+        danger: this drops any connections still using the router.
+      - do: Enroll the router with the new JWT.
+        command: sudo ziti router enroll {.config|the configuration file} --jwt {.file|the token file without .jwt}.jwt
+        machine: the router's host, in the service's working directory
         danger: >-
-          This overwrites the certificate files. They must still belong to the service's user afterwards (ls -l),
-          otherwise the router cannot read them.
+          enrollment overwrites the certificate files. Keep them owned by the service user (`ls -l`), or the router
+          cannot read them.
       - do: Start the router.
         command: sudo systemctl start ziti-router
-        machine: the router's machine
+        machine: the router's host
     beside: >-
-      The router only sees that the connection is closed: `unable to connect controller` with `EOF`. The controller
-      repeats the reason in `connection handler error`.
+      The router logs only `unable to connect controller` with `EOF`. The controller also logs the reason in
+      `connection handler error`.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/handler_ctrl/connect.go:104","func":"github.com/openziti/ziti/controller/handler_ctrl.(*ConnectHandler).HandleConnection","level":"error","msg":"router enrollment incomplete","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:53.476Z"}'
@@ -186,21 +176,19 @@ signatures:
         - '{"file":"github.com/openziti/ziti/ziti/enroll/enroll_edge_router.go:64","func":"github.com/openziti/ziti/ziti/enroll.(*enrollEdgeRouterAction).enrollEdgeRouter","level":"fatal","msg":"enrollment failure: (enrollment response did not contain a cert)","time":"2026-11-22T20:02:53.476Z"}'
 
   - id: router-disabled
-    title: A disabled router dials in
+    title: Disabled router tried to connect to the controller
     category: routers
     severity: error
     when:
       - {msg: {is: router disabled}, func: 'ConnectHandler).HandleConnection'}
       - {msg: 'router disabld, routerId'}
-    normal: >-
-      Somebody disabled this router, so it is refused until it is enabled again. The controller does what it was told.
+    normal: This is expected for as long as the router is intentionally disabled.
     meaning: >-
-      The router is known and enrolled, but marked as disabled. The second line of the pair is mistyped `disabld` in every
-      release.
+      The router is enrolled but marked as disabled, so the controller rejects it. All versions misspell the second
+      message as `disabld`.
     causes:
-      - "an operator disabled the router"
-    remedy: >-
-      If it should run: `ziti fabric update router <id> --disabled=false`.
+      - An administrator disabled the router.
+    remedy: To return the router to service, run `ziti fabric update router <id> --disabled=false`.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/handler_ctrl/connect.go:112","func":"github.com/openziti/ziti/controller/handler_ctrl.(*ConnectHandler).HandleConnection","level":"error","msg":"router disabled","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:53.476Z"}'
@@ -209,7 +197,7 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/model/router_manager.go:340","func":"github.com/openziti/ziti/controller/model.(*RouterManager).UpdateCachedRouter","level":"warning","msg":"connected router disabled, disconnecting router","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:53.476Z"}'
 
   - id: router-cert-unverified
-    title: A router's certificate is not accepted
+    title: Controller cannot verify a router's certificate
     category: routers
     severity: error
     when:
@@ -220,17 +208,16 @@ signatures:
       router: [routerId, {field: msg, regex: 'routerId: ([^):\s]+)'}]
       error: [error, msg]
     meaning: >-
-      A router got through TLS, but its certificate failed the controller's own check, so the controller closed the
-      connection. The text in brackets says why. 1.x does not name the router; 2.x gives its `routerId`.
+      The TLS handshake succeeded, but the controller's own certificate verification failed and it closed the
+      connection. Only 2.x logs the `routerId`.
     causes:
-      - >-
-        'has expired or is not yet valid': the router's certificate has expired, or a clock is wrong; the text has both
-        times
-      - "'signed by unknown authority': the signing CA was replaced, or the router belongs to another network"
-      - "'no certificates provided': something that is not a router, or a proxy that ends TLS in between"
+      - The router's certificate has expired or a clock is wrong; the error shows both times.
+      - The signing CA was replaced, or the router belongs to a different network.
+      - The peer is not a router, or a proxy is terminating TLS.
     remedy: >-
-      An expired router certificate cannot renew itself any more: `ziti edge re-enroll edge-router <id>`, then enrol the
-      router again. For an unknown authority, add the router's root to the bundle in the controllers' `identity.ca`.
+      If the certificate has expired, it cannot renew automatically: run `ziti edge re-enroll edge-router <id>` and
+      enroll the router with the new JWT. For an unknown authority, add the router's root CA to the `identity.ca`
+      bundle on each controller.
     samples:
       match:
         - '{"_context":"tls:127.0.2.1:6262","file":"github.com/openziti/channel/v4@v4.2.28/classic_listener.go:213","func":"github.com/openziti/channel/v4.(*classicListener).acceptConnection.func1","level":"error","msg":"connection handler error for [tls:127.0.0.1:52034] (x509: certificate has expired or is not yet valid: current time 2026-11-22T20:02:53Z is after 2026-11-17T20:02:53Z)","time":"2026-11-22T20:02:53.476Z"}'
@@ -241,7 +228,7 @@ signatures:
         - '{"error":"no certificates provided, unable to verify dialer","level":"error","msg":"error accepting link","time":"2026-11-22T20:02:53.476Z"}'
 
   - id: router-ctrl-addr-sync-failed
-    title: A router did not get the list of controllers
+    title: Controller failed to send its endpoint list to a router
     category: routers
     severity: error
     program: controller
@@ -250,14 +237,14 @@ signatures:
       - {msg: unable to update controller endpoints on router}
       - {msg: error sending UpdateCtrlAddresses}
     capture: [routerId, index, error]
-    normal: When a router disconnects.
-    meaning: A router asked for the list of controllers and did not get it; it asks again after 30 seconds.
+    normal: This is expected when a router disconnects.
+    meaning: The router requested the controller addresses and did not receive them. It retries after 30 seconds.
     causes:
-      - "the router's connection closed in between: 'disconnected' for it in the same second"
-      - "the router reads messages too slowly: timeouts for one router"
+      - The control channel closed, and `disconnected` is logged for the router in the same second.
+      - The router is reading messages too slowly, causing timeouts for that router only.
     remedy: >-
-      The list is sent again at the next connection. Restart the router if its endpoints file is still out of date after
-      that.
+      Wait for the next connection, which resends the list. If the router's endpoints file is still outdated, restart
+      the router.
     samples:
       match:
         - '{"error":"channel closed","file":"github.com/openziti/ziti/controller/controller.go:655","func":"github.com/openziti/ziti/controller.(*Controller).routerDispatchCallback","level":"error","msg":"unable to update controller endpoints on router","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:53.476Z"}'
@@ -266,19 +253,17 @@ signatures:
         - '{"error":"channel closed","file":"github.com/openziti/ziti/controller/controller.go:627","func":"github.com/openziti/ziti/controller.(*Controller).notifyLeaderChange","level":"error","msg":"unable to update cluster leader on router","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:53.476Z"}'
 
   - id: router-leader-update-failed
-    title: A router was not told who leads the cluster
+    title: Controller failed to notify a router of the new leader
     category: routers
     severity: error
     when:
       - {msg: unable to update cluster leader on router}
-    normal: The router uses the former leader until the next message; its requests are sent on to the new leader until then.
-    meaning: >-
-      After a change of leader this controller could not tell a connected router about it.
+    normal: 'This is harmless: the router keeps using the former leader, which forwards its requests.'
+    meaning: The cluster leader changed, and the update could not be sent to a connected router.
     causes:
-      - "the router's connection was closing at that moment"
+      - The router's control channel was closing.
     remedy: >-
-      Nothing; the router is told again at the next change of members or of the leader, from 2.0 on also when it
-      reconnects.
+      Wait for the next membership or leader change, which updates the router. In 2.0 and later, a reconnect does too.
     samples:
       match:
         - '{"error":"channel closed","file":"github.com/openziti/ziti/controller/controller.go:627","func":"github.com/openziti/ziti/controller.(*Controller).notifyLeaderChange","level":"error","msg":"unable to update cluster leader on router","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:53.476Z"}'
@@ -286,19 +271,17 @@ signatures:
         - '{"error":"channel closed","file":"github.com/openziti/ziti/controller/controller.go:655","func":"github.com/openziti/ziti/controller.(*Controller).routerDispatchCallback","level":"error","msg":"unable to update controller endpoints on router","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:53.476Z"}'
 
   - id: channel-message-dropped
-    title: A message without a handler was dropped
+    title: Channel dropped a message with no handler
     category: routers
     severity: warning
     when:
       - {msg: 'dropped message. type ['}
-    normal: >-
-      A message came on a connection that has no handler for its type. Around a connect or a close that is a late or an
-      early message and nothing is lost.
-    meaning: A message came whose type nothing on this connection handles, and it was dropped.
+    normal: Early or late messages are harmless while a connection is opening or closing.
+    meaning: No handler is registered for this message type on the connection.
     causes:
-      - "a connection that is just being made or closed: single lines"
-      - "different releases on both ends: the same type again and again"
-    remedy: 'Nothing for single lines. If one type comes again and again, bring both ends to one release.'
+      - The connection was opening or closing, if the messages are isolated.
+      - The peers run different versions, if the same type keeps recurring.
+    remedy: If one message type keeps recurring, run the same version on both ends.
     samples:
       match:
         - '{"_context":"ch{G3kos-7L7}-\u003eu{classic}-\u003ei{RvY8}","file":"github.com/openziti/channel/v3@v3.0.5/impl.go:359","func":"github.com/openziti/channel/v3.(*channelImpl).rxer","level":"warning","msg":"dropped message. type [-33], sequence [-1], replyFor [-1]","time":"2026-11-22T19:38:21.139Z"}'
@@ -306,26 +289,26 @@ signatures:
         - '{"_context":"u{reconnecting}-\u003ei{nrZn}","error":"EOF","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_impl.go:44","func":"github.com/openziti/channel/v3.(*reconnectingImpl).Rx","level":"error","msg":"rx error. closed peer and starting reconnection process","time":"2026-11-22T19:37:40.978Z"}'
 
   - id: rdm-out-of-order
-    title: A change to the router data model was not newer than the model
+    title: Router data model skipped an out-of-order event
     category: routers
     severity: error
     when:
       - {error: 'out of order event detected, currentIndex'}
       - {msg: 'out of order event detected, currentIndex'}
     normal: >-
-      The change is not newer than the router's data, so it is skipped. Controllers write it while they catch up with the
-      log after a start, and 1.1 routers write a few with receivedIndex 0 whenever they connect.
-    meaning: >-
-      The router data model accepts changes only in the order of the raft index. The index of this one is not above the
-      current one.
+      This is expected while a controller catches up after startup. Routers on 1.1 also log a few with `receivedIndex`
+      0 on every connect.
+    meaning: Events must arrive in Raft index order, and this event's index is not higher than the current one.
     causes:
-      - "start or reconnect: a few lines, currentIndex equal to or above receivedIndex, then no more"
       - >-
-        a 1.6 controller that started while it was behind the log and keeps an old model: lines with every later change,
-        and routers that never get new policies
+        A startup or reconnect replayed old events, producing a few messages with `currentIndex` at or above
+        `receivedIndex`.
+      - >-
+        A 1.6 controller started behind the Raft log and kept a stale model, so every later change logs this and
+        routers never receive new policies.
     remedy: >-
-      If it does not stop, check `ziti fabric validate router-data-model <router filter>`; if the differences stay, restart
-      this controller once it has caught up, and upgrade.
+      If the messages persist, run `ziti fabric validate router-data-model <router filter>`. If differences remain,
+      restart this controller after it has caught up, and upgrade it.
     references: ["https://github.com/openziti/ziti/issues/4439"]
     samples:
       match:
@@ -336,7 +319,7 @@ signatures:
         - '{"error":"log not found","file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).appendEntries","last-index":0,"level":"warning","msg":"failed to get previous log","previous-index":5,"time":"2026-11-22T19:54:44.632Z"}'
 
   - id: circuit-retries-exceeded
-    title: A client could not be connected to the service
+    title: Circuit creation failed after all retries
     category: routers
     severity: warning
     program: controller
@@ -348,21 +331,21 @@ signatures:
       - {msg: 'retries creating circuit ['}
       - {msg: 'circuit creation failed after ['}
     capture: [circuitId, serviceId, serviceName, sessionId, apiSessionId, attemptNumber, error]
-    normal: While the server behind the service or its host restarts, if later dials of the service succeed.
-    meaning: All attempts to connect the client with a host failed; the client's dial has failed.
+    normal: This is expected while the backend server or its hosting tunneler restarts, provided later dials succeed.
+    meaning: The controller could not route the circuit to a terminator, so the client's dial failed.
     causes:
-      - cause: the host's application, see the innermost reason
-        check: the lines `route attempt for circuit failed` with the same circuitId
-      - cause: a router that does not answer
-        check: the reason is `timeout creating routes`
+      - cause: The hosting application failed the dial, for the reason in the innermost error.
+        check: find `route attempt for circuit failed` with the same `circuitId`.
+      - cause: A router is not responding.
+        confirmed-by: [timeout creating routes]
     steps:
-      - do: Read the reason of the attempts, in the innermost brackets, and act on it.
+      - do: Find the circuit's failed attempts and address the error in the innermost parentheses.
         command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep {circuitId}
-        machine: the controller's machine
+        machine: the controller's host
     beside: >-
-      The whole chain is in one text, also in the dialling router's `failed to dial fabric` and at the client: exceeded
-      maximum … [c/CIRCUIT] … error creating route for [s/CIRCUIT] on [r/ROUTER] (REASON). Up to 1.4 the parts are joined
-      by a colon, from 1.5 the inner one is in brackets.
+      The initiating router (`failed to dial fabric`) and the client log the same error chain: `exceeded maximum …
+      [c/CIRCUIT] … error creating route for [s/CIRCUIT] on [r/ROUTER] (REASON)`. In 1.4 and earlier, colons separate
+      the parts.
     samples:
       match:
         - '{"circuitId":"hX1bmPsTt","file":"github.com/openziti/ziti/controller/network/network.go:674","func":"github.com/openziti/ziti/controller/network.(*Network).CreateCircuit","level":"warning","msg":"circuit creation failed after [2] attempts, sending cleanup unroutes","time":"2026-11-22T20:02:53.476Z"}'

@@ -2,64 +2,64 @@ version: 1
 
 signatures:
   - id: terminator-precedence-not-changed
-    title: A failing terminator was not marked as failed
+    title: Controller could not mark a terminator as failed
     category: access
     severity: warning
     program: controller
     attempt: keep the network in order
     texts:
       - unable to update precedence for terminator %s to %s (%s) # controller/model/terminator_manager.go
-    normal: '`not found`.'
+    normal: This is harmless if the error is `not found`.
     harmless:
       - {when: {text: not found}}
       - {lasts: 1m}
     meaning: >-
-      A router said that it cannot serve a terminator, because its configuration lacks the binding. The terminator should
-      be marked as failed, but that could not be saved: clients are still sent there.
+      A router reported that the terminator's binding is missing from its config. The controller could not save the
+      `failed` precedence, so it still routes clients there.
     causes:
-      - cause: the terminator was just removed
-        check: '`not found` in the text: harmless'
-      - cause: no cluster leader
-        check: the reason in the text
+      - cause: The terminator had just been deleted, which is harmless.
+        if: {text: [not found]}
+      - cause: The cluster has no leader.
+        confirmed-by: [no leader]
     steps:
-      - do: 'Read the end of the text: after `not found` nothing needs to be done.'
-      - do: Otherwise see what state the terminator is in. Clients are still sent there.
-        command: ziti fabric list terminators 'id="{.terminatorid}"'
-      - do: 'See whether the cluster has a leader: without one nothing can be changed.'
+      - do: 'Ignore this message: the terminator no longer exists.'
+        if: {text: [not found]}
+      - do: Check the terminator's current state.
+        command: ziti fabric list terminators 'id="{.terminatorid|the terminator ID}"'
+      - do: Check that the cluster has a leader, which all writes require.
         command: ziti agent cluster list
         machine: the controller's host
-      - do: 'Correct the router''s configuration: it lacks the binding that the terminator names.'
+      - do: Add the terminator's binding to the router's config file.
         machine: the router's host
 
   - id: service-config-type-missing
-    title: A config type of a service has no name
+    title: Config type name not found for a service
     category: access
     severity: info
     program: controller
     attempt: follow the list of services
     texts:
       - name for config type %s not found! # controller/model/edge_service_manager.go
-    normal: Always when the text shows a type's name.
-    meaning: While the controller made a client's list of services, it found no name for a configuration type.
+    normal: This is harmless whenever the message shows a type name rather than an ID.
+    meaning: The controller could not resolve a config type's name while building a client's service list.
     causes:
-      - cause: 'harmless: the program looks up a name that it has just entered itself'
-        check: the text shows a type's name, such as `host.v1`
+      - cause: The controller looked up a name that it had already resolved, which is harmless.
+        check: the message shows a type name such as `host.v1`.
       - cause: >-
-          the configuration's type is gone from the database, and clients get the configuration under an id that they do not
-          understand
-        check: the text shows an id; ziti edge list config-types 'id="ID"' finds nothing
+          The config type is missing from the database, so clients receive the config under an ID they do not
+          recognize.
+        check: the message shows an ID, and `ziti edge list config-types 'id="ID"'` returns nothing.
     steps:
-      - do: See what the text shows. After a name such as `host.v1` nothing needs to be done.
-      - do: After an id, see whether that type exists.
+      - do: If the message shows a type name such as `host.v1`, ignore it.
+      - do: If the message shows an ID, check whether that config type exists.
         command: ziti edge list config-types 'id="{.id}"'
-      - do: If it does not, create the configuration again with an existing type, and attach it to the service.
-        command: ziti edge create config {.name|a name for the configuration} {.type} {.json|its settings as JSON} && ziti edge update service {.service} -c {.name|a name for the configuration}
-        machine: where you are logged in
-        danger: 'The option `-c` replaces the service''s whole list of configurations: name the other ones too.'
+      - do: If the type is missing, recreate the config with an existing type and attach it to the service.
+        command: ziti edge create config {.name|a name for the configuration} {.type} {.json|the settings as JSON} && ziti edge update service {.service} -c {.name|a name for the configuration}
+        danger: "`-c` replaces the service's entire config list. Include its other configs, or they will be detached."
 
   - id: router-deleted-in-use
     was: [router-removed-or-disabled]
-    title: A router was deleted while it was in use
+    title: Connected router was deleted
     category: access
     severity: info
     program: controller
@@ -68,31 +68,31 @@ signatures:
       - connected router deleted, disconnecting router # controller/model/router_manager.go
       - deleted router in connected cache doesn't have a connected control channel # controller/model/router_manager.go
     capture: [routerId]
-    normal: When it was on purpose.
-    meaning: A connected router has been deleted and is disconnected. Its clients, links and hosted services end now.
+    normal: This is expected if the deletion was intentional.
+    meaning: The controller disconnected the router, dropping its clients, links and hosted services.
     causes:
-      - cause: somebody deleted it, by hand or by a script
-        check: '`ziti fabric stream events --entity-change` will show who does it next time'
+      - cause: An administrator or a script deleted the router.
+        check: run `ziti fabric stream events --entity-change` to see who makes future changes.
     steps:
-      - do: 'Ask who deleted it, and whether that was on purpose. If it was, stop the router''s program: it goes on trying.'
-      - do: If it was a mistake, create it again; add `-t` if it was a tunneler.
+      - do: If the deletion was intentional, stop the router process so that it stops retrying.
+      - do: If the deletion was a mistake, recreate the router. Add `-t` if it was tunneler-enabled.
         command: ziti edge create edge-router {.name|a name for the router} -a {.attributes} -o {.file|a name for the token file}.jwt
-        machine: where you are logged in
         danger: >-
-          It gets a new id: policies that named the old one directly, and terminators made by hand, have to be set up again.
+          the router gets a new ID and loses access granted by policies that reference it directly. Update those
+          policies and recreate its manually created terminators.
       - do: >-
-          Stop the router, copy its certificates and keys to another place, enrol it with the token, and start it. Its
-          configuration file can stay.
-        command: ziti router enroll {.config|its configuration file} --jwt {.file|the token file without .jwt}.jwt
-        machine: the router's host, as the service's user
-        danger: The old certificate and key are overwritten.
-      - do: 'Let this run: next time it shows who changes what.'
+          Stop the router, back up its certificates and keys, enroll it with the new JWT and start it. Keep the same
+          config file.
+        command: ziti router enroll {.config|the configuration file} --jwt {.file|the token file without .jwt}.jwt
+        machine: the router's host, as the service user
+        danger: enrollment overwrites the old certificate and key.
+      - do: Stream entity change events to identify who makes future changes.
         command: ziti fabric stream events --entity-change
-    beside: The router keeps trying to connect and is refused each time.
+    beside: The controller rejects each of the router's reconnect attempts.
 
   - id: router-disabled-in-use
     was: [router-removed-or-disabled]
-    title: A router was disabled while it was in use
+    title: Connected router was disabled
     category: access
     severity: info
     program: controller
@@ -100,19 +100,18 @@ signatures:
     texts:
       - connected router disabled, disconnecting router # controller/model/router_manager.go
     capture: [routerId]
-    normal: When it was on purpose.
-    meaning: A connected router was disabled (`disabled`) and is disconnected.
+    normal: This is expected if the change was intentional.
+    meaning: The router's `disabled` flag was set, so the controller disconnected it.
     causes:
-      - cause: somebody disabled it
-        check: ziti edge list edge-routers 'id="ID"' -j
+      - cause: An administrator disabled the router.
+        check: run `ziti edge list edge-routers 'id="ID"' -j`.
     steps:
-      - do: Ask who disabled it, and why.
-      - do: If it was a mistake, enable it. It connects again by itself.
+      - do: Find out who disabled the router and why.
+      - do: If the change was a mistake, enable the router. It reconnects automatically.
         command: ziti fabric update router {routerId} --disabled=false
-        machine: where you are logged in
 
   - id: tunneling-router-without-identity
-    title: A router has lost its own identity
+    title: Tunneler-enabled router is missing its identity
     category: access
     severity: warning
     program: controller
@@ -120,34 +119,32 @@ signatures:
     texts:
       - er/t is missing associated identity # controller/model/router_manager.go, from 1.6.3
     meaning: >-
-      A router with the built-in tunneler has lost the identity with the same id. It can neither host nor intercept
-      services for itself.
+      The identity that shares the router's ID no longer exists, so its built-in tunneler cannot host or intercept
+      services.
     causes:
-      - cause: that identity was removed from the database
-        check: ziti edge list identities 'id="ROUTERID"'
+      - cause: The identity was deleted from the database.
+        check: run `ziti edge list identities 'id="ROUTERID"'`.
     steps:
-      - do: 'Find the router: its tunneler is on, and no identity has its id.'
-        command: ziti edge list edge-routers -j 'isTunnelerEnabled=true limit none'; ziti edge list identities 'id="{.routerid}"'
-      - do: See whether another identity has the router's name; if so, rename that one first.
-        command: ziti edge list identities 'name="{.routername}"'
-      - do: 'Disable the router''s tunneler and enable it again: this creates the identity again.'
+      - do: Find the tunneler-enabled router that has no identity with the same ID.
+        command: ziti edge list edge-routers -j 'isTunnelerEnabled=true limit none'; ziti edge list identities 'id="{.routerid|the router ID}"'
+      - do: Check for another identity with the router's name, and rename it if there is one.
+        command: ziti edge list identities 'name="{.routername|the router name}"'
+      - do: Disable and re-enable the router's tunneler to recreate the identity.
         command: ziti edge update edge-router {.router} --tunneler-enabled=false && ziti edge update edge-router {.router} --tunneler-enabled=true
-        machine: where you are logged in
-        danger: The new identity has no role attributes, and policies that named the old one directly do not know it.
-      - do: Give it its role attributes again, and add it to the policies that named it directly.
-        command: ziti edge update identity {.routername} -a {.attributes}
-        machine: where you are logged in
-      - do: Restart the router when few people work. Until then it works for its other clients.
+        danger: >-
+          the new identity has no role attributes and is not in policies that referenced the old one directly, so it
+          loses that access.
+      - do: Restore the identity's role attributes and its direct policy references.
+        command: ziti edge update identity {.routername|the router name} -a {.attributes}
+      - do: Restart the router at a quiet time. It keeps serving other clients until then.
         command: systemctl restart ziti-router
         machine: the router's host
-        danger: The connections through it end, and the services that it hosts stop, until it is back.
-    beside: >-
-      The record does not name the router. To find it, look for edge routers with `isTunnelerEnabled` true in ziti edge list
-      edge-routers -j that have no identity of the same id.
+        danger: this drops connections through the router, and its hosted services are down until it is back.
+    beside: The message does not identify the router.
 
   - id: controller-record-not-updated
     was: [controller-delete-failed, controller-update-failed, controller-create-failed]
-    title: The list of controllers is not up to date
+    title: Controller list could not be updated
     category: access
     severity: warning
     program: controller
@@ -167,50 +164,44 @@ signatures:
       error: error
       id: ctrlId
       name: [{field: error, regex: "^the value '([^']+)' for 'name'"}]
-    normal: A few lines around a change of leader, a join, a start or a stop.
+    normal: A few of these are expected around a leader change, join, startup or shutdown.
     harmless:
       - {lasts: 2m}
       - {start: 2m}
       - {stop: 30s}
       - {after: [raft-entering-leader, raft-entering-follower], within: 1m}
-    meaning: >-
-      The list of controllers that clients and routers get was not updated: addresses, certificate or online state of one
-      controller may be old.
+    meaning: Clients and routers may receive a stale address, certificate or online status for one controller.
     causes:
-      - cause: leadership was changing, or the node is stopping
-        check: >-
-          `node is not the leader`, `leadership lost`, `cluster has no leader`, `rate limiter shutting down` in `error`; the
-          next leader repeats it
-      - cause: the controllers run different releases, so the cluster is read-only
-        check: '`readonly state: different versions detected`'
-      - cause: the node did not know the controller yet, while it joined
-        check: '`controller with id X not found`'
-      - cause: two controllers have the same common name in their certificates
-        check: '`name must be unique`'
+      - cause: Leadership was changing or the controller was stopping, and the next leader will repeat the update.
+        confirmed-by: [node is not the leader, leadership lost, cluster has no leader, rate limiter shutting down]
+      - cause: The cluster is read-only because the controllers run different versions.
+        if: {text: [different versions detected]}
+      - cause: The controller was still joining and had no record yet.
+        if: {text: [controller with id … not found]}
+      - cause: Two controllers have the same common name in their certificates.
+        if: {text: [must be unique]}
     steps:
-      - do: >-
-          See whether there is a leader and whether all controllers run the same release. Around a change of leader nothing
-          needs to be done.
+      - do: Check that the cluster has a leader and that all controllers run the same version.
         command: ziti agent cluster list
         machine: the controller's host
-      - do: 'If the releases differ, finish the upgrade: until then nothing can be changed.'
-      - do: >-
-          If `error` says `name must be unique`, two controllers have the same common name: issue one of them a
-          certificate with a name of its own, from the same CA and with all its old addresses.
-        machine: the host of one of the two
+      - do: If the versions differ, finish the upgrade. The cluster is read-only until then.
+      - do: Reissue one of the two controllers' certificates with a unique common name, keeping the same CA and SANs.
+        machine: one of the two hosts
         danger: >-
-          Keep a copy of the old certificate and key. The controller must be restarted: one at a time, and only while there is
-          a leader.
-      - do: After a certificate was renewed, restart that controller, so that the others learn the new one.
+          back up the old certificate and key. This needs a restart: restart one controller at a time, and only while
+          there is a leader, to preserve quorum.
+        if: {text: [name must be unique]}
+      - do: If a controller's certificate was renewed, restart that controller so that its peers learn the new one.
         command: systemctl restart ziti-controller
         machine: the host of that controller
-        danger: One at a time, and only while there is a leader. Logins and new connections through it wait until it is back.
+        danger: >-
+          restart one controller at a time, and only while there is a leader. It cannot serve authentication or new
+          connections until it is back.
         takes: stop
-        member: "{.another}"
+        member: '{.another}'
     beside: >-
-      `ziti fabric list controllers` (from 1.4) shows the list, and so does `GET /edge/client/v1/controllers`. Known
-      defect: openziti/ziti#4116 (open): if a certificate is renewed while the controller runs, it is not sent to the
-      others until a restart
+      `ziti fabric list controllers` (1.4 and later) and `GET /edge/client/v1/controllers` show the list. A
+      certificate renewed at runtime does not reach peers until a restart (open bug openziti/ziti#4116).
     references: ["https://github.com/openziti/ziti/pull/3850", "https://github.com/openziti/ziti/issues/2221"]
     samples:
       match:
@@ -221,21 +212,21 @@ signatures:
         - '{"level":"info","msg":"starting ziti-controller","time":"2026-11-22T20:04:17.355Z"}'
 
   - id: invalid-terminators-not-deleted
-    title: Invalid terminators could not be deleted
+    title: Controller failed to delete invalid terminators
     category: access
     severity: info
     program: controller
     attempt: check or watch the network
     texts:
       - unable to batch delete invalid terminators # controller/model/terminator_manager.go, from 0.31.1
-    meaning: '`ziti fabric validate terminators` could not delete the terminators that it found to be invalid.'
+    meaning: '`ziti fabric validate terminators` found invalid terminators, but the batch delete failed.'
     steps:
-      - do: See whether the cluster has a leader, then run the check again.
+      - do: Check that the cluster has a leader, then rerun the validation.
         command: ziti agent cluster list
         machine: the controller's host
 
   - id: router-record-not-refreshed
-    title: A router's version or address was not saved
+    title: Controller failed to update a router's record
     category: access
     severity: info
     program: controller
@@ -248,16 +239,16 @@ signatures:
       - failed to persist router reported capabilities/version # controller/sync_strats/sync_instant.go, from 2.1.0
       - router capabilities mask uses %s bits; only bits 0-62 are persisted # controller/sync_strats/sync_instant.go, from 2.1.0
     capture: [routerId, listeners, attempt]
-    normal: During a change of leader or right after a router was deleted.
+    normal: This is expected during a leader change or just after a router is deleted.
     meaning: >-
-      Version, capabilities or control addresses of a router were not saved. The router works; the controller tries it
-      again.
+      The router's version, capabilities or control channel listeners were not saved. The router keeps working, and
+      the controller retries.
     causes:
-      - cause: no cluster leader
-        check: '`error`'
+      - cause: The cluster has no leader.
+        confirmed-by: [no leader]
 
   - id: controller-without-certificate
-    title: A controller is missing in the list that clients get
+    title: 'Peer controller left out of the controller list: no certificate'
     category: access
     severity: info
     program: controller
@@ -265,28 +256,30 @@ signatures:
     texts:
       - peer %s has no certificate # controller/model/controller_manager.go, from 1.2.1
       - could not create controller during peer(s) connection, no server certificate provided # controller/model/controller_manager.go, from 0.34.0, until 1.2.0
-    normal: One line after a change of leader.
+    normal: One occurrence is expected after a leader change.
     meaning: >-
-      The leader does not have this controller's certificate and leaves the controller out of the list for clients and
-      routers. The controller announces itself again when there is a new leader.
+      The leader has no certificate for the peer, so it does not advertise that controller to clients and routers. The
+      peer announces itself again after the next leader change.
     causes:
-      - cause: the other side opened the connection
-        check: one line after a join or a change of leader
+      - cause: The connection was inbound from the peer.
+        check: the message appears once, after a join or a leader change.
     steps:
-      - do: See whether that controller is in the list. One line after a change of leader needs nothing.
+      - do: Check that the peer appears in the controller list.
         command: ziti fabric list controllers
         versions: '>=1.4'
-      - do: If clients do not learn about that controller, restart it.
+      - do: If clients still do not discover the peer, restart it.
         command: systemctl restart ziti-controller
         machine: the host of that controller
-        danger: One at a time, and only while there is a leader. Logins and new connections through it wait until it is back.
+        danger: >-
+          restart one controller at a time, and only while there is a leader. It cannot serve authentication or new
+          connections until it is back.
         takes: stop
-        member: "{.another}"
-    beside: 'Known defect: openziti/ziti#2785, fixed in 1.4.0; the line still occurs in 1.6.8'
+        member: '{.another}'
+    beside: The related bug openziti/ziti#2785 was fixed in 1.4.0, but 1.6.8 still logs this message.
 
   - id: router-send-after-close
     was: [router-duplicate-sync]
-    title: Messages for a router that has just left were dropped
+    title: Controller dropped messages for a disconnected router
     category: access
     severity: info
     program: controller
@@ -296,4 +289,4 @@ signatures:
       - cannot send to router [%s], rtx's channel is closed # controller/sync_strats/rtx.go
       - 'duplicate router connection detected [id: %s], channels are the same, ignoring' # controller/sync_strats/sync_instant.go, until 2.0.3
     capture: [routerName, routerId]
-    meaning: Messages for a router that has just disconnected are dropped; it gets everything when it returns.
+    meaning: The router will receive a full sync when it reconnects.

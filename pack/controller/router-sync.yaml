@@ -3,7 +3,7 @@ version: 1
 signatures:
   - id: router-greeting-not-delivered
     was: [router-hello-timeout, router-sync-disconnected]
-    title: A router left before its connection was complete
+    title: Controller could not complete the hello exchange with a router
     category: access
     severity: warning
     program: controller
@@ -15,30 +15,28 @@ signatures:
       - 'connecting router has closed control channel [id: %s], ignoring' # controller/sync_strats/sync_instant.go
       - attempting to start synchronization with edge router, but it has disconnected # controller/sync_strats/sync_instant.go
     capture: [routerName, routerId, routerChannelIsOpen]
-    normal: Once per reconnection.
+    normal: One occurrence per reconnect is expected.
     harmless:
       - {works: 2m, same: [routerId]}
       - {lasts: 2m, same: [routerId]}
     meaning: >-
-      A router connected but left or did not answer before the connection was complete. Until that works, clients get no
-      address for it.
+      The router disconnected or stopped responding during setup. The controller does not advertise it to clients
+      until the exchange succeeds.
     causes:
-      - cause: the router restarted or its connection broke
-        check: 'it connects again within seconds and `exiting synchronization, final status: SYNC_DONE` follows'
-      - cause: the network is slow or the router overloaded
-        check: '`queuing again` again and again for one `routerName`'
+      - cause: The router restarted or lost its connection.
+        check: 'it reconnects within seconds, followed by `exiting synchronization, final status: SYNC_DONE`.'
+      - cause: The network is slow or the router is overloaded.
+        check: '`queuing again` repeats for the same `routerName`.'
     steps:
-      - do: See whether it is online by now.
+      - do: Check whether the router is now online.
         command: ziti edge list edge-routers 'name="{routerName}"'
-      - do: >-
-          If not, or if the line comes again and again, look at the router's log, its load and its connection to the
-          controller.
+      - do: If the router is offline or the message repeats, check its log, load and connectivity to the controller.
         command: journalctl -u ziti-router --since -1h
         machine: the router's host
-    beside: The router writes `received server hello, replying` when it has connected.
+    beside: The router logs `received server hello, replying` once it has connected.
 
   - id: router-answer-dropped
-    title: A router's answer came too late
+    title: Controller dropped a message from an untracked router
     category: access
     severity: warning
     program: controller
@@ -49,30 +47,30 @@ signatures:
       - received subscribe from router that is not connected, dropping subscribe # controller/sync_strats/sync_instant.go, from 2.1.0
       - could not determine edge-router membership for subscribing router, dropping subscribe # controller/sync_strats/sync_instant.go, from 2.1.0
     capture: [routerName, routerId]
-    normal: When a new connection follows at once.
+    normal: This is harmless if the router reconnects immediately.
     harmless:
       - {works: 2m, same: [routerId]}
       - {lasts: 2m, same: [routerId]}
     meaning: >-
-      A router's answer came after the controller had given that connection up. If no new connection follows, the router
-      looks online but clients get no address for it.
+      The message arrived after the controller had stopped tracking that connection. Unless the router reconnects, it
+      may appear online without being advertised to clients.
     causes:
-      - cause: the router reconnected in quick succession
-        check: '`disconnect event` lines for the same router around it'
+      - cause: The router reconnected several times in quick succession.
+        check: look for nearby `disconnect event` messages for the same router.
     steps:
-      - do: See whether the two lists agree about this router.
+      - do: Compare the router's edge status with its fabric status.
         command: ziti edge list edge-routers 'id="{routerId}"'; ziti fabric list routers 'id="{routerId}"'
       - do: >-
-          Only if the first list shows it offline and the second one connected, and this stays so for minutes, restart the
-          router.
+          If the router stays offline in the edge list but connected in the fabric list for several minutes, restart
+          it.
         command: systemctl restart ziti-router
         machine: the router's host
-        danger: The connections through it end, and the services that it hosts stop, until it is back.
-    beside: 'Known defect: openziti/ziti#844 (open) describes that state after a broken connection'
+        danger: this drops connections through the router, and its hosted services are down until it is back.
+    beside: The open bug openziti/ziti#844 describes this state after a dropped connection.
 
   - id: router-greeting-crashed
     was: [router-msg-panic]
-    title: The controller crashed while it took in a router
+    title: Controller panicked while syncing an edge router
     category: access
     severity: error
     program: controller
@@ -83,24 +81,22 @@ signatures:
       - "sync worker panic, worker recovering: %s\n%s" # controller/sync_strats/sync_instant.go
       - panic during edge router sync, sync failed # controller/sync_strats/sync_instant.go
     capture: [routerName, routerId]
-    meaning: >-
-      The program crashed while it handled this router's connection. The controller goes on, but clients get no address
-      for the router until it connects again.
+    meaning: The controller recovered from the panic, but does not advertise the router to clients until it reconnects.
     causes:
-      - cause: a defect in the program, often set off by one router's data or release
-        check: the Go error and stack in the text
+      - cause: A controller bug was triggered, often by one router's data or version.
+        check: read the runtime error and stack trace in the message.
     steps:
-      - do: Save the Go error and the stack from the log. You need them for a report.
+      - do: Save the error and stack trace for a bug report.
         machine: the controller's host
-      - do: Restart the router when few people work, so that it connects completely.
+      - do: Restart the router at a quiet time to force a full sync.
         command: systemctl restart ziti-router
         machine: the router's host
-        danger: The connections through it end, and the services that it hosts stop, until it is back.
-      - do: If it happens again, compare the releases of router and controller, and report the stack.
+        danger: this drops connections through the router, and its hosted services are down until it is back.
+      - do: If the panic recurs, report it with the stack trace and both the router and controller versions.
 
   - id: router-rules-not-sent
     was: [rdm-send-failed, router-model-unsent]
-    title: A router did not get the latest policies
+    title: Controller failed to send data model updates to a router
     category: access
     severity: warning
     program: controller
@@ -112,33 +108,34 @@ signatures:
       - could not send public keys data state event for peers # controller/sync_strats/sync_instant.go, from 1.6.0
       - could not send current router data model index # controller/sync_strats/rtx.go, from 1.3.0
     capture: [routerId, currentIndex]
-    normal: One or two lines when a router goes away.
+    normal: One or two occurrences are expected when a router disconnects.
     harmless:
       - {lasts: 2m, same: [routerId]}
       - {stop: 30s}
     meaning: >-
-      Changes of identities, services or policies did not reach this router. It keeps using the old policies: new people
-      may be refused, removed ones may still have access.
+      The router missed identity, service or policy changes and is enforcing stale policies. New identities may be
+      denied, and revoked ones may retain access.
     causes:
-      - cause: the connection to the router broke
-        check: the router reconnects and `router synced data model to index` follows
-      - cause: the router cannot take data as fast as it comes
-        check: '`timeout` in `error`, again and again'
+      - cause: The control channel dropped.
+        check: the router reconnects, followed by `router synced data model to index`.
+      - cause: The router cannot keep up with the updates.
+        check: '`error` repeatedly shows `timeout`.'
     steps:
-      - do: See whether routers still differ from the controller. This only reads. If nothing is listed, all is well.
+      - do: Validate the router data model. If no differences are listed, no action is needed.
         command: ziti fabric validate router-data-model
         versions: '>=1.1.8'
-      - do: If only routers are listed, let them take the controller's state.
+      - do: If only routers differ, resync them from the controller.
         command: ziti fabric validate router-data-model --fix
-        machine: where you are logged in
-        danger: 'If a controller is listed too, stop: the routers would copy its error. See `change-not-passed-to-routers`.'
+        danger: >-
+          do not run this if a controller is also listed; the routers would copy its incorrect state. See
+          `change-not-passed-to-routers`.
         versions: '>=1.3'
-      - do: If the line comes again and again with `timeout`, look at the router's load and its connection to the controller.
+      - do: If timeouts keep recurring, check the router's load and its connection to the controller.
         machine: the router's host
 
   - id: router-session-list-not-sent
     was: [session-to-proto]
-    title: A router did not get the list of logins
+    title: Controller failed to sync API sessions to a router
     category: access
     severity: warning
     program: controller
@@ -149,26 +146,26 @@ signatures:
       - 'error turning apiSession [%s] into proto: %s' # controller/sync_strats/sync_instant.go
       - 'error for individual api session added, could not convert to proto: %s' # controller/sync_strats/sync_instant.go
     capture: [routerName, routerId, apiSessionId]
-    normal: '`not found`; a router that goes away.'
+    normal: This is harmless if the error is `not found` or the router is disconnecting.
     harmless:
       - {when: {text: not found}}
       - {lasts: 2m, same: [routerId]}
     meaning: >-
-      A router did not get the list of logins, or one login is missing in it. It refuses these clients until they log in
-      again. Logins by OIDC do not need the list.
+      The router is missing some or all API sessions and rejects those clients until they re-authenticate. OIDC
+      clients are unaffected.
     causes:
-      - cause: the router disconnected meanwhile
-        check: '`channel is closed` in `error`'
-      - cause: the login had just ended
-        check: '`not found` in `error`: harmless'
+      - cause: The router disconnected during the sync.
+        confirmed-by: [channel is closed]
+      - cause: The API session had just ended, which is harmless.
+        if: {text: [not found]}
     steps:
-      - do: 'See whether the router is online: when it reconnects, it gets the list again.'
+      - do: Check that the router is online. It resyncs API sessions when it reconnects.
         command: ziti edge list edge-routers 'id="{routerId}"'
-      - do: If a client is refused although the router is online, let it log in again.
+      - do: If the router is online but rejects a client, re-authenticate that client.
         machine: the device
 
   - id: change-not-passed-to-routers
-    title: A change was saved, but the routers do not know it
+    title: Committed change is missing from the router data model
     category: access
     severity: error
     program: controller
@@ -182,28 +179,28 @@ signatures:
       - Failed to marshal app data # controller/sync_strats/sync_instant.go, from 1.1.0
     capture: [configId]
     meaning: >-
-      A change was saved in the database but not in the data that routers get. The routers keep the old state of that
-      identity, service, configuration or policy.
+      The change is in the database but will not be sent to routers. They keep the previous version of that identity,
+      service, config or policy.
     causes:
-      - cause: the change was written without a number in the cluster's log, or the number could not be saved
-        check: '`could not acquire index`; `error` says why'
-      - cause: a configuration or an identity's app data cannot be written as JSON
-        check: '`configId`, or `Failed to marshal app data`'
+      - cause: The change had no Raft index, or the index could not be saved.
+        if: {text: [could not acquire index]}
+      - cause: A config or an identity's app data cannot be serialized as JSON.
+        if: {text: [unable to marshal config json, Failed to marshal app data]}
     steps:
-      - do: See whether the controller itself differs from its database. This only reads.
+      - do: Check whether the controller's router data model differs from its database.
         command: ziti fabric validate router-data-model
         versions: '>=1.1.8'
-      - do: Save the change once more, with a small difference; the text or `configId` says what it was.
-      - do: 'If the controller still differs, restart it: it then builds its data again.'
+      - do: Make a small edit to the entity named in the message or `configId`, so that it is published again.
+      - do: If the controller still differs, restart it to rebuild the router data model.
         command: systemctl restart ziti-controller
         machine: the controller's host
         danger: >-
-          Do not use `--fix`: it only brings the routers to the controller's state, which is the wrong one. Logins and new
-          connections through this controller wait until it is back. In a cluster restart only one at a time.
+          do not use `--fix`, which would copy the controller's incorrect state to the routers. The restart interrupts
+          authentication and new connections, so restart one controller at a time.
         takes: stop
 
   - id: router-data-not-built
-    title: The controller cannot build the routers' data
+    title: Controller cannot build the router data model
     category: access
     severity: critical
     program: controller
@@ -211,38 +208,35 @@ signatures:
     texts:
       - could not build initial data model for router synchronization # controller/sync_strats/sync_instant.go, from 0.34.0
       - could not load initial index # controller/sync_strats/sync_instant.go, from 0.34.0
-    meaning: The controller cannot build the data for the routers and stops at its start.
+    meaning: Startup cannot continue without the model, so the controller exits.
     causes:
-      - cause: >-
-          `could not load initial index`, only without a cluster: the database cannot be written, because the disk is full or
-          read-only
-        check: '`error` of the record; `df -h` for the disk with the database'
-      - cause: '`could not build initial data model`: one record in the database cannot be read'
-        check: '`error` says which; it stays the same at each start'
+      - cause: The standalone controller's database is on a full or read-only disk.
+        check: read `error`, and run `df -h` on the database's volume.
+        if: {text: [could not load initial index]}
+      - cause: A database record is unreadable.
+        check: '`error` identifies the same record at every startup.'
+        if: {text: [could not build initial data model]}
     steps:
-      - do: Read `error`, and see whether the disk with the database is full or read-only.
+      - do: Check whether the database's disk is full or read-only.
         command: df -h; ls -l {.dbfile|the database file}
         machine: the controller's host
-      - do: If it is, free space or let the service write there, and start the controller.
+      - do: If so, free space or restore write access, then start the controller.
         command: systemctl start ziti-controller
         machine: the controller's host
-        danger: 'Free space elsewhere: delete nothing in the controller''s data directory.'
-      - do: If a record cannot be read, leave the controller stopped. In a cluster the others go on.
+        danger: do not free space by deleting files in the controller's data directory; that would lose data.
+      - do: If a record is unreadable, keep the controller stopped. Other cluster members continue to run.
         command: systemctl stop ziti-controller
         machine: the controller's host
-        danger: Delete nothing, and do not take data from another controller yet.
+        danger: do not delete anything or copy data from another controller yet; you could lose data.
         takes: stop
-      - do: >-
-          Copy the database file: `db` in the configuration; in a cluster `ctrl-ha.db`, `raft.db` and `snapshots` in the
-          `dataDir`.
+      - do: 'Back up the database: the `db` file, or in a cluster `ctrl-ha.db`, `raft.db` and `snapshots` in `dataDir`.'
         command: cp -a {.dbfile|the database file} /var/tmp/
         machine: the controller's host
-      - do: Report `error` to the vendor before you change anything.
-        danger: If you go back to an older backup, every change made since then is lost.
-    beside: The cluster's other controllers, if there are any, still work.
+      - do: Report the `error` to the OpenZiti maintainers before changing anything.
+        danger: restoring an older backup discards every change made since.
 
   - id: link-partner-not-verified
-    title: A router is refused as the other end of a link
+    title: Router verification failed for a new link
     category: circuits
     severity: warning
     program: controller
@@ -250,35 +244,33 @@ signatures:
     texts:
       - router verification failed # controller/handler_ctrl/verify_router.go
     capture: [routerId, error]
-    normal: For seconds around a renewal.
+    normal: This is expected for a few seconds around a certificate renewal.
     harmless:
       - {lasts: 2m}
     meaning: >-
-      A router asked whether the router at the other end of a new link is genuine, and the controller said no. The link is
-      not made.
+      A router asked the controller to verify its link peer. Verification failed, so the link was not established.
     causes:
-      - cause: that router renewed its certificate and this controller does not have the new one yet
-        check: '`error`; compare with `router fingerprint mismatch`'
-      - cause: an unknown or copied router
-        check: routerId
+      - cause: The peer renewed its certificate, and this controller does not have the new one yet.
+        check: compare `error` with any `router fingerprint mismatch` messages.
+      - cause: The peer is an unknown or cloned router.
+        check: look up the logged `routerId`.
     steps:
-      - do: 'Wait a minute: after the renewal of a certificate this stops by itself.'
-      - do: >-
-          If it goes on, compare that router's certificate with the one on record (fingerprint; the same digits without
-          colons).
+      - do: Wait a minute for any certificate renewal to propagate.
+      - do: If failures continue, look up the router's registered fingerprint.
         command: ziti edge list edge-routers 'id="{routerId}"' -j
-      - do: The certificate that it uses is on its own machine.
+      - do: Compare it with the fingerprint of the certificate that the router uses, ignoring colons.
         command: openssl x509 -noout -fingerprint -sha1 -in {.file|the certificate file}
-        machine: that router's machine
+        machine: that router's host
       - do: >-
-          If they differ, look for `router fingerprint mismatch` with that routerId in the controller's log: the router needs
-          its right certificate back. If you do not know the router, find out whose machine it is.
+          If they differ, confirm the mismatch for that `routerId` and restore the router's correct certificate. If
+          you do not recognize the router, find out who owns its host.
         command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep 'fingerprint mismatch'
-        machine: the controller's machine
-    beside: 'Router: `unable to verify link`; dials between these two: `can''t route from A -> B`.'
+        machine: the controller's host
+    beside: >-
+      The router logs `unable to verify link`, and dials between the two routers fail with `can't route from A -> B`.
 
   - id: router-certificate-not-renewed
-    title: A router's certificate could not be renewed
+    title: Router certificate renewal failed
     category: circuits
     severity: error
     program: controller
@@ -295,35 +287,36 @@ signatures:
       - could not convert message as enroll extend # controller/handler_edge_ctrl/extend_enrollment.go
       - 'could not send enrollment verification response, channel error: %s' # controller/handler_edge_ctrl/extend_enrollment_verify.go
     capture: [routerId, routerName, fingerprint, channel, error]
-    normal: While the cluster has no leader.
+    normal: This is expected while the cluster has no leader.
     harmless:
       - {works: 1h}
       - {lasts: 10m, same: [routerId]}
     meaning: >-
-      A router asked for a new certificate and did not get one. It works until the old one expires; after that it is
-      locked out and must be enrolled again. Routers ask from one week before the end.
+      The controller could not extend the router's enrollment. Renewal attempts start one week before expiry; if the
+      certificate expires, the router is locked out until it is re-enrolled.
     causes:
-      - cause: the controller cannot sign or cannot store (signing key, database, cluster without leader)
-        check: '`error`'
-      - cause: '`not found by fingerprint`: the router shows a certificate that the controller does not know'
-        check: '`router fingerprint mismatch`'
+      - cause: >-
+          The controller cannot sign or store the certificate because of its signing key, its database or a missing
+          leader.
+        check: read `error`.
+      - cause: The router presented a certificate that the controller does not have on record.
+        check: look for `router fingerprint mismatch`.
+        if: {text: [not found by fingerprint]}
     steps:
-      - do: See how long the old one is still valid.
+      - do: Check when the current certificate expires.
         command: openssl x509 -noout -enddate -in {.file|the certificate file}
-        machine: the router's machine
-      - do: Read `error` and fix that reason before then. In a cluster, see whether there is a leader.
+        machine: the router's host
+      - do: Fix the cause in `error` before that date. In a cluster, check that there is a leader.
         command: ziti agent cluster list
-        machine: the controller's machine
-      - do: 'Wait: the router asks again by itself. `enrollment extension done` in its log means that it worked.'
-        machine: the router's machine
-        danger: If the old certificate expires before that, the router is locked out and has to be enrolled again.
-    beside: >-
-      Router: `could not extend enrollment`, or `error during enrollment extension…`; `enrollment extension done` (info) when
-      it worked.
+        machine: the controller's host
+      - do: Wait for the router to retry and log `enrollment extension done`.
+        machine: the router's host
+        danger: do not wait past the expiry date, or the router will be locked out and need re-enrollment.
+    beside: The router logs `could not extend enrollment` or `error during enrollment extension…`.
 
   - id: routers-not-told-about-each-other
     was: [router-states-not-sent]
-    title: A router was not told about another one
+    title: Controller failed to send peer state changes to a router
     category: circuits
     severity: warning
     program: controller
@@ -332,23 +325,23 @@ signatures:
       - failed to send peer state changes to router # controller/network/router_messaging.go
       - failed to check if router exists # controller/network/router_messaging.go, from 0.32.1
     capture: [routerId, notifyRouterId, error]
-    normal: When a router disconnects.
+    normal: This is expected when a router disconnects.
     harmless:
       - {lasts: 5m}
     meaning: >-
-      The controller could not tell a router that another one came, left or changed its address; it tries again. Until
-      then the router may not build the link that dials need.
+      The router was not notified that a peer connected, disconnected or changed address. Links to that peer may be
+      missing until a retry succeeds.
     causes:
-      - cause: the connection to that router is slow or just broke
-        check: 'controller: `disconnected`, `heartbeat not received in time`'
+      - cause: The router's control channel is slow or has just dropped.
+        check: look for `disconnected` or `heartbeat not received in time` in the controller's log.
     steps:
-      - do: 'Wait a minute: the controller tries again.'
-      - do: If it goes on, see whether the router is online.
+      - do: Wait a minute for the controller to retry.
+      - do: If the message persists, check that the router is online.
         command: ziti fabric list routers 'id="{routerId}"'
-    beside: 'Dials between the two: `can''t route from A -> B`.'
+    beside: Dials between the two routers fail with `can't route from A -> B`.
 
   - id: router-order-failed
-    title: A change to a router could not be stored
+    title: Controller could not apply a router's update request
     category: circuits
     severity: warning
     program: controller
@@ -359,20 +352,18 @@ signatures:
       - router decommission failed # controller/handler_ctrl/decommission.go, from 0.31.3
       - could not update router interfaces # controller/handler_ctrl/update_router_interfaces.go, from 1.6.3
     capture: [routerId, error]
-    meaning: >-
-      Somebody asked, on the router's machine, to take the router out of use (quiesce), to use it again, or to delete it,
-      or the router reported its network interfaces. The controller could not save it.
+    meaning: A quiesce, dequiesce, decommission or network interface update sent by the router was not saved.
     causes:
-      - cause: the cluster has no leader, or is read-only
-        check: '`error`'
+      - cause: The cluster has no leader or is read-only.
+        confirmed-by: [no leader, readonly state]
     steps:
-      - do: See whether the cluster has a leader.
+      - do: Check that the cluster has a leader.
         command: ziti agent cluster list
-        machine: the controller's machine
-      - do: When it has one, repeat the command.
+        machine: the controller's host
+      - do: Rerun the command once a leader is elected.
 
   - id: client-activity-not-recorded
-    title: The controller could not note which clients are active
+    title: Controller failed to record API session activity
     category: circuits
     severity: warning
     program: controller
@@ -383,24 +374,22 @@ signatures:
       - failed to cache new api session on router identity # controller/handler_edge_ctrl/common_tunnel.go
       - failure while validating session tokens # controller/handler_edge_ctrl/validate_sessions.go
     capture: [routerId, operation, router, error]
-    normal: During its shutdown.
+    normal: This is expected during controller shutdown.
     harmless:
       - {when: {text: database not open}}
       - {stop: 30s}
       - {lasts: 1m}
-    meaning: >-
-      The controller could not save that clients are still active. If it goes on, their logins expire although they are in
-      use.
+    meaning: If this persists, API sessions will expire while clients are still using them.
     causes:
-      - cause: the database cannot be written, or too much is waiting
-        check: '`error`; other errors of the controller'
+      - cause: The database is not writable or has a write backlog.
+        check: read `error` and the controller's other errors.
     steps:
-      - do: Look at the disk and the load of the controller.
+      - do: Check disk space and load.
         command: df -h; uptime
-        machine: the controller's machine
+        machine: the controller's host
 
   - id: old-router-tunneler-gets-no-services
-    title: A router's tunneler got no list of services
+    title: Controller failed to list services for a router's tunneler
     category: circuits
     severity: warning
     program: controller
@@ -416,18 +405,17 @@ signatures:
       - list service request too long, exiting channel. len=%s # controller/handler_edge_ctrl/list_tunnel_services.go
       - 'failed to parse last update time: %s' # controller/handler_edge_ctrl/list_tunnel_services.go
     capture: [router, service, error]
-    normal: When a router disconnects.
+    normal: This is expected when a router disconnects.
     harmless:
       - {lasts: 5m}
     meaning: >-
-      The tunneler inside a router of 1.x asked which services it may dial and host, and got no answer. It keeps its old
-      list.
+      The tunneler in a 1.x router received no response to its service list request and keeps using its previous list.
     causes:
-      - cause: the router may not be a tunneler
-        check: '`error`: `tunneling not enabled`'
-      - cause: a service with a damaged configuration
-        check: service in the record
+      - cause: Tunneling is not enabled for the router.
+        if: {text: [tunneling not enabled]}
+      - cause: A service has a malformed config.
+        check: the `service` field identifies it.
     steps:
-      - do: Read `error` and act on that reason.
-      - do: If the record names a service, look at its configuration.
+      - do: Fix the cause shown in `error`.
+      - do: If the message names a service, inspect its configs.
         command: ziti edge list service configs {service}

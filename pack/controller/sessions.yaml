@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: mfa-result-not-saved
-    title: The MFA code was right, but the result could not be saved
+    title: Controller could not save a successful MFA verification
     category: access
     severity: error
     program: controller
@@ -11,20 +11,20 @@ signatures:
       - 'could not update MFA with new MFA status: %s' # controller/model/mfa_manager.go
       - 'could not update API Session with new MFA status: %s' # controller/model/api_session_manager.go
     meaning: >-
-      The code was right, but the result could not be saved. `MFA`: MFA is not set up. `API Session`: the login is not
-      complete, and the person has no access.
+      The code was valid, but the write failed. `could not update MFA` leaves MFA enrollment incomplete; `could not
+      update API Session` leaves the user partially authenticated, without access.
     causes:
-      - cause: no cluster leader, or the database refuses writes
-        check: the reason is at the end of the text
+      - cause: The cluster has no leader, or the database is rejecting writes.
+        check: read the error at the end of the message.
     steps:
-      - do: Fix what the end of the text names. In a cluster see whether there is a leader.
+      - do: Fix the logged error. In a cluster, check that there is a leader.
         command: ziti agent cluster list
         machine: the controller's host
-      - do: Enter a new code.
+      - do: Submit a new TOTP code.
         machine: the device
 
   - id: session-not-usable-after-login
-    title: A successful login could not be used
+    title: Controller could not load a newly created API session
     category: access
     severity: error
     program: controller
@@ -35,20 +35,20 @@ signatures:
     capture: [cause]
     harmless:
       - {lasts: 1m}
-    meaning: The login data was right and the session was made, but it cannot be read back. The client gets `401`.
+    meaning: Authentication succeeded, but the API session could not be read back, so the client receives HTTP 401.
     causes:
-      - cause: the database has a problem
-        check: '`cause`; other database errors'
+      - cause: The database is failing.
+        check: read `cause`, and look for other database errors.
     steps:
-      - do: 'Log in again: a session that ended in the same moment looks like this too.'
+      - do: Re-authenticate, in case the API session was deleted at that moment.
         machine: the device
-      - do: If it happens again, look at the database and its disk.
+      - do: If the error recurs, check the database's disk.
         command: df -h; journalctl -k --since -1h
         machine: the controller's host
 
   - id: sessions-not-expired
     was: [api-session-enforcer]
-    title: Expired sessions are not being removed
+    title: Controller failed to remove expired API sessions
     category: access
     severity: warning
     program: controller
@@ -57,44 +57,42 @@ signatures:
       - 'encountered error querying for API sessions to remove: %s' # controller/internal/policy/api_session_enforcer.go
       - failure while batch deleting expired api sessions # controller/internal/policy/api_session_enforcer.go
       - 'failure while deleting expired api session: %s' # controller/internal/policy/api_session_enforcer.go
-    normal: '`database not open` while the controller stops or installs a snapshot.'
+    normal: A `database not open` error is expected during shutdown or a snapshot install.
     harmless:
       - {when: {text: database not open}}
       - {stop: 30s}
       - {lasts: 2m}
-    meaning: >-
-      Sessions that have been idle too long were not removed. They stay valid until a later run succeeds. It is tried
-      every 5 seconds.
+    meaning: Idle API sessions remain valid until the cleanup, which runs every 5 seconds, succeeds.
     causes:
-      - cause: the database is closed or refuses writes
-        check: '`error` or the end of the text'
+      - cause: The database is closed or rejecting writes.
+        check: read `error` or the end of the message.
     steps:
-      - do: 'See whether the database can be written: disk space, file rights, in a cluster a leader.'
+      - do: Check disk space, file permissions and, in a cluster, that there is a leader.
         command: df -h; ziti agent cluster list
         machine: the controller's host
-      - do: Fix that. The next run, 5 seconds later, removes the old sessions.
+      - do: Restore write access to the database. The next cleanup removes the expired sessions.
 
   - id: session-without-routers
-    title: A client got access, but no router to go through
+    title: Controller could not list edge routers for a session
     category: access
     severity: error
     program: controller
     attempt: dial a service
     texts:
       - 'could not render edge routers for jwt session: %s' # controller/internal/routes/session_router.go, from 0.34.0
-    meaning: The client got its access token but no router to use it with.
+    meaning: The client received a session token but no edge routers to use it with.
     causes:
-      - cause: the database could not be read
-        check: the reason is at the end of the text
+      - cause: A database read failed.
+        check: read the error at the end of the message.
     steps:
-      - do: 'Read the reason at the end of the text: the database could not be read.'
-      - do: Check the disk with the database.
+      - do: Read the database error at the end of the message.
+      - do: Check the database's disk.
         command: df -h; journalctl -k --since -1h
         machine: the controller's host
-      - do: Let the client dial again.
+      - do: Retry the dial from the client.
 
   - id: posture-os-version-unreadable
-    title: A device reports an operating system version that cannot be read
+    title: Posture check cannot parse a device's OS version
     category: access
     severity: error
     program: controller
@@ -102,50 +100,46 @@ signatures:
     texts:
       - 'could not parse versions %s: %s' # controller/model/posture_check_model_os.go
     meaning: >-
-      A device reports an operating system version that is not of the form 1.2.3, so it fails every operating-system check
-      that names a version, and loses the services behind it.
+      The reported version is not in 1.2.3 format. The device fails every OS posture check that specifies a version
+      and loses access to those services.
     causes:
-      - cause: the client reports two numbers only, or leading zeros (`22.04.1`)
-        check: the text has the version; `os` in `GET /edge/management/v1/identities/ID/posture-data`
+      - cause: The client reports a two-part version or one with leading zeros, such as `22.04.1`.
+        check: compare the logged version with `os` in `GET /edge/management/v1/identities/ID/posture-data`.
     steps:
-      - do: Find the devices with the version in the text.
+      - do: Find the identities that report the logged version.
         command: ziti edge list identities -j 'limit none' | jq -r '.data[] | select(.envInfo.osRelease=="{.version}") | .name'
-      - do: Update the client on them.
+      - do: Upgrade the client on those devices.
         machine: the device
-      - do: If that does not help, give these devices a service policy of their own with another posture check.
+      - do: If the error persists, create a separate service policy for those devices with a different posture check.
         command: ziti edge create service-policy {.name|a name for the policy} Dial --service-roles '#{.services}' --identity-roles '#{.devices}' --posture-check-roles '#{.checks}'
-        machine: where you are logged in
         danger: >-
-          Do not remove the version from the present check: it would then allow every version, on all devices that it
-          protects.
+          do not remove the version from the existing check; it would then allow any version on every device it
+          covers.
     beside: >-
-      The record names no device. It repeats as long as the session exists. Checks that simply fail leave no line: see
-      `GET …/identities/ID/failed-service-requests`. For OIDC logins the routers do these checks.
+      The message names no device and repeats for the life of the session. Ordinary posture failures are not logged;
+      see `GET …/identities/ID/failed-service-requests`. Routers evaluate posture for OIDC clients.
 
   - id: posture-check-version-wrong
-    title: A posture check has a version rule that cannot be read
+    title: OS posture check has an invalid version constraint
     category: access
     severity: warning
     program: controller
     attempt: check the state of a device
     texts:
       - 'could not parse version %s: %s' # controller/model/posture_check_model_os.go
-    meaning: >-
-      A posture check has a version rule that cannot be read, and the rule is skipped. If it was the only one for that
-      system, every version passes.
+    meaning: The controller skips the constraint. If it is the only one for that OS, every version passes the check.
     causes:
-      - cause: the check was saved long ago; today a rule that cannot be read is refused
-        check: ziti edge list posture-checks; the text has the rule
+      - cause: The check was saved before the API began validating constraints.
+        check: find the logged constraint in `ziti edge list posture-checks`.
     steps:
-      - do: Find the check with the rule from the text, and note everything that it allows.
+      - do: Find the posture check with the logged constraint, and note every OS and version it allows.
         command: ziti edge list posture-checks -j 'limit none'
-      - do: Write the rule again, like `>=10.0.19041`.
-        command: ziti edge update posture-check os {.name} -o 'Windows:>=10.0.19041' -o {.othersystem}:{.rule}
-        machine: where you are logged in
-        danger: 'This replaces the whole list: name every system that the check allows, or its devices lose their services.'
+      - do: Rewrite the constraint in a form such as `>=10.0.19041`.
+        command: ziti edge update posture-check os {.name} -o 'Windows:>=10.0.19041' -o {.othersystem|the other operating system}:{.rule}
+        danger: this replaces the entire OS list. Include every allowed OS, or those devices lose access.
 
   - id: posture-not-enforced
-    title: Devices that fail a check kept their access
+    title: Controller failed to enforce posture checks
     category: access
     severity: warning
     program: controller
@@ -157,28 +151,29 @@ signatures:
       - 'error querying for onWake/onUnlock posture checks: %s' # controller/model/posture_response_manager.go
       - 'error querying for onWake/onUnlock posture checks by id: %s' # controller/model/posture_response_manager.go
       - error querying for onWake/onUnlock posture by id # controller/model/posture_response_manager.go
-    normal: '`not found`.'
+    normal: This is harmless if the error is `not found`.
     harmless:
       - {when: {text: not found}}
       - {stop: 30s}
       - {lasts: 1m}
-    meaning: Devices that no longer pass a posture check kept their sessions in this round.
+    meaning: Devices that no longer pass a posture check kept their sessions during this enforcement run.
     causes:
-      - cause: the session had ended by itself
-        check: '`not found` in the text'
-      - cause: no cluster leader, or the database refuses writes
-        check: the reason in the text
-      - cause: a defect in the program
-        check: a Go error such as `nil pointer` in the text
+      - cause: The session had already ended.
+        if: {text: [not found]}
+      - cause: The cluster has no leader, or the database is rejecting writes.
+        confirmed-by: [no leader]
+      - cause: The controller hit a bug.
+        confirmed-by: [nil pointer]
     steps:
-      - do: 'Read the end of the text: after `not found` nothing needs to be done.'
-      - do: Otherwise see whether the cluster has a leader and the disk has space. The check runs again every 5 seconds.
+      - do: 'Ignore this message: the session no longer exists.'
+        if: {text: [not found]}
+      - do: Check for a cluster leader and free disk space. Enforcement retries every 5 seconds.
         command: ziti agent cluster list; df -h
         machine: the controller's host
-      - do: If the text shows a Go error, report it with the release.
+      - do: If the message contains a Go runtime error, report it with the controller version.
 
   - id: posture-process-check-damaged
-    title: A damaged posture check stops all checks
+    title: Invalid process posture check blocks posture enforcement
     category: access
     severity: warning
     program: controller
@@ -186,41 +181,37 @@ signatures:
     texts:
       - {text: 'invalid semantic, expected %s or %s got [%s]', file: controller/model/posture_check_model_process_multi.go, level: panic}
     meaning: >-
-      A process check has neither `AllOf` nor `AnyOf`. Each evaluation of it fails, and with it the regular check of all
-      devices: those that no longer pass a posture check keep their sessions.
+      A process check's `semantic` is neither `AllOf` nor `AnyOf`. Evaluating it aborts periodic enforcement for all
+      devices, so noncompliant devices keep their sessions.
     causes:
-      - cause: the check was written by hand or by an old release
-        check: ziti edge list posture-checks -j
+      - cause: The check was written manually or by an old version.
+        check: run `ziti edge list posture-checks -j`.
     steps:
-      - do: >-
-          Find the check whose `semantic` is neither `AllOf` nor `AnyOf`, and note its processes, hashes, signers and
-          attributes.
+      - do: Find the check with the invalid `semantic`, and note its processes, hashes, signers and role attributes.
         command: ziti edge list posture-checks -j 'limit none'
-      - do: Create a new check with the same values.
-        command: ziti edge create posture-check process-multi {.newname|a new name} AllOf {.os},{.os} {.path},{.path} -s {.hashes} -f {.signers} -a {.attributes}
-        machine: where you are logged in
-      - do: If a service policy names the old check directly, name the new one there.
+      - do: Create a replacement check with those values.
+        command: ziti edge create posture-check process-multi {.newname|a new name} AllOf {.os|the operating system},{.os|the operating system} {.path},{.path} -s {.hashes} -f {.signers} -a {.attributes}
+      - do: Update any service policy that references the old check directly to use the replacement.
         command: ziti edge list service-policies 'limit none'
-      - do: Delete the damaged check.
-        command: ziti edge delete posture-check {.oldid}
-        machine: where you are logged in
+      - do: Delete the invalid check.
+        command: ziti edge delete posture-check {.oldid|the old ID}
         danger: >-
-          Without the new check its policies would let every device in. Do not repair the old one by a PATCH of `semantic`
-          alone: that empties its list of processes, and `AllOf` with nothing in it lets everybody pass.
+          create the replacement first, or the policies will admit every device. Do not PATCH only `semantic`: that
+          clears the process list, and an empty `AllOf` always passes.
 
   - id: mfa-code-malformed
-    title: Somebody entered an MFA code that is not six digits
+    title: TOTP code is malformed
     category: access
     severity: info
     program: controller
     attempt: give a second factor
     texts:
       - could not verify TOTP code # controller/model/mfa_manager.go, from 0.34.0
-    meaning: The text that somebody entered is not a six-digit code. A wrong code of six digits leaves no line.
+    meaning: A user submitted an MFA code that is not six digits. Incorrect six-digit codes are not logged.
 
   - id: session-activity-not-saved
     was: [heartbeat-flush-overlap]
-    title: The time of last use was not saved
+    title: Controller failed to flush API session heartbeats
     category: access
     severity: info
     program: controller
@@ -229,28 +220,27 @@ signatures:
       - 'could not flush heartbeat activity for api session id %s: %s' # controller/model/api_session_manager.go
       - 'could not flush heartbeat activity: %s' # controller/model/api_session_manager.go
       - attempting to flush heartbeats from collector, a flush is already in progress, skipping # controller/model/api_session_heartbeats.go
-    normal: '`not found`.'
+    normal: This is harmless if the error is `not found`.
     meaning: >-
-      The time of last activity was not saved. It only matters after a restart of the controller, when such clients may
-      have to log in again.
+      Last-activity times were not saved. The affected clients may have to re-authenticate if the controller restarts.
     causes:
-      - cause: the session has just ended
-        check: '`not found` in the text'
-      - cause: the database is slow
-        check: '`a flush is already in progress`'
+      - cause: The API session had just ended.
+        if: {text: [not found]}
+      - cause: The database is slow.
+        confirmed-by: [a flush is already in progress]
 
   - id: revocations-not-purged
-    title: The list of revoked tokens was not cleaned up
+    title: Controller failed to delete expired revocations
     category: access
     severity: info
     program: controller
     attempt: clean up after ended sessions
     texts:
       - failed to delete expired revocations # controller/internal/policy/revocation_enforcer.go, from 1.6.15
-    meaning: Old entries of the list of invalid tokens were not removed. The list grows; nobody gets access by it.
+    meaning: The revocation list keeps growing, but access is unaffected.
 
   - id: access-loss-not-applied-at-once
-    title: Access ends a second later than it should
+    title: Session removal was delayed after an access change
     category: access
     severity: info
     program: controller
@@ -259,5 +249,5 @@ signatures:
       - 'error while processing event: %s' # controller/internal/policy/service_policy_enforcer.go
     capture: [event]
     meaning: >-
-      Somebody lost access to a service, and the sessions could not be looked up. The controller compares all sessions with
-      the policies a second later.
+      An identity lost access to a service, but its sessions could not be looked up. Policy enforcement rechecks all
+      sessions a second later.

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: critical-command-failed
-    title: Basic data of the cluster could not be written
+    title: 'Controller halted: critical Raft command could not be applied'
     category: process
     severity: critical
     program: controller
@@ -12,21 +12,21 @@ signatures:
       - {msg: failed to apply critical base-state command; halting rather than advancing over incomplete state}
     capture: [index, cmdType, error]
     meaning: >-
-      The controller could not write basic data (a restored copy, or the id of the cluster). It ends on purpose instead of
-      working with half of it, and tries the same again at each start.
+      The controller could not write a restored database or the cluster ID, and exited to avoid running with
+      incomplete state. It retries at every startup.
     causes:
-      - cause: no space, or no right to write, in the data directory
-        check: df -h DATADIR; ls -l DATADIR
-      - cause: the restored copy cannot be used
-        check: '`error`'
+      - cause: The data directory is full or not writable.
+        check: run `df -h DATADIR` and `ls -l DATADIR`.
+      - cause: The restored database is unusable.
+        check: read `error`.
     steps:
-      - do: See whether the disk has space, and who owns the files.
-        command: df -h {.datadir|the directory of cluster.dataDir}; sudo ls -l {.datadir|the directory of cluster.dataDir}
-        machine: on this controller's host
-      - do: Fix what `error` names, and start the controller. It goes on where it stopped.
+      - do: Check disk space and file ownership.
+        command: df -h {.datadir|the cluster.dataDir path}; sudo ls -l {.datadir|the cluster.dataDir path}
+        machine: this controller's host
+      - do: Fix the cause in `error`, then restart the controller to resume.
         command: sudo systemctl restart ziti-controller
-        machine: on this controller's host
-        danger: Do not touch the files in the data directory.
+        machine: this controller's host
+        danger: do not modify or delete files in the data directory; you could lose data.
         takes: stop
     references: ["https://github.com/openziti/ziti/issues/4104"]
     samples:
@@ -36,22 +36,21 @@ signatures:
         - '{"error":"controller with id ctrl1 not found","file":"github.com/openziti/ziti/controller/raft/fsm.go:160","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":66,"level":"error","msg":"applying log resulted in error","time":"2026-11-22T19:34:21.834Z"}'
 
   - id: snapshot-restart-required
-    title: The controller ends itself to load a snapshot
+    title: Controller is exiting to load a Raft snapshot
     category: process
     severity: info
     when:
       - {msg: 'restored snapshot to initialized system, restart required'}
     effect: restart-due
     meaning: >-
-      This member was away for longer than the leader keeps log entries, got a whole snapshot instead, and must restart to
-      use it. It ends by itself after 5 seconds, with exit status 0; 'database not open' errors until then belong to it.
-      Release 1.1 does the same without any line.
+      The controller fell behind the leader's retained log and received a full snapshot. It exits with status 0 after
+      5 seconds, and may log `database not open` until then. Version 1.1 does this without a message.
     causes:
-      - "the member was down or cut off for a long time: ordinary"
-      - "it comes back again and again: the member loses its data at every start, or never catches up"
+      - The controller was down or partitioned for a long time, which makes this expected.
+      - The controller loses its data at every startup or never catches up, if this keeps recurring.
     remedy: >-
-      Make sure that it is started again: `systemctl restart ziti-controller`. The unit needs `Restart=always`, because
-      status 0 does not count as a failure. In 2.x `cluster.restartSelfOnSnapshot: true` does it.
+      Make sure the controller comes back: `systemctl restart ziti-controller`. Set `Restart=always` in the unit,
+      because status 0 is not a failure. In 2.x, you can set `cluster.restartSelfOnSnapshot: true` instead.
     samples:
       match:
         - '{"currentIndex":41,"file":"github.com/openziti/ziti/controller/raft/fsm.go:352","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Restore","level":"info","msg":"restored snapshot to initialized system, restart required. exiting in 5s","newIndex":141,"time":"2026-11-22T19:48:55.814Z"}'
@@ -61,7 +60,7 @@ signatures:
         - '{"level":"info","msg":"restored snapshot to uninitialized system, ok to continue","time":"2026-11-22T19:48:55.814Z"}'
 
   - id: snapshot-self-restart-failed
-    title: The controller took over new data and stayed down
+    title: Controller failed to restart itself after a snapshot restore
     category: process
     severity: error
     program: controller
@@ -70,19 +69,17 @@ signatures:
     when:
       - {msg: 'failed to restart controller, exiting now'}
     capture: [error]
-    meaning: >-
-      After it got a copy of the data the controller wanted to restart itself and could not. It has ended, with status 0,
-      so a service manager that restarts only after failures does not start it again.
+    meaning: The controller exited with status 0, so it stays down if the service restarts only on failure.
     causes:
-      - cause: the program file was replaced or moved meanwhile
-        check: '`error`'
+      - cause: The `ziti` binary was replaced or moved while the controller was running.
+        check: read `error`.
     steps:
-      - do: 'Start the controller. Nothing is lost: the old database is next to the new one as `ctrl-ha.db.backup`.'
+      - do: Start the controller. The previous database is preserved as `ctrl-ha.db.backup`.
         command: sudo systemctl start ziti-controller
-        machine: on this controller's host
-      - do: 'Let systemd start it each time: set `Restart=always`, as the package does.'
+        machine: this controller's host
+      - do: Set `Restart=always` in the systemd unit, as the Linux package does.
         command: sudo systemctl edit ziti-controller
-        machine: on this controller's host
+        machine: this controller's host
     samples:
       match:
         - '{"error":"fork/exec /usr/bin/ziti: no such file or directory","level":"error","msg":"failed to restart controller, exiting now","time":"2026-11-22T19:48:55.814Z"}'
@@ -90,18 +87,18 @@ signatures:
         - '{"level":"info","msg":"new controller process started, exiting current process","time":"2026-11-22T19:48:55.814Z"}'
 
   - id: db-restore-restart
-    title: The controller ends itself to load a restored database
+    title: Controller is exiting to load a restored database
     category: process
     severity: info
     when:
       - {msg: database restore requires controller restart}
     effect: restart-due
-    meaning: >-
-      An operator restored a database. Every member loads it and ends after 5 seconds, with exit status 0, to start with
-      it.
+    meaning: After a database restore, every cluster member exits with status 0 in 5 seconds and must be restarted.
     causes:
-      - "`ziti agent cluster restore-from-db` (1.1: `ziti agent controller init-from-db`) or a restore through the API"
-    remedy: Make sure that every member is started again; the units need `Restart=always`.
+      - >-
+        An administrator restored a database through the API or with `ziti agent cluster restore-from-db` (`ziti agent
+        controller init-from-db` in 1.1).
+    remedy: Make sure every controller comes back. Their systemd units need `Restart=always`.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/network/network.go:1364","func":"github.com/openziti/ziti/controller/network.(*Network).RestoreSnapshot.func2","level":"info","msg":"database restore requires controller restart. exiting...","time":"2026-11-22T19:48:55.814Z"}'
@@ -110,16 +107,21 @@ signatures:
 
 diagnoses:
   - id: snapshot-install-restart
-    title: A follower took a snapshot and restarted
+    title: Follower restarted to install a Raft snapshot
     kind: transient
     severity: info
-    summary: "{node} was far behind, got the leader's snapshot and restarts once."
-    cause: "This is by design: the model database was replaced, and the process ends so that it starts with the new one."
+    summary: '{node} fell far behind and received a snapshot from the leader.'
+    cause: The snapshot replaces the database, so one restart is expected.
     remedy:
-      - {do: "Make sure that the service manager starts it again after exit status 0, too: this must say always.", command: "systemctl show -p Restart ziti-controller", machine: "{node}"}
-    confirm: [{command: "ziti agent cluster list", expect: "on the leader: the member is connected"}]
+      - do: Check that systemd restarts the controller after exit status 0. The output must be `Restart=always`.
+        command: systemctl show -p Restart ziti-controller
+        machine: '{node}'
+    confirm:
+      - command: ziti agent cluster list
+        expect: the leader lists the member as connected
     rivals:
-      - {cause: "A crash", tell: "it would not have got a snapshot just before"}
+      - cause: The controller crashed.
+        tell: a crash would not directly follow a snapshot install.
     references: ["https://github.com/openziti/ziti/issues/3501"]
     shows: [raft-snapshot-received, raft-snapshot-installed, db-not-open]
     when:
@@ -127,22 +129,28 @@ diagnoses:
       - {confidence: likely, steps: [{see: raft-snapshot-received, at: node, as: got}, {see: start-controller, at: node, within: {of: got, from: 0s, to: 5m}}]}
 
   - id: snapshot-install-loop
-    title: A follower receives a snapshot again and again
+    title: Follower is stuck in a Raft snapshot install loop
     kind: fault
     severity: error
-    summary: "{node} got a snapshot {count} times and never finishes with it."
+    summary: '{node} received a snapshot {count} times without catching up.'
     cause: >-
-      The follower ends after each snapshot (with exit status 0 and without a message in 1.1) and has not moved on when it
-      starts again, so the leader sends the snapshot once more. It may end up running with its database closed while it is
-      listed as connected.
+      It exits after each install (silently, with status 0, in 1.1) and restarts with no progress, so the leader
+      resends the snapshot. It may end up listed as connected while its database is closed.
     remedy:
-      - {do: "Upgrade: from 1.2 on a controller passes over a snapshot that its database already holds.", versions: "<1.2", danger: "One controller after the other; while their releases differ nothing can be changed"}
-      - {do: "If it goes on, give the member fresh data, as follows."}
-      - {recipe: recipe-rejoin-node, with: {node: "{node}", id: "{node.id}", address: "{node.address}"}}
-    confirm: [{command: "ziti agent cluster list", expect: "the member's raft index does not move"}]
+      - do: Upgrade to 1.2 or later, which skips a snapshot that the database already contains.
+        versions: <1.2
+        danger: upgrade one controller at a time. The cluster is read-only while versions differ.
+      - do: If the loop continues, reset the controller and rejoin it.
+      - recipe: recipe-rejoin-node
+        with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
+    confirm:
+      - command: ziti agent cluster list
+        expect: the member's Raft index is not advancing
     rivals:
-      - {cause: "A network fault", tell: "the leader's 'EOF' comes right after the whole snapshot was sent"}
-      - {cause: "One restart after a snapshot", tell: "it happens once, by design"}
+      - cause: The network is failing.
+        tell: in a snapshot loop, the leader logs `EOF` just after sending the complete snapshot.
+      - cause: The follower is doing the expected restart after a snapshot.
+        tell: that happens only once.
     references: ["https://github.com/openziti/ziti/issues/3501"]
     explains: [restart-loop, snapshot-install-restart, killed-without-trace]
     shows: [raft-install-snapshot-failed, raft-restore-snapshot-failed, snapshot-restoring, db-not-open]
@@ -154,7 +162,7 @@ diagnoses:
         steps:
           - {see: raft-snapshot-received, at: node, as: got}
           - {see: raft-restore-snapshot-failed, at: node, after: got}
-      - name: seen from the leader
+      - name: seen by the leader
         confidence: possible
         blame: [leader]
         steps:
@@ -162,17 +170,22 @@ diagnoses:
           - {absent: [disk-full, raft-snapshot-received], within: {of: got, from: -10m, to: 10m}}
 
   - id: operator-snapshot-restore
-    title: A database snapshot was restored through the cluster
+    title: Cluster database was restored from a snapshot
     kind: transient
     severity: info
-    summary: "An operator restored a snapshot; {nodes} replaced the model database and restart."
-    cause: "By design every controller takes the restored database and ends, to start on it."
+    summary: An administrator's restore replaced the database on {nodes}.
+    cause: Every controller exits after a restore so that it can restart with the new database.
     remedy:
-      - {do: "Make sure that the service manager starts the controllers again after exit status 0, too: this must say always.", command: "systemctl show -p Restart ziti-controller", machine: "each controller's host"}
-      - {recipe: recipe-test-changes}
-    confirm: [{command: "ziti agent cluster list", expect: "on the leader: every member is connected"}]
+      - do: Check that systemd restarts each controller after exit status 0. The output must be `Restart=always`.
+        command: systemctl show -p Restart ziti-controller
+        machine: each controller's host
+      - recipe: recipe-test-changes
+    confirm:
+      - command: ziti agent cluster list
+        expect: the leader lists every member as connected
     rivals:
-      - {cause: "A crash of all controllers", tell: "each says that it restarts on a restored database"}
+      - cause: All controllers crashed.
+        tell: after a restore, each controller logs that the restore requires a restart.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/upgrading"]
     explains: [snapshot-install-restart]
     hides: [killed-without-trace, failover, restart-loop]

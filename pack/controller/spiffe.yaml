@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: no-spiffe-peer
-    title: The peer's certificate has no SPIFFE id of a controller
+    title: Peer certificate has no controller SPIFFE ID
     category: certificates
     severity: error
     when:
@@ -10,14 +10,14 @@ signatures:
     unless:
       - {msg: controller cert must have Subject Alternative Name}
     meaning: >-
-      The peer's certificate is trusted but has no URI of the form `spiffe://<trust domain>/controller/<id>`. The
-      controller reads the peer's id from it, so the connection is refused.
+      The certificate is trusted but has no `spiffe://<trust domain>/controller/<id>` URI SAN. The controller cannot
+      identify the peer and rejects the connection.
     causes:
-      - the peer's certificate was issued without `--spiffe-id` - often after a renewal
-      - the connecting side is not a controller - for example a router certificate used by mistake
+      - The peer's certificate was issued or renewed without `--spiffe-id`.
+      - The peer presented a non-controller certificate, such as a router's.
     remedy: >-
-      Show it with `openssl x509 -noout -ext subjectAltName -in <identity.cert>` on the peer. Issue it again with
-      `--spiffe-id controller/<id>` and restart the peer.
+      Inspect the peer's SANs with `openssl x509 -noout -ext subjectAltName -in <identity.cert>`. Reissue the
+      certificate with `--spiffe-id controller/<id>` and restart the peer.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -27,7 +27,7 @@ signatures:
         - '{"error":"invalid SPIFFE id path: , should have /controller/ prefix","file":"github.com/openziti/ziti/v2/ziti/run/run_controller.go:117","func":"github.com/openziti/ziti/v2/ziti/run.(*ControllerAction).Run","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T20:07:40.388Z"}'
 
   - id: no-spiffe-self
-    title: The certificate does not name this controller
+    title: Controller certificate is missing its SPIFFE ID
     category: certificates
     severity: critical
     program: controller
@@ -36,29 +36,31 @@ signatures:
       - {msg: controller cert must have Subject Alternative Name URI of form}
     capture: [error]
     meaning: >-
-      In a cluster each controller names itself by an address of the form spiffe://DOMAIN/controller/NODE_ID in its server
-      certificate. This certificate has none, and the controller ends.
+      A clustered controller takes its ID from a `spiffe://DOMAIN/controller/NODE_ID` URI SAN in its server
+      certificate, and exits without one.
     causes:
-      - cause: the certificate was issued again without it
-        check: openssl x509 -noout -ext subjectAltName -in SERVER_CERT
-      - cause: a standalone controller was given a `cluster` section, but keeps its old certificate
-        check: the same
+      - cause: The certificate was reissued without the SPIFFE ID.
+        check: run `openssl x509 -noout -ext subjectAltName -in SERVER_CERT`.
+      - cause: A `cluster` section was added to a standalone controller without reissuing its certificate.
+        check: the certificate predates the move to a cluster and has no `spiffe://` URI.
     steps:
-      - do: Look for an older certificate file that has such an address and is still valid, and put it back.
+      - do: Look for an earlier, unexpired certificate that has the SPIFFE ID, and restore it.
         command: openssl x509 -noout -enddate -ext subjectAltName -in {.file|the certificate file}
-        machine: on the controller's host
-      - do: If there is none, look up the id by which the cluster knows this node.
+        machine: the controller's host
+      - do: If there is none, look up this controller's ID in the cluster.
         command: ziti agent cluster list
-        machine: on another member, as root
-      - do: Copy the certificate file that is there.
+        machine: another member, as root
+      - do: Back up the current certificate.
         command: sudo cp -an {.server-cert|the server certificate} {.server-cert|the server certificate}.old
-        machine: on the controller's host
-      - do: Issue the server certificate again, with all its names and that id, give the file to the service user, and start.
-        command: ziti pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --key-file {.key} --server-file {.name} --dns {.names} --ip {.addresses} --allow-overwrite --spiffe-id controller/{.node-id|the id of the node}
-        machine: on the controller's host
+        machine: the controller's host
+      - do: >-
+          Reissue the server certificate with all of its SANs and that ID, make the service user its owner, and start
+          the controller.
+        command: ziti pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --key-file {.key} --server-file {.name} --dns {.names} --ip {.addresses} --allow-overwrite --spiffe-id controller/{.node-id|the node ID}
+        machine: the controller's host
         danger: >-
-          Use the CA that signed the old one: nobody trusts another. With a wrong id the cluster does not accept this node
-          as its member.
+          use the original CA and node ID. Peers and clients trust no other CA, and the cluster rejects a different
+          ID.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -67,22 +69,21 @@ signatures:
         - '{"error":"invalid controller certificate, no controller SPIFFE ID in cert","file":"github.com/openziti/channel/v4@v4.2.28/accept_dispatcher.go:83","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"error","msg":"error handling incoming connection, closing connection","time":"2026-11-22T19:36:28.437Z"}'
 
   - id: spiffe-subject-mismatch
-    title: SPIFFE id and common name of the certificate differ
+    title: Controller's SPIFFE ID does not match its certificate's common name
     category: certificates
     severity: critical
     when:
       - {msg: does not match subject identifier}
       - {error: does not match subject identifier}
     meaning: >-
-      The common name of `identity.cert` is the controller's id, and it must equal the id in the SPIFFE URI. The text has
-      the two the wrong way round: the value called spiffe id is the common name, and the other is the id from the URI.
-      1.x ends with only a panic and no log line.
+      The common name in `identity.cert` must equal the ID in the SPIFFE URI. The error swaps the two labels: its
+      "spiffe id" is the common name. In 1.x, the controller panics without a log message.
     causes:
-      - "certificate issued with different values for `--client-name` and `--spiffe-id`"
-      - files of another controller are used - both values belong to that one or to two different nodes
+      - The certificate was issued with different IDs in `--client-name` and `--spiffe-id`.
+      - The controller is using another controller's certificate files.
     remedy: >-
-      Issue the certificate again with `--client-name <id>` and `--spiffe-id controller/<id>` of the same id. Do not change the id
-      of a node that is already a member.
+      Reissue the certificate with the same ID in `--client-name <id>` and `--spiffe-id controller/<id>`. Do not
+      change the ID of an existing cluster member.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -102,21 +103,19 @@ signatures:
           	github.com/openziti/ziti/controller/config/config.go:420 +0x49e8
 
   - id: spiffe-bad-path
-    title: SPIFFE id of the certificate is not that of a controller
+    title: Controller certificate has an invalid SPIFFE ID path
     category: certificates
     severity: critical
     when:
       - {msg: "should have /controller/ prefix", hint: "invalid SPIFFE id path: "}
       - {error: "should have /controller/ prefix", hint: "invalid SPIFFE id path: "}
     meaning: >-
-      A clustered controller needs `spiffe://<trust domain>/controller/<id>` in its certificate. The text has the path
-      that was found; an empty path means that only the CA has a SPIFFE URI and the certificate itself has none. 1.x ends
-      with only a panic, before it logs its name.
+      A clustered controller requires `spiffe://<trust domain>/controller/<id>` and cannot start with the path shown.
+      In 1.x, it panics before logging its name.
     causes:
-      - certificate issued without `--spiffe-id` - the path in the text is empty
-      - wrong value for `--spiffe-id` - the text shows it, for example `/router/x`
-    remedy: >-
-      Issue the controller's certificates again with `--spiffe-id controller/<id>` and start it.
+      - The certificate was issued without `--spiffe-id`, so only the CA has a SPIFFE URI and the logged path is empty.
+      - The `--spiffe-id` value was wrong, for example `/router/x`.
+    remedy: Reissue the controller's certificates with `--spiffe-id controller/<id>`, then start it.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -131,23 +130,21 @@ signatures:
         - '{"error":"spiffe id ''ctrl3'', does not match subject identifier ''ctrl2''","file":"github.com/openziti/ziti/v2/ziti/run/run_controller.go:117","func":"github.com/openziti/ziti/v2/ziti/run.(*ControllerAction).Run","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T20:07:40.388Z"}'
 
   - id: default-trust-domain
-    title: The certificates have no trust domain, so one was made up
+    title: Controller is using a generated trust domain
     category: certificates
     severity: warning
     when:
       - {msg: this environment is using a default generated trust domain}
-    normal: >-
-      A standalone controller works with a generated trust domain. It matters only before a move to a cluster, or when the
-      root CA is replaced.
+    normal: This is harmless on a standalone controller until you move to a cluster or replace the root CA.
     meaning: >-
-      Neither certificates nor configuration name a trust domain, so one was derived from the root CA. Only a standalone
-      controller prints this; a clustered one does not start without a trust domain.
+      No trust domain is set in the certificates or config, so the controller derived one from the root CA. This works
+      only in standalone mode.
     causes:
-      - certificates were made without `--trust-domain` - usual in older standalone networks
-      - the `cluster` section of a clustered controller is missing or misnamed - it starts standalone
+      - The PKI was created without `--trust-domain`, as is common in older standalone networks.
+      - The `cluster` section is missing or misnamed, so a clustered controller started standalone.
     remedy: >-
-      Before you change to a cluster, issue CA and controller certificates with a trust domain (`ziti pki create ca
-      --trust-domain <name>`) and list the generated one under `additionalTrustDomains`.
+      Before moving to a cluster, issue CA and controller certificates with a trust domain (`ziti pki create ca
+      --trust-domain <name>`). Add the generated domain to `additionalTrustDomains`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -160,7 +157,7 @@ signatures:
           github.com/openziti/ziti/controller/config.LoadConfig({0x7ffc3edc5d84?, 0x32753a95d860?})
 
   - id: trust-domain-panic
-    title: The certificates have no trust domain, so the controller ends
+    title: Controller cannot determine its trust domain
     category: certificates
     severity: critical
     when:
@@ -168,15 +165,15 @@ signatures:
       - {msg: unable to determine trust domain from SPIFFE id}
       - {error: trust domain from a SPIFFE id in the root identity}
     meaning: >-
-      A clustered controller reads its trust domain from a `spiffe://` URI in its server certificate or in a CA of its
-      chain. It found none, and ends with only a panic before it logs its name.
+      A clustered controller needs a `spiffe://` URI in its server certificate or CA chain. Without one, it panics
+      before logging its name.
     causes:
-      - the CA was made without `--trust-domain` - no certificate of the chain has a URI
-      - the server certificate is given without its chain - the URI is in a CA that the controller does not see
-      - several or malformed SPIFFE URIs - the end of the text says so
+      - The CA was created without `--trust-domain`, so no certificate in the chain has the URI.
+      - The URI is in a CA certificate, but the server certificate is configured without its chain.
+      - The certificate has multiple or malformed SPIFFE URIs, as the end of the error reports.
     remedy: >-
-      Issue the CA with `ziti pki create ca --trust-domain <name>` and the controller's certificates from it, with
-      `--spiffe-id controller/<id>`. Use the chain files in `identity`.
+      Create the CA with `ziti pki create ca --trust-domain <name>` and issue the controller's certificates from it
+      with `--spiffe-id controller/<id>`. Use the chain files in `identity`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -200,19 +197,19 @@ signatures:
           github.com/openziti/ziti/controller/config.LoadConfig({0x7ffc3edc5d84?, 0x32753a95d860?})
 
   - id: spiffe-multiple-uris
-    title: Certificate has more than one SPIFFE URI
+    title: Certificate has multiple SPIFFE IDs
     category: certificates
     severity: error
     when:
       - {error: "ids encountered, must only have one"}
       - {msg: "ids encountered, must only have one"}
     meaning: >-
-      A certificate may have exactly one `spiffe://` URI. With two, neither the id nor the trust domain is clear, and the
-      certificate is refused. If it is the certificate of this clustered controller itself, the process ends.
+      Only one `spiffe://` URI is allowed, so the certificate is rejected. A clustered controller exits if the
+      certificate is its own.
     causes:
-      - hand-made certificate or a template with two URIs - the text shows both
+      - The certificate or its template was written with more than one SPIFFE URI.
     remedy: >-
-      Issue the certificate again with a single URI, `spiffe://<trust domain>/controller/<id>` for a controller.
+      Reissue the certificate with one SPIFFE URI. For a controller, use `spiffe://<trust domain>/controller/<id>`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -227,19 +224,29 @@ signatures:
 
 diagnoses:
   - id: certificate-no-spiffe-id
-    title: A controller's certificate has no usable SPIFFE id
+    title: Controller certificate has no valid SPIFFE ID
     kind: fault
     severity: critical
-    summary: "The certificate of {node} has no SPIFFE id of the form spiffe://<trust domain>/controller/<id>."
-    cause: "A controller in a cluster takes its id from the SPIFFE URI in its certificate. Without one it does not start, or its peers refuse it."
+    summary: "{node}'s certificate has no URI SAN of the form `spiffe://<trust domain>/controller/<id>`."
+    cause: >-
+      A clustered controller is identified by that URI; without it, the controller fails to start or is rejected by
+      its peers.
     remedy:
-      - {do: "Look for an older certificate file that has such an address and is still valid, and put it back.", command: 'sudo openssl x509 -noout -enddate -ext subjectAltName -in "${CERT:?a certificate file}"', machine: "{node|the controller that is refused}", danger: "Copy the present file first; the old one must belong to the key, or the controller does not start"}
-      - {do: "If there is none, issue the certificate again, with the id by which the cluster knows this controller, as follows."}
-      - {recipe: recipe-controller-certificate, with: {node: "{node|the controller that is refused}", id: "{node.id}"}}
+      - do: Look for an earlier, unexpired certificate that has the SPIFFE ID, and restore it.
+        command: sudo openssl x509 -noout -enddate -ext subjectAltName -in "${CERT:?a certificate file}"
+        machine: '{node|the rejected controller}'
+        danger: >-
+          back up the current certificate first. The restored one must match the private key, or the controller will
+          not start.
+      - do: If there is none, reissue the certificate with the controller's existing cluster ID.
+      - recipe: recipe-controller-certificate
+        with: {node: '{node|the rejected controller}', id: '{node.id}'}
     confirm:
-      - {command: 'sudo openssl x509 -noout -ext subjectAltName -in "${CERT:?the file of identity.server_cert}"', expect: "no URI:spiffe://"}
+      - command: sudo openssl x509 -noout -ext subjectAltName -in "${CERT:?the identity.server_cert path}"
+        expect: no `URI:spiffe://` entry
     rivals:
-      - {cause: "A defect that panics at start", tell: "the first function would not be the loading of the configuration"}
+      - cause: An unrelated bug causes a panic at startup.
+        tell: its stack trace would not begin in config loading.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     hides: [controller-panic, restart-loop, join-unreachable, config-malformed]
     shows: [no-spiffe-peer, no-spiffe-self, spiffe-bad-path, spiffe-multiple-uris, trust-domain-panic, panic-config, peer-conn-refused]
@@ -248,29 +255,33 @@ diagnoses:
     when:
       - {confidence: certain, steps: [{see: [no-spiffe-self, spiffe-bad-path, spiffe-multiple-uris], at: node}]}
       - {confidence: likely, steps: [{see: trust-domain-panic, at: node}]}
-      - {name: seen by the one that refuses it, confidence: likely, summary: "{refusing} refuses another controller, whose certificate has no SPIFFE id of a controller.", steps: [{see: no-spiffe-peer, at: refusing}]} # no line says whom
+      - {name: seen by the rejecting peer, confidence: likely, summary: '{refusing} rejected a peer whose certificate has no controller SPIFFE ID.', steps: [{see: no-spiffe-peer, at: refusing}]} # no line says whom
 
   - id: certificate-id-mismatch
-    title: A controller's certificate names two different ids
+    title: Controller certificate's common name and SPIFFE ID do not match
     kind: fault
     severity: critical
-    summary: "The certificate of {node} has a common name and a SPIFFE id that differ."
-    cause: "Common name and SPIFFE id must name the same controller."
+    summary: "{node}'s certificate contains two different controller IDs."
+    cause: The controller requires its common name and SPIFFE ID to agree.
     remedy:
-      - {do: "See who the files belong to. If they are another controller's, name the right ones in the section identity.", command: 'sudo openssl x509 -noout -subject -ext subjectAltName -in "${CERT:?the file of identity.cert}"', machine: "{node}"}
-      - do: "If not, issue this certificate again, with the same id in both places."
-        command: 'ziti pki create client --pki-root "${PKI_ROOT:?the directory of the CAs}" --ca-name "${CA_NAME:?the CA that signed the old one}" --key-file "${KEY_NAME:?the name of its key there}" --client-name "${NODE_ID:?its id}" --spiffe-id "controller/$NODE_ID"'
-        machine: "where the CA is kept"
-        danger: >-
-          A member keeps the id that it has in `ziti agent cluster list`: with another one the cluster does not accept it
-      - do: "Copy the old file. Then put the new one, with the whole chain, in its place."
-        command: 'sudo cp -an "${CERT:?the file of identity.cert}" "$CERT.old"'
-        machine: "{node}"
-      - {recipe: recipe-start, with: {node: "{node}"}}
+      - do: Check which controller the certificate belongs to. If it is another's, correct the paths in `identity`.
+        command: sudo openssl x509 -noout -subject -ext subjectAltName -in "${CERT:?the identity.cert path}"
+        machine: '{node}'
+      - do: If the paths are correct, reissue the certificate with the same ID in both fields.
+        command: ziti pki create client --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the CA that signed the old certificate}" --key-file "${KEY_NAME:?the name of that CA's key}" --client-name "${NODE_ID:?the ID}" --spiffe-id "controller/$NODE_ID"
+        machine: the host that holds the CA
+        danger: keep the ID shown in `ziti agent cluster list`, or the cluster will reject this member.
+      - do: Back up the old certificate, then replace it with the new one and its full chain.
+        command: sudo cp -an "${CERT:?the identity.cert path}" "$CERT.old"
+        machine: '{node}'
+      - recipe: recipe-start
+        with: {node: '{node}'}
     confirm:
-      - {command: 'sudo openssl x509 -noout -subject -ext subjectAltName -in "${CERT:?the file of identity.cert}"', expect: "the CN differs from the end of the SPIFFE URI"}
+      - command: sudo openssl x509 -noout -subject -ext subjectAltName -in "${CERT:?the identity.cert path}"
+        expect: the CN differs from the last segment of the SPIFFE URI
     rivals:
-      - {cause: "No SPIFFE id at all", tell: "the text would ask for a /controller/ path"}
+      - cause: The certificate has no SPIFFE ID.
+        tell: the error would mention a `/controller/` path.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     hides: [controller-panic, restart-loop, join-unreachable]
     shows: [spiffe-multiple-uris, panic-config, join-peer-unreachable, peer-conn-refused]

@@ -3,7 +3,7 @@ version: 1
 signatures:
   - id: cluster-log-not-opened
     was: [data-dir-failed, raft-snapshot-store-failed, raft-store-open-failed]
-    title: The cluster's log of changes cannot be opened
+    title: Controller cannot open its Raft storage
     category: controllers
     severity: critical
     program: controller
@@ -13,36 +13,41 @@ signatures:
       - 'failed to initialize raft snapshot store in: ''%s''' # controller/raft/raft.go
       - {text: failed to initialize data directory, file: controller/raft/raft.go, level: error}
     capture: [dir, snapshotDir, error]
-    meaning: A clustered controller cannot open what is in `cluster.dataDir` (`raft.db`, `snapshots`), and ends.
+    meaning: The controller exits because it cannot open `raft.db` or `snapshots` in `cluster.dataDir`.
     causes:
-      - cause: '`permission denied`: the files belong to root, often after a command that was run as root'
-        check: ls -l DATADIR
-      - cause: '`no space left on device`, or a disk that is mounted read-only'
-        check: df -h DATADIR; findmnt -T DATADIR
-      - cause: '`invalid database`, `checksum error`, `version mismatch`: the file `raft.db` is damaged'
-        check: the other two are not the cause
+      - cause: The files are owned by root, often because a command was run as root.
+        check: run `ls -l DATADIR`.
+        if: {text: [permission denied]}
+      - cause: The disk is full or mounted read-only.
+        check: run `df -h DATADIR` and `findmnt -T DATADIR`.
+        confirmed-by: [no space left on device, read-only file system]
+      - cause: The `raft.db` file is corrupt.
+        check: rule out ownership and disk space first.
+        if: {text: [invalid database, checksum error, version mismatch]}
     steps:
-      - do: See who owns the files, and whether the disk has space.
-        command: sudo ls -l {.datadir|the directory of cluster.dataDir}; df -h {.datadir|the directory of cluster.dataDir}
-        machine: on the controller's host
-      - do: Give the files back to the user of the service, or free some space, and start again.
-        command: sudo chown -R --reference={.datadir|the directory of cluster.dataDir} {.datadir|the directory of cluster.dataDir} && sudo systemctl restart ziti-controller
-        machine: on the controller's host
-        danger: First make sure that the directory itself belongs to that user. Delete nothing in it to free space.
-        takes: stop
-      - do: If `raft.db` is damaged, leave all files in place, stop the service and copy them.
-        command: sudo systemctl stop ziti-controller; sudo cp -a {.datadir|the directory of cluster.dataDir} {.safe-dir|a directory on another disk}/
-        machine: on the controller's host
+      - do: Check file ownership and disk space.
+        command: sudo ls -l {.datadir|the cluster.dataDir path}; df -h {.datadir|the cluster.dataDir path}
+        machine: the controller's host
+      - do: Restore the service user's ownership or free disk space, then restart the controller.
+        command: sudo chown -R --reference={.datadir|the cluster.dataDir path} {.datadir|the cluster.dataDir path} && sudo systemctl restart ziti-controller
+        machine: the controller's host
         danger: >-
-          If the other members have no leader, this node may have the newest data: then see
-          `recipe-recover-without-quorum`, not the next step.
+          confirm that the service user owns the directory itself, or the controller stays locked out. Do not delete
+          its contents to free space; that loses data.
         takes: stop
-      - do: 'Only if the others have a leader without this node, let it fetch everything again:'
-      - {recipe: recipe-rejoin-node}
-    beside: 'If another controller process has the files open, there is no line at all: the start just hangs.'
+      - do: If `raft.db` is corrupt, stop the controller and back up the data directory unchanged.
+        command: sudo systemctl stop ziti-controller; sudo cp -a {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/
+        machine: the controller's host
+        danger: >-
+          if the other members have no leader, this controller may hold the newest data. Follow
+          `recipe-recover-without-quorum` instead of resetting it.
+        takes: stop
+      - do: If the other members have a leader without this controller, reset it and rejoin it.
+      - recipe: recipe-rejoin-node
+    beside: If another controller process holds the files open, startup hangs without a message.
 
   - id: upgrade-backup-failed
-    title: No copy could be made before the database upgrade
+    title: Controller could not back up its database before a migration
     category: controllers
     severity: critical
     program: controller
@@ -50,34 +55,32 @@ signatures:
     texts:
       - 'failed to create bolt db snapshot: %s' # controller/storage/boltz/migration.go
     meaning: >-
-      Before it changes the schema of the database, the controller copies the whole file to `<database>-YYYYMMDD-HHMMSS`
-      next to it. The copy failed, so the database was not changed, and the controller ends. If the disk was full, an
-      unfinished copy stays, and each new start adds another.
+      The controller must copy the database to `<database>-YYYYMMDD-HHMMSS` before a schema migration. The copy
+      failed, so it exited with the database unchanged. On a full disk, each restart leaves another partial copy.
     causes:
-      - cause: no space for a second copy of the database
-        check: df -h DIR; ls -lh DATABASE
-      - cause: the service user may not write in the directory of the database
-        check: ls -ld DIR
+      - cause: The disk has no room for a second copy of the database.
+        check: compare `df -h DIR` with `ls -lh DATABASE`.
+      - cause: The service user cannot write to the database directory.
+        check: run `ls -ld DIR`.
     steps:
-      - do: Stop the service, so that no more unfinished copies fill the disk.
+      - do: Stop the service so that it creates no more partial copies.
         command: sudo systemctl stop ziti-controller
-        machine: on the controller's host
-        danger: 'It does not run anyway: each start ends here.'
+        machine: the controller's host
         takes: stop
-      - do: 'See what is missing: space for a copy as large as the database, or the right to write there.'
+      - do: Check that the directory is writable and has room for a full copy of the database.
         command: df -h {.dir|the directory}; ls -ld {.dir|the directory}; ls -lh {.dir|the directory}
-        machine: on the controller's host
-      - do: >-
-          To free space, delete the unfinished copies: those named `<database>-YYYYMMDD-HHMMSS` that are dated since this
-          line first came.
-        danger: 'The older ones are intact copies, and the file without a date is the database itself: keep both.'
-      - do: Start the controller. It makes the copy and upgrades the database.
+        machine: the controller's host
+      - do: If you need space, delete the partial `<database>-YYYYMMDD-HHMMSS` copies created since this error began.
+        danger: >-
+          do not delete older copies, which are valid backups, or the file without a timestamp, which is the live
+          database.
+      - do: Start the controller to retry the backup and migration.
         command: sudo systemctl start ziti-controller
-        machine: on the controller's host
-    beside: '`snapshotting database to file` names the copy.'
+        machine: the controller's host
+    beside: The `snapshotting database to file` message shows the backup's path.
 
   - id: snapshot-swap-failed
-    title: New data from the leader could not be put in place
+    title: Controller could not replace its database with a snapshot
     category: controllers
     severity: critical
     program: controller
@@ -91,47 +94,47 @@ signatures:
       - unable to rename new db snapshot file [%s] to [%s] (%s) # controller/storage/boltz/db.go
       - unable to write snapshot data to file [%s] (%s) # controller/storage/boltz/db.go
     meaning: >-
-      While a snapshot replaced the model database, a file could not be written or renamed. The old database is still
-      there as `ctrl-ha.db`, as `ctrl-ha.db.backup` (a snapshot from the leader) or as `ctrl-ha.db.previous` (a restore).
-      Be careful with a snapshot from the leader: raft has already noted it. If the controller restarts before the
-      exchange succeeds, it works with the old database, and the changes between the two are missing on this member
-      forever, without a message. After `failed to copy` it cannot read its data until the exchange succeeds.
+      A write or rename failed; the old database survives as `ctrl-ha.db`, `ctrl-ha.db.backup` (leader snapshot) or
+      `ctrl-ha.db.previous` (restore). Raft has already recorded a leader snapshot as installed, so restarting now
+      would silently and permanently lose the intervening changes on this member. After `failed to copy`, reads fail
+      until the swap succeeds.
     causes:
-      - cause: 'no space: the old database, the new one and the packed snapshot must fit side by side'
-        check: df -h DATADIR
-      - cause: ownership or a read-only volume
-        check: ls -l DATADIR; findmnt -T DATADIR
-      - cause: a damaged snapshot from the leader
-        check: '`gz reader` or `unexpected EOF` in the text'
+      - cause: The disk cannot hold the old database, the new one and the compressed snapshot together.
+        check: run `df -h DATADIR`.
+      - cause: File ownership is wrong, or the volume is read-only.
+        check: run `ls -l DATADIR` and `findmnt -T DATADIR`.
+      - cause: The leader's snapshot is corrupt.
+        confirmed-by: [gz reader, unexpected EOF]
     steps:
       - do: >-
-          Leave the controller running, and free some space or correct the rights. The leader sends its data again by
-          itself.
-        command: df -h {.datadir|the directory of cluster.dataDir}; sudo ls -l {.datadir|the directory of cluster.dataDir}
-        machine: on this controller's host
-        danger: 'Do not restart it now: it would work with the old data, and the changes between would be missing forever.'
-      - do: 'Wait for `restored snapshot to initialized system`: it means success.'
+          Free disk space or fix permissions while the controller keeps running. The leader resends the snapshot
+          automatically.
+        command: df -h {.datadir|the cluster.dataDir path}; sudo ls -l {.datadir|the cluster.dataDir path}
+        machine: this controller's host
+        danger: >-
+          do not restart the controller. It would use the old database and permanently miss the intervening changes.
+      - do: Wait for `restored snapshot to initialized system`, which confirms success.
         command: journalctl -u ziti-controller -f -o cat | grep 'restored snapshot'
-        machine: on this controller's host
-      - do: 'If that does not come, or the controller was restarted since, give the member fresh data:'
-        danger: 'Do not restore `ctrl-ha.db.backup`: the changes since then would be missing.'
-      - {recipe: recipe-rejoin-node}
-      - do: >-
-          If the text has `unable to rename` or `unable to write snapshot data`, a restore failed and the controller has
-          ended. Stop the service and save the old database.
-        command: sudo systemctl stop ziti-controller; sudo cp -a {.datadir|the directory of cluster.dataDir}/ctrl-ha.db.previous {.safe-dir|a directory on another disk}/
-        machine: on this controller's host
-        danger: Each further start can overwrite `ctrl-ha.db.previous`.
+        machine: this controller's host
+      - do: If that message does not appear or the controller has restarted, reset it and rejoin it.
+        danger: do not restore `ctrl-ha.db.backup`; it is missing the later changes.
+      - recipe: recipe-rejoin-node
+      - do: Stop the service and back up the old database, because the failed restore made the controller exit.
+        command: sudo systemctl stop ziti-controller; sudo cp -a {.datadir|the cluster.dataDir path}/ctrl-ha.db.previous {.safe-dir|a directory on another disk}/
+        machine: this controller's host
+        danger: each further startup can overwrite `ctrl-ha.db.previous`.
         takes: stop
+        if: {text: [unable to rename, unable to write snapshot data]}
       - do: >-
-          Then free some space, rename `ctrl-ha.db.previous` to `ctrl-ha.db` if that is missing, and start. The restore
-          then runs again by itself.
-        command: sudo mv -n {.datadir|the directory of cluster.dataDir}/ctrl-ha.db.previous {.datadir|the directory of cluster.dataDir}/ctrl-ha.db; sudo systemctl start ziti-controller
-        machine: on this controller's host
-        danger: The saved copy of the step before must be there.
+          If a restore failed, free disk space, rename `ctrl-ha.db.previous` to `ctrl-ha.db` if that file is missing,
+          and start the controller to retry.
+        command: sudo mv -n {.datadir|the cluster.dataDir path}/ctrl-ha.db.previous {.datadir|the cluster.dataDir path}/ctrl-ha.db; sudo systemctl start ziti-controller
+        machine: this controller's host
+        danger: back up `ctrl-ha.db.previous` first, or you could lose the old database.
+        if: {text: [unable to rename, unable to write snapshot data]}
 
   - id: member-with-new-empty-database
-    title: This member works with a new, empty database
+    title: Controller started with a new, empty database
     category: controllers
     severity: info
     program: controller
@@ -139,53 +142,53 @@ signatures:
     texts:
       - {text: Migrated edge datastore from 0 to %s, level: info} # controller/storage/boltz/migration.go
     normal: >-
-      On a new installation, or on a member that joins with an empty data directory. With any other number than 0 the line is
-      an ordinary upgrade.
+      This is expected on a new installation or a member joining with an empty data directory. A migration from any
+      other number is a routine upgrade.
     meaning: >-
-      `from 0` says that the model database was created just now. On a node whose raft data (`raft.db`, `snapshots`) is
-      older, the model stays empty or gets only the newest changes: the controller is a member of the cluster and answers
-      with a nearly empty network. Raft does not load its snapshot at the start.
+      A migration `from 0` means that the database was just created. Raft does not load its snapshot at startup, so a
+      member with older `raft.db` and `snapshots` applies only recent changes and serves an almost empty network.
     causes:
-      - cause: '`ctrl-ha.db` was deleted, moved or lost while `raft.db` stayed'
-        check: 'ls -l DATADIR: dates of `ctrl-ha.db` and `raft.db`'
-      - cause: an exchange of the file failed, see `snapshot-swap-failed`
-        check: ls DATADIR/*.backup DATADIR/*.previous
+      - cause: '`ctrl-ha.db` was deleted, moved or lost while `raft.db` remained.'
+        check: compare the two files' dates with `ls -l DATADIR`.
+      - cause: A snapshot install failed to replace the database (`snapshot-swap-failed`).
+        check: run `ls DATADIR/*.backup DATADIR/*.previous`.
     steps:
-      - do: Stop this controller at once.
+      - do: Stop this controller immediately.
         command: sudo systemctl stop ziti-controller
-        machine: on this controller's host
-        danger: Delete nothing, and do not run `cluster init`, though the log proposes that.
+        machine: this controller's host
+        danger: >-
+          do not delete anything, and do not run `cluster init` even though the log suggests it. Either could lose the
+          cluster's data.
         takes: stop
-      - do: Copy its whole data.
-        command: sudo cp -a {.datadir|the directory of cluster.dataDir} {.safe-dir|a directory on another disk}/
-        machine: on this controller's host
+      - do: Back up the entire data directory.
+        command: sudo cp -a {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/
+        machine: this controller's host
       - do: >-
-          If the other members have a leader, give it fresh data. In a cluster of two, start it again until it is removed:
-      - {recipe: recipe-rejoin-node}
-      - do: >-
-          If it is the only member, the model is still in its snapshots. Move the empty database away, and unpack the newest
-          snapshot in its place.
-        command: sudo sh -c 'cd {.datadir|the directory of cluster.dataDir} && mv ctrl-ha.db ctrl-ha.db.empty && gzip -dc snapshots/{.name}/state.bin > ctrl-ha.db && chown --reference=. ctrl-ha.db'
-        machine: on this controller's host
+          If the other members have a leader, reset this controller and rejoin it. In a two-member cluster, run it
+          again until it has been removed.
+      - recipe: recipe-rejoin-node
+      - do: If this is the only member, move the empty database aside and extract the newest snapshot in its place.
+        command: sudo sh -c 'cd {.datadir|the cluster.dataDir path} && mv ctrl-ha.db ctrl-ha.db.empty && gzip -dc snapshots/{.name}/state.bin > ctrl-ha.db && chown --reference=. ctrl-ha.db'
+        machine: this controller's host
         danger: >-
-          Only if no snapshot is newer than the loss: a newer one contains the empty model. Do not use an older
-          `ctrl-ha.db` from another place: the changes since then would be missing forever.
-      - do: Start it. It adds the changes made since the snapshot by itself.
+          do this only if no snapshot postdates the loss, because such a snapshot is empty too. Do not substitute an
+          older `ctrl-ha.db`; later changes would be lost permanently.
+      - do: Start the controller, which replays the changes made since the snapshot.
         command: sudo systemctl start ziti-controller
-        machine: on this controller's host
+        machine: this controller's host
         danger: >-
-          If it was one of several and the others are gone, it finds no leader: see `recipe-recover-without-quorum`. The
-          changes since the snapshot are lost then.
+          if it had peers that are now gone, it cannot elect a leader. Recovering with `recipe-recover-without-quorum`
+          loses the changes since the snapshot.
       - do: >-
-          If a snapshot is newer than the loss: unpack the last one from before it to another place, start the controller,
-          and use that file with `recipe-restore-cluster`.
-        danger: The changes since that snapshot are lost.
+          If a snapshot postdates the loss, extract the last earlier one elsewhere, start the controller and restore
+          that file with `recipe-restore-cluster`.
+        danger: changes made after that snapshot are lost.
     beside: >-
-      `initial configuration` of raft with several servers, or an `index` far above 0, in the same start proves that the node
-      had data. `has not yet been initialized, no default admin exists` on an old member says the same.
+      The node previously held data if the same startup logs a Raft `initial configuration` with several servers or an
+      `index` well above 0. An affected member also logs `has not yet been initialized, no default admin exists`.
 
   - id: edge-start-gave-up
-    title: The controller gave up while it started
+    title: Controller exited during edge initialization
     category: controllers
     severity: critical
     program: controller
@@ -203,25 +206,24 @@ signatures:
       - failed to create legacy ZAC factory # controller/controller.go, from 2.0.0
       - cannot sync raft to database as cluster has not settled within timeout # controller/controller.go, older releases
     capture: [enforcerName, cause]
-    meaning: >-
-      A step of the start failed that cannot fail with an intact program and a readable database, and the controller
-      ended.
+    meaning: An internal startup step failed, which suggests an unreadable database or a bug.
     causes:
-      - cause: the model database cannot be read (`could not check if a default admin exists`)
-        check: the `error` field
+      - cause: The database is unreadable.
+        check: read `error`.
+        confirmed-by: [could not check if a default admin exists]
     steps:
-      - do: Read `error` or `cause`. If it names a file or a setting, correct that and start again.
+      - do: Read `error` or `cause`. If it names a file or setting, correct that and restart the controller.
         command: journalctl -u ziti-controller -n 50 --no-pager -o cat
-        machine: on the controller's host
-      - do: If it names neither, leave the data as it is, and copy it while the controller is stopped.
-        command: sudo systemctl stop ziti-controller; sudo cp -a {.datadir|the directory of cluster.dataDir} {.safe-dir|a directory on another disk}/
-        machine: on the controller's host
-        danger: Nobody can log in at this controller until it runs again.
+        machine: the controller's host
+      - do: If it names neither, stop the controller and back up its data unchanged.
+        command: sudo systemctl stop ziti-controller; sudo cp -a {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/
+        machine: the controller's host
+        danger: clients cannot authenticate with this controller while it is stopped.
         takes: stop
-      - do: Report the line with its stack, at https://github.com/openziti/ziti/issues.
-      - do: >-
-          Go back to the release that worked only if the newer one has not changed the database yet: since its first start
-          there is no such line.
+      - do: Report the message and stack trace at https://github.com/openziti/ziti/issues.
+      - do: Check for a `Migrated` message since the upgrade. If there is none, roll back to the last working version.
         command: journalctl -u ziti-controller --no-pager | grep 'Migrated'
-        machine: on the controller's host
-        danger: 'If there is one, the older release refuses the database: see `older-program-on-newer-database` first.'
+        machine: the controller's host
+        danger: >-
+          do not roll back after a migration; the older version rejects the database. See
+          `older-program-on-newer-database` first.

@@ -3,7 +3,7 @@ version: 1
 signatures:
   - id: controller-did-not-start
     was: [fabric-create-failed, edge-create-failed, fabric-exited-error]
-    title: The controller did not start
+    title: Controller failed to start
     category: controllers
     severity: critical
     program: controller
@@ -20,28 +20,30 @@ signatures:
       - fabric controller exited with error # ziti/run/run_controller.go, from 2.0.0
     capture: [nodeId, cause, error]
     meaning: >-
-      The controller ended. `cause`, or the end of `error`, says why; this line only ends the report. `error starting
-      ziti-controller`: the configuration could not be used, and the line does not name the node. `unable to create`: the
-      database, the certificates or the cluster. `exited with error`: usually a port.
+      The reason is in `cause` or at the end of `error`. `error starting ziti-controller` points to the config file,
+      `unable to create` to the database, certificates or cluster, and `exited with error` usually to a port.
     causes:
-      - cause: a setting, a file or a certificate that the text names
-        check: the text, from the last colon on
-      - cause: '`permission denied`: the service user may not read it, often after a command was run as root'
-        check: ls -l on the file in the text
-      - cause: '`address already in use`: a second controller, or another program'
-        check: sudo ss -ltnp
-      - cause: '`no space left on device`'
-        check: df -h on the data directory
+      - cause: A setting, file or certificate is invalid.
+        check: read the error after its last colon.
+      - cause: The service user cannot read a file, often because a command was run as root.
+        check: run `ls -l` on the file named in the error.
+        if: {text: [permission denied]}
+      - cause: A second controller or another process is using the port.
+        check: run `sudo ss -ltnp`.
+        if: {text: [address already in use]}
+      - cause: The disk is full.
+        check: run `df -h` on the data directory.
+        if: {text: [no space left on device]}
     steps:
-      - do: 'Read the text after its last colon: it names the setting, the file or the certificate.'
+      - do: Find the setting, file or certificate named after the error's last colon.
         command: journalctl -u ziti-controller -n 50 --no-pager -o cat
-        machine: on the controller's host
-      - do: Correct that, and start the controller.
+        machine: the controller's host
+      - do: Correct it and restart the controller.
         command: sudo systemctl restart ziti-controller
-        machine: on the controller's host
-        danger: 'Do not delete or replace data to make the controller start: the data is almost never the cause.'
+        machine: the controller's host
+        danger: do not delete or replace data to make the controller start. Data is rarely the cause.
         takes: stop
-    beside: Up to 1.7 a panic with the same text follows; it is not a second error.
+    beside: In 1.7 and earlier, a panic repeats the same error.
     samples:
       match:
         - '{"cause":"could not find [edge.api.address] value [ctrl.example.com:1280] as a bind point any instance of ApiConfig [edge-client]","error":"could not find [edge.api.address] value [ctrl.example.com:1280] as a bind point any instance of ApiConfig [edge-client]","level":"fatal","msg":"unable to create fabric controller","nodeId":"ctrl1","time":"2026-11-22T20:04:17.355Z"}'
@@ -51,7 +53,7 @@ signatures:
         - '{"level":"info","msg":"starting ziti-controller","time":"2026-11-22T20:04:17.355Z"}'
 
   - id: upgrade-config-type-name-taken
-    title: The upgrade stops at a config type made by hand
+    title: 'Database migration failed: config type already exists'
     category: controllers
     severity: critical
     program: controller
@@ -60,29 +62,30 @@ signatures:
       - config type '%s' already exists with id '%s', but this controller expects id '%s' # controller/db/migration_initialize.go, from 2.0.0
     capture: [cause]
     meaning: >-
-      The new release brings its own config types (`interfaces.v1`, `host-interfaces.v1`, `proxy.v1`, from 2.1 on
-      `router.link.v1`), and the database has one with the same name and another id. The whole upgrade of the database was
-      stopped, so the data is as before; the controller does not start.
+      An existing config type has the same name as a new built-in type: `interfaces.v1`, `host-interfaces.v1`,
+      `proxy.v1` or, in 2.1 and later, `router.link.v1`. The migration aborted without changing the database, and the
+      controller cannot start.
     causes:
-      - cause: somebody made a config type with this name before the upgrade
-        check: ziti edge list config-types, with the old release
+      - cause: An administrator created a config type with this name before the upgrade.
+        check: run `ziti edge list config-types` on the previous version.
     steps:
-      - do: 'Install the old release again, and start the controller: the database still has the old form.'
+      - do: Reinstall the previous version and start the controller.
         command: sudo systemctl start ziti-controller
-        machine: on the controller's host
-        danger: Only if no start with the new release has succeeded since.
-      - do: Give the config type that the text names another name. Its configs stay.
+        machine: the controller's host
+        danger: >-
+          do not roll back if the new version has since started successfully; the old one cannot use a migrated
+          database.
+      - do: Rename the conflicting config type. Its configs are preserved.
         command: ziti edge update config-type {.type} -n {.type}-old
-        machine: wherever you are logged in as an administrator
-        danger: Programs that ask for configs of this type by its old name no longer find them.
-      - do: Upgrade again.
-        machine: on the controller's host
+        danger: applications that request this type by its old name will no longer receive its configs.
+      - do: Repeat the upgrade.
+        machine: the controller's host
     beside: >-
-      The text is in `cause` of `unable to create fabric controller`, after `edge datastore migrations failed`. Known
-      defect: openziti/ziti#3464
+      The error appears after `edge datastore migrations failed` in the `cause` of `unable to create fabric
+      controller`. See openziti/ziti#3464.
 
   - id: web-port-not-opened
-    title: A port of the controller cannot be opened
+    title: Controller cannot open a web listener port
     category: controllers
     severity: critical
     program: controller
@@ -91,70 +94,71 @@ signatures:
       - 'error creating listener for server: %s at %s, %s' # xweb/v3 server.go:194, from 2.0.0
       - 'error running server: %s at %s, %s' # xweb/v3 server.go:198, from 2.0.0
     meaning: >-
-      A port of the `web` section could not be opened; the text names the entry, its advertised address and the reason.
-      From 2.0 on the controller then tries to use the listener that it does not have, and crashes: `panic: runtime error:
-      invalid memory address or nil pointer dereference` with `net/http.(*Server).Serve` and `xweb/v3.(*Server).Start`
-      below it.
+      The listener for a `web` entry failed to bind. In 2.0 and later, the controller then panics with `invalid memory
+      address or nil pointer dereference` in `net/http.(*Server).Serve`, called from `xweb/v3.(*Server).Start`.
     causes:
-      - cause: another process, often a second controller, has the port
-        check: ss -ltnp 'sport = :1280' names its process; `systemctl status PID` says which service it is
+      - cause: Another process, often a second controller, is using the port.
+        check: find the process with `ss -ltnp 'sport = :1280'` and its service with `systemctl status PID`.
+        if: {text: [address already in use]}
       - cause: >-
-          the controller itself has it: two sections share a port only if both write the address in the same way
-          (`0.0.0.0:1280` and `127.0.0.1:1280` collide)
-        check: compare `ctrl.listener` with every `web[].bindPoints[].interface`
-      - cause: the address in `interface` is not on this host
-        check: ip addr
-      - cause: a port below 1024 without the right to use it
-        check: systemctl show ziti-controller -p AmbientCapabilities
+          Two of the controller's own listeners use the port with different addresses, such as `0.0.0.0:1280` and
+          `127.0.0.1:1280`.
+        check: >-
+          compare `ctrl.listener` with each `web[].bindPoints[].interface`. Sharing a port requires identical
+          addresses.
+        if: {text: [address already in use]}
+      - cause: The `interface` address does not belong to this host.
+        check: run `ip addr`.
+        confirmed-by: [cannot assign requested address]
+      - cause: The service lacks permission to bind a port below 1024.
+        check: run `systemctl show ziti-controller -p AmbientCapabilities`.
+        if: {text: [permission denied]}
     steps:
-      - do: See which process has the port of `interface`, normally 1280.
+      - do: Find the process listening on the `interface` port, usually 1280.
         command: sudo ss -ltnp 'sport = :{.port}'
-        machine: on the controller's host
-      - do: If it is another controller, find out which of the two has the right configuration and data before you stop one.
-        command: systemctl status {.pid|the process id}
-        machine: on the controller's host
-        danger: If you stop the wrong one, you cut off the network that works.
-      - do: Otherwise correct `web[].bindPoints[].interface` in the configuration, and start again.
-        command: sudo systemctl restart ziti-controller
-        machine: on the controller's host
-        danger: The nil pointer is only a result of this line; do not look for an error in the data.
-        takes: stop
+        machine: the controller's host
+      - do: If it is another controller, determine which one has the correct config and data before stopping either.
+        command: systemctl status {.pid|the process ID}
+        machine: the controller's host
+        danger: stopping the wrong controller takes down the working network.
       - do: >-
-          For a port below 1024 let the service use it: `[Service]` and `AmbientCapabilities=CAP_NET_BIND_SERVICE`. Then start
-          again.
+          If no other controller is involved, correct `web[].bindPoints[].interface` and restart. Any nil pointer
+          panic is only a side effect.
+        command: sudo systemctl restart ziti-controller
+        machine: the controller's host
+        takes: stop
+      - do: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]` and restart.
         command: sudo systemctl edit ziti-controller
-        machine: on the controller's host
+        machine: the controller's host
     beside: >-
-      The line before it, `failed to register with shared listener`, has the same reason. Up to 1.7 the text is `error
-      starting server NAME: error listening: …`, and the process goes on without that API.
+      The preceding `failed to register with shared listener` has the same cause. Versions 1.7 and earlier log `error
+      starting server NAME: error listening: …` and keep running without that API.
 
   - id: controller-port-not-permitted
-    title: The controller may not use a port below 1024
+    title: 'Controller cannot bind a privileged port: permission denied'
     category: controllers
     severity: critical
     program: controller
     attempt: open a port
     texts:
       - 'listen tcp %s: bind: permission denied' # controller/controller.go
-    meaning: >-
-      The controller's port is below 1024, such as 443, and the service's user has no right to listen there. The
-      controller ends with this panic.
+    meaning: The service user is not allowed to listen on ports below 1024, such as 443, so the controller panics.
     causes:
-      - cause: the service has no right to low ports (CAP_NET_BIND_SERVICE)
-        check: systemctl show ziti-controller -p User -p AmbientCapabilities
+      - cause: The service lacks `CAP_NET_BIND_SERVICE`.
+        check: run `systemctl show ziti-controller -p User -p AmbientCapabilities`.
     steps:
-      - do: 'Allow it for the service: put `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.'
+      - do: Add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
         command: sudo systemctl edit ziti-controller
-        machine: on the controller's host
-      - do: Start it again.
+        machine: the controller's host
+      - do: Start the controller.
         command: sudo systemctl start ziti-controller
-        machine: on the controller's host
-      - do: Or use a port from 1024 up.
+        machine: the controller's host
+      - do: If this is a new installation, consider using port 1024 or higher instead.
         machine: in the configuration
-        danger: 'Routers and clients know the old port: do this only with a new installation.'
+        danger: do not change the port on an existing network; routers and clients would keep dialing the old one.
 
   - id: web-protocol-twice
-    title: Two web entries want the same port
+    title: Two web listeners use the same port and protocol
     category: controllers
     severity: critical
     program: controller
@@ -162,23 +166,24 @@ signatures:
     texts:
       - handler for protocol[%s] already exists # transport/v2 tls/listener.go:207
     meaning: >-
-      Two parts of the same process want the same protocol on the same port. Sections may share a port only if their
-      protocols differ: the control channel (`ziti-ctrl`) and one web entry (`h2`, `http/1.1`) can share it, two web
-      entries cannot.
+      Listeners can share a port only with different ALPN protocols. The control channel (`ziti-ctrl`) can share with
+      one `web` entry (`h2`, `http/1.1`), but two `web` entries cannot.
     causes:
-      - cause: two entries of `web`, or two bind points of one entry, have the same `interface`
-        check: grep -n "interface:" on the configuration
+      - cause: Two `web` entries or bind points have the same `interface`.
+        check: run `grep -n "interface:"` on the config file.
     steps:
-      - do: Find the two entries with the same `interface`.
-        command: sudo grep -n 'interface:' {.config|its configuration file}
-        machine: on the controller's host
-      - do: Put the APIs of both into one entry, or give the entry that was added last another port. Then start again.
+      - do: Find the duplicate `interface` values.
+        command: sudo grep -n 'interface:' {.config|the configuration file}
+        machine: the controller's host
+      - do: >-
+          Merge both sets of APIs into one entry, or move the newer entry to another port, then restart the
+          controller.
         machine: in the configuration
-        danger: Do not change the port that routers and clients already use.
-    beside: From 2.0 on a nil pointer panic follows, see `web-port-not-opened`.
+        danger: do not change a port that routers and clients already use; they would lose connectivity.
+    beside: In 2.0 and later, a nil pointer panic follows (`web-port-not-opened`).
 
   - id: web-address-not-in-certificate
-    title: The certificate does not have the address of the API
+    title: Controller's API address is not in its certificate's SANs
     category: controllers
     severity: critical
     program: controller
@@ -189,45 +194,46 @@ signatures:
       - 'address not valid %s: %s' # common/bindpoints/underlay.go, from 2.0.0
       - 'identity is not valid for provided host: [%s]. is valid for: [%s]' # identity identity.go:926, from 1.4.0
     meaning: >-
-      The advertised address of a web entry (`web[].bindPoints[].address`) is not among the names of its server
-      certificate, and the controller ends with only a panic. The text lists the names that the certificate has. A router
-      accepts such an address without a message.
+      The server certificate is not valid for `web[].bindPoints[].address`, so the controller panics at startup. The
+      error lists the valid names. Routers do not perform this check.
     causes:
-      - cause: the address was changed, or is an IP while the certificate has names
-        check: openssl x509 -noout -ext subjectAltName -in SERVER_CERT
-      - cause: the certificate was issued again without this name
-        check: the same
-      - cause: the entry has an `identity` of its own that belongs to another name
-        check: look for `identity:` inside that web entry
-      - cause: an upgrade from before 1.4, which did not check this
-        check: the configuration did not change
+      - cause: The address was changed, or is an IP address while the certificate has only DNS names.
+        check: run `openssl x509 -noout -ext subjectAltName -in SERVER_CERT`.
+      - cause: The certificate was reissued without this name.
+        check: compare its SANs with those of the previous certificate.
+      - cause: The `web` entry has its own `identity`, issued for a different name.
+        check: look for `identity:` inside that entry.
+      - cause: The controller was upgraded from a version before 1.4, which skipped this check.
+        check: the config file has not changed.
     steps:
-      - do: See which names the certificate has.
+      - do: List the certificate's SANs.
         command: openssl x509 -noout -ext subjectAltName -in {.server-cert|the server certificate}
-        machine: on the controller's host
-      - do: Put `address` back to one of these names, and start. That needs no new certificate.
+        machine: the controller's host
+      - do: Set `address` to one of those names and start the controller.
         machine: in the configuration
-      - do: 'Only if you want the new name: copy the old certificate file first.'
+      - do: If you need the new name instead, back up the current certificate.
         command: sudo cp -an {.server-cert|the server certificate} {.server-cert|the server certificate}.old
-        machine: on the controller's host
+        machine: the controller's host
       - do: >-
-          Issue the server certificate again, with all its old names and the new one, give the file to the service user, and
-          start.
+          Reissue the server certificate with its existing SANs plus the new name, make the service user its owner,
+          and start the controller.
         command: ziti pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --key-file {.key} --server-file {.name} --dns {.names} --ip {.addresses} --allow-overwrite
-        machine: on the controller's host
+        machine: the controller's host
         danger: >-
-          Use the CA that signed the old one: routers and clients trust no other. In a cluster add `--spiffe-id
+          use the original CA, because routers and clients trust no other. In a cluster, add `--spiffe-id
           controller/NODE_ID`, or the controller will not start.
       - do: >-
-          If the package renews the certificate each month, add the new name there too. Otherwise the next renewal loses
-          it.
+          If the package renews the certificate monthly, add the new name to the renewal service so that it is not
+          dropped.
         command: sudo systemctl edit --full ziti-controller-cert-renewal.service
-        machine: on the controller's host
+        machine: the controller's host
         versions: '>=2.0'
-    beside: '`provided value for ctrl/options/advertiseAddress is invalid` is the same check for the control address.'
+    beside: >-
+      The same check on the control channel address logs `provided value for ctrl/options/advertiseAddress is
+      invalid`.
 
   - id: web-section-invalid
-    title: An entry of the web section is wrong
+    title: Controller config has an invalid web entry
     category: controllers
     severity: critical
     program: controller
@@ -241,25 +247,26 @@ signatures:
       - too many default handlers found, ensure that only one handler is marked as the default # xweb/v3 demux.go:145
       - '%s must be supplied in the %s options' # controller/webapis/spa.go, from 1.3.0
     meaning: >-
-      An entry of the `web` section cannot be used, and the controller ends. The numbers in brackets count from 0: `web[1]` is
-      the second entry. An unknown `binding` ends here, before the text about a missing factory can come.
+      The controller exits because it cannot load an entry in the `web` section. Indexes start at 0, so `web[1]` is
+      the second entry.
     causes:
-      - cause: a binding that this release does not have (`edge-oidc` and `spa` are newer than `zac`)
-        check: compare with `ziti create config controller` of this release
-      - cause: '`spa` or `zac` without `location` or `path`'
-        check: the text names the option
-      - cause: two APIs that both want to be the default, for example `edge-client` twice in one entry
-        check: the text lists them
-      - cause: a timeout without unit, a wrong TLS version, or wrong indentation
-        check: the end of the text
+      - cause: This version does not support the binding; `edge-oidc` and `spa` are newer than `zac`.
+        check: compare with the output of this version's `ziti create config controller`.
+        confirmed-by: [invalid binding]
+      - cause: The `spa` or `zac` binding is missing `location` or `path`.
+        confirmed-by: [must be supplied]
+      - cause: More than one API is marked as the default, for example `edge-client` listed twice in one entry.
+        if: {text: [too many default handlers]}
+      - cause: A timeout has no unit, a TLS version is invalid, or the indentation is wrong.
+        check: read the end of the error.
     steps:
-      - do: Correct the entry that the text counts, starting with 0, and start again.
+      - do: Correct the entry at the logged index, then start the controller.
         command: sudo systemctl start ziti-controller
-        machine: on the controller's host
+        machine: the controller's host
 
   - id: config-value-unreadable
     was: [router-config-value-unusable]
-    title: A setting has a value that cannot be read
+    title: Config file has an invalid value
     category: controllers
     severity: critical
     program: common
@@ -317,25 +324,24 @@ signatures:
       - '[managedConfig/allow][%s] must be a string, got %s' # router/env/config_managed.go, from 2.1.0-pre1
       - '[dialer] must provide [binding] (%s)' # router/env/config.go
     meaning: >-
-      A setting has a value that cannot be read or is out of range, and the controller or router ends before it logs its
-      name. The text names the setting. If it says `raft.`, look in the section `cluster` (that is its name from 1.4 on), and
-      `healthChecks.bolt` is `healthChecks.boltCheck`.
+      The named setting is malformed or out of range, so the controller or router exits. In the error, `raft.` means
+      the `cluster` section in 1.4 and later, and `healthChecks.bolt` means `healthChecks.boltCheck`.
     causes:
-      - cause: 'a time without a unit: write `5s`, not `5`'
-        check: '`missing unit in duration` at the end of the text'
-      - cause: a number in quotes, or a word where a number belongs
-        check: '`must be integer value`'
-      - cause: a value outside the allowed range
-        check: the text says the limit
+      - cause: A duration has no unit, such as `5` instead of `5s`.
+        confirmed-by: [missing unit in duration]
+      - cause: A number is quoted, or the value is not numeric.
+        confirmed-by: [must be integer value]
+      - cause: The value is out of range.
+        check: the error states the limit.
     steps:
-      - do: Correct the value that the text names, or remove the setting to get its default. Then start again.
+      - do: Correct the value, or remove the setting to use its default, then start the service.
         command: sudo systemctl start {.service}
-        machine: on {.at|the host that wrote the line}
-    beside: The text is in the `error` of `error starting ziti-controller` or `error loading ziti router config`.
+        machine: '{.at|the affected host}'
+    beside: This appears in the `error` field of `error starting ziti-controller` or `error loading ziti router config`.
 
   - id: config-no-version
     was: [router-config-without-version]
-    title: The configuration file is wrong, empty or cut
+    title: Config version is missing or unsupported
     category: controllers
     severity: critical
     program: common
@@ -344,24 +350,22 @@ signatures:
       - 'no config version: see docs for information on config' # controller/config/config.go
       - 'config version mismatch: no configuration version specified' # router/env/config.go
       - 'config version mismatch: see docs for information on config updates' # controller/config/config.go, router/env/config.go
-    meaning: >-
-      The file does not begin with `v: 3`, so the controller or router does not accept it as a configuration, and ends with
-      only a panic.
+    meaning: 'The controller or router requires `v: 3` in its config file and panics at startup without it.'
     causes:
-      - cause: 'another file was given: an identity, a values file, an empty or cut file'
-        check: head FILE
-      - cause: '`v: 3` was removed or indented'
-        check: grep -n "v:" FILE
+      - cause: The file is empty, truncated or not a config file, such as an identity or values file.
+        check: run `head FILE`.
+      - cause: 'The `v: 3` line was removed or indented.'
+        check: run `grep -n "v:" FILE`.
     steps:
-      - do: See what the file contains.
+      - do: Inspect the start of the file.
         command: head {.file|the configuration file}
-        machine: on {.at|the host that wrote the line}
-      - do: If it is another file, give the program the right one.
-      - do: If it is empty or cut off, restore the last backup of it.
-      - do: 'If only the line is missing, put `v: 3` at its top, not indented.'
+        machine: '{.at|the affected host}'
+      - do: If it is the wrong file, pass the correct config path.
+      - do: If it is empty or truncated, restore it from a backup.
+      - do: 'If only the version is missing, add an unindented `v: 3` at the top.'
 
   - id: enrollment-signer-not-loaded
-    title: The certificate that signs others cannot be loaded
+    title: Controller cannot load its enrollment signing certificate
     category: controllers
     severity: critical
     program: controller
@@ -373,28 +377,27 @@ signatures:
       - required configuration value [edge.enrollment.cert] is missing # controller/config/config_edge.go
       - required configuration value [edge.enrollment.key] is missing # controller/config/config_edge.go
     meaning: >-
-      The certificate or key with which the controller signs the certificates of routers and clients cannot be loaded, so the
-      controller ends. The texts shorten the names: the settings are `edge.enrollment.signingCert.cert` and `.key`.
+      The controller exits without the certificate and key that sign router and client certificates. The error
+      abbreviates the settings, which are `edge.enrollment.signingCert.cert` and `.key`.
     causes:
-      - cause: wrong path, or a relative path that the service resolves elsewhere
-        check: the `error` has the path; the package works in /var/lib/ziti-controller
-      - cause: the service user may not read the file
-        check: ls -l FILE; namei -l FILE
-      - cause: >-
-          the path begins with `file:` or `pem:`, which other identity settings allow: this certificate is also read as a
-          plain file
-        check: the `error` repeats the prefix
+      - cause: The path is wrong, or is relative to a different working directory.
+        check: see the path in `error`. The Linux package runs in /var/lib/ziti-controller.
+      - cause: The service user cannot read the file.
+        check: run `ls -l FILE` and `namei -l FILE`.
+        confirmed-by: [permission denied]
+      - cause: The path has a `file:` or `pem:` prefix, which this setting does not support.
+        check: the prefix appears in `error`.
     steps:
-      - do: See whether the file exists, and who may read it.
+      - do: Check that the file exists and is readable.
         command: sudo namei -l {.file|the full path of the file}
-        machine: on the controller's host
-      - do: Give full paths that the service user can read, and start again.
-        machine: in the configuration, `edge.enrollment.signingCert`
-      - do: If the files are gone, restore them from a backup.
-        danger: 'Do not make a new signing certificate instead: routers and clients have certificates from the old one.'
+        machine: the controller's host
+      - do: Set absolute paths that the service user can read, then restart the controller.
+        machine: in `edge.enrollment.signingCert`
+      - do: If the files are missing, restore them from a backup.
+        danger: do not create a new signing certificate; existing router and client certificates depend on the old one.
 
   - id: controller-ca-file-unreadable
-    title: The file with the trusted CAs cannot be read
+    title: Controller cannot read its identity CA file
     category: controllers
     severity: critical
     program: controller
@@ -402,19 +405,19 @@ signatures:
     texts:
       - 'could not read controller identity CA file: %s: %s' # controller/server/controller.go
     meaning: >-
-      The controller could load its identity but could not read `identity.ca` a second time as an ordinary file, and ends.
+      The identity loaded, but the controller also reads `identity.ca` as a plain file. That read failed, so it exits.
     causes:
-      - cause: '`identity.ca` is not set'
-        check: 'the path in the text is empty: `file: : open : no such file`'
-      - cause: '`identity.ca` begins with `file:` or `pem:`, which is not understood here'
-        check: the path in the text shows it
+      - cause: '`identity.ca` is not set.'
+        check: 'the logged path is empty: `file: : open : no such file`.'
+      - cause: '`identity.ca` has an unsupported `file:` or `pem:` prefix.'
+        check: the prefix appears in the logged path.
     steps:
-      - do: Set `identity.ca` to the full path of the file with the CA certificates, and start again.
+      - do: Set `identity.ca` to the absolute path of the CA bundle, then start the controller.
         command: sudo systemctl start ziti-controller
-        machine: on the controller's host
+        machine: the controller's host
 
   - id: api-key-type-unsupported
-    title: The key of the server certificate cannot sign logins
+    title: Controller's server key type cannot sign JWTs
     category: controllers
     severity: critical
     program: controller
@@ -424,23 +427,24 @@ signatures:
       - failed to set root controller identity signer # controller/env/appenv.go, from 1.6.8
       - 'unsupported EC key size: %s' # controller/jwtsigner/jwt.go
       - unknown certificate type, unable to determine signing method # controller/jwtsigner/jwt.go
-    meaning: >-
-      The controller signs tokens with the key of its server certificate, and this kind of key cannot sign them. It ends.
+    meaning: The controller signs tokens with its server certificate's key, and exits if that key type is unsupported.
     causes:
-      - cause: the key is Ed25519, or an elliptic curve other than P-256, P-384 and P-521
-        check: openssl x509 -noout -text -in SERVER_CERT | grep -A2 "Public Key Algorithm"
+      - cause: The key is Ed25519, or uses a curve other than P-256, P-384 or P-521.
+        check: run `openssl x509 -noout -text -in SERVER_CERT | grep -A2 "Public Key Algorithm"`.
     steps:
-      - do: See what kind the key is. RSA, P-256, P-384 and P-521 can sign.
+      - do: Check the key type. RSA, P-256, P-384 and P-521 are supported.
         command: openssl x509 -noout -text -in {.server-cert|the server certificate} | grep -A2 "Public Key Algorithm"
-        machine: on the controller's host
+        machine: the controller's host
       - do: >-
-          Issue a server certificate with a new RSA key, by the same CA, with the same names, and under a new file name, so
-          that the old pair stays.
+          Issue a server certificate with a new RSA key and the same SANs, using a new file name to preserve the old
+          pair.
         command: ziti pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --server-file {.new|a name for the certificate} --dns {.names} --ip {.addresses}
-        machine: on the controller's host
+        machine: the controller's host
         danger: >-
-          Routers and clients trust no other CA. In a cluster add `--spiffe-id controller/NODE_ID`, or the controller will not
-          start.
-      - do: Enter both files in `identity.server_cert` and `identity.server_key`, let the service user read them, and start.
+          use the original CA, because routers and clients trust no other. In a cluster, add `--spiffe-id
+          controller/NODE_ID`, or the controller will not start.
+      - do: >-
+          Point `identity.server_cert` and `identity.server_key` to the new files, make them readable by the service
+          user, and start the controller.
         command: sudo systemctl start ziti-controller
-        machine: on the controller's host
+        machine: the controller's host

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: not-initialized
-    title: Controller waits to be initialised or joined
+    title: Controller is not initialized
     category: startup
     severity: warning
     when:
@@ -10,19 +10,19 @@ signatures:
     effect: waiting
     capture:
       address: [{field: msg, regex: "cluster add (tls:[^' ]+)' against"}]
-    normal: >-
-      A new clustered node prints this until it founds a cluster or is added to one. Once it has its data it stops.
+    normal: This is expected on a new clustered controller until it is initialized or joins a cluster.
     meaning: >-
-      The model database of this node has no default administrator: it belongs to no initialised cluster yet. 1.x repeats
-      the line about once a minute while it waits.
+      The database has no default admin because this controller has not bootstrapped or joined a cluster. In 1.x, the
+      message repeats about once a minute.
     causes:
-      - new node before its join - it ends within minutes, when the join succeeds
-      - the join never worked - it goes on; look at the log of the node that was asked to add it
-      - the data directory was lost - this node id was a member before
+      - The controller is new and waiting to join, so the message should stop within minutes.
+      - The join failed, for a reason logged by the member that was asked to add this controller.
+      - The controller was already a member and has lost its data directory.
     remedy: >-
-      To join: `ziti agent cluster add tls:<this node's advertise address>` on an existing member. To found a new
-      cluster, on one node only: `ziti agent cluster init <user> <password> <name>` (before 1.4: `ziti agent controller
-      init <user> <password> <name>`). Never found a cluster on a node that should join one.
+      To join a cluster, run `ziti agent cluster add tls:<this node's advertise address>` on an existing member. To
+      bootstrap a new one, run `ziti agent cluster init <user> <password> <name>` on one node only (`ziti agent
+      controller init <user> <password> <name>` before 1.4). Never initialize a controller that should join an
+      existing cluster.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/initialization"]
     samples:
       match:
@@ -34,7 +34,7 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/server/controller.go:283","func":"github.com/openziti/ziti/controller/server.(*Controller).checkEdgeInitialized","level":"info","msg":"edge initialized","time":"2026-11-22T19:44:58.908Z"}'
 
   - id: raft-start-failed
-    title: Raft or its storage could not start, so the process ends
+    title: Controller failed to start Raft
     category: startup
     severity: critical
     when:
@@ -43,14 +43,18 @@ signatures:
     capture:
       error: error
     meaning: >-
-      The controller could not start its raft storage, its database or raft itself. The `error` field has the reason.
-      After it comes only `panic: (*logrus.Entry)`, which adds nothing.
+      Raft, its storage or the database failed to initialize, so the controller exits. The reason is in `error`; the
+      `panic: (*logrus.Entry)` that follows is a side effect.
     causes:
-      - "`failed to init FSM` - the model database; see the last parentheses"
-      - "`raft.db` or `mkdir` - data directory, ownership or volume"
-      - "`failed to initialise raft` - timing settings or a damaged snapshot"
-      - "`failed to load cluster id` - the model database cannot be read"
-    remedy: Act on `error`. If you restart it without a change, it ends in the same way.
+      - cause: The database could not be initialized, for the reason in the innermost parentheses.
+        if: {text: [failed to init FSM]}
+      - cause: The data directory has a path, ownership or volume problem.
+        confirmed-by: [raft.db, mkdir]
+      - cause: The Raft timing settings are invalid, or a snapshot is corrupt.
+        if: {text: [failed to initialise raft, failed to initialize raft]}
+      - cause: The cluster ID could not be read from the database.
+        if: {text: [failed to load cluster id]}
+    remedy: Fix the cause in `error` before restarting, or startup will fail the same way.
     samples:
       match:
         - '{"error":"failed to init FSM (unable to open controller database [/var/lib/ziti/ctrl3/ctrl-ha.db] (invalid database))","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T19:59:41.447Z"}'
@@ -59,7 +63,7 @@ signatures:
         - '{"error":"source db not found at [/var/lib/ziti/ctrl.db], either remove ''db'' config setting or fix path : stat /var/lib/ziti/ctrl.db: no such file or directory","file":"github.com/openziti/ziti/controller/controller.go:314","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error bootstrapping raft","time":"2026-11-22T20:00:03.276Z"}'
 
   - id: raft-bootstrap-panic
-    title: Migration from a standalone database failed at start
+    title: Controller failed to bootstrap a cluster from a standalone database
     category: startup
     severity: critical
     when:
@@ -68,15 +72,17 @@ signatures:
     capture:
       error: error
     meaning: >-
-      With `db:` and `cluster` both set, a new clustered controller founds a cluster and fills it from that database. This
-      failed and the process ends. It may have founded the cluster already; then the next start does not try again.
+      With both `db:` and `cluster` set, a new controller bootstraps a cluster and imports that database. This failed
+      and the controller exited. If the bootstrap itself completed, the next startup will not retry the import.
     causes:
-      - "`source db not found` - wrong path"
-      - "`source db has no default admin identity` - wrong or empty file (2.x)"
-      - no leader within ten seconds - the node is not alone, or its storage is very slow
+      - cause: The `db:` path is wrong.
+        if: {text: [source db not found]}
+      - cause: The source database is empty or is the wrong file (2.x).
+        if: {text: [source db has no default admin identity]}
+      - No leader was elected within ten seconds, because the node has peers or very slow storage.
     remedy: >-
-      Correct `db:` and start again. Remove `db:` after a successful migration. Do not empty the data directory of a
-      cluster that was already founded.
+      Correct `db:` and restart, then remove `db:` once the migration succeeds. Do not empty the data directory of a
+      cluster that is already bootstrapped.
     references: ["https://github.com/openziti/ziti/issues/1973", "https://github.com/openziti/ziti/issues/4104"]
     samples:
       match:
@@ -85,22 +91,20 @@ signatures:
         - '{"error":"mkdir /etc/ziti/vol/none: read-only file system","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T20:00:13.949Z"}'
 
   - id: db-setting-ignored
-    title: Old db setting is ignored
+    title: Clustered controller is ignoring its db setting
     category: startup
     severity: warning
     versions: ">=2.0.3"
     when:
       - {msg: is set but this clustered controller is already initialized}
-    normal: >-
-      The setting only serves the first start of a migration. The controller ignores it and works.
+    normal: The controller runs normally, because `db:` applies only to the first startup of a migration.
     meaning: >-
-      The configuration still names the database from which this cluster was once migrated. It becomes dangerous if the
-      data directory is lost: the node would then found its own cluster from that old file.
+      The config still points to a pre-migration database. If the data directory is ever lost, this controller would
+      bootstrap a separate cluster from that stale file.
     causes:
-      - left over from a migration - on the node that founded the cluster
-      - copied configuration - on a node that joined later
-    remedy: >-
-      Remove `db:` from the configuration.
+      - The setting was left on the controller that bootstrapped the cluster.
+      - The config file was copied to a controller that joined later.
+    remedy: Remove `db:` from the config file.
     references: ["https://github.com/openziti/ziti/issues/4104"]
     samples:
       match:
@@ -109,7 +113,7 @@ signatures:
         - '{"error":"source db not found at [/var/lib/ziti/ctrl.db], either remove ''db'' config setting or fix path : stat /var/lib/ziti/ctrl.db: no such file or directory","file":"github.com/openziti/ziti/controller/controller.go:314","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error bootstrapping raft","time":"2026-11-22T20:00:03.276Z"}'
 
   - id: start-controller
-    title: Controller process starts
+    title: Controller started
     category: startup
     severity: info
     when:
@@ -119,12 +123,11 @@ signatures:
       id: nodeId
       version: version
     meaning: >-
-      A controller process read its configuration and starts. The line says which node wrote the log (`nodeId`) and its
-      version. Each one is a new process; a second one without a shutdown before it means a crash, a kill, or a second
-      process in the same log.
+      A new controller process logged its `nodeId` and version. Two startups with no shutdown between them indicate a
+      crash, a kill or two processes sharing a log.
     causes:
-      - operator or service manager started it - one line
-      - restart loop - several in a few minutes; the reason is before each of them
+      - An administrator or systemd started the controller.
+      - The controller is in a restart loop, if it starts several times in a few minutes.
     samples:
       match:
         - '{"arch":"amd64","build-date":"2020-01-01 01:01:01","file":"github.com/openziti/ziti/ziti/controller/run.go:61","func":"github.com/openziti/ziti/ziti/controller.run","go-version":"go1.26.8","level":"info","msg":"starting ziti-controller","nodeId":"ctrl1","os":"linux","revision":"local","time":"2026-11-22T19:44:53.762Z","version":"v0.0.0"}'
@@ -133,7 +136,7 @@ signatures:
         - '{"arch":"amd64","build-date":"2020-01-01 01:01:01","error":"yaml: line 3: did not find expected key","file":"github.com/openziti/ziti/ziti/controller/run.go:56","func":"github.com/openziti/ziti/ziti/controller.run","go-version":"go1.26.8","level":"error","msg":"error starting ziti-controller","os":"linux","revision":"local","time":"2026-11-22T19:32:15.525Z","version":"v0.0.0"}'
 
   - id: start-failed-config
-    title: Configuration could not be loaded, so the process ends
+    title: Controller cannot load its config file
     category: startup
     severity: critical
     when:
@@ -142,17 +145,19 @@ signatures:
     capture:
       error: error
     meaning: >-
-      The controller could not use its configuration file; `error` has the reason. The line has no node id, because the
-      name comes from the certificate that was not loaded yet. 1.x adds a panic with the same text (exit status 2); 2.x
-      just exits with 1.
+      The controller exits for the reason in `error`, before it knows its node ID. Version 1.x panics with the same
+      error and exit status 2; 2.x exits with status 1.
     causes:
-      - "`no such file or directory` without `identity` - wrong path of the configuration file"
-      - "`yaml: line N` - syntax; tabs or indentation near that line"
-      - "`unable to load identity` - certificate or key files"
-      - "a text with a setting in brackets - that setting is missing or wrong"
+      - cause: The config file path is wrong.
+        if: {text: [no such file or directory], not-text: [identity]}
+      - cause: The YAML is invalid near the reported line, often because of tabs or indentation.
+        confirmed-by: ['yaml: line']
+      - cause: The certificate or key files cannot be loaded.
+        if: {text: [unable to load identity]}
+      - The setting shown in square brackets is missing or invalid.
     remedy: >-
-      Correct what `error` names and start again. Compare with a node that works; the section is called `cluster` from
-      1.4 on and `raft` before.
+      Correct the problem in `error` and restart. Compare the file with a working controller's, noting that the `raft`
+      section was renamed `cluster` in 1.4.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     samples:
       match:
@@ -162,7 +167,7 @@ signatures:
         - '{"arch":"amd64","build-date":"2020-01-01 01:01:01","file":"github.com/openziti/ziti/ziti/controller/run.go:61","func":"github.com/openziti/ziti/ziti/controller.run","go-version":"go1.26.8","level":"info","msg":"starting ziti-controller","nodeId":"ctrl1","os":"linux","revision":"local","time":"2026-11-22T19:44:53.762Z","version":"v0.0.0"}'
 
   - id: addr-in-use
-    title: Port is already in use
+    title: 'Controller cannot listen: address already in use'
     category: startup
     severity: critical
     when:
@@ -173,13 +178,15 @@ signatures:
     capture:
       address: [{field: error, regex: 'listen tcp (\S+): bind'}, {field: msg, regex: 'listen tcp (\S+): bind'}]
     meaning: >-
-      Another process listens on a port that this controller needs. If it is the control port, the process ends. If it is
-      a web port, 1.6 keeps running without that API and looks healthy to its peers.
+      Another process holds a port that the controller needs. A control port conflict makes it exit. After a web port
+      conflict, 1.6 keeps running without that API and looks healthy to its peers.
     causes:
-      - a second controller process - `ss -ltnp` shows another ziti
-      - the old process is still shutting down - it works some seconds later
-      - another service uses the port - `ss -ltnp` names it
-    remedy: Find the program with `ss -ltnp` and stop it, or change the port. Restart the controller also if it still runs.
+      - A second controller is running, which `ss -ltnp` shows as another `ziti` process.
+      - The previous process is still shutting down and will release the port in seconds.
+      - An unrelated service is using the port.
+    remedy: >-
+      Find the process with `ss -ltnp` and stop it, or change the port. Restart the controller even if it is still
+      running.
     samples:
       match:
         - '{"_context":"classic/tls:127.0.3.1:6262","error":"listen tcp 127.0.3.1:6262: bind: address already in use","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:76","func":"github.com/openziti/transport/v2/tls.Listen","level":"error","msg":"failed to register with shared listener","time":"2026-11-22T19:32:22.766Z"}'
@@ -194,7 +201,7 @@ signatures:
         - '{"error":"dial tcp 127.0.3.1:6262: connect: connection refused","file":"github.com/openziti/transport/v2@v2.0.146/tls/dialer.go:76","func":"github.com/openziti/transport/v2/tls.Dial","level":"error","msg":"dial failed","time":"2026-11-22T19:32:22.766Z"}'
 
   - id: addr-not-local
-    title: The address to listen on is not this host's
+    title: 'Controller cannot listen: cannot assign requested address'
     category: startup
     severity: critical
     when:
@@ -206,14 +213,14 @@ signatures:
     capture:
       address: [{field: error, regex: 'listen \w+ (\S+): bind'}, {field: msg, regex: 'listen \w+ (\S+): bind'}]
     meaning: >-
-      No network interface of this host has the address that a listener of this controller should use, so the listener
-      cannot open. With the control listener the process ends.
+      The bind address is not assigned to any interface on this host. If this affects the control listener, the
+      controller exits.
     causes:
-      - the configuration names another host's or an old address - `ip addr` does not list it
-      - the address is not there yet - a floating address, or an interface that comes up after the service
+      - The config has an outdated address or another host's, which `ip addr` does not list.
+      - The address is a floating IP or its interface comes up after the service.
     remedy: >-
-      Let the listener use an address of this host, or `0.0.0.0`; peers and clients dial the advertised address, which may
-      be another. Start the service after the network.
+      Bind to a local address or `0.0.0.0`; the advertised address can differ. Start the service after the network is
+      up.
     samples:
       match:
         - '{"_context":"classic/tls:192.0.2.7:6262","error":"listen tcp 192.0.2.7:6262: bind: cannot assign requested address","file":"github.com/openziti/transport/v2@v2.0.215/tls/listener.go:88","level":"error","msg":"failed to register with shared listener","time":"2026-11-22T19:32:22.766Z"}'
@@ -229,20 +236,23 @@ signatures:
         - '{"level":"error","msg":"dial failed: dial tcp 192.0.2.9:0->192.0.2.7:6262: bind: cannot assign requested address","time":"2026-11-22T19:32:22.766Z"}'
 
   - id: listener-register-failed
-    title: TLS port could not be opened
+    title: Controller cannot open a TLS listener
     category: startup
     severity: critical
     when:
       - {msg: failed to register with shared listener}
     meaning: >-
-      A listener of this controller could not open its port; `_context` names it and `error` has the reason. Several
-      services can share one port inside one process, which is why the text is about a shared listener.
+      The listener in `_context` could not bind its port, for the reason in `error`. "Shared listener" refers to
+      services sharing a port within one process.
     causes:
-      - "`address already in use` - another process uses the port"
-      - "`cannot assign requested address` - the address is not on this host"
-      - "`permission denied` - a port below 1024 without the right to use it"
+      - cause: Another process is using the port.
+        if: {text: [address already in use]}
+      - cause: The address does not belong to this host.
+        if: {text: [cannot assign requested address]}
+      - cause: The service lacks permission to bind a port below 1024.
+        if: {text: [permission denied]}
     remedy: >-
-      Free the port (`ss -ltnp`) or correct the address in `ctrl.listener` or `web[].bindPoints`.
+      Free the port (find its owner with `ss -ltnp`), or correct the address in `ctrl.listener` or `web[].bindPoints`.
     samples:
       match:
         - '{"_context":"classic/tls:127.0.3.1:6262","error":"listen tcp 127.0.3.1:6262: bind: address already in use","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:76","func":"github.com/openziti/transport/v2/tls.Listen","level":"error","msg":"failed to register with shared listener","time":"2026-11-22T19:32:22.766Z"}'
@@ -250,19 +260,19 @@ signatures:
         - '{"_context":"tls:127.0.1.1:6262","error":"EOF","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:257","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:57840","time":"2026-11-22T19:45:08.694Z"}'
 
   - id: xweb-start-error
-    title: API server did not start
+    title: Controller's API server failed to start
     category: startup
     severity: critical
     when:
       - {msg: "error starting server "}
     meaning: >-
-      One of the web servers of this controller, with its APIs, did not start. The controller itself may keep running:
-      raft and routers work while logins and the API on this port fail.
+      Authentication and API requests on this port fail. The controller may keep running, with Raft and router
+      connections unaffected.
     causes:
-      - "`address already in use` - another process uses the port"
-      - a TLS or certificate text - the `identity` of that web section
-    remedy: >-
-      Correct what the text names, then restart the controller, also if it still runs.
+      - cause: Another process is using the port.
+        if: {text: [address already in use]}
+      - The `identity` of that `web` entry is invalid, if the error mentions TLS or a certificate.
+    remedy: Fix the logged error, then restart the controller even if it is still running.
     samples:
       match:
         - '{"file":"github.com/openziti/xweb/v2@v2.3.4/instance.go:162","func":"github.com/openziti/xweb/v2.(*InstanceImpl).Run.func1","level":"error","msg":"error starting server client-management: error listening: listen tcp 0.0.0.0:1280: bind: address already in use","time":"2026-11-22T19:32:22.766Z"}'
@@ -270,7 +280,7 @@ signatures:
         - '{"arch":"amd64","build-date":"2020-01-01 01:01:01","error":"yaml: line 3: did not find expected key","file":"github.com/openziti/ziti/ziti/controller/run.go:56","func":"github.com/openziti/ziti/ziti/controller.run","go-version":"go1.26.8","level":"error","msg":"error starting ziti-controller","os":"linux","revision":"local","time":"2026-11-22T19:32:15.525Z","version":"v0.0.0"}'
 
   - id: xweb-binding-unknown
-    title: Unknown API binding in the web section
+    title: Controller config has an unknown API binding
     category: startup
     severity: critical
     when:
@@ -278,13 +288,11 @@ signatures:
     effect: panicked
     capture:
       error: msg
-    meaning: >-
-      `web[].apis[].binding` names an API that this version does not have, and the process ends. The name is in brackets.
+    meaning: This version does not provide the API named in `web[].apis[].binding`, so the controller exits.
     causes:
-      - typing mistake - compare with a working node
-      - binding of another version - the configuration was made for a newer or older release
-    remedy: >-
-      Correct or remove the binding and start again.
+      - The binding name is misspelled.
+      - The config file was written for a different version.
+    remedy: Correct or remove the binding shown in square brackets, then restart the controller.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     samples:
       match:
@@ -293,7 +301,7 @@ signatures:
         - '{"file":"github.com/openziti/xweb/v2@v2.3.4/server.go:106","func":"github.com/openziti/xweb/v2.NewServer","level":"fatal","msg":"encountered error building handler for api binding [zac]: location not found","time":"2026-11-22T19:32:22.766Z"}'
 
   - id: edge-address-not-found
-    title: edge.api.address is not among the web bind points
+    title: Controller's edge.api.address matches no web bind point
     category: startup
     severity: critical
     when:
@@ -301,14 +309,12 @@ signatures:
       - {msg: "could not find [edge.api.address] value ["}
     capture:
       error: [error, {field: msg, regex: '^panic: (.*)'}]
-    meaning: >-
-      The address that clients should use for the edge API must equal the `address` of a bind point that has
-      `edge-client`. None does, so the start is aborted.
+    meaning: Startup aborts unless `edge.api.address` equals the `address` of a bind point that serves `edge-client`.
     causes:
-      - host or port was changed in one of the two places only
-      - the binding `edge-client` is missing from the web section with that address
+      - The host or port was changed in only one of the two settings.
+      - The `web` entry with that address has no `edge-client` binding.
     remedy: >-
-      Make `edge.api.address` and `web[].bindPoints[].address` equal, including the port, and start again.
+      Set `edge.api.address` and `web[].bindPoints[].address` to the same host and port, then restart the controller.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     samples:
       match:

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: cert-name-mismatch
-    title: The certificate does not cover the dialled address
+    title: Dialed address is not in the certificate's SANs
     category: certificates
     severity: error
     when:
@@ -11,15 +11,16 @@ signatures:
       - {error: certificate is not valid for any names}
       - {msg: "x509: certificate is valid for"}
     meaning: >-
-      The certificate of the other side is trusted, but the name or IP that was dialled is not among its subject
-      alternative names. Between controllers the dialled address is the member's advertise address.
+      The peer's certificate is trusted but is not valid for the hostname or IP address that was dialed. Controllers
+      dial each other's advertise addresses.
     causes:
-      - the advertise address was changed, or an IP is used where the certificate has names - the text lists both
-      - the certificate was issued without `--dns` or `--ip` - `doesn't contain any IP SANs` or `not valid for any names`
-      - the address leads to another host - the names in the text are those of some other server
+      - The advertise address changed, or is an IP address while the certificate has only DNS names.
+      - cause: The certificate was issued without `--dns` or `--ip`.
+        confirmed-by: [doesn't contain any IP SANs, not valid for any names]
+      - The address resolves to a different server, whose names appear in the error.
     remedy: >-
-      Show the names with `openssl x509 -noout -ext subjectAltName -in <server cert>`. Issue the certificate again with
-      `ziti pki create server ... --dns <name> --ip <ip>`, or put the advertise address back to a covered name.
+      List the SANs with `openssl x509 -noout -ext subjectAltName -in <server cert>`. Reissue the certificate with
+      `ziti pki create server ... --dns <name> --ip <ip>`, or change the advertise address to a listed name.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -31,22 +32,22 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/config/config.go:588","func":"github.com/openziti/ziti/controller/config.LoadConfig","level":"fatal","msg":"provided value for ctrl/options/advertiseAddress is invalid (identity is not valid for provided host: [127.0.2.3]. is valid for: [192.0.2.10, ctrl3.example.com])","time":"2026-11-22T20:04:17.355Z"}'
 
   - id: tls-decrypt-error
-    title: The other side says that our key does not fit our certificate
+    title: 'TLS handshake failed: local private key does not match the certificate'
     category: certificates
     severity: error
     when:
       - {error: "remote error: tls: error decrypting message"}
       - {msg: "remote error: tls: error decrypting message"}
     meaning: >-
-      The other side could not verify the signature that this process made with its private key. The text is about
-      decryption, but in nearly all cases the certificate and the key of this process do not belong together.
+      The peer could not verify this process's handshake signature. Despite the wording, `error decrypting message`
+      almost always means a certificate and key mismatch.
     causes:
-      - "`identity.cert` was issued for another key than `identity.key` - client connections of this node fail everywhere"
-      - "`identity.server_cert` needs `identity.server_key` - only connections to this node's listeners fail"
+      - '`identity.cert` does not match `identity.key`, so all outbound connections fail.'
+      - '`identity.server_cert` needs its own `identity.server_key`, so only inbound connections fail.'
     remedy: >-
-      Compare `openssl x509 -noout -pubkey -in <cert>` with `openssl pkey -pubout -in <key>`; they must be equal. Give
-      each certificate its own key (`cert` and `key`, `server_cert` and `server_key`), or issue it again for the key
-      that is there (`ziti pki create client --key-file <name>`). Restart.
+      Compare `openssl x509 -noout -pubkey -in <cert>` with `openssl pkey -pubout -in <key>`. If they differ, pair
+      each certificate with its key (`cert` and `key`, `server_cert` and `server_key`), or reissue it for the existing
+      key with `ziti pki create client --key-file <name>`. Then restart the process.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -56,19 +57,18 @@ signatures:
         - '{"_context":"tls:127.0.1.3:6262","error":"remote error: tls: bad certificate","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:257","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:39074","time":"2026-11-22T19:38:01.356Z"}'
 
   - id: tls-invalid-client-signature
-    title: The client's key does not fit its certificate
+    title: "TLS handshake failed: client's key does not match its certificate"
     category: certificates
     severity: error
     when:
       - {error: invalid signature by the client certificate}
       - {msg: invalid signature by the client certificate}
     meaning: >-
-      A client or peer that connected here could not prove that it has the key of the certificate it showed. The error is
-      in the identity files of the other side, which logs `error decrypting message`.
+      The connecting client or peer could not prove that it holds its certificate's private key. It logs `error
+      decrypting message`, and the fault is in its identity files.
     causes:
-      - certificate and key of the dialling side do not belong together - all servers refuse it
-    remedy: >-
-      Find the host in `remote` and compare the public keys of its `identity.cert` and `identity.key` there.
+      - The client's certificate and key are not a pair, so every server rejects it.
+    remedy: On the host shown in `remote`, compare the public keys of `identity.cert` and `identity.key`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -78,26 +78,34 @@ signatures:
         - '{"_context":"tls:127.0.1.1:6262","error":"tls: client didn''t provide a certificate","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:257","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:57856","time":"2026-11-22T19:45:08.696Z"}'
 
   - id: tls-handshake-failed
-    title: Incoming TLS handshake failed
+    title: Inbound TLS handshake failed
     category: certificates
     severity: warning
     when:
       - msg: {is: handshake failed}
       - {msg: "http: TLS handshake error from"}
     normal: >-
-      Port scans, health checks, clients that give up, and the first login of a client without the CA all leave such
-      lines. The listener itself is not affected.
+      This is expected from port scans, health checks, clients that time out, and a first login by a client that does
+      not have the CA yet.
     meaning: >-
-      Someone connected to one of this node's TLS ports and the handshake did not complete. `remote` is the client,
-      `_context` the port, and `error` the reason.
+      The client in `remote` did not complete a handshake with the listener in `_context`. Other connections are
+      unaffected.
     causes:
-      - "`EOF` or `connection reset by peer` - the client closed the connection: a TCP health check or a scan"
-      - "`first record does not look like a TLS handshake` - the client uses plain HTTP or another protocol"
-      - "`bad certificate` - the client refused this node's certificate"
-      - "`client didn't provide a certificate` - a client without identity on the control port"
-      - "`unknown authority` or `expired` - this node refused the client's certificate"
-      - many at once with `broken pipe` - this process was frozen, and its clients gave up
-    remedy: Sort the lines by `remote`. Act only if it is a controller, a router or a client that you know, or if it repeats.
+      - cause: The client closed the connection, as TCP health checks and port scans do.
+        if: {text: [EOF, connection reset by peer]}
+      - cause: The client is using plain HTTP or another non-TLS protocol.
+        if: {text: [first record does not look like a TLS handshake]}
+      - cause: The client rejected this node's certificate.
+        if: {text: [bad certificate]}
+      - cause: A client connected to the control port without a certificate.
+        if: {text: [client didn't provide a certificate]}
+      - cause: This node rejected the client's certificate.
+        if: {text: [unknown authority, expired]}
+      - cause: This process stalled and its clients timed out, if many handshakes fail together.
+        if: {text: [broken pipe]}
+    remedy: >-
+      Group the messages by `remote`. Investigate only repeated failures or those from a known controller, router or
+      client.
     samples:
       match:
         - '{"_context":"tls:127.0.1.1:6262","error":"EOF","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:257","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:57840","time":"2026-11-22T19:45:08.694Z"}'
@@ -107,20 +115,20 @@ signatures:
         - '{"error":"websocket handshake failed","file":"github.com/openziti/channel/v4@v4.2.28/impl.go:329","func":"github.com/openziti/channel/v4.(*channelImpl).rxer","level":"error","msg":"unable to upgrade: websocket handshake failed","time":"2026-11-22T19:46:08.011Z"}'
 
   - id: tls-not-tls
-    title: Plain text on a TLS port
+    title: Non-TLS traffic on a TLS port
     category: certificates
     severity: info
     when:
       - {error: first record does not look like a TLS handshake}
       - {msg: first record does not look like a TLS handshake}
-    normal: A client or a health check uses another protocol than TLS on this port. It is refused, and nothing else happens.
+    normal: This is harmless when it comes from a stray client or health check, which is simply rejected.
     meaning: >-
-      The first bytes on the connection were not a TLS handshake: usually HTTP, or the PROXY header of a load balancer.
+      The connection began with something other than a TLS handshake, usually HTTP or a load balancer's PROXY header.
     causes:
-      - health check or browser with http instead of https - one fixed `remote`, at fixed intervals
-      - load balancer with PROXY protocol - every connection through it fails
-      - port scan - changing remotes
-    remedy: Let the client use https, or switch off the PROXY protocol for this port.
+      - A health check or browser is using HTTP, typically from one `remote` at regular intervals.
+      - A load balancer is sending the PROXY protocol, so every connection through it fails.
+      - The port is being scanned, if `remote` keeps changing.
+    remedy: Switch the client to HTTPS, or disable the PROXY protocol for this port.
     samples:
       match:
         - '{"_context":"tls:127.0.1.1:1280","error":"tls: first record does not look like a TLS handshake","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:257","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:56638","time":"2026-11-22T19:45:08.693Z"}'
@@ -129,7 +137,7 @@ signatures:
         - '{"_context":"tls:127.0.1.1:6262","error":"EOF","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:257","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:57840","time":"2026-11-22T19:45:08.694Z"}'
 
   - id: alpn-no-handler
-    title: Protocol not served on this port
+    title: No listener for the requested ALPN protocol
     category: certificates
     severity: warning
     when:
@@ -139,15 +147,15 @@ signatures:
       - {lasts: 10m}
       - {when: {text: 'protocols [h2'}}
     meaning: >-
-      A client asked in its TLS handshake for a protocol that no listener on this port offers; the list at the end of the
-      text is what it asked for. `ziti-ctrl` is the control channel of routers and peers; `h2` and `http/1.1` are API
-      clients.
+      The client requested a protocol that this port does not serve. Routers and peer controllers request `ziti-ctrl`;
+      API clients request `h2` or `http/1.1`.
     causes:
-      - a router or peer uses the port of the web APIs - the list has `ziti-ctrl`
-      - an API client uses the control port - the list has `h2` or `http/1.1`
-      - two listeners share one port and one of them did not start - it worked before the last restart
-    remedy: >-
-      Compare `ctrl.listener` and `web[].bindPoints` of this controller with the address that the client uses.
+      - cause: A router or peer controller is dialing the web API port.
+        if: {text: [ziti-ctrl]}
+      - cause: An API client is dialing the control port.
+        if: {text: [h2, http/1.1]}
+      - One of two listeners sharing the port failed to start at the last restart.
+    remedy: Compare the client's target address with the controller's `ctrl.listener` and `web[].bindPoints`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
@@ -158,21 +166,26 @@ signatures:
 
 diagnoses:
   - id: certificate-refused-by-many
-    title: Clients refuse this node's certificate
+    title: Clients are rejecting the server certificate
     program: any
     kind: fault
     severity: error
-    summary: "Again and again somebody connects to {node}, sees its certificate and hangs up."
-    cause: >-
-      The certificate has expired, comes from another CA than before, or lacks the name that the clients use. They do not say
-      which; their own logs do.
+    summary: Clients repeatedly abort the TLS handshake after receiving {node}'s certificate.
+    cause: It may be expired, issued by a different CA or missing a SAN. Only the clients' logs show which.
     remedy:
-      - {do: "See for which names and until when the certificate is valid, and who issued it.", command: 'openssl s_client -connect "localhost:${PORT:?the port that the clients use}" -showcerts </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates -ext subjectAltName', machine: "{node}"}
-      - {do: "If it has expired or lacks the name, issue a new one with the same CA and key, and restart the program.", machine: "{node}", danger: "Keep the old files. With another CA every router and client would have to be enrolled again"}
-      - {do: "If it is in order, read the log of one of those who refuse it: `remote` has its address."}
-    confirm: [{command: "ziti edge login", expect: "a text with x509 in it"}]
+      - do: Check the certificate's SANs, validity dates and issuer.
+        command: openssl s_client -connect "localhost:${PORT:?the port that the clients use}" -showcerts </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates -ext subjectAltName
+        machine: '{node}'
+      - do: If it is expired or missing a SAN, reissue it with the same CA and key, then restart the process.
+        machine: '{node}'
+        danger: keep the old files, and do not change the CA; every router and client would need re-enrollment.
+      - do: If the certificate is valid, read the log of a client whose address appears in `remote`.
+    confirm:
+      - command: ziti edge login
+        expect: an `x509` error
     rivals:
-      - {cause: "People who log in for the first time, browsers and scanners", tell: "a few lines an hour, from addresses that do not come back"}
+      - cause: The failures come from first-time logins, browsers or scanners.
+        tell: those produce a few messages an hour, from addresses that do not recur.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     shows: [cert-bad-remote, tls-handshake-failed, incoming-conn-error]
     when:

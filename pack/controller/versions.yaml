@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: entering-readonly
-    title: 'One controller runs another release: read-only'
+    title: Cluster is read-only because controller versions differ
     category: membership
     severity: warning
     program: controller
@@ -13,25 +13,27 @@ signatures:
     capture:
       peer: [{field: msg, regex: 'peer (\S+) has version'}]
       version: [{field: msg, regex: '(v\d+\.\d+\.\d+\S*)'}]
-    normal: During a rolling upgrade, if `cluster back at uniform version, exiting read-only mode` follows within the hour.
+    normal: >-
+      This is expected during a rolling upgrade if `cluster back at uniform version, exiting read-only mode` follows
+      within an hour.
     meaning: >-
-      The peer that the line names has another release than the controller that wrote it. While the versions differ the
-      cluster is read-only: no change is accepted, and routers cannot register new hosts of a service. Open connections go
-      on.
+      The named peer runs a different version from this controller. All writes are rejected, including new
+      terminators, until the versions match. Established connections are unaffected.
     causes:
-      - cause: an upgrade is under way, or one controller was forgotten
-        check: the column `Version` in ziti agent cluster list
+      - cause: An upgrade is in progress or skipped a controller.
+        check: see the `Version` column of `ziti agent cluster list`.
     steps:
-      - do: See which controllers have an old release.
+      - do: Find the controllers that run an older version.
         command: ziti agent cluster list
-        machine: on a controller's host, as root
-      - do: Upgrade those to the newest of the releases, one after the other. The cluster leaves the read-only mode by itself.
-        machine: on the hosts that are behind
+        machine: a controller's host, as root
+      - do: Upgrade them one at a time to the newest version in the cluster. Writes resume automatically.
+        machine: the hosts with the older version
         danger: >-
-          Save the data first (`ziti agent controller snapshot-db`). Do not go back to the older release: it may not read
-          the newer data.
+          back up first with `ziti agent controller snapshot-db`. Do not downgrade; an older version may not read the
+          newer data.
     beside: >-
-      Refused changes say `In a readonly state: different versions detected in cluster`. The local version is printed as `{}`.
+      Rejected writes report `In a readonly state: different versions detected in cluster`. The local version is
+      logged as `{}`.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:737","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).updateClusterState","level":"info","msg":"peer ctrl3 has version \u0026{v1.6.7 local 2020-01-01 01:01:01 linux amd64}, not matching local version {}, entering read-only mode","time":"2026-11-22T19:33:52.529Z"}'
@@ -40,18 +42,18 @@ signatures:
 
   - id: exiting-readonly
     was: [cluster-peers-come-and-go]
-    title: Node takes writes again
+    title: Controller left read-only mode
     category: membership
     severity: info
     when:
       - {msg: "cluster back at uniform version, exiting read-only mode"}
     effect: read-write
     meaning: >-
-      All controllers that are connected to this node run its release. It also comes when the differing one merely
-      disconnected, so it does not prove that the upgrade is finished.
+      All connected peers now run this controller's version. This does not prove that an upgrade is complete, because
+      disconnected peers are not counted.
     causes:
-      - "The upgrade is done."
-      - "The differing peer disconnected: `peer disconnected` for it in the same moment. Read-only mode returns with it."
+      - The upgrade has finished.
+      - The mismatched peer dropped out (`peer disconnected`), and read-only mode will resume when it reconnects.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:750","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).updateClusterState","level":"info","msg":"cluster back at uniform version, exiting read-only mode","time":"2026-11-22T19:33:52.516Z"}'
@@ -59,22 +61,22 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:737","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).updateClusterState","level":"info","msg":"peer ctrl3 has version \u0026{v1.6.7 local 2020-01-01 01:01:01 linux amd64}, not matching local version {}, entering read-only mode","time":"2026-11-22T19:33:52.529Z"}'
 
   - id: readonly-write-refused
-    title: Write refused because the releases differ
+    title: 'Write rejected: cluster is read-only due to a version mismatch'
     category: membership
     severity: error
     when:
       - {error: "In a readonly state: different versions detected in cluster"}
       - {msg: "In a readonly state: different versions detected in cluster"}
     meaning: >-
-      A change was refused because a connected controller runs another release. Reading and existing sessions still work;
-      nothing was saved.
+      A connected controller runs a different version, so the change was not saved. Reads and existing sessions still
+      work.
     causes:
-      - "A rolling upgrade is under way."
-      - "One node was not upgraded, or was upgraded alone."
-      - "A node of another release is connected without being a member."
+      - A rolling upgrade is in progress.
+      - One controller was skipped in an upgrade, or was the only one upgraded.
+      - A non-member controller with a different version is connected.
     remedy: >-
-      Upgrade all controllers to one release (Version column of `ziti agent cluster list` on every node), then repeat the
-      change.
+      Compare the `Version` column of `ziti agent cluster list` on every node, upgrade all controllers to the same
+      version, then retry the change.
     samples:
       match:
         - '{"error":"unable to execute command. In a readonly state: different versions detected in cluster","file":"github.com/openziti/ziti/controller/api/responder.go:133","func":"github.com/openziti/ziti/controller/api.(*ResponderImpl).RespondWithError.func1","level":"error","msg":"unhandled error returned to REST API","time":"2026-11-22T19:33:56.880Z","uri":"/edge/management/v1/identities"}'
@@ -83,7 +85,7 @@ signatures:
         - '{"error":"unable to execute command, cluster has no leader","file":"github.com/openziti/ziti/controller/model/controller_manager.go:261","func":"github.com/openziti/ziti/controller/model.(*ControllerManager).PeersConnected","level":"error","msg":"could not update controller during peer(s) connection","time":"2026-11-22T20:11:46.179Z"}'
 
   - id: raft-transport-incompatible
-    title: "Two releases whose raft transports do not understand each other"
+    title: Controllers have incompatible Raft transport versions
     category: raft
     severity: error
     when:
@@ -94,13 +96,13 @@ signatures:
       peer: {shared: peer}
       address: {shared: address}
     meaning: >-
-      From 1.2 on a raft connection starts with a connection id. An older release sends none: the newer one refuses its
-      connections and drops its data, so no entry ever reaches the other side.
+      In 1.2 and later, Raft connections require a connection ID that older versions do not send. The newer controller
+      rejects the older one's connections and data, so nothing replicates between them.
     causes:
-      - 'one node was left at a release before 1.2, or a new one was installed from an old package - `VERSION` in `ziti agent cluster list`'
+      - One controller runs a version before 1.2, as the `VERSION` column of `ziti agent cluster list` shows.
     remedy: >-
-      Install the release of the others on the odd controller, and restart it. If it gets no data then, give it fresh
-      data; `zlog rules show recipe-rejoin-node` tells the steps.
+      Install the cluster's version on the mismatched controller and restart it. If it still does not replicate, reset
+      it and rejoin it: `zlog rules show recipe-rejoin-node`.
     samples:
       match:
         - '{"error":"connect failed: no conn id in connect request","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicateTo","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T20:09:47.718Z"}'
@@ -110,29 +112,42 @@ signatures:
 
 diagnoses:
   - id: version-mismatch-read-only
-    title: Controllers of different versions are connected, and the cluster is read-only
+    title: Cluster is read-only because controller versions differ
+    headline: 'The cluster is read-only: controller versions differ'
+    resolved-headline: The cluster was read-only for {duration} while controller versions differed
     kind: fault
     severity: warning
-    summary: "{node} became read-only because a peer runs another version."
-    cause: "While the versions of connected controllers differ, writes are refused, so that no controller gets a command that it does not know."
+    summary: '{node} entered read-only mode after connecting to a peer with a different version.'
+    cause: Writes are blocked while versions differ, so that no controller receives a command it does not support.
     remedy:
-      - {do: "See which controllers have an old release.", command: "ziti agent cluster list", machine: "any member, as root"}
-      - {recipe: recipe-agent}
-      - {do: "Upgrade those to the newest of the releases, one after the other. The cluster then accepts changes again by itself.", machine: "the controllers that are behind", danger: "Back up the model first (`ziti agent controller snapshot-db`), and do not go back to the older release: it may not read the newer data", takes: stop, member: "{.another}"}
-    confirm: [{command: "ziti agent cluster list", expect: "the VERSION column differs between members"}]
+      - do: Find the controllers that run an older version.
+        command: ziti agent cluster list
+        machine: any member, as root
+      - recipe: recipe-agent
+      - do: Upgrade them one at a time to the newest version in the cluster. Writes resume automatically.
+        machine: the controllers with the older version
+        danger: >-
+          back up first with `ziti agent controller snapshot-db`. Do not downgrade; an older version may not read the
+          newer data.
+        takes: stop
+        member: '{.another}'
+    confirm:
+      - command: ziti agent cluster list
+        expect: different values in the `VERSION` column
     rivals:
-      - {cause: "A rolling upgrade under way", tell: "it ends by itself when the last node is upgraded"}
+      - cause: A rolling upgrade is in progress.
+        tell: read-only mode ends when the last controller is upgraded.
     shows: [readonly-write-refused, entering-readonly, exiting-readonly]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/upgrading", "https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     over:
       - {see: exiting-readonly, at: node}
     when:
-      - name: it was writable again
+      - name: writes resumed
         confidence: certain
         kind: transient
         severity: info
         blame: [node]
-        summary: "{node} was read-only for a while, because a peer ran another version."
+        summary: '{node} was temporarily read-only while a peer ran a different version.'
         steps:
           - {see: entering-readonly, at: node, as: entered}
           - {see: exiting-readonly, at: node, as: left, after: entered}
@@ -146,20 +161,24 @@ diagnoses:
           - {maybe: readonly-write-refused}
 
   - id: rolling-upgrade
-    title: Controllers were upgraded one at a time
+    title: Controllers went through a rolling upgrade
     kind: transient
     severity: info
-    summary: "{node} went from {old.version} to {new.version}; the cluster was read-only while versions differed."
-    cause: "An upgrade makes the cluster read-only from the first node to the last."
-    remedy: [{do: "Nothing, once every node has the new version."}]
-    confirm: [{command: "ziti agent cluster list", expect: "one version for all members"}]
+    summary: '{node} was upgraded from {old.version} to {new.version}.'
+    cause: The cluster is read-only from the first controller's upgrade until the last.
+    remedy:
+      - do: Confirm that every controller runs the new version.
+    confirm:
+      - command: ziti agent cluster list
+        expect: the same version on all members
     rivals:
-      - {cause: "A node that was forgotten", tell: "its version stays different at the end of the logs"}
+      - cause: The upgrade skipped a controller.
+        tell: its version still differs at the end of the logs.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/upgrading"]
     hides: [version-mismatch-read-only]
     shows: [readonly-write-refused, entering-readonly, exiting-readonly]
     when:
-      - name: read-only until the last node followed
+      - name: read-only until the last upgrade
         confidence: certain
         blame: [node]
         begins: new
@@ -168,7 +187,7 @@ diagnoses:
           - {see: start-controller, at: node, as: new, after: old, where: {version: "!$old.version"}}
           - {see: exiting-readonly, at: node, after: new}
           - {absent: fact:versions-differ, where: {over: "no"}}
-      - name: the last node, or one that others were not connected to
+      - name: last or disconnected controller
         confidence: certain
         blame: [node]
         begins: new
@@ -179,21 +198,34 @@ diagnoses:
           - {absent: fact:versions-differ, where: {over: "no"}}
 
   - id: incompatible-versions
-    title: A controller's release is too old or too new for the others
+    title: Controller versions are incompatible for Raft replication
+    headline: '{node} and {refusal.peer} run incompatible OpenZiti versions'
+    resolved-headline: '{node} and {refusal.peer} ran incompatible OpenZiti versions'
     kind: fault
     severity: error
-    summary: "{node} and {refusal.peer} cannot exchange raft entries: their releases are too far apart."
+    summary: '{node} and {refusal.peer} run versions with different Raft transports.'
     cause: >-
-      The raft transport changed between releases. The odd node is accepted as a voter but never receives an entry, and
-      waits as if nobody had added it.
+      The mismatched controller is accepted as a voter but receives no log entries, so it waits as if it had never
+      joined.
     remedy:
-      - {do: "See whose release differs most from the others.", command: "ziti agent cluster list", machine: "any member, as root"}
-      - {recipe: recipe-agent}
-      - {do: "Install the release of the others there, and restart it. It then gets its data by itself.", command: "sudo systemctl restart ziti-controller", machine: "the controller of the odd release", danger: "Do not change the others to the release of the odd one: they have the data", takes: stop, member: "{.another}"}
-      - {do: "Only if the list does not show it as connected after some minutes: give it fresh data. This tells the steps.", command: "zlog rules show recipe-rejoin-node"}
-    confirm: [{command: "ziti agent cluster list", expect: "the VERSION column shows releases that are far apart"}]
+      - do: Find the controller whose version differs most from the rest.
+        command: ziti agent cluster list
+        machine: any member, as root
+      - recipe: recipe-agent
+      - do: Install the cluster's version on that controller and restart it. It catches up automatically.
+        command: sudo systemctl restart ziti-controller
+        machine: the controller with the different version
+        danger: do not move the other controllers to the mismatched version; they hold the cluster's data.
+        takes: stop
+        member: '{.another}'
+      - do: If it is still not connected after a few minutes, reset it and rejoin it.
+        command: zlog rules show recipe-rejoin-node
+    confirm:
+      - command: ziti agent cluster list
+        expect: widely differing values in the `VERSION` column
     rivals:
-      - {cause: "A node that was never joined", tell: "the leader would not try to send it entries"}
+      - cause: The controller was never added to the cluster.
+        tell: the leader would not be trying to replicate to it.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/upgrading"]
     explains: [not-initialized, quorum-loss, version-mismatch-read-only]
     shows: [raft-transport-incompatible]

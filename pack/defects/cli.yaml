@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: defect-go-m1cpu-25
-    title: ziti crashes on Macs with an M5 processor
+    title: ziti CLI crashes with SIGSEGV on Apple M5 Macs
     category: defects
     severity: critical
     program: cli
@@ -11,12 +11,12 @@ signatures:
       - go-m1cpu.init.0
     panic: 'SIGSEGV: segmentation violation'
     defect: {issue: shoenig/go-m1cpu#25, fixed: [1.6.15, 2.0.0], sure: false}
-    meaning: It happens with any ziti command on a Mac with an M5 processor, before the command does anything.
+    meaning: Every `ziti` command crashes at startup, before doing any work.
     steps:
-      - do: Upgrade the ziti program on that Mac.
+      - do: Upgrade the `ziti` CLI on the affected Mac.
 
   - id: defect-ziti-4185
-    title: ziti login fails where the login has its own listener
+    title: ziti login fails with 404 when OIDC is on a separate listener
     category: defects
     severity: error
     program: cli
@@ -24,13 +24,15 @@ signatures:
       - authentication request start failed with status 404
     defect: {issue: openziti/ziti#4185, fixed: [], since: '2.0.0', sure: false}
     meaning: >-
-      The controller's web section has edge-oidc on one listener and edge-management on another. ziti login needs both at
-      one address and fails at either.
+      The CLI needs `edge-oidc` and `edge-management` at one address, but the controller serves them on different
+      listeners.
     steps:
-      - do: Add the binding edge-oidc to the listener that has edge-management, restart the controller, and log in there.
+      - do: >-
+          Add the `edge-oidc` binding to the `edge-management` listener, restart the controller, and log in at that
+          address.
 
   - id: defect-ziti-4039
-    title: ziti login trusts an outdated saved CA
+    title: ziti edge login fails with a stale cached CA
     category: defects
     severity: error
     program: cli
@@ -38,30 +40,27 @@ signatures:
       - 'x509: certificate signed by unknown authority'
     defect: {issue: openziti/ziti#4039, fixed: [2.1.0], sure: false}
     meaning: >-
-      The controller has a new CA, for example after a new set-up, and `ziti edge login` still uses the one that it saved
-      before. From 2.1.0 on it says so (the cached certificate authority at … no longer trusts the server) and offers to
-      fetch the new one.
+      The controller's CA changed, for example after a reinstall, but the CLI still uses the cached one. In 2.1.0 and
+      later, the CLI detects this and offers to fetch the new CA.
     steps:
       - do: >-
-          Make sure that it is the right controller, then move away the saved file, certs/CONTROLLER in ~/.config/ziti (macOS
-          and Windows: ~/.ziti), and log in again.
+          Confirm that this is the right controller, move `certs/CONTROLLER` out of ~/.config/ziti (~/.ziti on macOS
+          and Windows), and log in again.
 
   - id: defect-ziti-3059
-    title: Renewed enrolment token does not work
+    title: Refreshed enrollment JWT is rejected as invalid
     category: defects
     severity: error
     program: cli
     texts:
       - INVALID_ENROLLMENT_TOKEN
     defect: {issue: openziti/ziti#3059, fixed: [1.6.2], sure: false}
-    meaning: >-
-      Somebody enrols with a JWT that was renewed: it still has the old secret. A JWT that was used already gives the same
-      answer.
+    meaning: A refreshed JWT still contains the old secret. An already used JWT causes the same error.
     steps:
-      - do: Create a new enrolment instead of renewing the old one.
+      - do: Create a new enrollment instead of refreshing the existing one.
 
   - id: defect-ziti-3736
-    title: ziti ops verify ext-jwt-signer crashes on a missing setting
+    title: ziti ops verify ext-jwt-signer panics on an incomplete signer
     category: defects
     severity: critical
     program: cli
@@ -69,12 +68,12 @@ signatures:
       - ziti/cmd/ops/verify/ext-jwt-signer/oidc.NewOidcVerificationCmd.func1
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#3736, fixed: [2.0.0]}
-    meaning: It happens with `ziti ops verify ext-jwt-signer oidc` if the signer has no external auth URL or client id.
+    meaning: The `oidc` subcommand panics if the signer has no external auth URL or client ID.
     steps:
-      - do: First set both on the signer.
+      - do: Set the signer's external auth URL and client ID, then retry.
 
   - id: defect-ziti-3008
-    title: ziti edge enroll crashes with controllers up to 1.5.0
+    title: ziti edge enroll panics against controllers 1.5.0 and earlier
     category: defects
     severity: critical
     program: cli
@@ -82,12 +81,12 @@ signatures:
       - ziti/enroll.enrollUpdb
     panic: 'interface conversion: interface {} is nil, not string'
     defect: {issue: openziti/ziti#3008, fixed: [1.6.2], since: '1.5.1'}
-    meaning: It happens with `ziti edge enroll` for user name and password with a controller of 1.5.0 or older.
+    meaning: Username and password (UPDB) enrollment with a newer CLI triggers the panic.
     steps:
-      - do: Enrol with a ziti of the controller's release.
+      - do: Enroll with a `ziti` CLI that matches the controller's version.
 
   - id: defect-ziti-1304
-    title: ziti edge list enrollments crashes
+    title: ziti edge list enrollments panics
     category: defects
     severity: critical
     program: cli
@@ -95,12 +94,12 @@ signatures:
       - ziti/cmd/edge.outputEnrollments
     panic: 'interface conversion: interface {} is nil, not string'
     defect: {issue: openziti/ziti#1304, fixed: [0.30.4]}
-    meaning: It happens with `ziti edge list enrollments` while there is an enrolment without identity, such as a router's.
+    meaning: The command cannot display an enrollment that has no identity, such as a router's.
     steps:
-      - do: Add -j to the command.
+      - do: Add `-j` to get JSON output.
 
   - id: defect-ziti-1144
-    title: ziti ops db explore crashes without a path
+    title: ziti ops db explore panics without a database path
     category: defects
     severity: critical
     program: cli
@@ -108,6 +107,6 @@ signatures:
       - ziti/cmd/database.NewCmdDb.func1
     panic: index out of range [0] with length 0
     defect: {issue: openziti/ziti#1144, fixed: [0.28.2]}
-    meaning: It happens with `ziti ops db explore` without the path of a database.
+    meaning: The command does not check for its required argument.
     steps:
-      - do: Give the path.
+      - do: Pass the path to the database file.

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: defect-edge-1186
-    title: Controller crashes when an instance id is hosted again
+    title: Controller panics when an addressable terminator is re-created
     category: defects
     severity: critical
     program: controller
@@ -10,14 +10,12 @@ signatures:
       - edge/controller/model.(*CreateEdgeTerminatorCmd).getTerminatorSession
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/edge#1186, fixed: [0.26.9], since: '0.25.11'}
-    meaning: >-
-      A client hosts a service under an instance id (addressable terminator) that another terminator has too, and the session
-      of that one has ended.
+    meaning: A client bound a service with an instance ID that is still held by a terminator whose session has ended.
     steps:
-      - do: Let the service manager restart the controller.
+      - do: Restart the controller if systemd has not already done so.
 
   - id: defect-edge-1255
-    title: Controller crashes when an instance id is hosted again
+    title: Controller panics when an addressable terminator is re-created
     category: defects
     severity: critical
     program: controller
@@ -26,14 +24,12 @@ signatures:
       - edge/controller/handler_edge_ctrl.(*baseSessionRequestContext).validateTerminatorIdentity
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/edge#1255, fixed: [0.26.9], since: '0.19.13'}
-    meaning: >-
-      A client hosts a service under an instance id (addressable terminator) that another terminator has too, and the session
-      of that one has ended.
+    meaning: A client bound a service with an instance ID that is still held by a terminator whose session has ended.
     steps:
-      - do: Let the service manager restart the controller.
+      - do: Restart the controller if systemd has not already done so.
 
   - id: defect-edge-1182
-    title: External JWT signers with a JWKS address cannot be listed
+    title: Listing external JWT signers with a JWKS endpoint returns HTTP 500
     category: defects
     severity: error
     program: controller
@@ -41,14 +37,12 @@ signatures:
       - edge/controller/model.(*ExternalJwtSigner).fillFrom
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/edge#1182, fixed: [0.26.9], since: '0.25.11'}
-    meaning: >-
-      Somebody reads or lists an external JWT signer that has a JWKS address and therefore no certificate with dates. The
-      client sees HTTP 500.
+    meaning: The API handler panics while reading certificate dates, which a JWKS-based signer does not have.
     steps:
       - do: Upgrade to 0.26.9 or later.
 
   - id: defect-ziti-853
-    title: Login fails with HTTP 500 over a CA's external id claim
+    title: Authentication returns HTTP 500 for an incomplete externalIdClaim
     category: defects
     severity: error
     program: controller
@@ -58,13 +52,13 @@ signatures:
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#853, fixed: [0.26.9], since: '0.25.10'}
     meaning: >-
-      Somebody logs in or enrols with a certificate of a CA whose external id claim names no location. The client sees
-      HTTP 500.
+      The CA's external ID claim has no location, so authenticating or enrolling with one of its certificates panics
+      the API handler.
     steps:
-      - do: Complete the CA's externalIdClaim.
+      - do: Set the location in the CA's `externalIdClaim`.
 
   - id: defect-fabric-463
-    title: Controller crashes on a dial to a missing instance
+    title: Controller panics on a dial to an unknown instance ID
     category: defects
     severity: critical
     program: controller
@@ -72,14 +66,14 @@ signatures:
       - fabric/controller/network.(*Network).selectPath
     panic: index out of range
     defect: {issue: openziti/fabric#463, fixed: [0.26.4], since: '0.26.0'}
-    meaning: A client dials a service under an instance id; the service has terminators, but none with that id.
+    meaning: The dialed service has terminators, but none with the requested instance ID.
     steps:
       - do: >-
-          Let the service manager restart the controller. Stop the client that dials the missing instance, or start its
-          host.
+          Restart the controller if systemd has not already done so. Stop the dialing client or start the missing
+          instance to prevent another panic.
 
   - id: defect-fabric-463-2
-    title: One offline router blocks the dials to all hosts
+    title: One offline router makes all dials to a service fail
     category: defects
     severity: error
     program: controller
@@ -87,25 +81,25 @@ signatures:
       - has no online terminators for instanceId
     defect: {issue: openziti/fabric#463, fixed: [0.26.4], since: '0.26.0', sure: false}
     meaning: >-
-      A service has several hosts and one of them is behind a router that is offline. Every dial is refused, though the
-      others would work. If all of its routers are offline, the line is right.
+      The controller rejects every dial when one terminator's router is offline, even though other terminators are
+      available. The error is legitimate if all of the service's routers are offline.
     steps:
-      - do: Start that router again; ziti fabric list terminators shows the routers of the service.
+      - do: Find the offline router with `ziti fabric list terminators` and start it.
 
   - id: defect-fabric-446
-    title: Harmless error with every new circuit
+    title: Controller logs a spurious route status error for every circuit
     category: defects
     severity: info
     program: controller
     texts:
       - route status success and error code differ
     defect: {issue: openziti/fabric#446, fixed: [0.26.1], since: '0.25.4', sure: false}
-    meaning: The line comes with every circuit, also when nothing is wrong.
+    meaning: The message is logged even when routing succeeds.
     steps:
-      - do: Ignore it.
+      - do: Ignore this message.
 
   - id: defect-edge-1020
-    title: Config whose data is no object causes a panic
+    title: Creating a config with non-object data returns HTTP 500
     category: defects
     severity: error
     program: controller
@@ -113,12 +107,12 @@ signatures:
       - edge/controller/internal/routes.MapCreateConfigToModel
     panic: not map[string]interface {}
     defect: {issue: openziti/edge#1020, fixed: [0.25.11]}
-    meaning: Somebody creates a config through the API whose data is no JSON object. The client sees HTTP 500.
+    meaning: The API handler panics if the config's `data` is not a JSON object.
     steps:
-      - do: Send an object as data.
+      - do: Send a JSON object in `data`.
 
   - id: defect-edge-1015
-    title: Login may fail after a JWT signer was changed
+    title: Authentication can fail after patching an external JWT signer
     category: defects
     severity: error
     program: controller
@@ -127,13 +121,13 @@ signatures:
     panic: index out of range [0] with length 0
     defect: {issue: openziti/edge#1015, fixed: [0.25.10], since: '0.25.4'}
     meaning: >-
-      Somebody changes an external JWT signer by a PATCH that does not name its certificate. Logins with it may fail until
-      the next restart.
+      A PATCH that omits the signer's certificate causes a panic. The signer may be unusable until the controller
+      restarts.
     steps:
-      - do: Send the certificate with the change, or restart the controller after it.
+      - do: Include the certificate in the PATCH, or restart the controller afterward.
 
   - id: defect-edge-987
-    title: Login with an unknown external id causes a panic
+    title: External JWT authentication returns HTTP 500 for an unknown external ID
     category: defects
     severity: error
     program: controller
@@ -141,14 +135,12 @@ signatures:
       - edge/controller/model.getAuthPolicyByExternalId
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/edge#987, fixed: [0.25.5], since: '0.25.4'}
-    meaning: >-
-      Somebody logs in with an external JWT whose external id belongs to no identity. The client sees HTTP 500 instead of
-      a refusal.
+    meaning: The API handler panics instead of rejecting a token that matches no identity. Other clients are unaffected.
     steps:
-      - do: Others are not affected. Create the identity or correct its external id.
+      - do: Create the identity or correct its external ID.
 
   - id: defect-fabric-316
-    title: One router that hangs keeps all others from connecting
+    title: One hung router blocks all router connections to the controller
     category: defects
     severity: error
     program: controller
@@ -156,13 +148,13 @@ signatures:
       - fabric/controller/handler_ctrl.(*CtrlAccepter).Bind
     defect: {issue: openziti/fabric#316, fixed: [0.24.8], since: '0.24.5', sure: false}
     meaning: >-
-      A router connects and does not read what the controller sends first. Until it does, no other router can connect
-      (seen in a goroutine dump, for minutes).
+      A connecting router is not reading the controller's first message, and other routers must wait for it. A
+      goroutine dump shows the accept blocked for minutes.
     steps:
-      - do: Restart the controller. Find out why that router hangs.
+      - do: Restart the controller, then investigate the hung router.
 
   - id: defect-edge-886
-    title: Controller freezes while it evaluates posture checks
+    title: Controller deadlocks while evaluating posture checks
     category: defects
     severity: error
     program: controller
@@ -170,13 +162,12 @@ signatures:
       - edge/controller/model.(*PostureCache).evaluate
     defect: {issue: openziti/edge#886, fixed: [0.24.7], since: '0.22.1', sure: false}
     meaning: >-
-      Posture checks are evaluated while the database file grows, and the controller freezes (seen in a goroutine dump as
-      waiting for a lock).
+      The deadlock occurs if the database file grows during evaluation. A goroutine dump shows it waiting for a lock.
     steps:
       - do: Restart the controller.
 
   - id: defect-fabric-301
-    title: Controller crashes when a circuit fails and a router is gone
+    title: Controller panics when circuit creation fails on a deleted router
     category: defects
     severity: critical
     program: controller
@@ -184,12 +175,12 @@ signatures:
       - fabric/controller/network.(*Network).CreateCircuit
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/fabric#301, fixed: [0.24.4], since: '0.22.0', sure: false}
-    meaning: A circuit cannot be set up, and a router that was tried for it has been deleted in between.
+    meaning: A router on the attempted path was deleted while the circuit was being created.
     steps:
-      - do: Let the service manager restart the controller.
+      - do: Restart the controller if systemd has not already done so.
 
   - id: defect-fabric-301-2
-    title: Controller crashes when a session fails and a router is gone
+    title: Controller panics when session creation fails on a deleted router
     category: defects
     severity: critical
     program: controller
@@ -197,12 +188,12 @@ signatures:
       - fabric/controller/network.(*Network).CreateSession
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/fabric#301, fixed: [0.24.4], since: '0.19.0', sure: false}
-    meaning: A session cannot be set up, and a router that was tried for it has been deleted in between.
+    meaning: A router on the attempted path was deleted while the session was being created.
     steps:
-      - do: Let the service manager restart the controller.
+      - do: Restart the controller if systemd has not already done so.
 
   - id: defect-edge-837
-    title: Login fails with HTTP 500 when its session is gone
+    title: Authentication returns HTTP 500 when the new API session is missing
     category: defects
     severity: error
     program: controller
@@ -211,12 +202,12 @@ signatures:
       - edge/controller/internal/routes.MapToCurrentApiSessionRestModel
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/edge#837, fixed: [0.23.1]}
-    meaning: A client logs in and the session just made cannot be read again. The client sees HTTP 500.
+    meaning: The API handler panics if it cannot read back the API session it just created.
     steps:
-      - do: Log in again.
+      - do: Re-authenticate.
 
   - id: defect-edge-828
-    title: Sessions cannot be listed after a policy was deleted
+    title: Listing sessions returns HTTP 500 after a service policy is deleted
     category: defects
     severity: error
     program: controller
@@ -224,14 +215,12 @@ signatures:
       - edge/controller/internal/routes.MapSessionToRestModel
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/edge#828, fixed: [0.22.10], since: '0.20.12'}
-    meaning: >-
-      Somebody reads or lists sessions, and a service policy that allowed one of them has been deleted. The client sees
-      HTTP 500.
+    meaning: The API handler panics on a session that was authorized by the deleted policy.
     steps:
-      - do: Wait until the old session has ended.
+      - do: Wait for the affected session to end.
 
   - id: defect-edge-817
-    title: Controller crashes when a router dials an unknown service
+    title: Controller panics when a router's tunneler uses an unknown service
     category: defects
     severity: critical
     program: controller
@@ -239,12 +228,14 @@ signatures:
       - edge/controller/handler_edge_ctrl.(*baseTunnelRequestContext).ensureSessionForService
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/edge#817, fixed: [0.22.7], since: '0.22.3'}
-    meaning: A router's tunneler asks to dial or host a service that does not exist.
+    meaning: The tunneler tried to dial or bind a service that does not exist.
     steps:
-      - do: Let the service manager restart the controller. Correct tunneler settings that name a missing service.
+      - do: >-
+          Restart the controller if systemd has not already done so. Remove references to missing services from the
+          tunneler's config.
 
   - id: defect-edge-769
-    title: Controller crashes when a router dials an unknown service
+    title: Controller panics when a router's tunneler uses an unknown service
     category: defects
     severity: critical
     program: controller
@@ -252,12 +243,14 @@ signatures:
       - edge/controller/handler_edge_ctrl.(*baseSessionRequestContext).loadServiceForName
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/edge#769, fixed: [0.22.3], since: '0.19.8'}
-    meaning: A router's tunneler asks to dial or host a service that does not exist.
+    meaning: The tunneler tried to dial or bind a service that does not exist.
     steps:
-      - do: Let the service manager restart the controller. Correct tunneler settings that name a missing service.
+      - do: >-
+          Restart the controller if systemd has not already done so. Remove references to missing services from the
+          tunneler's config.
 
   - id: defect-edge-770
-    title: A device without MFA wakes up and causes a panic in the controller
+    title: Wake or unlock posture response returns HTTP 500 without MFA
     category: defects
     severity: error
     program: controller
@@ -266,12 +259,13 @@ signatures:
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/edge#770, fixed: [0.22.3], since: '0.22.1', sure: false}
     meaning: >-
-      A client reports that it woke up or was unlocked, and has not passed MFA in this session. The client sees HTTP 500.
+      The API handler panics when a client reports a wake or unlock before passing MFA in its API session. Other
+      clients are unaffected.
     steps:
-      - do: Others are not affected, and the client reports again.
+      - do: Wait for the client to resend its posture data.
 
   - id: defect-fabric-267
-    title: Controller crashes when circuits come and go at once
+    title: Controller panics on concurrent circuit creation and removal
     category: defects
     severity: critical
     program: controller
@@ -279,12 +273,12 @@ signatures:
       - fabric/controller/network.(*circuitController).add
     panic: 'interface conversion: interface {} is nil, not cmap.ConcurrentMap'
     defect: {issue: openziti/fabric#267, fixed: [0.22.3], since: '0.22.0'}
-    meaning: Circuits of one service are set up and removed at the same moment.
+    meaning: A race occurs when circuits for the same service are added and removed at the same time.
     steps:
-      - do: Let the service manager restart the controller.
+      - do: Restart the controller if systemd has not already done so.
 
   - id: defect-fabric-267-2
-    title: Controller crashes when sessions come and go at once
+    title: Controller panics on concurrent session creation and removal
     category: defects
     severity: critical
     program: controller
@@ -292,12 +286,12 @@ signatures:
       - fabric/controller/network.(*sessionController).add
     panic: 'interface conversion: interface {} is nil, not cmap.ConcurrentMap'
     defect: {issue: openziti/fabric#267, fixed: [0.22.3]}
-    meaning: Sessions of one service are set up and removed at the same moment.
+    meaning: A race occurs when sessions for the same service are added and removed at the same time.
     steps:
-      - do: Let the service manager restart the controller.
+      - do: Restart the controller if systemd has not already done so.
 
   - id: defect-edge-732
-    title: Controller crashes when an identity passes MFA
+    title: Controller crashes on concurrent map access during MFA
     category: defects
     severity: critical
     program: controller
@@ -305,12 +299,12 @@ signatures:
       - edge/controller/model.(*PostureResponseHandler).SetMfaPostureForIdentity
     panic: concurrent map iteration and map write
     defect: {issue: openziti/edge#732, fixed: [0.21.0]}
-    meaning: An identity passes MFA while its sessions come and go.
+    meaning: An identity passed MFA while its sessions were being created or removed.
     steps:
-      - do: Let the service manager restart the controller.
+      - do: Restart the controller if systemd has not already done so.
 
   - id: defect-edge-721
-    title: Controller crashes when two sessions end at once
+    title: Controller crashes on concurrent map access when an API session ends
     category: defects
     severity: critical
     program: controller
@@ -318,12 +312,12 @@ signatures:
       - edge/controller/model.(*PostureCache).ApiSessionDeleted
     panic: concurrent map
     defect: {issue: openziti/edge#721, fixed: [0.20.14]}
-    meaning: Two API sessions of one identity end at the same moment, or one ends while the client reports its posture.
+    meaning: The deletion raced with a posture update or with the deletion of another of the identity's API sessions.
     steps:
-      - do: Let the service manager restart the controller.
+      - do: Restart the controller if systemd has not already done so.
 
   - id: defect-edge-676
-    title: Controller crashes when a router drops and reconnects
+    title: Controller panics when an edge router reconnects rapidly
     category: defects
     severity: critical
     program: controller
@@ -331,12 +325,12 @@ signatures:
       - edge/controller/sync_strats.(*RouterSender).Stop
     panic: close of closed channel
     defect: {issue: openziti/edge#676, fixed: [0.20.5], since: '0.20.4'}
-    meaning: An edge router disconnects and reconnects quickly, several times.
+    meaning: Repeated disconnects and reconnects trigger `close of closed channel`.
     steps:
-      - do: Let the service manager restart the controller.
+      - do: Restart the controller if systemd has not already done so.
 
   - id: defect-edge-671
-    title: Routers get no new sessions after one has disconnected
+    title: Session sync to routers stalls after one router disconnects
     category: defects
     severity: error
     program: controller
@@ -345,13 +339,13 @@ signatures:
     panic: chan send
     defect: {issue: openziti/edge#671, fixed: [0.20.4], since: '0.19.0'}
     meaning: >-
-      An edge router disconnects while the controller sends it sessions. The sender waits forever and other routers do not
-      learn new sessions (seen in a goroutine dump, in the state chan send).
+      The sender blocks indefinitely if an edge router disconnects mid-sync, so other routers receive no new sessions.
+      A goroutine dump shows it in `chan send`.
     steps:
       - do: Restart the controller.
 
   - id: defect-edge-571
-    title: Controller crashes on the report of an ended session
+    title: Controller panics on a heartbeat for a deleted API session
     category: defects
     severity: critical
     program: controller
@@ -359,12 +353,12 @@ signatures:
       - edge/controller/model.(*ApiSessionHandler).MarkActivity.func1
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/edge#571, fixed: [0.19.4], since: '0.19.0'}
-    meaning: A router reports activity of an API session that has just ended.
+    meaning: A router reported activity for an API session that had just ended.
     steps:
-      - do: Let the service manager restart the controller.
+      - do: Restart the controller if systemd has not already done so.
 
   - id: defect-foundation-207
-    title: Controller crashes on a damaged message
+    title: Controller panics on a malformed channel message
     category: defects
     severity: critical
     program: controller
@@ -372,12 +366,14 @@ signatures:
       - channel2.unmarshalHeaders
     panic: slice bounds out of range
     defect: {issue: openziti/foundation#207, fixed: [0.19.4]}
-    meaning: A damaged message arrives on a connection.
+    meaning: A peer sent a message with invalid headers.
     steps:
-      - do: Let the service manager restart the controller. The lines before the crash say who had connected.
+      - do: >-
+          Restart the controller if systemd has not already done so. Identify the peer from the connections logged
+          before the panic.
 
   - id: defect-edge-544
-    title: Edge routers cannot be listed while one is connecting
+    title: Listing edge routers returns HTTP 500 while one is connecting
     category: defects
     severity: error
     program: controller
@@ -385,14 +381,12 @@ signatures:
       - edge/controller/internal/routes.MapEdgeRouterToRestModel
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/edge#544, fixed: [0.19.1]}
-    meaning: >-
-      Somebody lists the edge routers while one of them is connected and has not sent its host name yet. The client sees
-      HTTP 500.
+    meaning: The API handler panics if a connected router has not yet sent its hostname.
     steps:
-      - do: Try the command again later.
+      - do: Retry after the router finishes connecting.
 
   - id: defect-edge-326
-    title: Controller freezes while it deletes expired sessions
+    title: Controller deadlocks while deleting expired API sessions
     category: defects
     severity: error
     program: controller
@@ -400,13 +394,12 @@ signatures:
       - edge/controller/internal/policy.(*SessionEnforcer).Run
     defect: {issue: openziti/edge#326, fixed: [0.16.3], sure: false}
     meaning: >-
-      Expired API sessions are deleted while the database file grows, and the controller freezes (seen in a goroutine dump
-      as waiting for a lock).
+      The deadlock occurs if the database file grows during the cleanup. A goroutine dump shows it waiting for a lock.
     steps:
       - do: Restart the controller.
 
   - id: defect-fabric-122
-    title: Controller crashes when two links fail in a row
+    title: Controller panics when a link fails during a reroute
     category: defects
     severity: critical
     program: controller
@@ -414,6 +407,6 @@ signatures:
       - fabric/controller/network.(*Network).rerouteSession
     panic: index out of range
     defect: {issue: openziti/fabric#122, fixed: [0.16.2]}
-    meaning: A link fails, and the next one fails while circuits are moved to it.
+    meaning: A second link failed while circuits were being moved to it from a failed link.
     steps:
-      - do: Let the service manager restart the controller.
+      - do: Restart the controller if systemd has not already done so.

@@ -11,14 +11,13 @@ signatures:
     panic: chan send
     defect: {issue: openziti/ziti#1849, fixed: [0.34.0], sure: false}
     meaning: >-
-      More than a hundred edge routers connect to the controller at once, usually after its restart. Their control
-      channels freeze until the list of sessions has been sent to the first ones (seen in a goroutine dump, in the state
-      chan send).
+      When over a hundred edge routers connect together, usually after a controller restart, their control channels
+      block until the first routers finish syncing sessions. A goroutine dump shows them in `chan send`.
     steps:
-      - do: Wait. If it does not stop, restart the routers, a few at a time.
+      - do: Wait for the sync to finish. If the stall persists, restart the routers a few at a time.
 
   - id: defect-edge-1543
-    title: Controller hangs at start over its CA file
+    title: Controller hangs at 100% CPU while parsing a CA bundle
     category: defects
     severity: error
     program: controller
@@ -26,15 +25,13 @@ signatures:
       - edge/controller/config.CalculateCaPems
     defect: {issue: openziti/edge#1543, fixed: [0.29.0], since: '0.20.0'}
     meaning: >-
-      The controller hangs and uses a whole core, usually at the start: a file of CA certificates has more text after its
-      last certificate; an empty line is enough (seen in a goroutine dump).
+      Any content after the last certificate, even a blank line, causes an infinite loop, usually at startup. The loop
+      is visible in a goroutine dump.
     steps:
-      - do: >-
-          Make sure that nothing, not even an empty line, follows the last certificate in the CA files that the
-          configuration names.
+      - do: Remove everything after the last certificate in each configured CA file, including blank lines.
 
   - id: defect-fabric-738
-    title: Router's timeout is reported as a refused connection
+    title: Route timeout is misreported as connection refused
     category: defects
     severity: error
     program: controller
@@ -42,13 +39,13 @@ signatures:
       - ROUTER_ERR_CONN_REFUSED
     defect: {issue: openziti/fabric#738, fixed: [0.28.1], since: '0.26.0', sure: false}
     meaning: >-
-      A router did not answer in time when a circuit was set up, and the line calls the failure a refused connection. A
-      host that really refuses gives the same name.
+      The controller logs `ROUTER_ERR_CONN_REFUSED` when a router times out during circuit creation. A real refusal by
+      the destination has the same code.
     steps:
-      - do: First see whether the router is overloaded or its control channel is slow. Only then look at the host.
+      - do: Check for an overloaded router or a slow control channel before investigating the destination.
 
   - id: defect-ziti-1911
-    title: Clustered controller crashes at its first start
+    title: Clustered controller panics at first startup
     category: defects
     severity: critical
     program: controller
@@ -60,12 +57,12 @@ signatures:
       - controller/raft/mesh.(*impl).GetPeerInfo
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#1911, fixed: [0.34.3, 1.0.0]}
-    meaning: It happens at the first start of a clustered controller that should reach other members.
+    meaning: The panic occurs when a new controller is configured to contact other members.
     steps:
-      - do: Start it again.
+      - do: Restart the controller.
 
   - id: defect-ziti-1914
-    title: Controller crashes when another one joins the cluster
+    title: 'Controller panics when a peer joins: assignment to entry in nil map'
     category: defects
     severity: critical
     program: controller
@@ -73,25 +70,24 @@ signatures:
       - controller/model.(*ControllerManager).PeersConnected
     panic: assignment to entry in nil map
     defect: {issue: openziti/ziti#1914, fixed: [0.34.3, 1.0.0]}
-    meaning: It happens when another controller that announces API addresses joins the cluster.
+    meaning: A joining controller that advertises API addresses triggers the panic.
     steps:
-      - do: Upgrade to 1.0.0 or later on every controller.
+      - do: Upgrade every controller to 1.0.0 or later.
 
   - id: defect-ziti-1916
-    title: Dials in a cluster fail because of a malformed token
+    title: 'Dials in an HA cluster fail: token is malformed'
     category: defects
     severity: error
     program: controller
     texts:
       - token is malformed
     defect: {issue: openziti/ziti#1916, fixed: [0.34.3, 1.0.0], sure: false}
-    meaning: >-
-      An SDK client of a network with several controllers dials, and the router does not forward its API session token.
+    meaning: The router does not forward the SDK client's API session token to the controller.
     steps:
-      - do: Upgrade to 0.34.3 or later on routers and controllers.
+      - do: Upgrade routers and controllers to 0.34.3 or later.
 
   - id: defect-ziti-1854
-    title: Controller crashes when a circuit fails and a router is gone
+    title: Controller panics when unrouting from a disconnected router
     category: defects
     severity: critical
     program: controller
@@ -100,12 +96,12 @@ signatures:
       - controller/network.(*Network).CreateCircuit
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#1854, fixed: [0.34.0]}
-    meaning: A circuit cannot be created, and a router that was tried for it has disconnected in between.
+    meaning: Circuit creation failed after a router on the attempted path had disconnected.
     steps:
-      - do: Let the service manager restart the controller. Find out why the router is not stable.
+      - do: Restart the controller if systemd has not already done so. Investigate why the router disconnected.
 
   - id: defect-ziti-1826
-    title: Metrics of 0.33.0 routers crash older controllers
+    title: Controller panics on metrics from a 0.33.0 router
     category: defects
     severity: critical
     program: controller
@@ -113,12 +109,13 @@ signatures:
       - controller/events.ctrlChannelMetricsMapper.mapMetrics
     panic: index out of range [1] with length 1
     defect: {issue: openziti/ziti#1826, fixed: [0.33.1]}
-    meaning: A router of exactly 0.33.0 sends its metrics to a controller older than 0.33. The router's release counts.
+    meaning: >-
+      Controllers older than 0.33 cannot handle metrics from routers running exactly 0.33.0. The fix is in the router.
     steps:
       - do: Upgrade the routers to 0.33.1 or later.
 
   - id: defect-ziti-1791
-    title: Timeout of a dial is reported as a general error
+    title: Dial timeout is misreported as ROUTER_ERR_GENERIC
     category: defects
     severity: error
     program: controller
@@ -126,27 +123,25 @@ signatures:
       - ROUTER_ERR_GENERIC
     defect: {issue: openziti/ziti#1791, fixed: [0.33.0], sure: false}
     meaning: >-
-      A router's dial to the hosted address timed out, but the line does not call it a timeout. Other failures of a dial
-      have this name too.
+      The controller logs a generic error when a router times out dialing the destination. Other dial failures use the
+      same code.
     steps:
-      - do: Read the router's log for the dial.
+      - do: Find the underlying error in the router's log.
 
   - id: defect-ziti-1736
-    title: Controller crashes when it answers a circuit request
+    title: Controller crashes while responding to a circuit request
     category: defects
     severity: critical
     program: controller
     frames:
       - controller/handler_edge_ctrl.(*createCircuitHandler).sendResponse
     defect: {issue: openziti/ziti#1736, fixed: [0.32.2], sure: false}
-    meaning: >-
-      The controller writes its answer to a request for a circuit. This may be the same defect as openziti/ziti#4108,
-      which 1.6.18 fixes.
+    meaning: This may be the same bug as openziti/ziti#4108, which is fixed in 1.6.18.
     steps:
-      - do: Let the service manager restart the controller.
+      - do: Restart the controller if systemd has not already done so.
 
   - id: defect-ziti-1725
-    title: Controller crashes on an entityChange event
+    title: Controller panics on an entityChange event
     category: defects
     severity: critical
     program: controller
@@ -154,13 +149,12 @@ signatures:
       - controller/events.(*entityChangeEventFilter).AcceptEntityChangeEvent
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#1725, fixed: [0.32.2]}
-    meaning: >-
-      The configuration subscribes to entityChange events, and one comes that does not say whether it is a parent event.
+    meaning: A configured `entityChange` subscription received an event with no parent-event flag.
     steps:
-      - do: Take the entityChange subscription out of the configuration until the upgrade; changes are not recorded meanwhile.
+      - do: Remove the `entityChange` subscription until you upgrade. Changes will not be recorded in the meantime.
 
   - id: defect-ziti-1523
-    title: Cluster member that starts late is never added
+    title: Bootstrap member that starts late is never added to the cluster
     category: defects
     severity: error
     program: controller
@@ -168,13 +162,13 @@ signatures:
       - unable to get id for bootstrap member
     defect: {issue: openziti/ziti#1523, fixed: [0.31.1], sure: false}
     meaning: >-
-      A member named in bootstrapMembers is not up yet when the first controller starts, and it is never asked again.
-      Later releases write the line too, and ask again.
+      The first controller does not retry a `bootstrapMembers` entry that is down at startup. Fixed versions log the
+      same message but retry.
     steps:
-      - do: Start the other members first, or add them by hand afterwards.
+      - do: Start the other members first, or add them manually.
 
   - id: defect-ziti-1494
-    title: Clustered controller crashes on a change without a result
+    title: Clustered controller panics applying a command with no result
     category: defects
     severity: critical
     program: controller
@@ -182,12 +176,12 @@ signatures:
       - controller/raft.(*Controller).ApplyWithTimeout.func1
     panic: 'sync/atomic: store of nil value into Value'
     defect: {issue: openziti/ziti#1494, fixed: [0.31.1], since: '0.31.0'}
-    meaning: It happens when a clustered controller applies a change that returns nothing.
+    meaning: 'A Raft command that returns nothing triggers `sync/atomic: store of nil value into Value`.'
     steps:
       - do: Upgrade to 0.31.1 or later.
 
   - id: defect-ziti-1423
-    title: Controller crashes when an edge router reconnects
+    title: Controller panics when an edge router reconnects
     category: defects
     severity: critical
     program: controller
@@ -196,12 +190,12 @@ signatures:
       - controller/handler_edge_ctrl.(*helloHandler).HandleReceive
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#1423, fixed: [0.31.0], sure: false}
-    meaning: An edge router reconnects and the controller still has its old record, without version.
+    meaning: The controller still holds a stale record for the router, with no version information.
     steps:
-      - do: Let the service manager restart the controller.
+      - do: Restart the controller if systemd has not already done so.
 
   - id: defect-edge-1548
-    title: Controller crashes when a re-enrolled router disconnects
+    title: Controller panics when a router without a fingerprint disconnects
     category: defects
     severity: critical
     program: controller
@@ -210,14 +204,12 @@ signatures:
       - edge/controller/env.(*Broker).RouterDisconnected.func1
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/edge#1548, fixed: [0.30.0]}
-    meaning: >-
-      It happens when a router disconnects that has no certificate fingerprint on record, for instance because it is being
-      enrolled again.
+    meaning: The router has no certificate fingerprint on record, for example during re-enrollment.
     steps:
-      - do: Let the service manager restart the controller.
+      - do: Restart the controller if systemd has not already done so.
 
   - id: defect-edge-1512
-    title: Controller crashes when an expired terminator is removed
+    title: Controller panics removing a terminator with an expired session
     category: defects
     severity: critical
     program: controller
@@ -225,12 +217,12 @@ signatures:
       - edge/controller/handler_edge_ctrl.(*baseSessionRequestContext).newChangeContext
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/edge#1512, fixed: [0.28.1], since: '0.28.0'}
-    meaning: It happens when a router removes a terminator whose session has expired.
+    meaning: A router's removal request triggers the panic if the terminator's session has already expired.
     steps:
       - do: Upgrade to 0.28.1 or later.
 
   - id: defect-edge-1386
-    title: Replacing an identity without an auth policy causes a panic
+    title: Updating an identity without an auth policy returns HTTP 500
     category: defects
     severity: error
     program: controller
@@ -238,12 +230,12 @@ signatures:
       - edge/controller/internal/routes.MapUpdateIdentityToModel
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/edge#1386, fixed: [0.27.8]}
-    meaning: A request replaces an identity (PUT) and names no auth policy. The client sees HTTP 500.
+    meaning: The API handler panics on a PUT request that omits the auth policy.
     steps:
-      - do: Name the auth policy, or use PATCH.
+      - do: Include the auth policy in the request, or use PATCH.
 
   - id: defect-fabric-622
-    title: Controller crashes when a circuit needs a second attempt
+    title: Controller crashes on concurrent map access during a circuit retry
     category: defects
     severity: critical
     program: controller
@@ -252,12 +244,12 @@ signatures:
       - fabric/controller/network.(*Network).CreateCircuit
     panic: concurrent map iteration and map write
     defect: {issue: openziti/fabric#622, fixed: [0.27.6]}
-    meaning: A circuit needs a second attempt while the first one is still writing to the log.
+    meaning: The retry began while the first attempt was still logging.
     steps:
-      - do: Let the service manager restart the controller.
+      - do: Restart the controller if systemd has not already done so.
 
   - id: defect-edge-1310
-    title: Controller crashes on a JWT signer without a key id
+    title: Controller panics on an external JWT signer with no key ID
     category: defects
     severity: critical
     program: controller
@@ -265,12 +257,12 @@ signatures:
       - edge/controller/model.(*signerRecord).Resolve
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/edge#1310, fixed: [0.27.6]}
-    meaning: It happens when somebody creates an external JWT signer from a certificate without a key id.
+    meaning: Creating a certificate-based signer without `kid` triggers the panic.
     steps:
-      - do: Set kid on the signer.
+      - do: Set `kid` on the signer.
 
   - id: defect-edge-1303
-    title: Controller freezes while it saves heartbeats
+    title: Controller deadlocks while flushing heartbeats
     category: defects
     severity: error
     program: controller
@@ -278,13 +270,13 @@ signatures:
       - edge/controller/model.(*HeartbeatCollector).flush
     defect: {issue: openziti/edge#1303, fixed: [0.27.4], sure: false}
     meaning: >-
-      Heartbeats of many sessions are saved while the database writes, and the controller freezes (seen in a goroutine
-      dump).
+      Saving heartbeats for many sessions during another database write hangs the controller. The hang is visible in a
+      goroutine dump.
     steps:
       - do: Restart the controller.
 
   - id: defect-edge-1253
-    title: Controller crashes on the hello message of another release
+    title: Controller panics on a hello from a mismatched router version
     category: defects
     severity: critical
     program: controller
@@ -293,6 +285,6 @@ signatures:
       - edge/controller/handler_edge_ctrl.(*helloHandler).HandleReceive
     panic: index out of range [1] with length 1
     defect: {issue: openziti/edge#1253, fixed: [0.27.0]}
-    meaning: An edge router of an older or newer release sends the controller ports without a protocol in its hello message.
+    meaning: The edge router's hello message lists ports without a protocol.
     steps:
-      - do: Upgrade the older of the two, so that router and controller have the same release.
+      - do: Upgrade the older component so that the router and controller versions match.

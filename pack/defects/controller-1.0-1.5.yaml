@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: defect-ziti-2865
-    title: Dials of a client are refused after half a day
+    title: 'Dials fail after 12 hours: matching fingerprint not found'
     category: defects
     severity: error
     program: controller
@@ -10,27 +10,25 @@ signatures:
       - matching fingerprint not found for connect
     defect: {issue: openziti/ziti#2865, fixed: [1.4.3, 1.5.0], sure: false}
     meaning: >-
-      A client is connected with a certificate that was made for its session. After half a day that one is replaced, and
-      the controller refuses every further dial over the connection. Somebody else's certificate gives the same line.
+      The client's API session certificate is replaced after about half a day, and the controller then rejects every
+      dial on the existing connection. Presenting another identity's certificate causes the same error.
     steps:
-      - do: Restart the client, or let it connect again.
+      - do: Reconnect or restart the client.
 
   - id: defect-ziti-2455
-    title: Logins fail if the signer's keys come with certificates
+    title: External JWT authentication fails when the JWKS contains x5c
     category: defects
     severity: error
     program: controller
     texts:
       - 'could not parse JWKS keys: %v'
     defect: {issue: openziti/ziti#2455, fixed: [1.1.14], since: '1.1.12', sure: false}
-    meaning: >-
-      The keys of an external JWT signer come with certificates (x5c). The controller decodes them wrongly, and nobody can
-      log in with this signer.
+    meaning: The controller decodes `x5c` certificates incorrectly, so no client can authenticate with this signer.
     steps:
       - do: Upgrade to 1.1.14 or later.
 
   - id: defect-ziti-2397
-    title: Logins fail after the identity provider changed its keys
+    title: External JWT authentication fails after signing key rotation
     category: defects
     severity: error
     program: controller
@@ -38,13 +36,13 @@ signatures:
       - kid [%s] not found for issuer [%s]
     defect: {issue: openziti/ziti#2397, fixed: [1.1.12], sure: false}
     meaning: >-
-      The identity provider has changed its signing keys, and the controller does not always fetch the new ones. A token of
-      another provider gives the same line.
+      The controller does not always fetch the identity provider's new keys. A token from a different provider causes
+      the same error.
     steps:
       - do: Restart the controller.
 
   - id: defect-ziti-2891
-    title: Restoring a cluster crashes if the node has a database
+    title: Cluster restore panics on a controller that already has a database
     category: defects
     severity: critical
     program: controller
@@ -53,14 +51,12 @@ signatures:
       - controller.(*Controller).InitializeRaftFromBoltDb
     panic: timelineId initialization attempted after startup
     defect: {issue: openziti/ziti#2891, fixed: [1.5.0]}
-    meaning: >-
-      Somebody restores a cluster from a database backup on a node that already has a database. The panic comes before
-      anything is restored.
+    meaning: The panic occurs before anything is restored from the backup.
     steps:
-      - do: Upgrade to 1.5.0 or later, then restore. Do not delete the data directory for it.
+      - do: Upgrade to 1.5.0 or later, then retry the restore. Do not delete the data directory as a workaround.
 
   - id: defect-ziti-2682
-    title: Moving a database to a new cluster fails at the start
+    title: Migrating a standalone database to a cluster fails at startup
     category: defects
     severity: critical
     program: controller
@@ -70,12 +66,12 @@ signatures:
       - error bootstrapping raft
       - node did not bootstrap in time
     defect: {issue: openziti/ziti#2682, fixed: [1.3.1], since: '1.3.0', sure: false}
-    meaning: 'It happens when an existing database named by db: in the configuration becomes a cluster.'
+    meaning: The Raft bootstrap fails when `db:` points to an existing database.
     steps:
       - do: Upgrade to 1.3.1 or later.
 
   - id: defect-ziti-2683
-    title: New cluster does not save its list of members
+    title: New cluster fails to store its Raft configuration
     category: defects
     severity: error
     program: controller
@@ -83,13 +79,12 @@ signatures:
       - failed to store current raft configuration
     defect: {issue: openziti/ziti#2683, fixed: [1.3.1], since: '1.3.0', sure: false}
     meaning: >-
-      At the first start of a new cluster its list of members is not saved. In later releases the line means a problem
-      with the database.
+      The member list is not saved at first startup. In fixed versions, this message indicates a database problem.
     steps:
       - do: Upgrade to 1.3.1 or later.
 
   - id: defect-ziti-2659
-    title: OIDC login with a wrong content type causes a panic
+    title: OIDC authentication panics on an unsupported content type
     category: defects
     severity: error
     program: controller
@@ -98,12 +93,12 @@ signatures:
       - controller/oidc_auth.(*login).authenticate
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#2659, fixed: [1.3.0]}
-    meaning: It happens when an OIDC login is sent with a content type that is neither form nor JSON.
+    meaning: The request's content type is neither form data nor JSON.
     steps:
-      - do: Change the client so that it sends application/json.
+      - do: Configure the client to send `application/json`.
 
   - id: defect-ziti-2506
-    title: Config cannot be deleted because of an outdated override
+    title: Stale service config override blocks deleting a config
     category: defects
     severity: error
     program: controller
@@ -111,13 +106,13 @@ signatures:
       - config is in use by identity %s for service %s
     defect: {issue: openziti/ziti#2506, fixed: [1.2.0], sure: false}
     meaning: >-
-      A config cannot be deleted because an override names it, although the identity or the service of that override is gone.
-      If both still exist, the line is right.
+      An override still references the config after its identity or service was deleted. The error is legitimate if
+      both still exist.
     steps:
-      - do: Leave the old config alone and create a new one.
+      - do: Create a new config and leave the old one in place.
 
   - id: defect-ziti-2460
-    title: Expired login token causes a panic when it is renewed
+    title: OIDC token refresh panics on an expired or invalid token
     category: defects
     severity: error
     program: controller
@@ -125,38 +120,36 @@ signatures:
       - controller/oidc_auth.(*HybridStorage).TokenRequestByRefreshToken
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#2460, fixed: [1.1.15]}
-    meaning: It happens when a client renews its session with a token that is expired or not valid.
+    meaning: Only the client that sent the refresh token is affected.
     steps:
-      - do: Others are not affected. The client has to log in again.
+      - do: Re-authenticate the client.
 
   - id: defect-ziti-2429
-    title: Controller stops if a web listener lacks the client API
+    title: Controller exits if a web listener has no edge-client API
     category: defects
     severity: critical
     program: controller
     texts:
       - no default handlers found
     defect: {issue: openziti/ziti#2429, fixed: [1.1.13], since: '1.1.12'}
-    meaning: >-
-      It happens at the start, when a web listener has no edge-client among its APIs, for instance only the management
-      API.
+    meaning: Startup fails when a listener serves only other APIs, such as the management API.
     steps:
-      - do: Add edge-client to that listener if clients may reach it there.
+      - do: Add `edge-client` to that listener, if exposing the client API there is acceptable.
 
   - id: defect-ziti-2343
-    title: A leadership transfer fails now and then
+    title: Raft leadership transfer fails intermittently
     category: defects
     severity: error
     program: controller
     texts:
       - error transferring leadership
     defect: {issue: openziti/ziti#2343, fixed: [1.1.9], sure: false}
-    meaning: The cluster hands leadership to another controller, which sometimes fails.
+    meaning: The attempt to move leadership to another controller did not complete.
     steps:
-      - do: Try again.
+      - do: Retry the transfer.
 
   - id: defect-ziti-2173
-    title: Controller crashes when a peer shows no certificate
+    title: Controller panics when a peer joins without a certificate
     category: defects
     severity: critical
     program: controller
@@ -165,12 +158,12 @@ signatures:
       - controller/env.(*Broker).AcceptClusterEvent
     panic: index out of range [0] with length 0
     defect: {issue: openziti/ziti#2173, fixed: [1.1.5]}
-    meaning: It happens when a controller joins the cluster without a server certificate in its hello message.
+    meaning: The joining controller's hello message contains no server certificate.
     steps:
-      - do: Upgrade to 1.1.5 or later on every controller.
+      - do: Upgrade every controller to 1.1.5 or later.
 
   - id: defect-ziti-2055
-    title: ziti agent cluster crashes a controller without a cluster
+    title: ziti agent cluster commands crash a standalone controller
     category: defects
     severity: critical
     program: controller
@@ -180,12 +173,12 @@ signatures:
       - controller.(*Controller).agentOpRaftList
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#2055, fixed: [1.1.3]}
-    meaning: It happens when somebody runs `ziti agent cluster ...` on a controller that is not clustered.
+    meaning: Any `ziti agent cluster` subcommand triggers a panic on a controller that is not clustered.
     steps:
-      - do: Do not run it there.
+      - do: Avoid `ziti agent cluster` commands on standalone controllers.
 
   - id: defect-ziti-1983
-    title: Deleting what does not exist fails with HTTP 500
+    title: Deleting a nonexistent entity through a follower returns HTTP 500
     category: defects
     severity: error
     program: controller
@@ -194,14 +187,12 @@ signatures:
       - controller/response.EdgeResponseMapper.MapApiError
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#1983, fixed: [1.1.2]}
-    meaning: >-
-      Somebody deletes something that does not exist through a controller that is not the leader. The client sees HTTP
-      500.
+    meaning: The API handler panics instead of reporting that the entity was not found.
     steps:
-      - do: 'Nothing is broken: there was nothing to delete. An upgrade removes the error.'
+      - do: Ignore the error, since there was nothing to delete, or upgrade to fix it.
 
   - id: defect-ziti-1973
-    title: Wrong db path leaves the cluster empty after a restart
+    title: Wrong db path leaves a migrated cluster empty
     category: defects
     severity: critical
     program: controller
@@ -209,16 +200,15 @@ signatures:
       - source db not found at
     defect: {issue: openziti/ziti#1973, fixed: [1.1.1], sure: false}
     meaning: >-
-      `db:` in a clustered controller's configuration names a file that does not exist. The first start fails, the second
-      one succeeds with an empty cluster, and `db:` is not read any more. Later releases write the line too, and do not
-      start until the path is right.
+      The first startup fails because the `db:` file does not exist; the second ignores `db:` and starts an empty
+      cluster. Fixed versions log the same error but do not start until the path is corrected.
     steps:
       - do: >-
-          Do not enter new data. If the cluster is still empty, load the old database into it: ziti agent controller
-          init-from-db PATH. This replaces all that the cluster holds; keep a copy of the old file.
+          Avoid adding data. If the cluster is still empty, back up the old database and import it with `ziti agent
+          controller init-from-db PATH`, which overwrites everything in the cluster.
 
   - id: defect-ziti-1931
-    title: Clients are refused at random in a cluster
+    title: 'HA controllers intermittently reject tokens: invalid kid'
     category: defects
     severity: error
     program: controller
@@ -226,7 +216,6 @@ signatures:
       - 'invalid kid: '
     defect: {issue: openziti/ziti#1931, fixed: [1.1.0], sure: false}
     meaning: >-
-      In a cluster a controller gets a token that another one signed, and does not know its key because they are not
-      connected yet. The client is refused at random.
+      The token was signed by a peer that this controller has not connected to yet, so the signing key is unknown.
     steps:
-      - do: Restart the controllers one after the other, or log in again.
+      - do: Re-authenticate, or restart the controllers one at a time.

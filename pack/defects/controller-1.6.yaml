@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: defect-ziti-3231
-    title: Tokens refused if the web listener has its own certificate
+    title: OIDC tokens are rejected when the web listener has its own certificate
     category: defects
     severity: error
     program: controller
@@ -10,13 +10,13 @@ signatures:
       - 'invalid kid: '
     defect: {issue: openziti/ziti#3231, fixed: [1.6.8], sure: false}
     meaning: >-
-      The web listener has another certificate than the controller itself. Tokens of OIDC logins are signed with a key
-      that the controller does not look for. Now and then, for tokens from before a renewal, the line is normal.
+      Tokens are signed with the web listener's key, which the controller does not use for verification. An occasional
+      `invalid kid` is expected for tokens issued before a certificate renewal.
     steps:
       - do: Upgrade to 1.6.8 or later.
 
   - id: defect-ziti-3226
-    title: Newer routers send messages that the controller drops
+    title: Older controller drops interface updates from newer routers
     category: defects
     severity: info
     program: controller
@@ -24,13 +24,13 @@ signatures:
       - dropped message. type [%d], sequence [%v], replyFor [%v]
     defect: {issue: openziti/ziti#3226, fixed: [1.6.8], sure: false}
     meaning: >-
-      Routers of 1.6.3 to 1.6.7 report their network interfaces to a controller that is older and does not know such messages;
-      routers from 1.6.8 on ask first. Nothing is lost; other mixes of releases give the same line.
+      Routers on 1.6.3 to 1.6.7 report network interfaces without checking for controller support; 1.6.8 checks first.
+      Nothing is lost, and other version mismatches log the same message.
     steps:
-      - do: Ignore it, or upgrade the controller first, then the routers.
+      - do: Ignore the message, or upgrade the controller and then the routers.
 
   - id: defect-ziti-4206
-    title: Controller freezes while it looks for lost connections
+    title: Controller deadlocks in the identity connection tracker
     category: defects
     severity: error
     program: controller
@@ -39,13 +39,13 @@ signatures:
     panic: Mutex.Lock
     defect: {issue: openziti/ziti#4206, fixed: [1.6.19, 2.0.3, 2.1.0]}
     meaning: >-
-      The scan for identities without a router runs while the same identity connects or disconnects. Both wait for each
-      other, then everything else waits too (seen only in a goroutine dump, as waiting for a lock).
+      The scan for disconnected routers races with an identity connecting or disconnecting, and eventually blocks the
+      whole controller. The lock wait is visible only in a goroutine dump.
     steps:
       - do: Restart the controller.
 
   - id: defect-ziti-4240
-    title: Controller crashes when an old router sends a JWT session
+    title: Controller panics on a JWT session from an old router
     category: defects
     severity: critical
     program: controller
@@ -55,12 +55,12 @@ signatures:
       - controller/handler_edge_ctrl.(*createCircuitHandler).HandleReceiveCreateCircuitV1
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#4240, fixed: [1.6.20, 2.0.3, 2.1.0]}
-    meaning: An old router asks for a circuit with the oldest request form and a session token that is a JWT.
+    meaning: The router sent a JWT session token in the oldest circuit request format.
     steps:
-      - do: Upgrade the routers older than 0.32.2; only they use this form.
+      - do: Upgrade routers older than 0.32.2, the only ones that use this format.
 
   - id: defect-ziti-4108
-    title: Controller crashes on a circuit request (memory fault)
+    title: 'Controller crashes creating a circuit: unexpected fault address'
     category: defects
     severity: critical
     program: controller
@@ -68,12 +68,16 @@ signatures:
       - channel.EncodeU32ToBytesMap
     panic: unexpected fault address
     defect: {issue: openziti/ziti#4108, fixed: [1.6.18, 2.0.2, 2.1.0]}
-    meaning: A circuit is created while terminators come and go and the database file grows.
+    meaning: >-
+      The fault occurs if the database file grows during circuit creation while terminators are being added and
+      removed.
     steps:
-      - do: Let the service manager restart the controller. The crash is rarer if fewer terminators change.
+      - do: >-
+          Restart the controller if systemd has not already done so. Reducing terminator churn makes the crash less
+          likely.
 
   - id: defect-ziti-3952
-    title: Login fails with HTTP 500 over a CA's external id claim
+    title: Authentication returns HTTP 500 for an invalid externalIdClaim
     category: defects
     severity: error
     program: controller
@@ -82,13 +86,13 @@ signatures:
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#3952, fixed: [1.6.18, 2.0.1, 2.1.0]}
     meaning: >-
-      Somebody enrols or logs in with a certificate of a CA whose external id claim combines a matcher and a parser that
-      do not fit. The client sees HTTP 500.
+      The CA's external ID claim has an incompatible matcher and parser, so authenticating or enrolling with one of
+      its certificates panics the API handler.
     steps:
-      - do: Correct the CA's externalIdClaim.
+      - do: Correct the CA's `externalIdClaim`.
 
   - id: defect-ziti-3658
-    title: 'Controller cannot join: its hello message is too long'
+    title: 'Controller cannot join the cluster: hello message too big'
     category: defects
     severity: error
     program: controller
@@ -96,13 +100,13 @@ signatures:
       - hello message too big. header len
     defect: {issue: openziti/ziti#3658, fixed: [1.6.16, 2.0.0]}
     meaning: >-
-      A controller with long host names or a long certificate chain joins a cluster. The member that it dials refuses its
-      hello message.
+      An existing member rejected the joining controller's hello headers for exceeding 4,096 bytes. Long hostnames or
+      a long certificate chain can cause this.
     steps:
-      - do: Upgrade the members that write the line.
+      - do: Upgrade all controllers to the same fixed version. The cluster is read-only while their versions differ.
 
   - id: defect-ziti-3241
-    title: Controller crashes when a router connects and drops quickly
+    title: Controller panics when a router disconnects right after connecting
     category: defects
     severity: critical
     program: controller
@@ -110,14 +114,14 @@ signatures:
       - controller/sync_strats.(*RouterSender).logger
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#3241, fixed: [1.6.8]}
-    meaning: A router connects and disconnects quickly or fails to authenticate.
+    meaning: A flapping router, or one that fails to authenticate, triggers a nil pointer dereference.
     steps:
       - do: >-
-          Let the service manager restart the controller. Until the upgrade, stop the router that connects and disconnects
-          quickly.
+          Restart the controller if systemd has not already done so. Keep the flapping router stopped until you
+          upgrade.
 
   - id: defect-ziti-3241-2
-    title: Controller crashes when a router connects and drops quickly
+    title: Controller panics when a router disconnects right after connecting
     category: defects
     severity: critical
     program: controller
@@ -125,14 +129,14 @@ signatures:
       - controller/sync_strats.(*InstantStrategy).RouterConnected
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#3241, fixed: [1.6.8]}
-    meaning: A router connects and disconnects quickly or fails to authenticate.
+    meaning: A flapping router, or one that fails to authenticate, triggers a nil pointer dereference.
     steps:
       - do: >-
-          Let the service manager restart the controller. Until the upgrade, stop the router that connects and disconnects
-          quickly.
+          Restart the controller if systemd has not already done so. Keep the flapping router stopped until you
+          upgrade.
 
   - id: defect-ziti-3245
-    title: Controller crashes on a token of a revoked identity
+    title: Controller panics validating a revoked identity's token
     category: defects
     severity: critical
     program: controller
@@ -140,12 +144,12 @@ signatures:
       - controller/env.(*AppEnv).ValidateAccessToken
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#3245, fixed: [1.6.8], sure: false}
-    meaning: A router forwards a token whose identity, not the token itself, has been revoked.
+    meaning: A router forwarded an access token that was revoked by identity rather than individually.
     steps:
-      - do: Let the service manager restart the controller, and upgrade it.
+      - do: Restart the controller if systemd has not already done so. Then upgrade it.
 
   - id: defect-storage-106
-    title: Reading a missing list from the database causes a panic
+    title: Controller panics reading a missing list from the database
     category: defects
     severity: error
     program: controller
@@ -153,4 +157,4 @@ signatures:
       - boltz.(*TypedBucket).GetList
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/storage#106, fixed: [1.6.3], sure: false}
-    meaning: A stored list is read whose bucket does not exist.
+    meaning: "`GetList` dereferences a nil pointer when the list's bucket does not exist."

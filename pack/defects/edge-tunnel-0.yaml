@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: defect-ziti-sdk-c-647
-    title: Tunneler crashes on an answer without a length
+    title: Tunneler crashes on an HTTP response without Content-Length
     category: defects
     severity: critical
     program: edge-tunnel
@@ -10,12 +10,12 @@ signatures:
       - ctrl_body_cb
     panic: Segmentation fault
     defect: {issue: openziti/ziti-sdk-c#647, fixed: [0.22.31], sure: false}
-    meaning: The controller, or a proxy in front of it, answers without giving the length of its answer.
+    meaning: The controller, or a proxy in front of it, omitted the response length.
     steps:
-      - do: Let the service manager start it again.
+      - do: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-sdk-c-614
-    title: Dials fail after an edge router was replaced
+    title: Dials time out after an edge router is replaced
     category: defects
     severity: error
     program: edge-tunnel
@@ -23,13 +23,13 @@ signatures:
       - 'connect timeout: no suitable edge router'
     defect: {issue: openziti/ziti-sdk-c#614, fixed: [0.22.21], sure: false}
     meaning: >-
-      An edge router was added or replaced, and the client keeps the old list of routers for services that it has dialled
-      before. If no router can be reached, the line is right.
+      The client keeps a stale router list for services it has already dialed. `no suitable edge router` is legitimate
+      if no router is reachable.
     steps:
       - do: Restart the tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-773
-    title: Tunneler crashes on a DNS request for SRV, MX or TXT
+    title: Tunneler crashes on an SRV, MX or TXT query
     category: defects
     severity: critical
     program: edge-tunnel
@@ -37,12 +37,12 @@ signatures:
     texts:
       - failed to establish proxy resolve connection for domain
     defect: {issue: openziti/ziti-tunnel-sdk-c#773, fixed: [0.22.20], sure: false}
-    meaning: A program asks for an MX, SRV or TXT record of a wildcard domain, and the host of that service cannot be reached.
+    meaning: The query is for a wildcard domain whose hosting tunneler is unreachable.
     steps:
-      - do: Let the service manager start it again.
+      - do: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-tunnel-sdk-c-770
-    title: Hosting tunneler crashes when a client sends its address
+    title: Hosting tunneler crashes on a dial with sourceIp
     category: defects
     severity: critical
     program: edge-tunnel
@@ -50,12 +50,12 @@ signatures:
       - do_bind
     panic: Segmentation fault
     defect: {issue: openziti/ziti-tunnel-sdk-c#770, fixed: [0.22.19], since: '0.22.13'}
-    meaning: It happens when a client asks the host to use its own source address (sourceIp in the intercept configuration).
+    meaning: The crash occurs when the intercept config asks the hosting tunneler to use a specific source address.
     steps:
-      - do: Take sourceIp out of the intercept configuration until the upgrade, if the server does not need it.
+      - do: Remove `sourceIp` from the intercept config until you upgrade, if the server does not need it.
 
   - id: defect-ziti-tunnel-sdk-c-761
-    title: Hosting tunneler crashes on a dial from an SDK application
+    title: Hosting tunneler segfaults on a dial from an SDK application
     category: defects
     severity: critical
     program: edge-tunnel
@@ -63,14 +63,12 @@ signatures:
       - compute_dst_protocol
     panic: Segmentation fault
     defect: {issue: openziti/ziti-tunnel-sdk-c#761, fixed: [0.22.15], since: '0.22.13'}
-    meaning: >-
-      It happens when something other than a tunneler, such as an application with the SDK, dials a service that this
-      tunneler hosts.
+    meaning: Any dial that does not come from another tunneler triggers the crash.
     steps:
       - do: Upgrade to 0.22.15 or later.
 
   - id: defect-ziti-sdk-c-570
-    title: Hosting tunneler crashes when a router restarts
+    title: Hosting tunneler crashes when an edge router restarts
     category: defects
     severity: critical
     program: edge-tunnel
@@ -79,8 +77,8 @@ signatures:
     panic: 'Assertion failed: (ch == b->ch)'
     defect: {issue: openziti/ziti-sdk-c#570, fixed: [0.22.13], since: '0.22.8'}
     meaning: >-
-      The edge router is restarted, and the host tries to host its services again. Packages write no assertion but may
-      crash, or leave the service without terminators.
+      An assertion fails while the tunneler rebinds its services. Packaged builds do not log the assertion, but may
+      crash or leave services without terminators.
     steps:
       - do: Restart the hosting tunneler.
 
@@ -93,12 +91,12 @@ signatures:
       - process_tunnel_commands
     panic: Segmentation fault
     defect: {issue: openziti/ziti-tunnel-sdk-c#734, fixed: [0.22.9]}
-    meaning: 'Somebody ran `ziti-edge-tunnel set_log_level` without a level: the running tunneler crashes.'
+    meaning: The running tunneler segfaults when `ziti-edge-tunnel set_log_level` has no argument.
     steps:
-      - do: 'Name the level: ziti-edge-tunnel set_log_level -l LEVEL.'
+      - do: 'Specify the level: `ziti-edge-tunnel set_log_level -l LEVEL`.'
 
   - id: defect-ziti-tunnel-sdk-c-717
-    title: Tunneler crashes when it edits /etc/resolv.conf
+    title: Tunneler crashes with a double free after updating /etc/resolv.conf
     category: defects
     severity: critical
     program: edge-tunnel
@@ -107,13 +105,13 @@ signatures:
     panic: double free detected
     defect: {issue: openziti/ziti-tunnel-sdk-c#717, fixed: [0.22.6], since: '0.22.0', sure: false}
     meaning: >-
-      It happens at the start, right after the tunneler has entered its DNS server in /etc/resolv.conf: the same memory is
-      freed twice.
+      The crash occurs at startup, just after the tunneler adds its nameserver. The next startup finds the entry and
+      succeeds.
     steps:
-      - do: Let the service manager start it again. It then finds the entry and works.
+      - do: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-tunnel-sdk-c-698
-    title: Tunneler ends if resolvectl is missing
+    title: Tunneler exits when resolvectl is not installed
     category: defects
     severity: critical
     program: edge-tunnel
@@ -122,13 +120,13 @@ signatures:
       - Could not find a way to configure systemd-resolved
     defect: {issue: openziti/ziti-tunnel-sdk-c#698, fixed: [0.22.1], sure: false}
     meaning: >-
-      systemd-resolved runs, but neither resolvectl nor systemd-resolve is installed. The whole tunneler ends, with exit
-      status 1. Later releases write the line as a warning, and go on.
+      systemd-resolved is running without `resolvectl` or `systemd-resolve`, so the tunneler exits with status 1.
+      Fixed versions log a warning and continue.
     steps:
-      - do: Install resolvectl, which belongs to the system's systemd packages.
+      - do: Install `resolvectl` from your distribution's systemd packages.
 
   - id: defect-ziti-tunnel-sdk-c-611
-    title: Tunneler runs out of packet buffers
+    title: 'Tunneler leaks packet buffers: pbuf_alloc failed'
     category: defects
     severity: error
     program: edge-tunnel
@@ -136,13 +134,13 @@ signatures:
       - pbuf_alloc failed
     defect: {issue: openziti/ziti-tunnel-sdk-c#611, fixed: [0.20.23], sure: false}
     meaning: >-
-      Each write to the network that fails, and each DNS request that cannot be read, keeps a packet buffer. When all are
-      used up the tunneler accepts no traffic any more. Under heavy load the line comes now and then by itself.
+      Each failed network write or unparsable DNS query leaks a buffer, until the tunneler stops accepting traffic.
+      Occasional failures under heavy load are normal.
     steps:
       - do: Restart the tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-601
-    title: Tunneler crashes when a router has stopped answering
+    title: Tunneler crashes when closing an unresponsive router connection
     category: defects
     severity: critical
     program: edge-tunnel
@@ -150,14 +148,12 @@ signatures:
     texts:
       - no read traffic on channel since before latency probe was sent, closing channel
     defect: {issue: openziti/ziti-tunnel-sdk-c#601, fixed: [0.20.21], since: '0.20.18'}
-    meaning: >-
-      An edge router has been silent for a while, for instance after sleep or on an idle connection, and the tunneler
-      closes that connection.
+    meaning: The latency probe timed out, for example after sleep or on an idle connection.
     steps:
-      - do: Let the service manager start it again.
+      - do: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-tunnel-sdk-c-561
-    title: Service names do not resolve on systems with an old systemd-resolved
+    title: Service names do not resolve with an old systemd-resolved
     category: defects
     severity: error
     program: edge-tunnel
@@ -165,29 +161,25 @@ signatures:
       - Unknown method 'SetLink
     defect: {issue: openziti/ziti-tunnel-sdk-c#561, fixed: [0.20.10]}
     meaning: >-
-      The system's systemd-resolved is too old to know one of the settings. The tunneler gives up there and its DNS server
-      is not entered, so names of services are not found.
+      The tunneler aborts DNS setup when systemd-resolved does not support one of its settings, so its nameserver is
+      never registered.
     steps:
-      - do: >-
-          Until the upgrade, tell the system to ask the tunneler's DNS server: systemd-resolve --interface=TUN
-          --set-dns=ADDRESS.
+      - do: 'Register the nameserver manually until you upgrade: `systemd-resolve --interface=TUN --set-dns=ADDRESS`.'
 
   - id: defect-ziti-sdk-c-475
-    title: Tunneler freezes when a service's settings change
+    title: Tunneler hangs at 100% CPU after a service config change
     category: defects
     severity: error
     program: edge-tunnel
     frames:
       - model_cmp
     defect: {issue: openziti/ziti-sdk-c#475, fixed: [0.20.9], since: '0.20.0'}
-    meaning: >-
-      The configuration of a service has changed. The tunneler compares old and new endlessly, uses a whole core and
-      serves nothing.
+    meaning: Comparing the old and new configs loops indefinitely, and all traffic stops.
     steps:
-      - do: Restart the tunneler. Change service configurations only when nobody works.
+      - do: Restart the tunneler. Until you upgrade, change service configs only in a maintenance window.
 
   - id: defect-ziti-tunnel-sdk-c-519
-    title: Service names do not resolve if the tunneler runs in a container
+    title: Containerized tunneler cannot configure the system resolver
     category: defects
     severity: error
     program: edge-tunnel
@@ -195,13 +187,13 @@ signatures:
       - could not find a way to configure system resolver. Ziti DNS functionality will be impaired
     defect: {issue: openziti/ziti-tunnel-sdk-c#519, fixed: [0.20.4], sure: false}
     meaning: >-
-      The tunneler runs in a container and does not recognise the host's systemd-resolved, so names of services are not
-      found. On systems without any known resolver the line is right.
+      The tunneler does not detect the host's systemd-resolved, so service names do not resolve. The error is
+      legitimate on systems with no supported resolver.
     steps:
-      - do: Run the tunneler on the host itself, or enter its DNS server there by hand.
+      - do: Run the tunneler directly on the host, or add its nameserver to the host manually.
 
   - id: defect-ziti-sdk-c-456
-    title: Hosted service is given up after a router was lost
+    title: Tunneler stops hosting a service after losing its edge router
     category: defects
     severity: error
     program: edge-tunnel
@@ -209,13 +201,13 @@ signatures:
       - failed to get session for service
     defect: {issue: openziti/ziti-sdk-c#456, fixed: [0.20.1], sure: false}
     meaning: >-
-      The tunneler lost its edge router and cannot get a session for a service that it hosts. It never tries again. Later
-      releases write the line too, and try again.
+      The tunneler fails to get a session for the service and never retries. Fixed versions log the same message but
+      retry.
     steps:
       - do: Restart the hosting tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-504
-    title: DNS requests use up all UDP connections
+    title: DNS queries exhaust the tunneler's UDP connection limit
     category: defects
     severity: error
     program: edge-tunnel
@@ -223,13 +215,12 @@ signatures:
       - unable to allocate UDP pcb - UDP connection limit is
     defect: {issue: openziti/ziti-tunnel-sdk-c#504, fixed: [0.20.0], sure: false}
     meaning: >-
-      Each DNS request keeps a connection for five seconds. With many requests no new one is possible, for DNS and for UDP
-      services.
+      Each query holds a connection for five seconds, so a high query rate blocks new DNS and UDP service traffic.
     steps:
-      - do: Let a DNS cache on the machine ask the tunneler.
+      - do: Put a local caching resolver in front of the tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-374
-    title: Tunneler sets no route to the services' addresses
+    title: 'Tunneler cannot add its route: invalid prefix'
     category: defects
     severity: error
     program: edge-tunnel
@@ -237,13 +228,13 @@ signatures:
       - Invalid prefix for given prefix length
     defect: {issue: openziti/ziti-tunnel-sdk-c#374, fixed: [0.19.11]}
     meaning: >-
-      On Linux the range of addresses is given as an address with a length, such as 100.64.0.1/10, which is no network
-      address. `ip route add` refuses it, and intercepted traffic does not reach the tunneler.
+      On Linux, `ip route add` rejects a range with host bits set, such as 100.64.0.1/10, so intercepted traffic never
+      reaches the tunneler.
     steps:
-      - do: Set the route by hand, ip route add 100.64.0.0/10 dev tun0, or give --dns-ip-range a true network address.
+      - do: Run `ip route add 100.64.0.0/10 dev tun0`, or pass a network address to `--dns-ip-range`.
 
   - id: defect-ziti-tunnel-sdk-c-472
-    title: Tunneler crashes on a damaged DNS request
+    title: Tunneler crashes on a malformed DNS query
     category: defects
     severity: critical
     program: edge-tunnel
@@ -251,26 +242,24 @@ signatures:
     texts:
       - failed to parse DNS message
     defect: {issue: openziti/ziti-tunnel-sdk-c#472, fixed: [0.19.9]}
-    meaning: It happens when a program sends the tunneler's DNS server something that is no DNS request.
+    meaning: An application sent non-DNS data to the tunneler's nameserver.
     steps:
-      - do: Let the service manager start it again.
+      - do: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-tunnel-sdk-c-469
-    title: Settings of identities are not saved
+    title: Tunneler does not save identity settings
     category: defects
     severity: error
     program: edge-tunnel
     texts:
       - due to semaphore lock not initialized error
     defect: {issue: openziti/ziti-tunnel-sdk-c#469, fixed: [0.19.8], since: '0.18.0'}
-    meaning: >-
-      Settings and states of identities are not saved, because the tunneler did not prepare its lock. They are lost at the
-      next restart.
+    meaning: An uninitialized lock prevents the save, so identity settings and state are lost on restart.
     steps:
       - do: Upgrade to 0.19.8 or later.
 
   - id: defect-ziti-tunnel-sdk-c-454
-    title: run-host with a single identity file crashes at start
+    title: run-host crashes at startup with a single identity file
     category: defects
     severity: critical
     program: edge-tunnel
@@ -278,12 +267,12 @@ signatures:
       - get_log_level
     panic: Segmentation fault
     defect: {issue: openziti/ziti-tunnel-sdk-c#454, fixed: [0.19.3], since: '0.19.2'}
-    meaning: '`ziti-edge-tunnel run-host` with a single identity file (-i) ends at once, before any line in the log.'
+    meaning: '`ziti-edge-tunnel run-host -i` segfaults before logging anything.'
     steps:
-      - do: 'Name the directory instead of the file: --identity-dir FOLDER.'
+      - do: "Pass the identity's directory instead: `--identity-dir DIR`."
 
   - id: defect-ziti-tunnel-sdk-c-821
-    title: Adding an identity crashes a tunneler without --identity-dir
+    title: Tunneler crashes when adding an identity without --identity-dir
     category: defects
     severity: critical
     program: edge-tunnel
@@ -291,12 +280,12 @@ signatures:
       - process_tunnel_commands
     panic: Segmentation fault
     defect: {issue: openziti/ziti-tunnel-sdk-c#821, fixed: [0.22.25]}
-    meaning: It happens when an identity is added to a tunneler that runs without --identity-dir, or without name or token.
+    meaning: An add request with no name or token causes the same crash.
     steps:
-      - do: Start the tunneler with --identity-dir.
+      - do: Start the tunneler with `--identity-dir`.
 
   - id: defect-ziti-tunnel-sdk-c-757
-    title: Tunneler crashes on an empty DNS name
+    title: Tunneler crashes on a DNS query for an empty name
     category: defects
     severity: critical
     program: edge-tunnel
@@ -304,6 +293,6 @@ signatures:
       - parse_dns_q
     panic: Segmentation fault
     defect: {issue: openziti/ziti-tunnel-sdk-c#757, fixed: [0.22.13], sure: false}
-    meaning: It happens when a program asks the tunneler's DNS for an empty name.
+    meaning: The tunneler's nameserver segfaults while parsing the query.
     steps:
-      - do: Let the service manager start it again.
+      - do: Restart the tunneler if it has not restarted automatically.

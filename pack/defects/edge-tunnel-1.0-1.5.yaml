@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: defect-ziti-sdk-c-843
-    title: Identity does not log in again after long sleep
+    title: Identity does not re-authenticate after a long sleep
     category: defects
     severity: error
     program: edge-tunnel
@@ -10,13 +10,13 @@ signatures:
       - 'OIDC token refresh failed: '
     defect: {issue: openziti/ziti-sdk-c#843, fixed: [1.5.5], since: '1.2.0', sure: false}
     meaning: >-
-      In a network with several controllers the machine wakes from long sleep. The login cannot be renewed, the session is
-      given up, and the identity does not log in again.
+      In an HA network, the OIDC token refresh fails on wake and the tunneler abandons the API session without
+      creating a new one.
     steps:
       - do: Restart the tunneler.
 
   - id: defect-ziti-sdk-c-840
-    title: Log fills with messages for a closed connection
+    title: Tunneler log is flooded with messages for an unknown connection
     category: defects
     severity: info
     program: edge-tunnel
@@ -24,27 +24,25 @@ signatures:
       - received message without conn_id or for unknown connection
     defect: {issue: openziti/ziti-sdk-c#840, fixed: [1.5.5], sure: false}
     meaning: >-
-      A router still sends data for a connection that the client has closed, because nobody tells it so. The line repeats
-      for the same conn_id. A few lines at the end of a connection are normal.
+      The router was not told that the client closed the connection and keeps sending data for that `conn_id`. A few
+      messages as a connection closes are normal.
     steps:
-      - do: Restart the tunneler if the line floods the log.
+      - do: Restart the tunneler if the flood continues.
 
   - id: defect-ziti-tunnel-sdk-c-1110
-    title: Log fills with dropped packets under load
+    title: Tunneler floods its log with pbuf_alloc failed under load
     category: defects
     severity: error
     program: edge-tunnel
     texts:
       - pbuf_alloc failed
     defect: {issue: openziti/ziti-tunnel-sdk-c#1110, fixed: [1.5.3], sure: false}
-    meaning: >-
-      The log gets a line for each packet dropped under load. The shortage itself is real: connections that do not take
-      their data, or too much UDP traffic.
+    meaning: Every dropped packet is logged. The buffer shortage is real, caused by slow readers or heavy UDP traffic.
     steps:
-      - do: Restart the tunneler if the lines do not stop.
+      - do: Restart the tunneler if the messages continue.
 
   - id: defect-ziti-sdk-c-819
-    title: Hosting tunneler crashes when a service is taken away
+    title: Hosting tunneler crashes when it loses a service
     category: defects
     severity: critical
     program: edge-tunnel
@@ -52,12 +50,12 @@ signatures:
       - get_service_cb
     panic: Segmentation fault
     defect: {issue: openziti/ziti-sdk-c#819, fixed: [1.4.5]}
-    meaning: It happens when a service that the tunneler hosts is deleted, or when the permission to host it is removed.
+    meaning: Deleting a hosted service or revoking its Bind permission triggers the crash.
     steps:
-      - do: Let the service manager start it again.
+      - do: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-sdk-c-816
-    title: Tunneler crashes on a cluster member without a client API
+    title: Tunneler crashes when a cluster member has no client API
     category: defects
     severity: critical
     program: edge-tunnel
@@ -65,12 +63,12 @@ signatures:
     texts:
       - url[<unset>]
     defect: {issue: openziti/ziti-sdk-c#816, fixed: [1.4.2], since: '1.3.0'}
-    meaning: The controller lists a member of its cluster that offers no client API.
+    meaning: The controller list includes a member with no client API URL.
     steps:
-      - do: Let that controller offer edge-client, or upgrade to 1.4.2 or later.
+      - do: Enable `edge-client` on that controller, or upgrade the tunneler to 1.4.2 or later.
 
   - id: defect-ziti-sdk-c-814
-    title: Tunneler crashes when it renews an expired login
+    title: Tunneler crashes when refreshing an expired API session
     category: defects
     severity: critical
     program: edge-tunnel
@@ -78,12 +76,12 @@ signatures:
       - ziti_channel_update_token
     panic: Segmentation fault
     defect: {issue: openziti/ziti-sdk-c#814, fixed: [1.4.1], since: '1.2.0'}
-    meaning: The login is renewed after the old one has already ended.
+    meaning: The token update arrives after the previous API session has ended.
     steps:
-      - do: Let the service manager start it again.
+      - do: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-sdk-c-810
-    title: Client drops router messages with an empty header
+    title: 'Client drops router messages: misaligned message headers'
     category: defects
     severity: error
     program: edge-tunnel
@@ -91,13 +89,13 @@ signatures:
       - misaligned message headers
     defect: {issue: openziti/ziti-sdk-c#810, fixed: [1.3.9], since: '1.3.0', sure: false}
     meaning: >-
-      A router sends a message whose last header is empty, which is allowed; the client drops the message, so a dial or the
-      data in it is lost. Later releases add lengths to the line; then the message is really damaged.
+      The client wrongly rejects a message whose last header is empty, losing a dial or its data. If the error
+      includes lengths, as in fixed versions, the message really is malformed.
     steps:
       - do: Upgrade to 1.3.9 or later.
 
   - id: defect-ziti-sdk-c-804
-    title: Enrolment in a cluster fails at random
+    title: HA enrollment intermittently fails to verify the JWT signature
     category: defects
     severity: error
     program: edge-tunnel
@@ -105,13 +103,13 @@ signatures:
       - failed to verify JWT signature
     defect: {issue: openziti/ziti-sdk-c#804, fixed: [1.3.6], since: '1.2.7', sure: false}
     meaning: >-
-      The client enrols in a cluster and asks another controller than the one that signed the token. An expired token, or
-      one of another network, gives the same line.
+      The client verifies the token against a controller that did not sign it. An expired token, or one from a
+      different network, causes the same error.
     steps:
-      - do: Try again; each attempt takes a controller at random.
+      - do: Retry the enrollment, which picks a controller at random each time.
 
   - id: defect-ziti-sdk-c-644
-    title: Dials fail after the host lost a router and found it again
+    title: Dials fail with a crypto error after the hosting tunneler reconnects
     category: defects
     severity: error
     program: edge-tunnel
@@ -119,27 +117,25 @@ signatures:
       - 'failed to establish encryption: crypto error'
     defect: {issue: openziti/ziti-sdk-c#644, fixed: [1.3.6], sure: false}
     meaning: >-
-      The hosting tunneler lost a router and found it again, and now uses a new key, while the router still has the old
-      one. Every dial through it fails. Two ends with different encryption settings give the same line.
+      The hosting tunneler switched keys on reconnecting, but the router still has the old one, so every dial through
+      it fails. Mismatched encryption settings cause the same error.
     steps:
       - do: Restart the hosting tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-1068
-    title: Harmless error about a network adapter at start
+    title: Tunneler logs a spurious adapter error at startup on Windows
     category: defects
     severity: info
     program: edge-tunnel
     texts:
       - 'Failed to find matching adapter name: Element not found'
     defect: {issue: openziti/ziti-tunnel-sdk-c#1068, fixed: [1.3.4]}
-    meaning: >-
-      On Windows, at each start: the tunneler looks for a network adapter left over from last time and finds none, as it
-      should be.
+    meaning: The tunneler looks for a leftover network adapter and logs an error when, as expected, there is none.
     steps:
-      - do: Ignore it.
+      - do: Ignore this message.
 
   - id: defect-ziti-tunnel-sdk-c-1073
-    title: New controller address is lost at the next restart
+    title: Tunneler does not save a new controller address
     category: defects
     severity: error
     program: edge-tunnel
@@ -147,14 +143,13 @@ signatures:
       - controller supplied new address
     defect: {issue: openziti/ziti-tunnel-sdk-c#1073, fixed: [1.3.3], since: '0.22.11', sure: false}
     meaning: >-
-      The controller announces a new address or new CA certificates, and the identity file is not changed. Everything
-      works until a restart, when the old address or certificates may no longer work (1.1.4.1 and 1.1.4.2 have the fix
-      too).
+      Address and CA bundle updates are not written to the identity file, so the tunneler may fail to connect after a
+      restart. Versions 1.1.4.1 and 1.1.4.2 also include the fix.
     steps:
-      - do: Before the next restart upgrade the tunneler, and keep the controller's old address alive.
+      - do: Upgrade the tunneler before its next restart, and keep the old controller address reachable until then.
 
   - id: defect-ziti-sdk-c-762
-    title: Tunneler crashes when an identity without a controller is disabled
+    title: Tunneler crashes when disabling an identity that is offline
     category: defects
     severity: critical
     program: edge-tunnel
@@ -162,12 +157,12 @@ signatures:
       - ziti_stop_internal
     panic: Segmentation fault
     defect: {issue: openziti/ziti-sdk-c#762, fixed: [1.2.7], since: '1.2.0'}
-    meaning: It happens when an identity is disabled or removed while its controller cannot be reached.
+    meaning: Disabling or removing an identity while its controller is unreachable triggers the crash.
     steps:
-      - do: Leave it switched on until the controller answers.
+      - do: Leave the identity enabled until the controller is reachable.
 
   - id: defect-ziti-sdk-c-761
-    title: Tunneler crashes after wake-up if an identity is disabled
+    title: Tunneler crashes on wake or unlock with a disabled identity
     category: defects
     severity: critical
     program: edge-tunnel
@@ -175,42 +170,36 @@ signatures:
     texts:
       - 'endpoint state change reported: woken['
     defect: {issue: openziti/ziti-sdk-c#761, fixed: [1.2.5], sure: false}
-    meaning: >-
-      It happens when the machine wakes up or is unlocked while an identity is disabled (seen on macOS: its log just ends
-      there).
+    meaning: The crash has been seen on macOS, where the log ends at the state change message.
     steps:
-      - do: Let the service manager start it again, or connect again in the app.
+      - do: Restart the tunneler, or reconnect in the app.
 
   - id: defect-ziti-tunnel-sdk-c-1023
-    title: Hosting tunneler uses a whole core and serves nothing
+    title: Hosting tunneler hangs at 100% CPU while binding a service
     category: defects
     severity: error
     program: edge-tunnel
     frames:
       - process_bindings
     defect: {issue: openziti/ziti-tunnel-sdk-c#1023, fixed: [1.2.4], since: '1.2.3', sure: false}
-    meaning: >-
-      The tunneler wants to host a service before its session has arrived. It tries without pause, uses a whole core and
-      serves nothing else.
+    meaning: The tunneler retries in a tight loop before the service's session has arrived, and all traffic stops.
     steps:
       - do: Upgrade to 1.2.4 or later.
 
   - id: defect-ziti-tunnel-sdk-c-961
-    title: All connections freeze after a program drops one
+    title: Tunneler hangs at 100% CPU after a client aborts a connection
     category: defects
     severity: error
     program: edge-tunnel
     frames:
       - tcp_slowtmr
     defect: {issue: openziti/ziti-tunnel-sdk-c#961, fixed: [1.1.4, 1.2.0], sure: false}
-    meaning: >-
-      A program drops its connection while the service is still being dialled. The tunneler's list of connections becomes
-      a circle; it uses a whole core and all its connections freeze.
+    meaning: Closing a connection mid-dial creates a cycle in the TCP connection list, which stalls all connections.
     steps:
       - do: Restart the tunneler.
 
   - id: defect-ziti-tunnel-sdk-c-883
-    title: Tunneler crashes when MFA is set up
+    title: Tunneler crashes during MFA enrollment
     category: defects
     severity: critical
     program: edge-tunnel
@@ -218,12 +207,12 @@ signatures:
       - on_enable_mfa
     panic: Segmentation fault
     defect: {issue: openziti/ziti-tunnel-sdk-c#883, fixed: [1.0.4]}
-    meaning: It happens when MFA is set up and the controller sends no recovery codes.
+    meaning: The controller's response contained no recovery codes.
     steps:
-      - do: Let the service manager start it again.
+      - do: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-sdk-c-850
-    title: Tunneler crashes on a cluster member without an API version
+    title: Tunneler crashes when a cluster member has no API version
     category: defects
     severity: critical
     program: edge-tunnel
@@ -231,12 +220,12 @@ signatures:
       - internal_ctrl_list_cb
     panic: Segmentation fault
     defect: {issue: openziti/ziti-sdk-c#850, fixed: [1.5.8]}
-    meaning: The controller lists a member of its cluster whose API has no version.
+    meaning: The controller list includes a member whose API entry has no version.
     steps:
-      - do: Let the service manager start it again.
+      - do: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-sdk-c-781
-    title: Tunneler crashes on a login without an external auth URL
+    title: Tunneler crashes on an external JWT signer with no auth URL
     category: defects
     severity: critical
     program: edge-tunnel
@@ -246,12 +235,12 @@ signatures:
       - ziti_use_ext_jwt_signer
     panic: Segmentation fault
     defect: {issue: openziti/ziti-sdk-c#781, fixed: [1.3.0]}
-    meaning: It happens at a login through an external JWT signer that has no external auth URL.
+    meaning: Authenticating through the signer triggers the crash.
     steps:
-      - do: Set the URL on the signer.
+      - do: Set the signer's external auth URL.
 
   - id: defect-ziti-tunnel-sdk-c-900
-    title: Tunneler crashes at start when a router connects early
+    title: Tunneler crashes at startup on an early router connection
     category: defects
     severity: critical
     program: edge-tunnel
@@ -259,12 +248,12 @@ signatures:
       - on_ziti_event
     panic: Segmentation fault
     defect: {issue: openziti/ziti-tunnel-sdk-c#900, fixed: [1.2.0]}
-    meaning: It happens at the start, when an edge router connects before the identity's details are loaded.
+    meaning: An edge router connected before the identity's details had loaded.
     steps:
-      - do: Let the service manager start it again.
+      - do: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-sdk-c-680
-    title: Enrolment with a certificate of your own CA crashes
+    title: Tunneler crashes during third-party CA (ottca) enrollment
     category: defects
     severity: critical
     program: edge-tunnel
@@ -272,6 +261,6 @@ signatures:
       - enroll_cb
     panic: Segmentation fault
     defect: {issue: openziti/ziti-sdk-c#680, fixed: [1.0.5]}
-    meaning: It happens when somebody enrols with a certificate of their own CA (ottca).
+    meaning: Enrolling with a certificate from your own CA causes a segmentation fault.
     steps:
-      - do: 'Enrol with the ziti CLI: ziti edge enroll FILE.jwt --cert CERT --key KEY.'
+      - do: 'Enroll with the ziti CLI instead: `ziti edge enroll FILE.jwt --cert CERT --key KEY`.'

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: defect-ziti-tunnel-sdk-c-1378
-    title: Large downloads fill the tunneler's memory
+    title: Tunneler runs out of memory during large downloads
     category: defects
     severity: critical
     program: edge-tunnel
@@ -10,14 +10,14 @@ signatures:
       - bytes of undelivered data
     defect: {issue: openziti/ziti-tunnel-sdk-c#1378, fixed: [], sure: false}
     meaning: >-
-      A large download or video comes faster than its receiver takes it. The tunneler keeps the rest in memory without
-      limit and uses a whole core; in the end the system kills it. The line comes when such a connection closes: hundreds
-      of millions of bytes mean the defect, small numbers only that the receiver closed the connection.
+      Data for a slow receiver is buffered without limit, pinning a CPU core until the OS kills the tunneler. Hundreds
+      of megabytes of undelivered data indicate this bug; a small amount only means that the receiver closed the
+      connection.
     steps:
-      - do: Give the tunneler's service or container a memory limit, so that only the tunneler is restarted.
+      - do: Set a memory limit on the tunneler's service or container, so that only the tunneler is restarted.
 
   - id: defect-ziti-sdk-c-1120
-    title: Tunneler crashes if it starts within a minute of the machine
+    title: Tunneler crashes when started within a minute of boot
     category: defects
     severity: critical
     program: edge-tunnel
@@ -25,12 +25,12 @@ signatures:
     texts:
       - no controllers are online
     defect: {issue: openziti/ziti-sdk-c#1120, fixed: [1.18.7], since: '1.18.6', sure: false}
-    meaning: It happens when the tunneler starts within the first minute after the machine was switched on.
+    meaning: The crash occurs only while system uptime is under one minute.
     steps:
-      - do: 'Let the service manager start it again: from the second minute on it works.'
+      - do: Restart the tunneler once the host has been up for a minute.
 
   - id: defect-ziti-tunnel-sdk-c-1403
-    title: A full disk can destroy an identity file
+    title: Tunneler loses an identity file when saving it fails
     category: defects
     severity: error
     program: edge-tunnel
@@ -39,13 +39,13 @@ signatures:
       - op[write new config] failed
     defect: {issue: openziti/ziti-tunnel-sdk-c#1403, fixed: [1.18.7], since: '0.17.24'}
     meaning: >-
-      A changed identity file cannot be saved, for instance because the disk is full. The old file was already renamed,
-      and the new one is missing or incomplete. After the next restart the identity is gone.
+      The old file was renamed before the write failed, for example on a full disk. The new file is missing or
+      incomplete, so the identity will not load after a restart.
     steps:
-      - do: Free the disk or correct the rights. Then copy the identity's file that ends in .bak back to its old name.
+      - do: Free disk space or fix permissions, then copy the identity's `.bak` file back to its original name.
 
   - id: defect-ziti-sdk-c-1114
-    title: One failed request after the login is never repeated
+    title: Tunneler does not retry a failed post-authentication request
     category: defects
     severity: error
     program: edge-tunnel
@@ -54,14 +54,13 @@ signatures:
       - failed to get CA bundle from controller
     defect: {issue: openziti/ziti-sdk-c#1114, fixed: [1.18.6], since: '1.11.2', sure: false}
     meaning: >-
-      One request right after the login fails and is not repeated. The controller does not get the device's posture data,
-      and an identity without its own certificate does not reach the routers. Harmless if the identity logs in again
-      afterwards.
+      The controller receives no posture data, and an identity without its own certificate cannot reach routers. This
+      is harmless if the identity later re-authenticates.
     steps:
-      - do: Switch the identity off and on, or restart the tunneler.
+      - do: Disable and re-enable the identity, or restart the tunneler.
 
   - id: defect-ziti-sdk-c-1111
-    title: Tunneler crashes after it has renewed a certificate
+    title: Tunneler crashes after renewing an identity's certificate
     category: defects
     severity: critical
     program: edge-tunnel
@@ -70,14 +69,12 @@ signatures:
       - successfully generated extended cert
       - successfully verified extended cert
     defect: {issue: openziti/ziti-sdk-c#1111, fixed: [1.18.5], since: '1.11.2', sure: false}
-    meaning: >-
-      The certificate of an identity has just been renewed. The tunneler uses freed memory again later, at the latest when
-      the identity logs in again.
+    meaning: The renewal causes a use-after-free, which strikes no later than the identity's next authentication.
     steps:
-      - do: Let the service manager start it again.
+      - do: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-sdk-c-1106
-    title: Tunneler switches endlessly between two ways to log in
+    title: Tunneler loops between OIDC and legacy authentication
     category: defects
     severity: error
     program: edge-tunnel
@@ -85,13 +82,13 @@ signatures:
       - controller reported OIDC_AUTH capability without OIDC API version
     defect: {issue: openziti/ziti-sdk-c#1106, fixed: [1.18.5], since: '1.9.7', sure: false}
     meaning: >-
-      A controller older than 1.4.0 announces OIDC but does not say where. The client changes its way to log in endlessly
-      and uses a whole core. A single line is harmless.
+      Controllers before 1.4.0 advertise OIDC without an API address, so the client switches methods indefinitely at
+      100% CPU. A single message is harmless.
     steps:
       - do: Upgrade the controller to 1.4.0 or later.
 
   - id: defect-ziti-tunnel-android-484
-    title: Android app crashes on 32-bit ARM
+    title: Android app crashes with BUS_ADRALN on 32-bit ARM
     category: defects
     severity: critical
     program: edge-tunnel
@@ -99,26 +96,25 @@ signatures:
       - BUS_ADRALN
     defect: {issue: openziti/ziti-tunnel-android#484, fixed: [1.17.1]}
     meaning: >-
-      It happens in the Android app on a 32-bit ARM device, when the tunnel starts or an identity is added. The number is
-      that of ziti-tunnel, which the app shows next to its own.
+      The crash occurs when the tunnel starts or an identity is added. The fixed version refers to ziti-tunnel, whose
+      version the app shows next to its own.
     steps:
       - do: Update the app.
 
   - id: defect-ziti-sdk-c-1024
-    title: Connections break after a router refused a new token
+    title: Connections drop after a router rejects a token update
     category: defects
     severity: error
     program: edge-tunnel
     texts:
       - failed to update token
     defect: {issue: openziti/ziti-sdk-c#1024, fixed: [1.14.4], since: '1.2.0', sure: false}
-    meaning: >-
-      A router refuses the renewed token and the client keeps using the old one. When that expires, its connections break.
+    meaning: The client keeps using the old token, and its connections fail when that token expires.
     steps:
       - do: Restart the tunneler.
 
   - id: defect-ziti-sdk-c-1005
-    title: Tunneler crashes when an identity is disabled
+    title: Tunneler crashes with a double free when an identity is disabled
     category: defects
     severity: critical
     program: edge-tunnel
@@ -126,27 +122,24 @@ signatures:
       - double free detected
     defect: {issue: openziti/ziti-sdk-c#1005, fixed: [1.11.1], since: '1.11.0', sure: false}
     meaning: >-
-      An identity with the older kind of login is disabled or removed, or the tunneler stops; the same memory is freed
-      twice.
+      Disabling or removing an identity that uses legacy authentication, or stopping the tunneler, triggers the crash.
     steps:
       - do: Upgrade to 1.11.1 or later.
 
   - id: defect-ziti-sdk-c-986
-    title: Harmless error about an invalid JWT
+    title: Tunneler logs a spurious invalid JWT error
     category: defects
     severity: info
     program: edge-tunnel
     texts:
       - invalid JWT provided
     defect: {issue: openziti/ziti-sdk-c#986, fixed: [1.10.7], since: '1.9.8'}
-    meaning: >-
-      At log level DEBUG, or when the tunneler's state is dumped, the program takes an old kind of token for a broken new
-      one. Nothing is wrong with it.
+    meaning: At DEBUG level or during a state dump, the tunneler tries to parse a valid legacy token as a JWT.
     steps:
-      - do: Ignore it.
+      - do: Ignore this message.
 
   - id: defect-ziti-sdk-c-980
-    title: Hosted service stays without a terminator on a router
+    title: Tunneler keeps retrying a bind with an expired session
     category: defects
     severity: error
     program: edge-tunnel
@@ -154,13 +147,12 @@ signatures:
       - failed to bind on router
     defect: {issue: openziti/ziti-sdk-c#980, fixed: [1.10.5], sure: false}
     meaning: >-
-      A router refuses to host a service because the session for it has ended. The tunneler asks again with the same
-      session forever, and the service stays without terminator on that router (written at debug level).
+      The router rejects every attempt, so the service has no terminator there. The message is logged at debug level.
     steps:
       - do: Restart the hosting tunneler.
 
   - id: defect-ziti-sdk-c-972
-    title: Requests are refused after a login to an older controller
+    title: Requests are rejected after OIDC authentication to an older controller
     category: defects
     severity: error
     program: edge-tunnel
@@ -168,13 +160,12 @@ signatures:
     texts:
       - controller reported OIDC_AUTH capability without OIDC API version
     defect: {issue: openziti/ziti-sdk-c#972, fixed: [1.10.1], since: '1.9.7', sure: false}
-    meaning: >-
-      With a controller older than 1.4.0 that has OIDC enabled, the login succeeds but every request after it is refused.
+    meaning: With OIDC enabled on a controller before 1.4.0, authentication succeeds but all later requests fail.
     steps:
-      - do: Upgrade the controller to 1.4.0 or later, or the tunneler.
+      - do: Upgrade the tunneler, or upgrade the controller to 1.4.0 or later.
 
   - id: defect-ziti-tunnel-sdk-c-1253
-    title: Host refuses a name because of upper and lower case letters
+    title: Hosting tunneler's allowedAddresses check is case-sensitive
     category: defects
     severity: error
     program: edge-tunnel
@@ -182,13 +173,13 @@ signatures:
       - is not in allowedAddresses
     defect: {issue: openziti/ziti-tunnel-sdk-c#1253, fixed: [1.10.0], sure: false}
     meaning: >-
-      A program asks for a host name with other upper and lower case letters than allowedAddresses has, and the host
-      refuses the connection. If the name really is not in the list, the line is right.
+      The connection is rejected when the requested hostname differs from the allowed one only in case. The error is
+      legitimate if the name is not listed at all.
     steps:
-      - do: Write the name in allowedAddresses as the programs use it.
+      - do: List the hostname in `allowedAddresses` with the capitalization that clients use.
 
   - id: defect-ziti-tunnel-sdk-c-1244
-    title: Hosting tunneler crashes when a service is taken away
+    title: Hosting tunneler crashes when it loses a service
     category: defects
     severity: critical
     program: edge-tunnel
@@ -196,12 +187,12 @@ signatures:
     texts:
       - 'incoming connection failed: service not available'
     defect: {issue: openziti/ziti-tunnel-sdk-c#1244, fixed: [1.9.9], since: '1.4.5', sure: false}
-    meaning: It happens when a service that the tunneler hosts is deleted, or when the permission to host it is removed.
+    meaning: Deleting a hosted service or revoking its Bind permission triggers the crash.
     steps:
-      - do: Let the service manager start it again.
+      - do: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-sdk-c-961
-    title: Tunneler crashes at start with an older OIDC controller
+    title: Tunneler crashes at startup with an older OIDC-enabled controller
     category: defects
     severity: critical
     program: edge-tunnel
@@ -209,7 +200,7 @@ signatures:
     texts:
       - using OIDC authentication method
     defect: {issue: openziti/ziti-sdk-c#961, fixed: [1.9.7], since: '1.7.15', sure: false}
-    meaning: It happens at every start with a controller older than 1.4.0 that has OIDC enabled (seen with 1.1.15).
+    meaning: Every startup fails against a controller before 1.4.0 that has OIDC enabled, as seen with 1.1.15.
     steps:
       - do: Upgrade the tunneler to 1.10.1 or later, or the controller to 1.4.0 or later.
 
@@ -222,14 +213,12 @@ signatures:
       - on_ziti_event
       - free_ztx
     defect: {issue: openziti/ziti-sdk-c#939, fixed: [1.7.19], sure: false}
-    meaning: >-
-      It happens when an identity is removed or the tunneler stops: its name is written to the log after the memory was
-      freed.
+    meaning: Logging the identity's name during removal or shutdown causes a use-after-free.
     steps:
-      - do: Let the service manager start it again.
+      - do: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-sdk-c-905
-    title: Dials fail after a permission was removed and given back
+    title: Dials fail with invalid session after Dial access is restored
     category: defects
     severity: error
     program: edge-tunnel
@@ -237,13 +226,13 @@ signatures:
       - failed to connect, reason=invalid session
     defect: {issue: openziti/ziti-sdk-c#905, fixed: [1.7.11], sure: false}
     meaning: >-
-      The permission to dial a service was removed and given back. The client keeps its old session, and every dial fails.
-      A single line after a change of policies is normal.
+      The client keeps the session from before its access was revoked, so every dial fails. A single message after a
+      policy change is normal.
     steps:
-      - do: Switch the identity off and on, or restart the tunneler.
+      - do: Disable and re-enable the identity, or restart the tunneler.
 
   - id: defect-ziti-sdk-c-861
-    title: Terminators are gone after controllers were restarted
+    title: Terminators disappear after a rolling controller restart
     category: defects
     severity: error
     program: edge-tunnel
@@ -251,14 +240,12 @@ signatures:
       - failed to bind on router
       - failed to bind over ch
     defect: {issue: openziti/ziti-sdk-c#861, fixed: [1.6.0], sure: false}
-    meaning: >-
-      The controllers of a cluster are restarted one after the other. A failed attempt to host a service is not repeated,
-      and its terminators are gone (written at debug level).
+    meaning: The tunneler does not retry a bind that failed during the restarts. The message is logged at debug level.
     steps:
-      - do: Restart the hosting tunneler; leave some minutes between the restarts of controllers.
+      - do: Restart the hosting tunneler. In the future, wait a few minutes between controller restarts.
 
   - id: defect-ziti-sdk-c-872
-    title: Tunneler crashes on an identity copied from another machine
+    title: Tunneler crashes loading an identity copied from another host
     category: defects
     severity: critical
     program: edge-tunnel
@@ -266,26 +253,24 @@ signatures:
       - load_key_internal
     panic: Segmentation fault
     defect: {issue: openziti/ziti-sdk-c#872, fixed: [1.6.0], since: '1.2.0'}
-    meaning: The identity file comes from a Windows or macOS machine and names a key in that machine's key store.
+    meaning: The identity file references a key in the original Windows or macOS host's key store.
     steps:
-      - do: Do not copy identities. Enrol this machine with its own token.
+      - do: Enroll this host with its own JWT instead of copying an identity.
 
   - id: defect-desktop-edge-win-824
-    title: Identity cannot be enrolled again under its old name
+    title: 'Re-enrolling an identity on Windows fails: Object already exists'
     category: defects
     severity: error
     program: edge-tunnel
     texts:
       - ']: Object already exists'
     defect: {issue: openziti/desktop-edge-win#824, fixed: [1.6.0], sure: false}
-    meaning: >-
-      On Windows an identity was forgotten and is enrolled again with the same name: its old key is still in the key
-      store.
+    meaning: The key store still holds the key of a forgotten identity with the same name.
     steps:
-      - do: Enrol it under another file name, or without the key store.
+      - do: Enroll under a different file name, or without the key store.
 
   - id: defect-ziti-sdk-c-920
-    title: Enrolment with an outdated network JWT crashes
+    title: Tunneler crashes when enrolling with an outdated network JWT
     category: defects
     severity: critical
     program: edge-tunnel
@@ -294,12 +279,12 @@ signatures:
       - enroll
     panic: Segmentation fault
     defect: {issue: openziti/ziti-sdk-c#920, fixed: []}
-    meaning: Somebody enrols by URL or network JWT with a controller whose certificate no longer fits the JWT.
+    meaning: The controller's certificate no longer matches the JWT used for URL or network JWT enrollment.
     steps:
-      - do: Get a new network JWT from the controller.
+      - do: Download a new network JWT from the controller.
 
   - id: defect-ziti-sdk-c-1117
-    title: Login is no longer renewed after a lost request
+    title: 'OIDC token refresh is stuck: refresh is already in progress'
     category: defects
     severity: error
     program: edge-tunnel
@@ -307,13 +292,13 @@ signatures:
       - refresh is already in progress
     defect: {issue: openziti/ziti-sdk-c#1117, fixed: [1.18.6], sure: false}
     meaning: >-
-      A request to renew an OIDC token was lost with its connection. Every later one is skipped and the identity stays
-      without access (written at debug level; now and then it is normal).
+      A refresh request was lost when its connection dropped. All later refreshes are skipped, so the identity loses
+      access. An occasional message at debug level is normal.
     steps:
       - do: Restart the tunneler.
 
   - id: defect-ziti-sdk-c-1065
-    title: Tunneler crashes on 32-bit ARM
+    title: Tunneler crashes with a bus error on 32-bit ARM
     category: defects
     severity: critical
     program: edge-tunnel
@@ -321,12 +306,12 @@ signatures:
       - read_int32
     panic: Bus error
     defect: {issue: openziti/ziti-sdk-c#1065, fixed: [1.17.1]}
-    meaning: It happens when a message arrives on 32-bit ARM.
+    meaning: The crash occurs while reading an incoming message.
     steps:
-      - do: Upgrade, or use a 64-bit system.
+      - do: Upgrade the tunneler, or move to a 64-bit OS.
 
   - id: defect-ziti-sdk-c-1025
-    title: Tunneler crashes when a router is found too early
+    title: Tunneler crashes connecting to a router before its identity loads
     category: defects
     severity: critical
     program: edge-tunnel
@@ -334,12 +319,12 @@ signatures:
       - new_ziti_channel
     panic: Segmentation fault
     defect: {issue: openziti/ziti-sdk-c#1025, fixed: [1.15.0]}
-    meaning: An edge router is found before the controller has sent the identity's details, because that request timed out.
+    meaning: The request for the identity's details timed out, and an edge router was discovered first.
     steps:
-      - do: Let the service manager start it again.
+      - do: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-ziti-sdk-c-1025-2
-    title: Login is no longer renewed after a short outage
+    title: OIDC token refresh does not recover from a network outage
     category: defects
     severity: error
     program: edge-tunnel
@@ -347,13 +332,13 @@ signatures:
       - OIDC token refresh failed (trying again)
     defect: {issue: openziti/ziti-sdk-c#1025, fixed: [1.15.0], sure: false}
     meaning: >-
-      A short network outage breaks the connection to the identity provider permanently. The token cannot be renewed until
-      it expires and the identity loses access. A few such lines during an outage are normal.
+      A brief outage permanently breaks the connection to the identity provider, so the identity loses access when its
+      token expires. A few failures during the outage itself are normal.
     steps:
       - do: Restart the tunneler.
 
   - id: defect-ziti-sdk-c-977
-    title: Tunneler crashes when an identity without a controller is refreshed
+    title: Tunneler crashes refreshing an identity that has never connected
     category: defects
     severity: critical
     program: edge-tunnel
@@ -361,12 +346,12 @@ signatures:
       - ziti_force_api_session_refresh
     panic: Segmentation fault
     defect: {issue: openziti/ziti-sdk-c#977, fixed: [1.10.3]}
-    meaning: It happens when an identity is refreshed that has never reached its controller.
+    meaning: The forced refresh segfaults if the identity has not yet reached its controller.
     steps:
-      - do: Do not refresh it before the controller answers.
+      - do: Wait until the controller is reachable before refreshing the identity.
 
   - id: defect-ziti-sdk-c-928
-    title: Tunneler uses a whole core and serves nothing
+    title: Tunneler hangs at 100% CPU processing timers
     category: defects
     severity: error
     program: edge-tunnel
@@ -374,7 +359,7 @@ signatures:
       - ztx_process_deadlines
     defect: {issue: openziti/ziti-sdk-c#928, fixed: [1.7.15], sure: false}
     meaning: >-
-      A timer sets itself again with no delay. The tunneler uses a whole core and serves nothing else (an idle tunneler is
-      in this function only for moments).
+      A timer keeps rescheduling itself with no delay, and all traffic stops. A healthy tunneler is in
+      `ztx_process_deadlines` only briefly.
     steps:
       - do: Restart the tunneler.

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: defect-edge-1209
-    title: Router with a tunnel listener crashes at start
+    title: Router with a tunnel listener panics at startup
     category: defects
     severity: critical
     program: router
@@ -11,12 +11,12 @@ signatures:
       - edge/router/xgress_edge_tunnel.(*servicePoller).pollServices
     panic: index out of range
     defect: {issue: openziti/edge#1209, fixed: [0.26.10], since: '0.26.9'}
-    meaning: It happens at the start of a router with a tunnel listener, when it asks for its services.
+    meaning: The first service list request triggers `index out of range`.
     steps:
       - do: Upgrade to 0.26.10 or later.
 
   - id: defect-edge-1164
-    title: Router crashes on a connection without a far address
+    title: Router panics on a tunneled connection with no remote address
     category: defects
     severity: critical
     program: router
@@ -24,12 +24,12 @@ signatures:
       - edge/router/xgress_common.(*XgressConn).LogContext
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/edge#1164, fixed: [0.26.6]}
-    meaning: It happens when the router logs the start of a tunnelled connection that has no remote address.
+    meaning: The panic occurs while logging the start of the connection.
     steps:
-      - do: Let the service manager restart the router.
+      - do: Restart the router if systemd has not already done so.
 
   - id: defect-ziti-895
-    title: Router crashes on a DNS request for SRV, MX or TXT
+    title: Router panics on an SRV, MX or TXT query
     category: defects
     severity: critical
     program: router
@@ -38,13 +38,13 @@ signatures:
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#895, fixed: [0.26.1], since: '0.24.11', sure: false}
     meaning: >-
-      A router that hosts a service with a wildcard address is asked for an SRV, MX or TXT record. Up to 0.25.3 it
-      crashes, later it only writes: panic during xgress dial.
+      The query is for a wildcard service that the router hosts. Versions 0.25.3 and earlier crash; later ones only
+      log `panic during xgress dial`.
     steps:
-      - do: Let the service manager restart the router; let a host of a fixed release serve the wildcard addresses.
+      - do: Restart the router if systemd has not already done so. Host wildcard services on a fixed version.
 
   - id: defect-edge-1055
-    title: Router crashes on a client's second connection
+    title: Router panics on a client's second connection
     category: defects
     severity: critical
     program: router
@@ -53,12 +53,12 @@ signatures:
       - edge/router/fabric.(*StateManagerImpl).AddConnectedApiSessionWithChannel
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/edge#1055, fixed: [0.25.13], since: '0.25.11'}
-    meaning: A client opens a second connection to the router with the same API session.
+    meaning: The panic occurs when both connections use the same API session.
     steps:
       - do: Upgrade to 0.25.13 or later.
 
   - id: defect-edge-1025
-    title: Router crashes when a hosted service is taken away early
+    title: Router panics when a service is removed before its terminator exists
     category: defects
     severity: critical
     program: router
@@ -67,13 +67,12 @@ signatures:
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/edge#1025, fixed: [0.25.11], since: '0.22.2'}
     meaning: >-
-      A service that the router should host is removed before its terminator was set up, for instance because the service
-      has no edge router policy.
+      The router lost a hosted service during terminator setup, for example because of a missing edge router policy.
     steps:
-      - do: Let the service manager restart the router.
+      - do: Restart the router if systemd has not already done so.
 
   - id: defect-fabric-402
-    title: Router crashes on the first data of a proxy listener
+    title: Router crashes with a stack overflow on a proxy listener
     category: defects
     severity: critical
     program: router
@@ -81,12 +80,12 @@ signatures:
       - fabric/router/xgress_proxy.(*proxyXgressConnection).Write
     panic: stack overflow
     defect: {issue: openziti/fabric#402, fixed: [0.25.8], since: '0.25.7'}
-    meaning: It happens when the first data arrives on a listener with binding proxy.
+    meaning: The first data on a listener with the `proxy` binding triggers the crash.
     steps:
       - do: Upgrade to 0.25.8 or later.
 
   - id: defect-edge-1002
-    title: Router crashes when its control channel reconnects
+    title: Router panics when its control channel reconnects
     category: defects
     severity: critical
     program: router
@@ -95,12 +94,12 @@ signatures:
       - edge/router/xgress_edge_tunnel.(*Factory).NotifyOfReconnect
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/edge#1002, fixed: [0.25.7], since: '0.25.5'}
-    meaning: It happens when the control channel reconnects and the router has no tunnel listener, or it is not up yet.
+    meaning: The panic occurs if the tunnel listener is absent or has not started yet.
     steps:
-      - do: Let the service manager restart the router.
+      - do: Restart the router if systemd has not already done so.
 
   - id: defect-fabric-338
-    title: Router crashes on a second connection for a link
+    title: Router panics on a duplicate link channel
     category: defects
     severity: critical
     program: router
@@ -111,12 +110,12 @@ signatures:
     texts:
       - erroring binding link channel
     defect: {issue: openziti/fabric#338, fixed: [0.25.4], since: '0.24.5'}
-    meaning: Another router opens a second connection of the same kind for a link that already has one.
+    meaning: A peer opened a second channel of the same type for an existing link.
     steps:
-      - do: Let the service manager restart the router.
+      - do: Restart the router if systemd has not already done so.
 
   - id: defect-fabric-340
-    title: Router crashes when it is stopped too early
+    title: Router panics when stopped during startup
     category: defects
     severity: critical
     program: router
@@ -124,12 +123,12 @@ signatures:
       - fabric/router.(*Router).Shutdown
     panic: close of nil channel
     defect: {issue: openziti/fabric#340, fixed: [0.25.4]}
-    meaning: It happens when the router is told to stop before it has started completely.
+    meaning: Shutdown closes a channel that has not been initialized yet.
     steps:
-      - do: Nothing is lost.
+      - do: Ignore the panic; no data is lost.
 
   - id: defect-fabric-329
-    title: Router crashes on a duplicate link at start
+    title: Router panics on a duplicate link at startup
     category: defects
     severity: critical
     program: router
@@ -137,28 +136,24 @@ signatures:
       - fabric/router.(*linkRegistryImpl).applyLink
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/fabric#329, fixed: [0.25.1], since: '0.25.0'}
-    meaning: >-
-      At the start another router's link arrives before the control channel is up, and a link to that router already
-      exists.
+    meaning: A peer that already has a link dialed another before the control channel was up.
     steps:
-      - do: Let the service manager restart the router.
+      - do: Restart the router if systemd has not already done so.
 
   - id: defect-channel-15
-    title: Closed connections fill the router's memory
+    title: Router leaks a goroutine for every closed connection
     category: defects
     severity: error
     program: router
     frames:
       - channel.(*channelImpl).txer
     defect: {issue: openziti/channel#15, fixed: [0.24.10], since: '0.24.5', sure: false}
-    meaning: >-
-      Each closed connection leaves a goroutine behind and memory grows (seen in a goroutine dump: one for each open
-      connection is normal).
+    meaning: Memory use grows steadily. A healthy goroutine dump has one `txer` per open connection.
     steps:
-      - do: Restart the process before memory runs out.
+      - do: Restart the process before it runs out of memory.
 
   - id: defect-fabric-297
-    title: Router crashes on a link that comes too early
+    title: Router panics on an inbound link at startup
     category: defects
     severity: critical
     program: router
@@ -166,12 +161,12 @@ signatures:
       - fabric/router/handler_link.(*channelAccepter).verifyLink
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/fabric#297, fixed: [0.24.2], since: '0.23.0'}
-    meaning: At the start another router's link arrives before the control channel is up.
+    meaning: A peer dialed a link before the control channel was up.
     steps:
-      - do: Let the service manager restart the router.
+      - do: Restart the router if systemd has not already done so.
 
   - id: defect-edge-843-2
-    title: Router crashes on a service that is UDP only
+    title: Router panics intercepting a UDP-only service
     category: defects
     severity: critical
     program: router
@@ -179,12 +174,12 @@ signatures:
       - edge/tunnel/intercept/tproxy.(*tProxy).port
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/edge#843, fixed: [0.24.0]}
-    meaning: It happens when a service should be intercepted (tproxy) for UDP only.
+    meaning: The panic occurs in tproxy mode when the service has no TCP intercept.
     steps:
-      - do: Add tcp to the protocols of its intercept configuration.
+      - do: Add `tcp` to `protocols` in the service's intercept config.
 
   - id: defect-fabric-282
-    title: Router crashes when it is stopped too early
+    title: Router panics when stopped before reaching a controller
     category: defects
     severity: critical
     program: router
@@ -192,26 +187,24 @@ signatures:
       - fabric/router.(*Router).Shutdown
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/fabric#282, fixed: [0.23.0], sure: false}
-    meaning: It happens when the router is told to stop before it has reached its controller.
+    meaning: The panic occurs during shutdown, and no data is lost.
     steps:
-      - do: Nothing is lost. Find out why the controller was not reached.
+      - do: Investigate why the router could not reach the controller.
 
   - id: defect-edge-822-2
-    title: Log has a line for each UDP packet
+    title: Router logs every intercepted UDP packet
     category: defects
     severity: info
     program: router
     texts:
       - received %v bytes for conn %v -> %v
     defect: {issue: openziti/edge#822, fixed: [0.22.8], sure: false}
-    meaning: >-
-      Each datagram of an intercepted UDP service writes a line. Fixed for tproxy; in proxy mode later releases write it
-      too.
+    meaning: The messages are harmless. The fix covers tproxy mode only, so proxy mode still logs them.
     steps:
-      - do: Ignore it, or log at warning level.
+      - do: Ignore the messages, or set the log level to warning.
 
   - id: defect-foundation-266
-    title: Router crashes when it stops before it listens
+    title: Router panics closing a listener that never opened
     category: defects
     severity: critical
     program: router
@@ -219,12 +212,12 @@ signatures:
       - channel2.(*classicListener).Close
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/foundation#266, fixed: [0.22.3]}
-    meaning: The router stops, or gives up its start, before a listener has opened its port.
+    meaning: The router was stopped, or aborted startup, before the listener had bound its port.
     steps:
-      - do: 'Look for the error just before the panic: usually an address that is already in use.'
+      - do: Find the error just before the panic, usually `address already in use`.
 
   - id: defect-fabric-264
-    title: Router crashes on a dial before it has a controller
+    title: Router panics on a dial before its control channel is up
     category: defects
     severity: critical
     program: router
@@ -232,12 +225,12 @@ signatures:
       - fabric/router/xgress.GetCircuit
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/fabric#264, fixed: [0.22.1], since: '0.22.0'}
-    meaning: A client dials through the router before its control channel is up.
+    meaning: A client dialed a service before the router had connected to a controller.
     steps:
-      - do: Let the service manager restart the router.
+      - do: Restart the router if systemd has not already done so.
 
   - id: defect-fabric-264-2
-    title: Router crashes on a dial before it has a controller
+    title: Router panics on a dial before its control channel is up
     category: defects
     severity: critical
     program: router
@@ -246,15 +239,13 @@ signatures:
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/fabric#264, fixed: [0.22.1]}
     meaning: >-
-      A client dials through the router before its control channel is up, as after each restart; the function has this name up
-      to 0.21, later GetCircuit.
+      A client dialed a service before the router had connected to a controller, which can happen after any restart.
+      The function is `GetSession` in 0.21 and earlier, and `GetCircuit` afterward.
     steps:
-      - do: >-
-          Let the service manager restart the router. Make sure that it reaches its controller: the crash only happens
-          without one.
+      - do: Restart the router if systemd has not already done so. Check that it can reach its controller.
 
   - id: defect-edge-696
-    title: Router crashes on a new session just after its start
+    title: Router panics on a new API session before the initial sync
     category: defects
     severity: critical
     program: router
@@ -263,14 +254,12 @@ signatures:
     texts:
       - syncState id is empty, cannot continue
     defect: {issue: openziti/edge#696, fixed: [0.20.10], since: '0.20.9'}
-    meaning: >-
-      The controller announces a new session to a router that does not have the list of sessions yet, usually just after a
-      start.
+    meaning: The controller announced an API session before sending the full list, usually just after router startup.
     steps:
-      - do: Let the service manager restart the router.
+      - do: Restart the router if systemd has not already done so.
 
   - id: defect-foundation-237
-    title: Router does not come back after a second network failure
+    title: Router deadlocks while reconnecting to the controller
     category: defects
     severity: error
     program: router
@@ -278,27 +267,25 @@ signatures:
       - channel2.(*reconnectingDialer).sendHello
     defect: {issue: openziti/foundation#237, fixed: [0.20.1], sure: false}
     meaning: >-
-      The network fails again while the router reconnects to its controller. The router waits for itself and does not come
-      back (seen in a goroutine dump as waiting for a lock).
+      A second network failure during the reconnect leaves the router offline. A goroutine dump shows it waiting for a
+      lock.
     steps:
       - do: Restart the router.
 
   - id: defect-edge-623
-    title: Router freezes a minute after a session has ended
+    title: Router deadlocks a minute after a session is removed
     category: defects
     severity: error
     program: router
     frames:
       - edge/router/fabric.(*StateManagerImpl).flushRecentlyRemoved
     defect: {issue: openziti/edge#623, fixed: [0.19.9], since: '0.19.8'}
-    meaning: >-
-      A minute after a session has ended the router waits for itself and accepts no new connection (seen in a goroutine
-      dump as waiting for a lock).
+    meaning: The router stops accepting connections. A goroutine dump shows it waiting for a lock.
     steps:
       - do: Restart the router.
 
   - id: defect-fabric-223
-    title: Router crashes when it is told to stop
+    title: Router panics during shutdown
     category: defects
     severity: critical
     program: router
@@ -306,12 +293,12 @@ signatures:
       - util/cowslice.Delete
     panic: 'reflect.MakeSlice: negative cap'
     defect: {issue: openziti/fabric#223, fixed: [0.19.8]}
-    meaning: It happens when the router is told to stop.
+    meaning: 'Stopping the router triggers `reflect.MakeSlice: negative cap`.'
     steps:
-      - do: Nothing is lost.
+      - do: Ignore the panic; no data is lost.
 
   - id: defect-foundation-207-2
-    title: Router crashes on a damaged message
+    title: Router panics on a malformed channel message
     category: defects
     severity: critical
     program: router
@@ -319,12 +306,14 @@ signatures:
       - channel2.unmarshalHeaders
     panic: slice bounds out of range
     defect: {issue: openziti/foundation#207, fixed: [0.19.4]}
-    meaning: A damaged message arrives on a connection.
+    meaning: A peer sent a message with invalid headers.
     steps:
-      - do: Let the service manager restart the router. The lines before the crash say who had connected.
+      - do: >-
+          Restart the router if systemd has not already done so. Identify the peer from the connections logged before
+          the panic.
 
   - id: defect-edge-509
-    title: Router crashes when a client's connections come and go
+    title: Router crashes on concurrent map access when a client connects
     category: defects
     severity: critical
     program: router
@@ -332,12 +321,12 @@ signatures:
       - edge/router/internal/fabric.(*StateManagerImpl).AddConnectedApiSession
     panic: concurrent map
     defect: {issue: openziti/edge#509, fixed: [0.18.8]}
-    meaning: Several connections of one API session come or go at the same moment.
+    meaning: Several connections for one API session opened or closed at the same time.
     steps:
-      - do: Let the service manager restart the router.
+      - do: Restart the router if systemd has not already done so.
 
   - id: defect-edge-509-2
-    title: Router crashes when a client's connections come and go
+    title: Router crashes on concurrent map access when a client disconnects
     category: defects
     severity: critical
     program: router
@@ -345,12 +334,12 @@ signatures:
       - edge/router/internal/fabric.(*StateManagerImpl).RemoveConnectedApiSession
     panic: concurrent map
     defect: {issue: openziti/edge#509, fixed: [0.18.8]}
-    meaning: Several connections of one API session come or go at the same moment.
+    meaning: Several connections for one API session opened or closed at the same time.
     steps:
-      - do: Let the service manager restart the router.
+      - do: Restart the router if systemd has not already done so.
 
   - id: defect-edge-492
-    title: Client's connection freezes when one of its streams closes
+    title: Client's channel to the router hangs when a connection closes
     category: defects
     severity: error
     program: router
@@ -358,7 +347,7 @@ signatures:
       - edge/router/xgress_edge.(*localMessageSink).close
     defect: {issue: openziti/edge#492, fixed: [0.18.5], sure: false}
     meaning: >-
-      A connection closes while its queue of incoming data is full. The client's channel then freezes (seen in a goroutine
-      dump).
+      Closing a connection with a full receive queue blocks the client's whole channel. The hang is visible in a
+      goroutine dump.
     steps:
-      - do: Restart the router, or let the client reconnect.
+      - do: Reconnect the client or restart the router.

@@ -2,21 +2,19 @@ version: 1
 
 signatures:
   - id: defect-ziti-1726
-    title: Harmless failure about a terminator that exists
+    title: Router logs a spurious failure for an established terminator
     category: defects
     severity: info
     program: router
     texts:
       - terminator state is established, stopping terminator creation for terminator
     defect: {issue: openziti/ziti#1726, fixed: [0.32.2], since: '0.31.1'}
-    meaning: >-
-      A client hosts a service, and its terminator is already there when the router looks again. It only looks like a
-      failure.
+    meaning: The router stops retrying because the terminator already exists. Hosting is unaffected.
     steps:
-      - do: Ignore it.
+      - do: Ignore this message.
 
   - id: defect-channel-123
-    title: Router waits forever for another router's hello
+    title: Router's link dial hangs waiting for a hello response
     category: defects
     severity: error
     program: router
@@ -25,13 +23,13 @@ signatures:
     panic: IO wait
     defect: {issue: openziti/channel#123, fixed: [0.32.0], sure: false}
     meaning: >-
-      Another router accepts the connection for a link and never answers the hello. The router waits forever and does not
-      dial that link again (seen in a goroutine dump, for minutes in the state IO wait).
+      The peer accepted the connection but never responded, and the router neither times out nor redials. A goroutine
+      dump shows minutes in `IO wait`.
     steps:
-      - do: Restart the router. Look for a firewall or proxy that drops the data.
+      - do: Restart the router, and check for a firewall or proxy that drops link traffic.
 
   - id: defect-ziti-1414
-    title: Router's tunneler does nothing after an early start
+    title: Router's tunneler hangs if it starts before a controller connects
     category: defects
     severity: error
     program: router
@@ -39,40 +37,37 @@ signatures:
       - router/xgress_edge_tunnel.(*authResults).GetResults
     defect: {issue: openziti/ziti#1414, fixed: [0.30.5], sure: false}
     meaning: >-
-      The router's tunneler starts before a controller is connected. It then neither intercepts nor hosts anything and
-      logs nothing (seen in a goroutine dump: more than half a minute there is the defect).
+      The tunneler silently intercepts and hosts nothing. A goroutine dump shows it in `GetResults` for more than 30
+      seconds.
     steps:
       - do: Restart the router.
 
   - id: defect-edge-1597
-    title: Log reports a new session for every connection
+    title: Router logs a new API session for every tunneled connection
     category: defects
     severity: info
     program: router
     texts:
       - received new apiSession
     defect: {issue: openziti/edge#1597, fixed: [0.30.2], sure: false}
-    meaning: >-
-      A router with a tunneler writes the line for every connection, though the session stays the same. Once after a start
-      or a long outage it is true.
+    meaning: The API session has not changed. The message is accurate only once after startup or a long outage.
     steps:
-      - do: Ignore it.
+      - do: Ignore this message.
 
   - id: defect-edge-1509
-    title: Harmless warning when a hosting client disconnects
+    title: Router logs a spurious terminator removal failure
     category: defects
     severity: info
     program: router
     texts:
       - failed to remove terminator for session on channel close
     defect: {issue: openziti/edge#1509, fixed: [0.28.1], since: '0.25.11', sure: false}
-    meaning: >-
-      A client that hosts services disconnects. The router removes its terminators twice, and the second attempt fails.
+    meaning: When a hosting client disconnects, the router removes its terminators twice and the second attempt fails.
     steps:
-      - do: 'Ignore it while the terminators of the client are gone from: ziti edge list terminators.'
+      - do: Ignore this message if the client's terminators are no longer in `ziti edge list terminators`.
 
   - id: defect-ziti-1815
-    title: Router crashes when the list of sessions comes late
+    title: Router panics when an API session sync fails
     category: defects
     severity: critical
     program: router
@@ -81,36 +76,36 @@ signatures:
       - router/handler_edge_ctrl.(*apiSessionSyncTracker).StartDeadline
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#1815, fixed: [0.33.0]}
-    meaning: The list of sessions from the controller arrives incomplete and late.
+    meaning: The controller's API session list arrived late and incomplete.
     steps:
-      - do: Let the service manager restart the router.
+      - do: Restart the router if systemd has not already done so.
 
   - id: defect-ziti-1741
-    title: Two routers close each other's links endlessly
+    title: Routers repeatedly close each other's links as duplicates
     category: defects
     severity: error
     program: router
     texts:
       - duplicate link detected. closing other link (current link id is < than new link id)
     defect: {issue: openziti/ziti#1741, fixed: [0.32.2], sure: false}
-    meaning: Two routers keep different links to each other and close each other's endlessly.
+    meaning: Each router keeps a different link and closes the one its peer kept.
     steps:
-      - do: Restart one of the two routers.
+      - do: Restart either router.
 
   - id: defect-ziti-1645
-    title: Links between two routers come and go
+    title: 'Link between two routers flaps: duplicate link detected'
     category: defects
     severity: error
     program: router
     texts:
       - duplicate link detected. closing
     defect: {issue: openziti/ziti#1645, fixed: [0.31.4], sure: false}
-    meaning: Both routers give a link the same id and cannot agree which duplicate to close. The links come and go.
+    meaning: Both routers use the same link ID and cannot agree on which duplicate to close.
     steps:
-      - do: Restart one of the two routers.
+      - do: Restart either router.
 
   - id: defect-ziti-1513
-    title: A DNS problem of the tunnel stops the whole router
+    title: Router exits when its tunneler's DNS server fails
     category: defects
     severity: critical
     program: router
@@ -119,25 +114,25 @@ signatures:
       - system resolver test failed
     defect: {issue: openziti/ziti#1513, fixed: [0.31.1], sure: false}
     meaning: >-
-      The tunnel's DNS server cannot open its port, or the system does not ask it. The whole router stops. Later releases
-      write the line too, and the router goes on.
+      The DNS server cannot bind its port, or the system resolver does not use it. Fixed versions log the same error
+      and keep running.
     steps:
-      - do: Free port 53 or correct the resolver setting of the tunnel binding.
+      - do: Free port 53, or correct `resolver` in the tunnel binding.
 
   - id: defect-ziti-1471
-    title: Routers lack links after a controller's restart
+    title: Router links are missing after a controller restart
     category: defects
     severity: error
     program: router
     texts:
       - unable to register link %v as it is already registered
     defect: {issue: openziti/ziti#1471, fixed: [0.31.0], sure: false}
-    meaning: The controller has crashed or restarted, and routers dial links that still exist.
+    meaning: After the controller crashes or restarts, routers redial existing links, which fail as already registered.
     steps:
-      - do: Restart the routers that lack links.
+      - do: Restart the routers that are missing links.
 
   - id: defect-fabric-706
-    title: Router crashes when a half-open link closes
+    title: Router panics closing a partially established link
     category: defects
     severity: critical
     program: router
@@ -145,44 +140,44 @@ signatures:
       - fabric/router/xlink_transport.(*splitImpl).Close
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/fabric#706, fixed: [0.28.0]}
-    meaning: It happens when a link is closed before it was set up completely.
+    meaning: The link was closed before its setup had finished.
     steps:
-      - do: Let the service manager restart the router.
+      - do: Restart the router if systemd has not already done so.
 
   - id: defect-edge-1350
-    title: Router stops handling sessions when many end at the same time
+    title: Router hangs when many sessions are removed at once
     category: defects
     severity: error
     program: router
     frames:
       - edge/router/fabric.(*StateManagerImpl).AddEdgeSessionRemovedListener
     defect: {issue: openziti/edge#1350, fixed: [0.27.6], sure: false}
-    meaning: Many sessions end at once. The router no longer handles session messages (seen in a goroutine dump).
+    meaning: The router stops processing session messages. The hang is visible in a goroutine dump.
     steps:
       - do: Restart the router.
 
   - id: defect-edge-1366
-    title: Expired session is called an invalid API session
+    title: Router misreports an expired session as an invalid API session
     category: defects
     severity: error
     program: router
     texts:
       - invalid api session
     defect: {issue: openziti/edge#1366, fixed: [0.27.6], sure: false}
-    meaning: The service session is unknown or has expired, but the API session is valid.
+    meaning: The API session is valid; only the service session is unknown or expired.
     steps:
-      - do: Read it as "invalid session". The client asks for a new one by itself.
+      - do: Treat the error as `invalid session`. The client requests a new one automatically.
 
   - id: defect-fabric-638
-    title: Router or controller crashes on 32-bit ARM
+    title: Router or controller panics on 32-bit ARM
     category: defects
     severity: critical
     program: router
     texts:
       - unaligned 64-bit atomic operation
     defect: {issue: openziti/fabric#638, fixed: [0.27.6], sure: false}
-    meaning: It happens when a router or controller runs on 32-bit ARM.
+    meaning: The process fails with `unaligned 64-bit atomic operation`.
     steps:
       - do: >-
-          Run a 64-bit system. On 32 bits avoid 1.1.13 to 1.6.5 too, which crash in a similar way
+          Move to a 64-bit OS. If you stay on 32-bit, also avoid 1.1.13 to 1.6.5, which have a similar crash
           (openziti/sdk-golang#754).

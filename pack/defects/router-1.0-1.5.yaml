@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: defect-foundation-452
-    title: Router keeps using outdated policies
+    title: Router stops applying policy and service updates
     category: defects
     severity: error
     program: router
@@ -11,13 +11,13 @@ signatures:
       - router/state.(*dataStateChangeSetHandler).HandleReceive
     defect: {issue: openziti/foundation#452, fixed: [1.5.7, 1.6.9, 1.7.0], since: '1.3.0', sure: false}
     meaning: >-
-      The only worker that applies changes of policies and services is lost. The router keeps using old policies, and
-      after a thousand changes its whole control channel freezes (seen in a goroutine dump).
+      The router lost its only update worker and enforces stale policies. After 1,000 queued changes, its control
+      channel hangs too, as a goroutine dump shows.
     steps:
       - do: Restart the router.
 
   - id: defect-ziti-2692
-    title: Router loses its list of controllers
+    title: Router loses all controller endpoints after a controller upgrade
     category: defects
     severity: error
     program: router
@@ -25,15 +25,15 @@ signatures:
       - removing old ctrl endpoint
     defect: {issue: openziti/ziti#2692, fixed: [1.3.2], since: '1.3.0', sure: false}
     meaning: >-
-      An upgraded controller sends the router an empty list of controllers. The router drops its connection and saves the
-      empty list, so a restart does not help. When a controller was really removed, the line is right.
+      The controller sends an empty list, which the router saves before disconnecting, so a restart does not help. The
+      message is legitimate if a controller really was removed.
     steps:
       - do: >-
-          Upgrade the controller; then stop the router, delete the file endpoints in its ctrl/dataDir, so that it takes the
-          addresses from its configuration, and start it.
+          Upgrade the controller. Then stop the router, delete the `endpoints` file in its `ctrl.dataDir`, and start
+          it to reload the addresses from its config.
 
   - id: defect-ziti-2947
-    title: Router without edge and tunnel bindings crashes at start
+    title: Router with no edge or tunnel binding panics at startup
     category: defects
     severity: critical
     program: router
@@ -42,12 +42,12 @@ signatures:
       - router/xgress_edge_tunnel_v2.(*hostedServiceRegistry).pruneTerminatorIdCache
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#2947, fixed: [1.5.4], since: '1.4.0'}
-    meaning: It happens at the start, when the router has neither an edge nor a tunnel binding.
+    meaning: A router that has neither listener hits a nil pointer dereference in `GetTerminatorIdCache`.
     steps:
-      - do: Add a tunnel binding, or upgrade to 1.5.4 or later.
+      - do: Add a `tunnel` binding, or upgrade to 1.5.4 or later.
 
   - id: defect-ziti-2934
-    title: Router refuses clients that have no certificate of their own
+    title: Router rejects valid API session certificates
     category: defects
     severity: error
     program: router
@@ -55,13 +55,13 @@ signatures:
       - invalid client certificate for api session
     defect: {issue: openziti/ziti#2934, fixed: [1.5.1], sure: false}
     meaning: >-
-      In a cluster a client without its own certificate, which logs in by password or external JWT, connects with an API
-      session certificate and is refused. A certificate that really belongs to another session gives the same line.
+      In an HA network, clients that authenticate with a password or external JWT cannot connect; certificate-enrolled
+      clients are unaffected. A certificate from a different API session causes the same error.
     steps:
-      - do: Upgrade the routers. Clients that enrolled with a certificate are not affected.
+      - do: Upgrade the routers.
 
   - id: defect-ziti-2860
-    title: Health checks do not run if the certificate lacks their address
+    title: Router health checks are disabled by a SAN mismatch
     category: defects
     severity: error
     program: router
@@ -69,13 +69,13 @@ signatures:
       - unable to validate XWeb configuration. Router may be unstable
     defect: {issue: openziti/ziti#2860, fixed: [1.4.2], since: '1.4.1', sure: false}
     meaning: >-
-      The address of the health check listener is not in the router's certificate, and the health checks do not run. Later
-      releases write the line too, and run them.
+      The health check listener's address is not in the router's certificate. Fixed versions log the same message but
+      run the checks.
     steps:
-      - do: Use an address that the certificate names, often localhost.
+      - do: Use an address from the certificate's SANs, often `localhost`.
 
   - id: defect-ziti-2845
-    title: Router stops at its start because of the address of its health checks
+    title: 'Router fails to start: health check address is not in its SANs'
     category: defects
     severity: critical
     program: router
@@ -84,13 +84,13 @@ signatures:
       - identity is not valid for provided host
     defect: {issue: openziti/ziti#2845, fixed: [1.4.1], since: '1.4.0', sure: false}
     meaning: >-
-      The address of the health check listener is not in the router's certificate, and the router does not start. Later
-      releases write the words too, and start.
+      The router's certificate is not valid for the health check listener. Fixed versions log the same error but still
+      start.
     steps:
-      - do: Use an address that the certificate names, often localhost.
+      - do: Use an address from the certificate's SANs, often `localhost`.
 
   - id: defect-ziti-2774
-    title: Router refuses clients that have no certificate of their own
+    title: Router rejects valid API session certificates
     category: defects
     severity: error
     program: router
@@ -98,13 +98,13 @@ signatures:
       - invalid client certificate for api session
     defect: {issue: openziti/ziti#2774, fixed: [1.4.0], sure: false}
     meaning: >-
-      In a cluster a client without its own certificate, which logs in by password or external JWT, connects with an API
-      session certificate and is refused. A certificate that really belongs to another session gives the same line.
+      In an HA network, clients that authenticate with a password or external JWT cannot connect; certificate-enrolled
+      clients are unaffected. A certificate from a different API session causes the same error.
     steps:
-      - do: Upgrade the routers. Clients that enrolled with a certificate are not affected.
+      - do: Upgrade the routers.
 
   - id: defect-ziti-2482
-    title: Router opens a DNS port that it does not need
+    title: Router tries to start a DNS resolver in host or proxy mode
     category: defects
     severity: error
     program: router
@@ -112,13 +112,13 @@ signatures:
       - failed to start DNS resolver. using dummy resolver
     defect: {issue: openziti/ziti#2482, fixed: [1.2.0], sure: false}
     meaning: >-
-      The router's tunnel runs in host or proxy mode but still tries to open port 53, which is in use. In tproxy mode the
-      line is real: names of services do not resolve.
+      Port 53 is in use, but these modes do not need it. In tproxy mode, the same error means that service names will
+      not resolve.
     steps:
-      - do: In host and proxy mode ignore it. In tproxy mode free the port or correct the resolver setting.
+      - do: If the router runs in tproxy mode, free port 53 or correct `resolver`. In other modes, ignore the error.
 
   - id: defect-ziti-2424
-    title: Valid health checks are called invalid in the log
+    title: Router reports a valid healthChecks section as invalid
     category: defects
     severity: info
     program: router
@@ -126,24 +126,25 @@ signatures:
       - invalid [healthChecks] stanza
     defect: {issue: openziti/ziti#2424, fixed: [1.1.14], sure: false}
     meaning: >-
-      It happens at the start, whenever the configuration has any valid health check. In later releases the line is true.
+      Any configured health check triggers the message at startup. In fixed versions, it indicates a real config
+      error.
     steps:
-      - do: Ignore it.
+      - do: Ignore this message.
 
   - id: defect-ziti-2374
-    title: Router refuses valid tokens because of their audience
+    title: 'Router rejects valid JWTs: invalid audience'
     category: defects
     severity: error
     program: router
     texts:
       - 'provided a token with invalid audience ''%s'', expected: %s or %s'
     defect: {issue: openziti/ziti#2374, fixed: [1.1.10]}
-    meaning: A client connects with a JWT for one of the two accepted audiences; the router asks for both and refuses it.
+    meaning: The router requires both accepted audiences instead of either one.
     steps:
       - do: Upgrade to 1.1.10 or later.
 
   - id: defect-ziti-2064
-    title: Router crashes when a link closes while it is set up
+    title: Router panics when a link closes during setup
     category: defects
     severity: critical
     program: router
@@ -154,7 +155,7 @@ signatures:
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#2064, fixed: [1.1.3]}
     meaning: >-
-      A link closes while its second channel is still being set up. A very similar trace was seen with 1.5 development
-      builds, whose build was the cause.
+      The link's second channel was still being established. Faulty 1.5 development builds produced a very similar
+      stack trace.
     steps:
-      - do: Let the service manager restart the router.
+      - do: Restart the router if systemd has not already done so.

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: defect-ziti-3867
-    title: 'Two services with one host name: only one is intercepted'
+    title: Router intercepts only one of two services with the same hostname
     category: defects
     severity: error
     program: router
@@ -10,13 +10,13 @@ signatures:
       - hostname %s already assigned (%s)
     defect: {issue: openziti/ziti#3867, fixed: [1.6.18, 2.0.1, 2.1.0], sure: false}
     meaning: >-
-      Two services are intercepted under the same host name. Only the first one gets its iptables rule; connections to the
-      other one time out. Fixed releases still write the line; there it is harmless.
+      Only the first service gets an iptables rule, so connections to the second time out. In fixed versions, the
+      message is harmless.
     steps:
-      - do: Give each service a host name of its own.
+      - do: Give each service a unique hostname.
 
   - id: defect-ziti-3769
-    title: Router finds no controller after a certificate renewal
+    title: Router reports no controller available after a certificate renewal
     category: defects
     severity: error
     program: router
@@ -24,13 +24,13 @@ signatures:
       - no controller available, cannot create circuit
     defect: {issue: openziti/ziti#3769, fixed: [1.6.16, 2.0.0], sure: false}
     meaning: >-
-      The controller came back from a restart with a renewed certificate and another id in it. The router looks for the
-      old id and finds no controller, though it is connected. Without a connected controller the line is simply true.
+      The controller restarted with a different ID in its certificate, and the connected router still looks for the
+      old one. The error is legitimate if no controller is connected.
     steps:
       - do: Restart the router.
 
   - id: defect-ziti-3526
-    title: Answer is lost when a client has finished sending
+    title: Router's tunneler loses responses on half-closed connections
     category: defects
     severity: error
     program: router
@@ -38,11 +38,11 @@ signatures:
       - failed to set write deadline, connection is fully closed
     defect: {issue: openziti/ziti#3526, fixed: [1.6.16, 2.0.0], since: '1.6.9', sure: false}
     meaning: >-
-      A program behind the router's tunnel has sent everything and still waits for the answer. The router takes the
-      connection for closed, and the answer can be lost.
+      The router treats the connection as fully closed when an application finishes sending, so the response may never
+      arrive.
 
   - id: defect-ziti-3199
-    title: Router dials the old address of another router
+    title: Router keeps dialing a peer's old link address
     category: defects
     severity: error
     program: router
@@ -50,14 +50,13 @@ signatures:
       - error dialing link
     defect: {issue: openziti/ziti#3199, fixed: [1.6.7], sure: false}
     meaning: >-
-      Another router got a new link address, and this one keeps dialling the old one: `link already known` for that router
-      names another address than the one that is dialled. Most such lines simply mean that the other router cannot be
-      reached.
+      The dialed address differs from the new one in `link already known` for that peer. Usually, however, `error
+      dialing link` just means that the peer is unreachable.
     steps:
-      - do: If the address in the record is an old one, restart the router that writes the line.
+      - do: If the logged address is outdated, restart the dialing router.
 
   - id: defect-ziti-3154
-    title: Hosting-only tunnel complains about each service
+    title: Router in host mode logs spurious intercept errors
     category: defects
     severity: info
     program: router
@@ -65,13 +64,13 @@ signatures:
       - can not intercept services in host mode
     defect: {issue: openziti/ziti#3154, fixed: [1.6.5], sure: false}
     meaning: >-
-      A router whose tunnel only hosts complains about each service, though nothing should be intercepted; later releases
-      do so only for services that have an intercept configuration.
+      The message is logged for every service, although host mode never intercepts. Fixed versions log it only for
+      services with an intercept config.
     steps:
-      - do: Ignore it.
+      - do: Ignore this message.
 
   - id: defect-ziti-3119
-    title: Router crashes while it reports sessions to controllers
+    title: Router crashes on concurrent map access when reporting sessions
     category: defects
     severity: critical
     program: router
@@ -79,14 +78,12 @@ signatures:
       - channel.(*heartbeater).Tx
     panic: concurrent map
     defect: {issue: openziti/ziti#3119, fixed: [1.6.3], sure: false}
-    meaning: >-
-      It happens when the router reports its clients' sessions to several controllers at once, in one and the same
-      message.
+    meaning: The router sends one shared message about its clients' sessions to several controllers concurrently.
     steps:
-      - do: Let the service manager restart the router.
+      - do: Restart the router if systemd has not already done so.
 
   - id: defect-ziti-3072
-    title: A client that connects again can neither dial nor host
+    title: 'Reconnected client cannot dial or bind: API session not found'
     category: defects
     severity: error
     program: router
@@ -94,13 +91,12 @@ signatures:
       - could not find api session for channel, unable to process bind message
     defect: {issue: openziti/ziti#3072, fixed: [1.6.2], since: '1.1.1', sure: false}
     meaning: >-
-      A client is connected twice under one id, usually while it reconnects. When one connection ends, it also removes the
-      session of the other, which can then neither dial nor host.
+      Two connections shared one client ID, usually during a reconnect. Closing one removed the other's API session.
     steps:
       - do: Restart the client.
 
   - id: defect-ziti-3072-2
-    title: Router crashes when a reconnected client updates a service
+    title: Router panics on a bind update from a reconnected client
     category: defects
     severity: critical
     program: router
@@ -109,13 +105,12 @@ signatures:
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#3072, fixed: [1.6.2], since: '1.1.1', sure: false}
     meaning: >-
-      A client is connected twice under one id, one connection ends, and the other one changes the cost or precedence of a
-      hosted service.
+      Two connections shared one client ID. After one closed, the other updated a hosted service's cost or precedence.
     steps:
-      - do: Let the service manager restart the router.
+      - do: Restart the router if systemd has not already done so.
 
   - id: defect-ziti-3072-3
-    title: Router crashes on a health report of a reconnected client
+    title: Router panics on a health event from a reconnected client
     category: defects
     severity: critical
     program: router
@@ -123,12 +118,12 @@ signatures:
       - router/xgress_edge.(*edgeClientConn).processHealthEvent
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#3072, fixed: [1.6.2], since: '1.1.1', sure: false}
-    meaning: A client is connected twice under one id, one connection ends, and the other one reports a health check.
+    meaning: Two connections shared one client ID. After one closed, the other reported a health check result.
     steps:
-      - do: Let the service manager restart the router.
+      - do: Restart the router if systemd has not already done so.
 
   - id: defect-ziti-4296
-    title: Router crashes on a damaged request to host a service
+    title: Router panics on a malformed bind request
     category: defects
     severity: critical
     program: router
@@ -136,12 +131,14 @@ signatures:
       - router/xgress_edge.(*edgeClientConn).processBindV2
     panic: index out of range
     defect: {issue: openziti/ziti#4296, fixed: [1.6.21, 2.0.4, 2.1.0]}
-    meaning: An authenticated client with Bind permission sends a bind request whose cost header is shorter than two bytes.
+    meaning: >-
+      An authenticated client with Bind permission sent a cost header shorter than two bytes. The Go and C SDKs never
+      do this.
     steps:
-      - do: Stop the client that asked to host a service just before the panic. The Go and C SDKs send the header in full.
+      - do: Stop the client that sent a bind request just before the panic.
 
   - id: defect-ziti-4296-2
-    title: Router crashes on a damaged request to host a service
+    title: Router panics on a malformed bind request
     category: defects
     severity: critical
     program: router
@@ -149,12 +146,14 @@ signatures:
       - router/xgress_edge.(*edgeClientConn).processBindV1
     panic: index out of range
     defect: {issue: openziti/ziti#4296, fixed: [1.6.21, 2.0.0]}
-    meaning: An authenticated client with Bind permission sends a bind request whose cost header is shorter than two bytes.
+    meaning: >-
+      An authenticated client with Bind permission sent a cost header shorter than two bytes. The Go and C SDKs never
+      do this.
     steps:
-      - do: Stop the client that asked to host a service just before the panic. The Go and C SDKs send the header in full.
+      - do: Stop the client that sent a bind request just before the panic.
 
   - id: defect-ziti-4184
-    title: Ended UDP circuits stay and fill the router's memory
+    title: Router leaks memory on closed UDP circuits
     category: defects
     severity: error
     program: router
@@ -162,13 +161,13 @@ signatures:
       - xgress.(*LinkSendBuffer).drainDeadlines
     defect: {issue: openziti/ziti#4184, fixed: [1.6.20, 2.0.3, 2.1.0], sure: false}
     meaning: >-
-      UDP and other connections without half-close end, but their circuits stay. Goroutines and memory grow until the
-      system kills the router (seen in a goroutine dump of 2.0: a few such goroutines are normal, thousands are not).
+      Circuits without half-close support are never cleaned up, so the router grows until the OS kills it. On 2.0, a
+      goroutine dump shows thousands of `drainDeadlines` goroutines rather than a few.
     steps:
-      - do: Restart the router before memory runs out.
+      - do: Restart the router before it runs out of memory.
 
   - id: defect-ziti-3961
-    title: Router crashes on a process check without process data
+    title: Router panics on a process posture check with no client data
     category: defects
     severity: critical
     program: router
@@ -176,16 +175,14 @@ signatures:
       - router/posture.(*ProcessCheck).requireOne
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#3961, fixed: [1.6.18, 2.0.1, 2.1.0]}
-    meaning: >-
-      It happens when a process posture check applies to a dial or bind and the client has reported no processes or no
-      operating system.
+    meaning: A client that had reported no processes or OS tried to dial or bind a service that requires the check.
     steps:
       - do: >-
-          Let the service manager restart the router, and upgrade it. Until then stop or update the client that dialled
-          just before the panic and did not report its processes.
+          Restart the router if systemd has not already done so. Until you upgrade the router, stop or update the
+          client that dialed just before the panic.
 
   - id: defect-ziti-3961-2
-    title: Router crashes on a process check without process data
+    title: Router panics on a process posture check with no client data
     category: defects
     severity: critical
     program: router
@@ -193,16 +190,14 @@ signatures:
       - router/posture.(*ProcessCheck).requireAll
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#3961, fixed: [1.6.18, 2.0.1, 2.1.0]}
-    meaning: >-
-      It happens when a process posture check applies to a dial or bind and the client has reported no processes or no
-      operating system.
+    meaning: A client that had reported no processes or OS tried to dial or bind a service that requires the check.
     steps:
       - do: >-
-          Let the service manager restart the router, and upgrade it. Until then stop or update the client that dialled
-          just before the panic and did not report its processes.
+          Restart the router if systemd has not already done so. Until you upgrade the router, stop or update the
+          client that dialed just before the panic.
 
   - id: defect-ziti-ghsa-354c-gpg9-j988
-    title: Router crashes on an MFA check without wake or unlock data
+    title: Router panics on an MFA posture check with no wake or unlock data
     category: defects
     severity: critical
     program: router
@@ -211,13 +206,12 @@ signatures:
       - router/posture.EvaluatePostureCheck
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti GHSA-354c-gpg9-j988, fixed: [1.6.20, 2.0.3, 2.1.0]}
-    meaning: >-
-      It happens when an MFA posture check asks again on wake or unlock, and the client has not reported such an event.
+    meaning: The check prompts on wake or unlock, but the client has never reported either event.
     steps:
-      - do: Let the service manager restart the router, then upgrade it. Leave the posture check as it is.
+      - do: Restart the router if systemd has not already done so. Upgrade it rather than weakening the posture check.
 
   - id: defect-ziti-3277
-    title: Client's connection freezes when one of its streams closes
+    title: Client's channel to the router hangs when a connection closes
     category: defects
     severity: error
     program: router
@@ -226,13 +220,13 @@ signatures:
       - router/xgress_edge.(*edgeXgressConn).close
     defect: {issue: openziti/ziti#3277, fixed: [1.6.10, 1.7.0], sure: false}
     meaning: >-
-      A connection closes while its queue of incoming data is full. The client's channel then freezes (seen in a goroutine
-      dump).
+      Closing a connection with a full receive queue blocks the client's whole channel. A goroutine dump shows it in
+      `baseMsgQ.Push`.
     steps:
-      - do: Restart the router, or let the client reconnect.
+      - do: Reconnect the client or restart the router.
 
   - id: defect-ziti-3265
-    title: Harmless errors when a circuit is taken down
+    title: Router logs spurious forwarding errors during circuit teardown
     category: defects
     severity: info
     program: router
@@ -241,13 +235,13 @@ signatures:
       - unable to forward control
     defect: {issue: openziti/ziti#3265, fixed: [1.7.0], sure: false}
     meaning: >-
-      Data arrives for a circuit that is being removed; later releases write it at debug level only. Many at once can also
-      mean a lost link.
+      Data arrived for a circuit that was being removed; fixed versions log this at debug level. A large burst can
+      also indicate a failed link.
     steps:
-      - do: Ignore it unless users lose connections at the same time.
+      - do: Ignore these messages unless connections drop at the same time.
 
   - id: defect-ziti-4114
-    title: Router without a tunnel crashes when asked for terminators
+    title: Inspecting ERT terminators crashes a router with no tunnel listener
     category: defects
     severity: critical
     program: router
@@ -258,13 +252,12 @@ signatures:
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#4114, fixed: [1.6.20, 2.0.0]}
     meaning: >-
-      Somebody asks for the tunnel terminators (ziti fabric validate router-ert-terminators, ziti fabric inspect
-      ert-terminators) and the router has no tunnel listener.
+      `ziti fabric validate router-ert-terminators` and `ziti fabric inspect ert-terminators` both trigger the panic.
     steps:
-      - do: Do not run these commands for such routers.
+      - do: Run these commands only against routers with a tunnel listener.
 
   - id: defect-channel-197
-    title: A closed connection fills the log and uses a whole core
+    title: Closed multi-underlay channel floods the log at 100% CPU
     category: defects
     severity: error
     program: router
@@ -272,13 +265,12 @@ signatures:
       - multi-underlay channel closed, abandoning dial
     defect: {issue: openziti/channel#197, fixed: [1.6.6], since: '1.6.0', sure: false}
     meaning: >-
-      A channel of several connections is closed while it dials another one. The line comes endlessly and the program uses
-      a whole core. A single line is normal.
+      The channel closed while dialing an underlay, and the dialer loops indefinitely. A single message is normal.
     steps:
-      - do: Restart the process that writes it.
+      - do: Restart the affected process.
 
   - id: defect-sdk-golang-754
-    title: Router on 32-bit ARM crashes with its first data
+    title: Router on 32-bit ARM panics when forwarding data
     category: defects
     severity: critical
     program: router
@@ -287,12 +279,12 @@ signatures:
       - router/forwarder.(*Forwarder).forwardPayload
     panic: unaligned 64-bit atomic operation
     defect: {issue: openziti/sdk-golang#754, fixed: [1.6.6], since: '1.1.13'}
-    meaning: It happens when a router or tunneler on 32-bit ARM carries its first data.
+    meaning: The first payload through a router or tunneler triggers `unaligned 64-bit atomic operation`.
     steps:
-      - do: Run a 64-bit system; routers up to 1.5 have no fixed release of their own line.
+      - do: Move to a 64-bit OS. The fix was not backported to 1.5 or earlier.
 
   - id: defect-sdk-golang-754-2
-    title: Router on 32-bit ARM crashes with its first data
+    title: Router on 32-bit ARM panics when forwarding data
     category: defects
     severity: critical
     program: router
@@ -300,6 +292,6 @@ signatures:
       - xgress.(*Xgress).SendPayload
     panic: unaligned 64-bit atomic operation
     defect: {issue: openziti/sdk-golang#754, fixed: [1.6.6], since: '1.6.0'}
-    meaning: It happens when a router or tunneler on 32-bit ARM carries its first data.
+    meaning: The first payload through a router or tunneler triggers `unaligned 64-bit atomic operation`.
     steps:
-      - do: Upgrade to 1.6.6 or later, or use a 64-bit system.
+      - do: Upgrade to 1.6.6 or later, or move to a 64-bit OS.

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: defect-ziti-4116
-    title: Sessions are refused after a controller renewed its certificate
+    title: Router rejects sessions after a controller certificate renewal
     category: defects
     severity: error
     program: router
@@ -10,16 +10,16 @@ signatures:
       - public key not found
     defect: {issue: openziti/ziti#4116, fixed: [], sure: false}
     meaning: >-
-      A controller's certificate was renewed while it ran (the Linux packages of 2.0 do this monthly by a timer). It signs
-      with the new key at once, but routers and other controllers do not know that key. Every new session is refused until
-      a restart. Right after a new controller has joined, a few such lines are normal.
+      A controller's certificate was renewed at runtime, as the 2.0 Linux packages do monthly. Routers and peers do
+      not learn its new signing key, so new sessions fail until it restarts. A few `public key not found` errors are
+      normal just after a controller joins.
     steps:
       - do: >-
-          Restart the controllers one after the other, now and after each renewal; systemctl list-timers names the next one
-          (ziti-controller-cert-renewal)
+          Restart the controllers one at a time, now and after each renewal. `systemctl list-timers` shows the next
+          `ziti-controller-cert-renewal` run.
 
   - id: defect-ziti-4348
-    title: Process check without a signer refuses every device
+    title: Process posture check with no signer denies all OIDC clients
     category: defects
     severity: error
     program: router
@@ -27,28 +27,27 @@ signatures:
       - 'valid signer not found, given: %v, expected one of: %v'
     defect: {issue: openziti/ziti#4348, fixed: [2.1.0], sure: false}
     meaning: >-
-      A posture check for a single process names no signer. The router asks for an empty one and refuses everybody who
-      logs in by OIDC. If the check does name signers, the line can be right; the list in it shows the hashes, not the
-      signers.
+      The router requires an empty signer when a single-process check specifies none. If the check does list signers,
+      the denial may be correct, although the error shows hashes instead of signers.
     steps:
       - do: >-
-          Use a process-multi check for this process: it does not have this defect. For the 2.0 line look for
-          openziti/ziti#4348 in the notes of releases after 2.0.4.
+          Replace the check with a `process-multi` check, which is unaffected. On 2.0.x, check release notes after
+          2.0.4 for openziti/ziti#4348.
 
   - id: defect-ziti-4319
-    title: Operating system check without a version refuses every device
+    title: OS posture check with no version denies all devices
     category: defects
     severity: error
     program: router
     texts:
       - 'none of the given values were in the valid values, given: %v, valid: []'
     defect: {issue: openziti/ziti#4319, fixed: [2.0.5, 2.1.0]}
-    meaning: A posture check names an operating system without any version. The router then accepts no version.
+    meaning: The router treats an empty version list as allowing no versions.
     steps:
-      - do: Add a version range that covers all, such as >=0.0.0, to the check.
+      - do: Add a catch-all version range, such as `>=0.0.0`, to the check.
 
   - id: defect-ziti-4320
-    title: MAC check always fails for clients with the C SDK
+    title: MAC address posture check always fails for C SDK clients
     category: defects
     severity: error
     program: router
@@ -56,12 +55,11 @@ signatures:
       - 'none of the given values were in the valid values, given: %v, valid: %v'
     defect: {issue: openziti/ziti#4320, fixed: [2.0.5, 2.1.0], sure: false}
     meaning: >-
-      A MAC posture check applies to clients with the C SDK, such as ziti-edge-tunnel and the desktop clients. The router
-      compares aa:bb:cc with aabbcc, and they never match. Other values than MAC addresses in the line mean an ordinary
-      refusal.
+      The router compares `aa:bb:cc` with `aabbcc`, so `ziti-edge-tunnel` and the desktop clients never match. If the
+      logged values are not MAC addresses, this is an ordinary denial.
 
   - id: defect-ziti-4260
-    title: Router crashes on a MAC check without addresses
+    title: Router panics on a MAC posture check with no client data
     category: defects
     severity: critical
     program: router
@@ -69,12 +67,12 @@ signatures:
       - router/posture.MacCheck.Evaluate
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#4260, fixed: [2.0.3, 2.1.0], since: '1.7.0'}
-    meaning: It happens when a MAC posture check applies to a dial or bind and the client has reported no addresses.
+    meaning: A client that had reported no MAC addresses tried to dial or bind a service that requires the check.
     steps:
-      - do: Let the service manager restart the router, then upgrade it. Leave the posture check as it is.
+      - do: Restart the router if systemd has not already done so. Upgrade it rather than weakening the posture check.
 
   - id: defect-ziti-4260-2
-    title: Router crashes on a domain check without a domain
+    title: Router panics on a domain posture check with no client data
     category: defects
     severity: critical
     program: router
@@ -82,12 +80,12 @@ signatures:
       - router/posture.(*DomainCheck).Evaluate
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#4260, fixed: [2.0.3, 2.1.0], since: '1.7.0'}
-    meaning: It happens when a domain posture check applies to a dial or bind and the client has reported no domain.
+    meaning: A client that had reported no domain tried to dial or bind a service that requires the check.
     steps:
-      - do: Let the service manager restart the router, then upgrade it. Leave the posture check as it is.
+      - do: Restart the router if systemd has not already done so. Upgrade it rather than weakening the posture check.
 
   - id: defect-ziti-4318
-    title: Log has a stack trace for missing posture data
+    title: Router logs a stack trace for missing posture data
     category: defects
     severity: info
     program: router
@@ -95,13 +93,13 @@ signatures:
       - posture check evaluation panicked, treating as failed
     defect: {issue: openziti/ziti#4318, fixed: [2.0.5, 2.1.0], since: '2.0.3', sure: false}
     meaning: >-
-      The client has not reported what a MAC or domain posture check asks for. The refusal is right; only the stack in the
-      log is more than an ordinary message.
+      The client reported no value for a MAC or domain posture check. The denial is correct; only the stack trace is
+      spurious.
     steps:
-      - do: 'Find out why the client does not report the value: it is an old client, or it may not read the value.'
+      - do: Check whether the client is outdated or lacks permission to read the value.
 
   - id: defect-ziti-4094
-    title: Clients refused if their CA differs from the controllers'
+    title: Router rejects client certificates from a separate signing root
     category: defects
     severity: error
     program: router
@@ -109,11 +107,11 @@ signatures:
       - invalid client certificate for api session
     defect: {issue: openziti/ziti#4094, fixed: [2.0.4, 2.1.0], since: '2.0.0', sure: false}
     meaning: >-
-      The controllers sign clients' certificates with a CA that has another root than their own certificates. The router
-      does not recognise such a client.
+      The enrollment signing CA has a different root from the controllers' own certificates, and the router does not
+      recognize the clients it issued.
 
   - id: defect-ziti-4149-2
-    title: Router lacks its system user after a package upgrade
+    title: Router service fails with 217/USER after a package upgrade
     category: defects
     severity: critical
     program: router
@@ -121,13 +119,13 @@ signatures:
       - 'ziti-router.service: Main process exited, code=exited, status=217/USER'
     defect: {issue: openziti/ziti#4149, fixed: [2.0.2, 2.1.0], since: '2.0.0'}
     meaning: >-
-      The Linux package was upgraded from 1.x to 2.0 while the router ran. The system user that the service needs was not
-      created, and the service does not start. Its identity is unchanged.
+      Upgrading the Linux package from 1.x to 2.0 while the router is running skips creating its system user. The
+      service cannot start, but its identity is intact.
     steps:
-      - do: Install the same package again, now that the service is stopped.
+      - do: Reinstall the same package while the service is stopped.
 
   - id: defect-ziti-4058
-    title: Comparing the data model crashes every router that is asked
+    title: Validating the router data model crashes routers
     category: defects
     severity: critical
     program: router
@@ -137,27 +135,25 @@ signatures:
     panic: cannot handle unexported field at
     defect: {issue: openziti/ziti#4058, fixed: [2.0.1, 2.1.0], since: '1.3.0'}
     meaning: >-
-      Somebody compares the routers' data model with the controller's (ziti fabric validate router-data-model) while a
-      session is revoked or an identity has its own service configuration. All routers that are asked crash together.
+      `ziti fabric validate router-data-model` panics every router it queries if a session is revoked or an identity
+      has a service config override.
     steps:
-      - do: Do not run this command before the upgrade.
+      - do: Avoid this command until the routers are upgraded.
 
   - id: defect-ziti-3857
-    title: Clients are refused when another controller takes over
+    title: Router rejects external JWT clients after a controller failover
     category: defects
     severity: error
     program: router
     texts:
       - invalid client certificate for api session
     defect: {issue: openziti/ziti#3857, fixed: [2.0.0], since: '2.0.0-pre12', sure: false}
-    meaning: >-
-      It happens in pre-releases of 2.0, in a cluster where each controller signs with its own certificate: a client that
-      logs in by an external JWT is refused when another controller takes over.
+    meaning: This affects 2.0 pre-release clusters in which each controller has its own signing certificate.
     steps:
       - do: Upgrade to 2.0.0 or later.
 
   - id: defect-ziti-3493
-    title: Controller routes over links that no longer exist
+    title: Controller routes circuits over stale links
     category: defects
     severity: error
     program: router
@@ -165,13 +161,13 @@ signatures:
       - invalid link destination %v
     defect: {issue: openziti/ziti#3493, fixed: [2.0.0], sure: false}
     meaning: >-
-      A router was cut off from the controller for long, and links ended in between. The controller keeps them and sends
-      circuits over them. Just after a link has ended the line is normal.
+      Links closed while a router was disconnected for a long time, but the controller still uses them. `invalid link
+      destination` is normal just after a link closes.
     steps:
-      - do: Restart the controller, in a cluster one after the other.
+      - do: Restart the controllers one at a time.
 
   - id: defect-ziti-3778
-    title: Router freezes when it gets a new data model
+    title: Router deadlocks on a full data model update
     category: defects
     severity: error
     program: router
@@ -180,13 +176,13 @@ signatures:
       - router/state.(*ManagerImpl).SetRouterDataModel
     defect: {issue: openziti/ziti#3778, fixed: [2.0.0], since: '2.0.0-pre5'}
     meaning: >-
-      In pre-releases of 2.0 the router gets a whole new data model and waits for itself. It hosts and intercepts nothing
-      new (seen in a goroutine dump, in a sleep that does not end).
+      In 2.0 pre-releases, the router stops hosting or intercepting new services. A goroutine dump shows it sleeping
+      indefinitely.
     steps:
       - do: Upgrade to 2.0.0 or later.
 
   - id: defect-ziti-4248
-    title: Router gives up at start although it had a controller
+    title: Router exits at startup despite having reached a controller
     category: defects
     severity: critical
     program: router
@@ -194,15 +190,13 @@ signatures:
       - unable to connect to any controllers before timeout
     defect: {issue: openziti/ziti#4248, fixed: [2.1.0], sure: false}
     meaning: >-
-      Usually the line is simply true: no controller could be reached for the whole startup timeout. The defect: the check
-      happens between two control channels, although a controller had been reached.
+      The startup check can run between a disconnect and a reconnect, and wrongly time out. Usually, however, this
+      message means that no controller was reachable.
     steps:
-      - do: >-
-          Make sure that a controller can be reached. If the router was connected before this line, let the service
-          manager restart it.
+      - do: Check that a controller is reachable. If the router had connected before this message, restart it.
 
   - id: defect-ziti-4011
-    title: Router closes good terminators of hosts with an older SDK
+    title: Router closes healthy terminators hosted by older Go SDKs
     category: defects
     severity: error
     program: router
@@ -210,28 +204,28 @@ signatures:
       - 'post-create inspect: timed out waiting for response, closing terminator'
     defect: {issue: openziti/ziti#4011, fixed: [2.0.1, 2.1.0], since: '2.0.0', sure: false}
     meaning: >-
-      About 12 minutes after a terminator was created the router closes it if its host has sdk-golang 1.1.0 to 1.5.3,
-      because it does not recognise the host's answer. The service cannot be reached until the host binds again. A host
-      that really does not answer gives the same line.
+      The router does not recognize inspect responses from sdk-golang 1.1.0 to 1.5.3, and closes the terminator after
+      about 12 minutes. The service is unreachable until it is rebound. An unresponsive hosting application causes the
+      same message.
     steps:
-      - do: Run hosts with sdk-golang 1.5.4 or later.
+      - do: Rebuild hosting applications with sdk-golang 1.5.4 or later.
 
   - id: defect-ziti-4202
-    title: Every connection to a wss edge listener is refused
+    title: Router's wss edge listener rejects all connections
     category: defects
     severity: error
     program: router
     texts:
       - no client certificate presented
     defect: {issue: openziti/ziti#4202, fixed: [2.1.0], since: '2.0.0'}
-    meaning: The router has an edge listener of type wss. It refuses every connection to it after the outer handshake.
+    meaning: Every connection fails with `no client certificate presented` after the outer handshake.
     steps:
       - do: >-
-          Clients other than browsers can use a tls listener; for the 2.0 line look for openziti/ziti#4289 in the notes of
-          releases after 2.0.3.
+          Move non-browser clients to a `tls` listener. On 2.0.x, check release notes after 2.0.3 for
+          openziti/ziti#4289.
 
   - id: defect-channel-246
-    title: Failed connection attempts use up the open files
+    title: Failed hello exchanges leak file descriptors
     category: defects
     severity: error
     program: router
@@ -239,15 +233,13 @@ signatures:
       - too many open files
     defect: {issue: openziti/channel#246, fixed: [2.1.0], sure: false}
     meaning: >-
-      A controller or router answers when it is dialled, but its hello fails, again and again. Each attempt leaves a
-      connection open. More often the limit is simply too low for the number of clients.
+      Each dial to a controller or router that fails during the hello leaves a socket open. More often, `too many open
+      files` means that the limit is too low for the number of clients.
     steps:
-      - do: >-
-          Fix the cause of the failed connections (the error of the dial names it) and restart. Without such errors raise
-          the limit.
+      - do: Fix any recurring dial errors and restart the process. If there are none, raise the open file limit.
 
   - id: defect-ziti-3444
-    title: Router crashes when one identity has two kinds of login
+    title: Router panics when OIDC and legacy clients share an identity
     category: defects
     severity: critical
     program: router
@@ -256,32 +248,30 @@ signatures:
       - router/xgress_edge.(*edgeClientConn).processTokenUpdate
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#3444, fixed: [2.0.0], since: '1.7.0'}
-    meaning: An OIDC client and a legacy client use one identity at the same time, and the OIDC client renews its token.
+    meaning: The panic occurs when the OIDC client refreshes its token while both are connected.
     steps:
       - do: Give each client its own identity.
 
   - id: defect-ziti-3511
-    title: Service with the proxy binding 0.0.0.0 does not start
+    title: Router cannot proxy a service bound to 0.0.0.0
     category: defects
     severity: error
     program: router
     texts:
       - unable to resolve binding '0.0.0.0' on service
     defect: {issue: openziti/ziti#3511, fixed: [2.0.0], since: '1.7.0'}
-    meaning: It happens when a proxy.v1 configuration binds to 0.0.0.0.
+    meaning: The router cannot resolve `0.0.0.0` as the binding in a `proxy.v1` config.
     steps:
-      - do: Name an interface or its address as binding.
+      - do: Set `binding` to a specific interface name or address.
 
   - id: defect-ziti-3337
-    title: Harmless warning at the end of a circuit
+    title: Router logs a spurious missing forwarder warning
     category: defects
     severity: info
     program: router
     texts:
       - no xgress edge forwarder for circuit
     defect: {issue: openziti/ziti#3337, fixed: [2.0.0], since: '1.6.6'}
-    meaning: >-
-      This is late data of a circuit that has just ended. It is usual at the end of a circuit; later releases write it at
-      debug level only.
+    meaning: Data arrived just after its circuit closed, which is routine. Fixed versions log this at debug level.
     steps:
-      - do: Ignore it.
+      - do: Ignore this message.

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: defect-sdk-golang-431
-    title: SDK application crashes when it has no session
+    title: Go SDK panics refreshing a missing API session
     category: defects
     severity: critical
     program: sdk
@@ -10,14 +10,12 @@ signatures:
       - ziti.(*ContextImpl).runSessionRefresh
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/sdk-golang#431, fixed: [0.30.4]}
-    meaning: >-
-      The application starts to refresh its session while it has none, for instance because the login has just failed or
-      starts again.
+    meaning: The refresh ran while authentication had failed or was being repeated.
     steps:
-      - do: Restart the application; fixed in sdk-golang 0.20.116.
+      - do: Restart the application, and rebuild it with sdk-golang 0.20.116 or later.
 
   - id: defect-sdk-golang-486
-    title: Program crashes when it asks for its services without a login
+    title: Go SDK panics listing services without an API session
     category: defects
     severity: critical
     program: sdk
@@ -25,12 +23,12 @@ signatures:
       - edge-apis.(*ApiSession).GetAccessHeader
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/sdk-golang#486, fixed: [0.34.0]}
-    meaning: The program asks the controller for its services while it has no login, and crashes.
+    meaning: The application requested its services while unauthenticated.
     steps:
-      - do: Start the program again. If you build it yourself, use Go SDK 0.23.0 or later.
+      - do: Restart the application. If you maintain it, rebuild it with sdk-golang 0.23.0 or later.
 
   - id: defect-ziti-4116-3
-    title: Sessions are refused after a controller renewed its certificate
+    title: SDK sessions are rejected after a controller certificate renewal
     category: defects
     severity: error
     program: sdk
@@ -38,13 +36,13 @@ signatures:
       - public key not found
     defect: {issue: openziti/ziti#4116, fixed: [], sure: false}
     meaning: >-
-      A controller's certificate was renewed while it ran. Routers do not know the new key and refuse every new session.
-      An application that hosts tries again without a pause, until memory or disk is full.
+      Routers do not learn the signing key of a certificate renewed at runtime, so they reject all new sessions.
+      Hosting applications retry without backoff until memory or disk runs out.
     steps:
-      - do: Restart the controllers one after the other, now and after each renewal.
+      - do: Restart the controllers one at a time, now and after each renewal.
 
   - id: defect-sdk-golang-887-2
-    title: Service stays without its host after a controller was down
+    title: Go SDK stops trying to bind a service after a controller outage
     category: defects
     severity: error
     program: sdk
@@ -52,13 +50,13 @@ signatures:
       - timed out trying to create session to bind service
     defect: {issue: openziti/sdk-golang#887, fixed: [2.0.0], since: '1.7.0'}
     meaning: >-
-      The controller cannot be reached for a while when the application starts to host a service. The application gives up
-      permanently (sdk-golang 1.2.8 to 1.5.1).
+      In sdk-golang 1.2.8 to 1.5.1, hosting fails permanently if the controller is unreachable for too long during the
+      bind.
     steps:
-      - do: Restart the application once the controller can be reached.
+      - do: Restart the application once the controller is reachable.
 
   - id: defect-sdk-golang-999
-    title: Dial to a host that has just stopped waits until its timeout
+    title: Dial to a closed SDK listener hangs until it times out
     category: defects
     severity: error
     program: sdk
@@ -66,13 +64,12 @@ signatures:
       - unable to dispatch msg received for unknown edge conn id
     defect: {issue: openziti/sdk-golang#999, fixed: [2.1.0], sure: false}
     meaning: >-
-      A dial reaches a host whose listener has just closed. The host does not refuse it, so the client waits for its whole
-      connect timeout.
+      The hosting application drops the dial instead of rejecting it. With sdk-golang 2.0, it is rejected immediately.
     steps:
-      - do: Dial again. Keep more than one host. Hosts with sdk-golang 2.0 refuse at once.
+      - do: Retry the dial, and host the service on more than one instance.
 
   - id: defect-sdk-golang-906
-    title: SDK application crashes when its session is gone
+    title: Go SDK panics when a refreshed session no longer exists
     category: defects
     severity: critical
     program: sdk
@@ -80,12 +77,12 @@ signatures:
       - ziti.(*ContextImpl).getEdgeRouterConn
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/sdk-golang#906, fixed: [2.0.0], sure: false}
-    meaning: A session is refreshed, the controller no longer knows it, and its record names no service.
+    meaning: The controller did not find the session, and the SDK's record of it has no service.
     steps:
-      - do: Restart the application; fixed in sdk-golang 1.7.0.
+      - do: Restart the application, and rebuild it with sdk-golang 1.7.0 or later.
 
   - id: defect-sdk-golang-817
-    title: SDK request hangs forever when no controller answers
+    title: Go SDK request hangs when no HA controller responds
     category: defects
     severity: error
     program: sdk
@@ -94,25 +91,25 @@ signatures:
     panic: chan receive
     defect: {issue: openziti/sdk-golang#817, fixed: [1.6.16, 1.7.0]}
     meaning: >-
-      The network has several controllers and for a moment none of them answers. The request that was under way waits
-      forever, and everything that waits for it too (seen in a goroutine dump).
+      A request made while all controllers are briefly unreachable blocks indefinitely, along with its callers. The
+      hang is visible in a goroutine dump.
     steps:
-      - do: Restart the application; fixed in sdk-golang 1.2.9.
+      - do: Restart the application, and rebuild it with sdk-golang 1.2.9 or later.
 
   - id: defect-sdk-golang-784
-    title: Harmless error about a dropped payload
+    title: Go SDK logs a spurious payload dropped error
     category: defects
     severity: info
     program: sdk
     texts:
       - payload dropped
     defect: {issue: openziti/sdk-golang#784, fixed: [1.6.7], since: '1.6.6'}
-    meaning: A retransmission finds its channel busy; the data is sent again later.
+    meaning: The channel was busy during a retransmission, and the payload is resent later.
     steps:
-      - do: Ignore it.
+      - do: Ignore this message.
 
   - id: defect-sdk-golang-777
-    title: Program does not log in again after its token has expired
+    title: Go SDK does not re-authenticate after its OIDC token expires
     category: defects
     severity: error
     program: sdk
@@ -120,21 +117,20 @@ signatures:
       - {text: 'unable to refresh apiSession, error type *oidc.Error, will retry', level: info}
     defect: {issue: openziti/sdk-golang#777, fixed: [1.6.6]}
     meaning: >-
-      The login (an OIDC token) has expired, for instance after sleep or a long network outage. The program tries to renew
-      it forever instead of logging in again. Only Go SDK 1.2.0 writes this line with *oidc.Error; 1.2.1 fixes it.
+      After sleep or a long outage, sdk-golang 1.2.0 retries the refresh indefinitely instead of authenticating again.
     steps:
-      - do: Restart the program. If you build it yourself, use Go SDK 1.2.1 or later; `ziti` has it from 1.6.6 on.
+      - do: >-
+          Restart the application. If you maintain it, rebuild it with sdk-golang 1.2.1 or later, which `ziti`
+          includes in 1.6.6 and later.
 
   - id: defect-sdk-golang-659
-    title: Encrypted connection breaks when several threads write
+    title: Concurrent writes break an encrypted Go SDK connection
     category: defects
     severity: error
     program: sdk
     texts:
       - crypto failed on msg of size=
     defect: {issue: openziti/sdk-golang#659, fixed: [1.4.0], sure: false}
-    meaning: >-
-      An application writes to one encrypted connection from several threads. The other end cannot decrypt the data and
-      the connection ends.
+    meaning: When several threads write to one connection, the peer cannot decrypt the data and the connection closes.
     steps:
-      - do: Let only one thread write to a connection, or build the writing application with sdk-golang 0.23.45 or later.
+      - do: Serialize writes to each connection, or rebuild the sending application with sdk-golang 0.23.45 or later.

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: defect-sdk-golang-431-2
-    title: Tunneler crashes when it has no session
+    title: Tunneler panics refreshing a missing API session
     category: defects
     severity: critical
     program: tunnel
@@ -10,28 +10,24 @@ signatures:
       - ziti.(*ContextImpl).runSessionRefresh
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/sdk-golang#431, fixed: [0.30.4]}
-    meaning: >-
-      The tunneler starts to refresh its session while it has none, for instance because the login has just failed or
-      starts again.
+    meaning: The refresh ran while authentication had failed or was being repeated.
     steps:
-      - do: Let the service manager restart the tunneler.
+      - do: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-sdk-golang-409
-    title: Tunneler complains about a router's old ws:// address
+    title: Tunneler cannot parse a router's legacy ws:// URL
     category: defects
     severity: info
     program: tunnel
     texts:
       - failed to parse url[ws://%s]
     defect: {issue: openziti/sdk-golang#409, fixed: [0.28.1], since: '0.28.0'}
-    meaning: >-
-      An edge router still announces an address of the old kind ws://. The line comes again and again; connections over
-      the router's other address work.
+    meaning: The message repeats, but connections over the router's other address still work.
     steps:
-      - do: Change the router's listener from ws to wss, or ignore it.
+      - do: Change the router's listener from `ws` to `wss`, or ignore the message.
 
   - id: defect-sdk-golang-393
-    title: Tunneler freezes when it logs in again
+    title: Tunneler deadlocks during re-authentication
     category: defects
     severity: error
     program: tunnel
@@ -39,13 +35,13 @@ signatures:
       - ziti.(*contextImpl).OnClose
     defect: {issue: openziti/sdk-golang#393, fixed: [0.28.0], since: '0.17.6'}
     meaning: >-
-      The session has ended and the tunneler logs in again while it still has a connection to a router. It waits for
-      itself and serves nothing new (seen in a goroutine dump as waiting for a lock).
+      The API session ended while a router connection was still open, and no new connections are served. A goroutine
+      dump shows it waiting for a lock.
     steps:
       - do: Restart the tunneler.
 
   - id: defect-fabric-350
-    title: Dials fail now and then because encryption is missing
+    title: 'Dials fail intermittently: connection is not end-to-end-encrypted'
     category: defects
     severity: error
     program: tunnel
@@ -53,13 +49,13 @@ signatures:
       - connection is not end-to-end-encrypted
     defect: {issue: openziti/fabric#350, fixed: [0.25.5], since: '0.25.4', sure: false}
     meaning: >-
-      A controller of 0.25.4 loses the host's key when the router next to the host is not the last to answer: dials over
-      several routers fail now and then. The controller's release counts; a host without encryption gives the same line.
+      On multi-router paths, a 0.25.4 controller loses the hosting application's key unless the terminating router
+      responds last. Hosting without encryption causes the same error.
     steps:
-      - do: Dial again; upgrade the controller.
+      - do: Retry the dial, and upgrade the controller.
 
   - id: defect-edge-843
-    title: Tunneler crashes on a service that is UDP only
+    title: Tunneler panics intercepting a UDP-only service
     category: defects
     severity: critical
     program: tunnel
@@ -67,26 +63,24 @@ signatures:
       - edge/tunnel/intercept/tproxy.(*tProxy).port
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/edge#843, fixed: [0.24.0]}
-    meaning: It happens when a service should be intercepted (tproxy) for UDP only.
+    meaning: The panic occurs in tproxy mode when the service has no TCP intercept.
     steps:
-      - do: Add tcp to the protocols of its intercept configuration.
+      - do: Add `tcp` to `protocols` in the service's intercept config.
 
   - id: defect-edge-822
-    title: Log has a line for each UDP packet
+    title: Tunneler logs every intercepted UDP packet
     category: defects
     severity: info
     program: tunnel
     texts:
       - received %v bytes for conn %v -> %v
     defect: {issue: openziti/edge#822, fixed: [0.22.8], sure: false}
-    meaning: >-
-      Each datagram of an intercepted UDP service writes a line. Fixed for tproxy; in proxy mode later releases write it
-      too.
+    meaning: The messages are harmless. The fix covers tproxy mode only, so proxy mode still logs them.
     steps:
-      - do: Ignore it, or log at warning level.
+      - do: Ignore the messages, or set the log level to warning.
 
   - id: defect-sdk-golang-155
-    title: Tunneler crashes after two failed dials
+    title: Tunneler panics after two failed dial attempts
     category: defects
     severity: critical
     program: tunnel
@@ -95,12 +89,12 @@ signatures:
       - edge/tunnel.(*contextProvider).TunnelService
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/sdk-golang#155, fixed: [0.20.1]}
-    meaning: A dial fails twice although a new session was granted each time.
+    meaning: Both attempts failed despite each having a new session.
     steps:
-      - do: Let the service manager restart the tunneler.
+      - do: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-edge-534
-    title: Intercepted UDP traffic uses up the open files
+    title: Tunneler leaks file descriptors on intercepted UDP traffic
     category: defects
     severity: error
     program: tunnel
@@ -108,13 +102,13 @@ signatures:
       - too many open files
     defect: {issue: openziti/edge#534, fixed: [0.19.0], sure: false}
     meaning: >-
-      The tunneler intercepts UDP (tproxy), and every conversation leaves a socket open. Otherwise the limit is simply too
-      low.
+      In tproxy mode, every UDP flow leaves a socket open. Without UDP intercepts, `too many open files` means that
+      the limit is too low.
     steps:
       - do: Restart the tunneler.
 
   - id: defect-edge-517
-    title: Tunneler crashes when a service is removed
+    title: Tunneler panics when an intercepted service is removed
     category: defects
     severity: critical
     program: tunnel
@@ -123,9 +117,9 @@ signatures:
       - edge/tunnel/intercept.(*ServiceListener).HandleServicesChange
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/edge#517, fixed: [0.18.9]}
-    meaning: A service that the tunneler intercepts is removed or changed.
+    meaning: Updating the service triggers the same panic.
     steps:
-      - do: Let the service manager restart the tunneler.
+      - do: Restart the tunneler if it has not restarted automatically.
 
   - id: defect-edge-349
     title: Dials to an unencrypted edge_transport service fail
@@ -135,12 +129,14 @@ signatures:
     texts:
       - 'failed key exchange: bad point length: 0, expected 32'
     defect: {issue: openziti/edge#349, fixed: [0.17.0]}
-    meaning: A service without end-to-end encryption is hosted by a terminator with binding edge_transport; every dial fails.
+    meaning: >-
+      Key exchange fails on every dial when a service without end-to-end encryption has an `edge_transport`
+      terminator.
     steps:
       - do: Upgrade the routers.
 
   - id: defect-sdk-golang-84
-    title: Tunneler's memory grows with each refresh of its sessions
+    title: Tunneler leaks a goroutine on every session refresh
     category: defects
     severity: error
     program: tunnel
@@ -148,12 +144,12 @@ signatures:
       - ziti.(*contextImpl).connectEdgeRouter
     panic: chan send (nil chan)
     defect: {issue: openziti/sdk-golang#84, fixed: [0.16.2]}
-    meaning: Each refresh of the sessions leaves a goroutine behind and memory grows (seen in a goroutine dump).
+    meaning: Memory use grows steadily, and the blocked goroutines are visible in a dump.
     steps:
-      - do: Restart the tunneler before memory runs out.
+      - do: Restart the tunneler before it runs out of memory.
 
   - id: defect-ziti-4116-2
-    title: Sessions are refused after a controller renewed its certificate
+    title: Tunneler sessions are rejected after a controller certificate renewal
     category: defects
     severity: error
     program: tunnel
@@ -161,13 +157,13 @@ signatures:
       - public key not found
     defect: {issue: openziti/ziti#4116, fixed: [], sure: false}
     meaning: >-
-      A controller's certificate was renewed while it ran. Routers do not know the new key and refuse every new session,
-      and the host tries again without a pause.
+      Routers do not learn the signing key of a certificate renewed at runtime, so they reject all new sessions.
+      Hosting tunnelers retry without backoff.
     steps:
-      - do: Restart the controllers one after the other, now and after each renewal.
+      - do: Restart the controllers one at a time, now and after each renewal.
 
   - id: defect-ziti-3867-2
-    title: 'Two services with one host name: only one is intercepted'
+    title: Tunneler intercepts only one of two services with the same hostname
     category: defects
     severity: error
     program: tunnel
@@ -175,13 +171,13 @@ signatures:
       - hostname %s already assigned (%s)
     defect: {issue: openziti/ziti#3867, fixed: [1.6.18, 2.0.1, 2.1.0], sure: false}
     meaning: >-
-      Two services are intercepted under the same host name. Only the first one gets its iptables rule; connections to the
-      other one time out. Fixed releases still write the line; there it is harmless.
+      Only the first service gets an iptables rule, so connections to the second time out. In fixed versions, the
+      message is harmless.
     steps:
-      - do: Give each service a host name of its own.
+      - do: Give each service a unique hostname.
 
   - id: defect-sdk-golang-887
-    title: Service stays without its host after a controller was down
+    title: Tunneler stops trying to bind a service after a controller outage
     category: defects
     severity: error
     program: tunnel
@@ -189,13 +185,13 @@ signatures:
       - timed out trying to create session to bind service
     defect: {issue: openziti/sdk-golang#887, fixed: [2.0.0], since: '1.7.0'}
     meaning: >-
-      The controller cannot be reached for a while when the tunneler starts to host a service. The tunneler gives up
-      permanently and the service stays without this host.
+      If the controller is unreachable for too long during the bind, the tunneler does not host that service until it
+      restarts.
     steps:
-      - do: Restart the tunneler once the controller can be reached.
+      - do: Restart the tunneler once the controller is reachable.
 
   - id: defect-ziti-3154-2
-    title: Hosting-only tunnel complains about each service
+    title: ziti tunnel host logs spurious intercept errors
     category: defects
     severity: info
     program: tunnel
@@ -203,13 +199,13 @@ signatures:
       - can not intercept services in host mode
     defect: {issue: openziti/ziti#3154, fixed: [1.6.5], sure: false}
     meaning: >-
-      `ziti tunnel host` complains about each service, though nothing should be intercepted; later releases do so only for
-      services that have an intercept configuration.
+      The message is logged for every service, although host mode never intercepts. Fixed versions log it only for
+      services with an intercept config.
     steps:
-      - do: Ignore it.
+      - do: Ignore this message.
 
   - id: defect-ziti-3648
-    title: Log shows a router's id where the circuit's id belongs
+    title: Tunneler logs a router ID as the circuit ID
     category: defects
     severity: info
     program: tunnel
@@ -217,13 +213,13 @@ signatures:
       - stopping pipe
     defect: {issue: openziti/ziti#3648, fixed: [2.0.0], since: '1.6.6', sure: false}
     meaning: >-
-      This is an ordinary line, twice at the end of each connection. In the one with zitiConn in dst-local, circuitId has
-      the router's id, so it looks like one circuit that never ends.
+      `stopping pipe` is logged twice per connection. The message with `zitiConn` in `dst-local` has the router's ID
+      in `circuitId`, which looks like one endless circuit.
     steps:
-      - do: Take the circuit id from the other one, with zitiConn in src-local.
+      - do: Read the circuit ID from the message with `zitiConn` in `src-local`.
 
   - id: defect-sdk-golang-777-2
-    title: Tunneler does not log in again after its token has expired
+    title: Tunneler does not re-authenticate after its OIDC token expires
     category: defects
     severity: error
     program: tunnel
@@ -231,13 +227,13 @@ signatures:
       - {text: 'unable to refresh apiSession, will retry', level: info}
     defect: {issue: openziti/sdk-golang#777, fixed: [1.6.6], sure: false}
     meaning: >-
-      An OIDC token has expired, for instance after sleep or a long network outage. The client tries to renew it forever
-      instead of logging in again. While the controller cannot be reached the line is normal.
+      After sleep or a long outage, the tunneler retries the refresh indefinitely instead of authenticating again. The
+      message is normal while the controller is unreachable.
     steps:
       - do: Restart the tunneler.
 
   - id: defect-sdk-golang-689
-    title: Tunneler crashes when a service is dialled twice at the same time
+    title: Tunneler crashes on concurrent dials to one service
     category: defects
     severity: critical
     program: tunnel
@@ -245,12 +241,12 @@ signatures:
       - ziti.(*ContextImpl).getEdgeRouterConn
     panic: concurrent map iteration and map write
     defect: {issue: openziti/sdk-golang#689, fixed: [1.6.0]}
-    meaning: Several dials or binds of one service start at the same time.
+    meaning: Simultaneous dials or binds trigger `concurrent map iteration and map write`.
     steps:
-      - do: Restart; start the services one after the other.
+      - do: Restart the tunneler, and start services one at a time.
 
   - id: defect-sdk-golang-573
-    title: Tunneler without a session fills the log
+    title: Tunneler with no API session floods its log at 100% CPU
     category: defects
     severity: error
     program: tunnel
@@ -258,13 +254,13 @@ signatures:
       - could not refresh api session, current api session is nil
     defect: {issue: openziti/sdk-golang#573, fixed: [1.1.4], sure: false}
     meaning: >-
-      The client has no session. The line comes endlessly and the client uses a whole core. Later releases add
-      "authenticating" to the line, and log in again.
+      The tunneler keeps trying to refresh a nil API session. Fixed versions append `authenticating` to the message
+      and re-authenticate.
     steps:
       - do: Restart the tunneler.
 
   - id: defect-ziti-1873
-    title: Host settings with times such as 5s cannot be read
+    title: Tunneler cannot decode durations in host.v1 health checks
     category: defects
     severity: error
     program: tunnel
@@ -272,13 +268,13 @@ signatures:
       - unable to decode service config structure
     defect: {issue: openziti/ziti#1873, fixed: [0.34.2], sure: false}
     meaning: >-
-      A host.v1 configuration has health checks whose interval or timeout is written as text, such as 5s. Any other wrong
-      value in a service's configuration gives the same text.
+      An interval or timeout written as a string, such as `5s`, fails to parse. Any other invalid service config value
+      causes the same error.
     steps:
-      - do: Leave the health checks out of host.v1 until the upgrade.
+      - do: Remove the health checks from the `host.v1` config until you upgrade.
 
   - id: defect-ziti-1505
-    title: ziti tunnel hangs when it is told to stop
+    title: ziti tunnel hangs during shutdown
     category: defects
     severity: error
     program: tunnel
@@ -286,13 +282,13 @@ signatures:
       - tunnel/intercept.(*ServiceListenerGroup).WaitForShutdown
     defect: {issue: openziti/ziti#1505, fixed: [0.31.1], sure: false}
     meaning: >-
-      `ziti tunnel` is told to stop and hangs. Service managers kill it after their time limit (seen in a goroutine dump
-      as waiting for a lock; waiting for a signal is normal).
+      The process deadlocks until it is killed at the stop timeout. In a goroutine dump, waiting for a lock indicates
+      this bug; waiting for a signal is normal.
     steps:
-      - do: Let the service manager end it and start it again.
+      - do: Wait for systemd to kill the process, then start it.
 
   - id: defect-ziti-972
-    title: ziti tunnel host crashes at start
+    title: ziti tunnel host panics at startup
     category: defects
     severity: critical
     program: tunnel
@@ -300,12 +296,12 @@ signatures:
       - ziti/tunnel.runHost
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#972, fixed: [0.27.3]}
-    meaning: It happens with `ziti tunnel host` and `ziti tunnel proxy`, at once.
+    meaning: The nil pointer dereference also affects `ziti tunnel proxy`.
     steps:
       - do: Upgrade to 0.27.3 or later.
 
   - id: defect-ziti-972-2
-    title: ziti tunnel proxy crashes at start
+    title: ziti tunnel proxy panics at startup
     category: defects
     severity: critical
     program: tunnel
@@ -313,6 +309,6 @@ signatures:
       - ziti/tunnel.runProxy
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#972, fixed: [0.27.3]}
-    meaning: It happens with `ziti tunnel host` and `ziti tunnel proxy`, at once.
+    meaning: The nil pointer dereference also affects `ziti tunnel host`.
     steps:
       - do: Upgrade to 0.27.3 or later.

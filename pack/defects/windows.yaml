@@ -2,21 +2,19 @@ version: 1
 
 signatures:
   - id: defect-desktop-edge-win-1029
-    title: User interface crashes when its logs are opened
+    title: Desktop Edge for Windows UI crashes when opening logs
     category: defects
     severity: critical
     program: desktop-win
     frames:
       - ZitiDesktopEdge.MainMenu.OpenLogFile
     defect: {issue: openziti/desktop-edge-win#1029, fixed: [2.11.2.6], sure: false}
-    meaning: >-
-      It happens when somebody opens the application logs from the menu while the directory of the user interface's logs
-      is missing. The tunnel itself works.
+    meaning: The UI's log directory is missing. The tunnel keeps running.
     steps:
-      - do: Restart the service ziti-monitor, which creates the directory.
+      - do: Restart the `ziti-monitor` service to create the directory.
 
   - id: defect-desktop-edge-win-823
-    title: User interface crashes on quick scrolling
+    title: Desktop Edge for Windows UI crashes on fast scrolling
     category: defects
     severity: critical
     program: desktop-win
@@ -24,12 +22,12 @@ signatures:
       - Lada.Windows.Input.MouseWheelController.MouseHorizontalWheelHook
     panic: System.OverflowException
     defect: {issue: openziti/desktop-edge-win#823, fixed: [2.10.6.0]}
-    meaning: It happens when somebody scrolls quickly through a long list of services. The tunnel itself works.
+    meaning: Scrolling through a long service list throws `System.OverflowException`. The tunnel keeps running.
     steps:
-      - do: Start the user interface again.
+      - do: Reopen the UI.
 
   - id: defect-desktop-edge-win-852
-    title: Identity cannot be added on some Windows machines
+    title: Enrollment fails with the Windows key store
     category: defects
     severity: error
     program: desktop-win
@@ -38,14 +36,12 @@ signatures:
       - ']: The parameter is incorrect'
       - ']: Keyset does not exist'
     defect: {issue: openziti/desktop-edge-win#852, fixed: [2.7.1.7], sure: false}
-    meaning: >-
-      An identity is added with its key in the Windows key store, which does not work on every machine. The enrolment
-      fails.
+    meaning: Some Windows hosts cannot hold the identity's key in the key store, so the identity cannot be added.
     steps:
-      - do: Add it without the key store (the user interface offers that since 2.6.0)
+      - do: Add the identity without the key store, an option in UI versions 2.6.0 and later.
 
   - id: defect-desktop-edge-win-821
-    title: Identity with its key in the TPM cannot connect
+    title: Windows identity with a TPM-backed key cannot connect
     category: defects
     severity: error
     program: desktop-win
@@ -53,13 +49,13 @@ signatures:
       - 'TPM 2.0: Structure is wrong size'
     defect: {issue: openziti/desktop-edge-win#821, fixed: [2.7.1.7], sure: false}
     meaning: >-
-      The key of an identity is in the machine's TPM, which cannot sign with it: no connection to the controller succeeds.
-      Newer releases no longer put new keys there; identities enrolled before stay broken.
+      The TPM fails to sign with the key, so every controller connection fails. Fixed versions no longer store keys
+      there, but existing identities stay broken.
     steps:
-      - do: Forget the identity and enrol it again with a new token, without the key store.
+      - do: Forget the identity, then re-enroll it with a new JWT and without the key store.
 
   - id: defect-desktop-edge-win-846
-    title: User interface crashes after a failed enrolment
+    title: Desktop Edge for Windows UI crashes after a failed enrollment
     category: defects
     severity: critical
     program: desktop-win
@@ -67,6 +63,6 @@ signatures:
       - ZitiDesktopEdge.MainWindow.BlurbAction
     panic: System.ComponentModel.Win32Exception
     defect: {issue: openziti/desktop-edge-win#846, fixed: [2.7.1.6]}
-    meaning: It happens when adding an identity has failed and somebody closes the message. The tunnel itself works.
+    meaning: Dismissing the error dialog triggers the crash. The tunnel keeps running.
     steps:
-      - do: Start the user interface again. The real error is in the service's log.
+      - do: Reopen the UI, and find the enrollment error in the service log.

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: defect-zrok-1180
-    title: zrok2 without an environment ends with a panic
+    title: 'zrok2 panics: environment is not enabled'
     category: defects
     severity: critical
     program: zrok
@@ -10,14 +10,12 @@ signatures:
       - main.mustGetEnvironmentAuth
     panic: environment is not enabled; run 'zrok2 enable' first
     defect: {issue: openziti/zrok#1180, fixed: []}
-    meaning: >-
-      Somebody uses a zrok2 command on a machine that has no environment yet. This is only a mistake in use, but zrok
-      shows it as a crash.
+    meaning: The command needs an enabled environment, and zrok reports this usage error as a panic.
     steps:
       - do: Run `zrok2 enable TOKEN`.
 
   - id: defect-zrok-1229
-    title: zrok crashes on Macs with an M5 processor
+    title: zrok crashes with SIGSEGV on Apple M5 Macs
     category: defects
     severity: critical
     program: zrok
@@ -26,12 +24,12 @@ signatures:
       - go-m1cpu.init.0
     panic: 'SIGSEGV: segmentation violation'
     defect: {issue: openziti/zrok#1229, fixed: [2.0.3]}
-    meaning: It happens with any zrok command on a Mac with an M5 processor, before the command does anything.
+    meaning: Every `zrok` command crashes at startup, before doing any work.
     steps:
       - do: Upgrade to 2.0.3 or later.
 
   - id: defect-zrok-1032
-    title: zrok access public crashes without an oauth section
+    title: zrok access public panics without an oauth section
     category: defects
     severity: critical
     program: zrok
@@ -40,12 +38,12 @@ signatures:
       - main.(*accessPublicCommand).run
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/zrok#1032, fixed: [1.1.2], since: '1.1.0'}
-    meaning: It happens with `zrok access public` if the configuration has no oauth section.
+    meaning: The frontend dereferences a nil pointer when its config omits `oauth`.
     steps:
-      - do: Upgrade to 1.1.2 or later, or add an oauth section.
+      - do: Upgrade to 1.1.2 or later, or add an `oauth` section.
 
   - id: defect-zrok-740
-    title: zrok share reserved crashes without a token
+    title: zrok share reserved panics without a share token
     category: defects
     severity: critical
     program: zrok
@@ -53,12 +51,12 @@ signatures:
       - main.(*shareReservedCommand).run
     panic: index out of range [0] with length 0
     defect: {issue: openziti/zrok#740, fixed: [0.4.41]}
-    meaning: It happens with `zrok share reserved` without the token of a share.
+    meaning: The command does not check for its required argument.
     steps:
-      - do: 'Name the token: zrok share reserved TOKEN.'
+      - do: 'Pass the token: `zrok share reserved TOKEN`.'
 
   - id: defect-zrok-383
-    title: zrok crashes on a machine where it was never used
+    title: zrok panics when the .zrok directory is missing
     category: defects
     severity: critical
     program: zrok
@@ -66,14 +64,12 @@ signatures:
       - main.(*statusCommand).run
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/zrok#383, fixed: [0.4.4]}
-    meaning: >-
-      It happens with `zrok status` and other commands on a machine where zrok was never used, so that the directory .zrok
-      is missing.
+    meaning: '`zrok status` and other commands fail on a host where zrok has never been used.'
     steps:
       - do: Upgrade to 0.4.4 or later.
 
   - id: defect-zrok-244
-    title: zrok enable crashes before it has saved anything
+    title: zrok enable panics before saving the environment
     category: defects
     severity: critical
     program: zrok
@@ -83,13 +79,13 @@ signatures:
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/zrok#244, fixed: [0.3.2]}
     meaning: >-
-      `zrok enable` gets its answer before the display in the terminal is ready: the service knows the new environment,
-      but nothing is saved on the machine.
+      The response arrived before the terminal UI was ready. The environment exists on the server but was not saved
+      locally.
     steps:
-      - do: Run zrok enable again, in an ordinary terminal.
+      - do: Rerun `zrok enable` in an interactive terminal.
 
   - id: defect-zrok-174
-    title: zrok crashes in verbose mode
+    title: zrok panics in verbose mode
     category: defects
     severity: critical
     program: zrok
@@ -98,6 +94,6 @@ signatures:
       - main.(*shareModel).Write
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/zrok#174, fixed: [0.3.0], since: '0.3.0-rc1'}
-    meaning: It happens with `zrok share` or `zrok access` with -v in a terminal.
+    meaning: Running `zrok share` or `zrok access` with `-v` in a terminal triggers the panic.
     steps:
-      - do: Leave out -v, or add --headless.
+      - do: Omit `-v`, or add `--headless`.

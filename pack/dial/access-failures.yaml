@@ -2,196 +2,305 @@ version: 1
 
 diagnoses:
   - id: dial-posture-refused
-    title: A posture check refuses the client
+    title: Dial denied by a posture check
     program: any
     kind: fault
     severity: error
-    summary: "Dials of {dial.service} fail since {dial.since|the logs begin}: the posture check {dial.check|of its policy} accepts {dial.valid|other values}, and the client has {dial.given|another}. {dial.whom}"
-    cause: "The service's policy asks for a state of the client's machine that it does not have: another release of its system after an update, a process that does not run, a domain, or MFA."
+    summary: >-
+      Dials to {dial.service} have failed since {dial.since|the start of the logs}. Posture check {dial.check|on its
+      policy} accepts {dial.valid|specific values}, but the client reports {dial.given|something else}. {dial.whom}
+    cause: Typical causes are an OS update, a stopped process, a domain change or missing MFA.
     remedy:
-      - {do: "See what the check asks for.", command: "ziti edge list posture-checks 'name=\"{dial.check|its name}\"'", machine: "where you are logged in to the controller"}
-      - {do: "Bring the client to that state, or let the check allow the new one."}
-    confirm: [{command: "ziti edge list posture-checks", expect: "the values that the check accepts lack the client's"}]
-    rivals: [{cause: "No Dial policy", tell: "the line would name no posture check"}]
+      - do: Review the posture check's requirements.
+        command: ziti edge list posture-checks 'name="{dial.check|the name}"'
+      - do: Bring the device into compliance, or update the check to allow its new state.
+    confirm:
+      - command: ziti edge list posture-checks
+        expect: the client's value is not among the allowed values
+    rivals:
+      - cause: No Dial policy grants access.
+        tell: the error would not name a posture check.
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/posture-checks/overview"]
     shows: [router-denied-access, sdk-code-service-unavailable, client-dial-failed, sdk-code-conn-closed]
     when:
       - {confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: posture, given: "!"}}]}
-      - name: which state it has is not told
+      - name: reported value not logged
         confidence: certain
-        summary: "Dials of {dial.service} fail since {dial.since|the logs begin}: a posture check of its policy does not accept the client's machine. {dial.whom}"
+        summary: >-
+          Dials to {dial.service} have failed since {dial.since|the start of the logs} because the client's device
+          fails a posture check on the service policy. {dial.whom}
         steps: [{see: "fact:dial-fails", as: dial, where: {why: posture}}]
 
   - id: dial-second-factor-missing
-    title: The client must give its MFA code again
+    title: Dial denied by an MFA posture check
     program: any
     kind: fault
     severity: error
-    summary: "Dials of {dial.service} fail since {dial.since|the logs begin}: the policy asks for MFA, and the client's login has not passed it, or no longer. {dial.whom}"
-    cause: "The policy's posture check wants a second factor. It counts for one login and, as the check is set, only for some time, or until the machine sleeps or is locked."
+    summary: >-
+      Dials to {dial.service} have failed since {dial.since|the start of the logs} because the client has not passed
+      MFA, or its MFA has timed out. {dial.whom}
+    cause: MFA applies to one API session, and the check can require it again after a timeout, wake or unlock.
     remedy:
-      - {do: "Enter the code again in the client: in the desktop app on its identity, or with this command.", command: "ziti-edge-tunnel submit_mfa -i {dial.file|the file of the identity} -c {dial.code|the code of the authenticator app}", machine: "the client"}
-      - {do: "If it is asked for too often, let the check allow more time.", command: "ziti edge list posture-checks", machine: "where you are logged in to the controller"}
-    confirm: [{command: "ziti edge list posture-checks", expect: "a check of type MFA"}]
-    rivals: [{cause: "Another check fails", tell: "the line would name a process, a system or a domain"}]
+      - do: Submit a new TOTP code for the identity, in the desktop app or with the CLI.
+        command: ziti-edge-tunnel submit_mfa -i {dial.file|the identity file} -c {dial.code|the TOTP code}
+        machine: the client
+      - do: If MFA prompts are too frequent, increase the posture check's timeout.
+        command: ziti edge list posture-checks
+    confirm:
+      - command: ziti edge list posture-checks
+        expect: a posture check of type MFA
+    rivals:
+      - cause: A different posture check is failing.
+        tell: the error would name a process, OS or domain.
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/posture-checks/overview"]
     shows: [client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: mfa}}]}]
 
   - id: dial-not-offered
-    title: The client may not dial the service
+    title: No Dial policy grants the client access to the service
     program: any
     kind: fault
     severity: error
-    summary: "{dial.client|The client} is not offered {dial.service}: no Dial policy joins the two, so its tunneler does not listen for the service."
-    cause: "A tunneler gets the services that a service policy of type Dial gives to its identity, and catches connections to these alone. Whoever dials another gets no answer, and no log has a line about it."
+    summary: >-
+      {dial.service} is not in the service list of {dial.client|the client}, so its tunneler does not intercept it.
+    cause: Connections to the service never reach the overlay and are not logged.
     remedy:
-      - {recipe: recipe-see-access, with: {client: "{dial.client}", service: "{dial.service}"}}
-      - {do: "Add the identity, or one of its roles, to a Dial policy of the service. The client gets the service within seconds.", command: "ziti edge list service-policies", machine: "where you are logged in to the controller"}
-    confirm: [{command: "ziti edge policy-advisor identities {dial.client|the client's identity} {dial.service|the service}", expect: "Dial: N"}]
-    rivals: [{cause: "The client has not asked for its services since the policy came", tell: "the answer would be Dial: Y"}]
+      - recipe: recipe-see-access
+        with: {client: '{dial.client}', service: '{dial.service}'}
+      - do: >-
+          Add the identity or one of its role attributes to a Dial policy for the service. The change takes effect
+          within seconds.
+        command: ziti edge list service-policies
+    confirm:
+      - command: ziti edge policy-advisor identities {dial.client|the client's identity} {dial.service|the service}
+        expect: '`Dial: N`'
+    rivals:
+      - cause: The client has not refreshed its services since the policy was added.
+        tell: 'the policy advisor would show `Dial: Y`.'
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]
     shows: [client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: likely, steps: [{see: "fact:dial-fails", as: dial, where: {why: "not-offered|not-permitted"}}]}]
 
   - id: client-not-offered-service
-    title: A service that others use is not offered to the client
+    title: Client has no access to a service that other identities use
     program: any
     kind: client
     severity: info
-    summary: "{lack.client|The client} is offered {lack.gets}, and not {lack.service}, which others use. That is right if it is not meant to."
-    cause: "A tunneler gets the services that a service policy of type Dial gives to its identity, and catches connections to these alone. Whoever dials another gets no answer, and no log has a line about it."
+    summary: '{lack.client|The client} has access to {lack.gets} but not to {lack.service}, which may be intentional.'
+    cause: >-
+      A tunneler intercepts only the services that a Dial policy grants to its identity. Connections to other services
+      fail without being logged.
     remedy:
-      - {recipe: recipe-see-access, with: {client: "{lack.client}", service: "{lack.one}"}}
-      - {do: "If it should reach the service, add the identity, or one of its roles, to a Dial policy of it.", command: "ziti edge list service-policies", machine: "where you are logged in to the controller"}
-    confirm: [{command: "ziti edge policy-advisor identities {lack.client|the client's identity} {lack.one|the service}", expect: "Dial: N"}]
-    rivals: [{cause: "It is not meant to reach the service", tell: "nobody there misses it"}]
+      - recipe: recipe-see-access
+        with: {client: '{lack.client}', service: '{lack.one}'}
+      - do: If the client needs the service, add the identity or one of its role attributes to a Dial policy for it.
+        command: ziti edge list service-policies
+    confirm:
+      - command: ziti edge policy-advisor identities {lack.client|the client's identity} {lack.one|the service}
+        expect: '`Dial: N`'
+    rivals:
+      - cause: The client is not meant to have access.
+        tell: its users do not need the service.
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]
     when: [{confidence: possible, steps: [{see: "fact:service-not-offered", as: lack}]}]
 
   - id: dial-no-policy
-    title: A policy refuses the client
+    title: Dial denied by service policy
     program: any
     kind: fault
     severity: error
-    summary: "Dials of {dial.service} fail since {dial.since|the logs begin}: the client's router says that no policy lets it dial the service. {dial.whom}"
-    cause: "No service policy of type Dial joins the client's identity and the service, or what it demands of the client is not met."
+    summary: >-
+      Dials to {dial.service} have failed since {dial.since|the start of the logs} because the initiating router found
+      no policy that allows them. {dial.whom}
+    cause: Either no Dial policy covers the identity and the service, or the client fails its posture checks.
     remedy:
       - {recipe: recipe-see-access, with: {client: "{dial.client}", service: "{dial.service}"}}
-    confirm: [{command: "ziti edge policy-advisor identities {dial.client|the client's identity} {dial.service|the service}", expect: "Dial: N"}]
-    rivals: [{cause: "The router has not received the policy yet", tell: "the answer would be Dial: Y, and the dial soon work"}]
+    confirm:
+      - command: ziti edge policy-advisor identities {dial.client|the client's identity} {dial.service|the service}
+        expect: '`Dial: N`'
+    rivals:
+      - cause: The router has not received the policy yet.
+        tell: 'the policy advisor would show `Dial: Y`, and dials would soon succeed.'
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]
     shows: [router-denied-access, client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: no-policy}}]}]
 
   - id: dial-no-router
-    title: The client has no router for the service
+    title: Client has no usable edge router for the service
     program: any
     kind: fault
     severity: error
-    summary: "Dials of {dial.service} fail since {dial.since|the logs begin}: {dial.client|the client} is connected to no router that it may use for the service. {dial.whom}"
-    cause: "The routers are down, the client's network does not let it reach them, or no edge router policy and service edge router policy give it one."
+    summary: >-
+      Dials to {dial.service} have failed since {dial.since|the start of the logs} because {dial.client|the client} is
+      not connected to an edge router that it can use for them. {dial.whom}
+    cause: >-
+      The routers may be down or unreachable, or the edge router policies and service edge router policies may have no
+      router in common.
     remedy:
-      - {do: "See which routers it may use, and whether they are online.", command: "ziti edge policy-advisor identities {dial.client|the client's identity} {dial.service}", machine: "where you are logged in to the controller"}
-      - {do: "Try the port of such a router from the client.", command: "nc -vz -w 5 {dial.ingress|the router} 3022", machine: "the client"}
-    confirm: [{command: "ziti edge policy-advisor identities {dial.client|the client's identity} {dial.service|the service}", expect: "no common routers, or none online"}]
-    rivals: [{cause: "The client's network blocks the routers", tell: "some of the common routers would be online"}]
+      - do: List the routers that the client can use for the service, and their status.
+        command: ziti edge policy-advisor identities {dial.client|the client's identity} {dial.service}
+      - do: Test connectivity to one of those routers.
+        command: nc -vz -w 5 {dial.ingress|the router} 3022
+        machine: the client
+    confirm:
+      - command: ziti edge policy-advisor identities {dial.client|the client's identity} {dial.service|the service}
+        expect: no common routers, or none that are online
+    rivals:
+      - cause: The client's network blocks access to the routers.
+        tell: the policy advisor would show common routers online.
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]
     shows: [sdk-code-gateway-unavailable, client-edge-router-lost, client-edge-router-unreachable, client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: no-router}}]}]
 
   - id: dial-no-session
-    title: The controller gives the client no session
+    title: Client cannot create a session for the service
     program: any
     kind: fault
     severity: error
-    summary: "Dials of {dial.service} fail since {dial.since|the logs begin}: the controller gives {dial.client|the client} no session for it: {dial.error|see the line}. {dial.whom}"
-    cause: "A client needs a session for each service that it dials. Without one the dial never leaves the client. A Dial policy lacks, or a posture check is not met."
+    summary: >-
+      Dials to {dial.service} have failed since {dial.since|the start of the logs} because the controller denied
+      {dial.client|the client} a session: {dial.error|see the evidence}. {dial.whom}
+    cause: This usually means a missing Dial policy or a failed posture check.
     remedy:
       - {recipe: recipe-see-access, with: {client: "{dial.client}", service: "{dial.service}"}}
-    confirm: [{command: "ziti edge policy-advisor identities {dial.client|the client's identity} {dial.service|the service}", expect: "Dial: N"}]
-    rivals: [{cause: "A posture check is not met", tell: "the answer would be Dial: Y"}]
+    confirm:
+      - command: ziti edge policy-advisor identities {dial.client|the client's identity} {dial.service|the service}
+        expect: '`Dial: N`'
+    rivals:
+      - cause: A posture check is failing.
+        tell: 'the policy advisor would show `Dial: Y`.'
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]
     shows: [sdk-code-service-unavailable, client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {step: client-session, why: no-session}}]}]
 
   - id: dial-not-logged-in
-    title: The client is not logged in
+    title: Dials fail because the client is not authenticated
     program: any
     kind: fault
     severity: error
-    summary: "Dials of {dial.service} fail since {dial.since|the logs begin}: {dial.client|the client} has no login at a controller. {dial.whom}"
-    cause: "Without a login a client can ask for nothing. Mostly its certificate was refused, its identity disabled or deleted, or it does not reach the controller. The log of the controller has the reason."
+    summary: >-
+      Dials to {dial.service} have failed since {dial.since|the start of the logs} because {dial.client|the client}
+      has no API session. {dial.whom}
+    cause: >-
+      Its certificate may be rejected, its identity disabled or deleted, or the controller unreachable. The controller
+      logs the reason for any rejection.
     remedy:
-      - {do: "See whether the identity is there, enabled and enrolled.", command: "ziti edge list identities 'name=\"{dial.client|its name}\"'", machine: "where you are logged in to the controller"}
-    confirm: [{command: "ziti edge list identities", expect: "the identity is missing, or disabled"}]
-    rivals: [{cause: "The client does not reach the controller", tell: "its log would say so, and the identity be in order"}]
+      - do: Check that the identity exists and is enabled and enrolled.
+        command: ziti edge list identities 'name="{dial.client|the name}"'
+    confirm:
+      - command: ziti edge list identities
+        expect: the identity is missing or disabled
+    rivals:
+      - cause: The client cannot reach the controller.
+        tell: the client's log would show connection errors, and the identity would be valid.
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authentication/authentication-policies"]
     shows: [client-login-refused, login-identity-disabled, client-dial-failed, sdk-code-conn-closed]
     when:
-      - name: its identity is disabled
+      - name: identity disabled
         confidence: certain
-        summary: "Dials of {dial.service} fail since {dial.since|the logs begin}: {dial.client|the client} cannot log in, for its identity is disabled. {dial.whom}"
+        summary: >-
+          Dials to {dial.service} have failed since {dial.since|the start of the logs} because {dial.client|the
+          client} cannot authenticate with a disabled identity. {dial.whom}
         steps: [{see: "fact:dial-fails", as: dial, where: {step: client-login}}, {see: client-login-refused, at: client, as: refused}, {see: login-identity-disabled, at: controller, not-at: [client], within: {of: refused, from: -3s, to: 3s}}]
       - {confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {step: client-login}}]}
 
   - id: dial-session-stale
-    title: The controller does not know the client's session
+    title: Dials fail with an invalid session
     program: any
     kind: fault
     severity: error
-    summary: "Dials of {dial.service} fail since {dial.since|the logs begin}: the controller does not know the session or login with which they come. {dial.whom}"
-    cause: "The session was deleted or ran out, or the controller lost it, while the client still uses it. Clients mostly get a new one by themselves."
+    summary: >-
+      Dials to {dial.service} have failed since {dial.since|the start of the logs} because the controller does not
+      recognize the client's session or API session. {dial.whom}
+    cause: The session expired, was deleted or was lost by the controller. Most clients replace it automatically.
     remedy:
-      - {do: "If it does not pass within a minute, restart the client."}
-    confirm: [{command: "ziti edge policy-advisor identities {dial.client|the client's identity} {dial.service|the service}", expect: "Dial: Y"}]
-    rivals: [{cause: "The client may no longer dial the service", tell: "the answer would be Dial: N"}]
+      - do: If dials still fail after a minute, restart the client.
+    confirm:
+      - command: ziti edge policy-advisor identities {dial.client|the client's identity} {dial.service|the service}
+        expect: '`Dial: Y`'
+    rivals:
+      - cause: The client's Dial access was revoked.
+        tell: 'the policy advisor would show `Dial: N`.'
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
     shows: [client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: stale-session}}]}]
 
   - id: dial-router-not-allowed
-    title: The client may not use its router for the service
+    title: Client is not allowed to use its edge router for the service
     program: any
     kind: fault
     severity: error
-    summary: "Dials of {dial.service} fail since {dial.since|the logs begin}: the controller does not let this client use {dial.router|its router} for the service. {dial.whom}"
-    cause: "An edge router policy must join the client and the router, and a service edge router policy the service and the router."
+    summary: >-
+      Dials to {dial.service} have failed since {dial.since|the start of the logs} because policy does not allow them
+      through {dial.router|the client's router}. {dial.whom}
+    cause: >-
+      The router must be in both an edge router policy for the identity and a service edge router policy for the
+      service.
     remedy:
-      - {do: "See which routers they have in common.", command: "ziti edge policy-advisor identities {dial.client|the client's identity} {dial.service}", machine: "where you are logged in to the controller"}
-    confirm: [{command: "ziti edge policy-advisor identities {dial.client|the client's identity} {dial.service|the service}", expect: "the router is not among the common ones"}]
-    rivals: [{cause: "The client's session is from before a change of the policies", tell: "the dial would work after a restart of the client"}]
+      - do: List the edge routers common to the identity and the service.
+        command: ziti edge policy-advisor identities {dial.client|the client's identity} {dial.service}
+    confirm:
+      - command: ziti edge policy-advisor identities {dial.client|the client's identity} {dial.service|the service}
+        expect: the router is not one of the common routers
+    rivals:
+      - cause: The client's session predates a policy change.
+        tell: dials would succeed after restarting the client.
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]
     shows: [client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: router-not-allowed}}]}]
 
   - id: dial-never-left-client
-    title: No dial of the service came from the client
+    title: Client's tunneler intercepted no connections to the service
     program: any
     kind: fault
     severity: error
-    summary: "{dial.client|The client} is offered {dial.service} and listens for it, and these logs have no dial of it from there. Others reach it. If somebody did try, the tunneler never saw it."
-    cause: "Then the program that dials does not come to the tunneler: the name of the service is not resolved by the tunneler's DNS server, or the program uses another name, address or port than the service's intercept configuration has."
+    summary: >-
+      {dial.client|The client} has an intercept for {dial.service} but logged no dials to it, although other clients
+      reach it.
+    cause: >-
+      If a user did try, either DNS bypassed the tunneler or the application used a hostname, address or port outside
+      the intercept config.
     remedy:
-      - {do: "See what the name resolves to. It should be an address of the tunneler's, mostly one that begins with 100.64.", command: "nslookup {dial.name|the host name that is dialled}", machine: "the client"}
-      - {do: "Compare name and port with the service's intercept configuration.", command: "ziti edge list configs", machine: "where you are logged in to the controller"}
-    confirm: [{command: "getent hosts {dial.name|the host name that is dialled}", expect: "on the client: no address that begins with 100.64."}]
-    rivals: [{cause: "Nobody has tried", tell: "the people at that machine would know"}]
+      - do: Check that the hostname resolves to a tunneler address, usually starting with 100.64.
+        command: nslookup {dial.name|the hostname being dialed}
+        machine: the client
+      - do: Compare the hostname and port with the service's intercept config.
+        command: ziti edge list configs
+    confirm:
+      - command: getent hosts {dial.name|the hostname being dialed}
+        expect: no address starting with 100.64 on the client
+    rivals:
+      - cause: No user has tried to connect.
+        tell: ask the device's users.
     references: ["https://netfoundry.io/docs/openziti/how-to-guides/tunnelers/linux/linux-tunnel-troubleshooting"]
     when: [{confidence: possible, steps: [{see: "fact:dial-fails", as: dial, where: {why: not-caught}}]}]
 
   - id: dial-key-unknown-to-router
-    title: The client's router does not know the key of a controller
+    title: Router does not have the controller's signing key
     program: any
     kind: fault
     severity: error
-    summary: "Dials of {dial.service} fail since {dial.since|the logs begin}: the controller signs sessions with a key that the client's router does not know. {dial.whom}"
-    cause: "A controller's certificate was renewed while it ran. It signs with the new key at once, and routers learn of that key only when the controller starts (openziti/ziti#4116)."
+    summary: >-
+      Dials to {dial.service} have failed since {dial.since|the start of the logs} because the initiating router
+      cannot verify session tokens. {dial.whom}
+    cause: >-
+      A controller's certificate was renewed at runtime, and routers learn the new key only when that controller
+      restarts (openziti/ziti#4116).
     remedy:
-      - {do: "Restart the controllers, one after the other, and wait until each is back.", command: "sudo systemctl restart ziti-controller", machine: "each controller's host", danger: "never two at a time: more than half of the voters must run", takes: stop}
-      - {do: "Do so after each renewal, until there is a release that has the repair. This shows when the next one is.", command: "systemctl list-timers 'ziti*'", machine: "each controller's host"}
-    confirm: [{command: "sudo journalctl -u ziti-controller | grep 'reloading identity configuration'", expect: "on a controller: a line shortly before the first dial that failed"}]
-    rivals: [{cause: "A controller was added a moment ago", tell: "it would pass within a minute"}]
+      - do: Restart the controllers one at a time, waiting for each to rejoin.
+        command: sudo systemctl restart ziti-controller
+        machine: each controller's host
+        danger: never restart two at once; a majority of voters must stay up to preserve quorum.
+        takes: stop
+      - do: Check when the next renewal is due, and repeat the restarts after each one until a fix is released.
+        command: systemctl list-timers 'ziti*'
+        machine: each controller's host
+    confirm:
+      - command: sudo journalctl -u ziti-controller | grep 'reloading identity configuration'
+        expect: a controller logs the reload shortly before the first failed dial
+    rivals:
+      - cause: A controller has just joined the cluster.
+        tell: the errors would stop within a minute.
     references: ["https://github.com/openziti/ziti/issues/4116"]
     shows: [client-dial-failed, sdk-code-conn-closed, defect-ziti-4116]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: key-unknown}}]}]

@@ -3,7 +3,7 @@ version: 1
 signatures:
   # Who is who, and who sees what
   - id: dial-service-seen
-    title: A tunneler sees a service
+    title: Service became available to a tunneler
     category: dial
     severity: info
     effect: dial-name
@@ -12,14 +12,14 @@ signatures:
       sees: {text: "yes"}
       service: {field: msg, regex: '\(added\) - (.*):[^: ]+ =*$'}
       service-id: {field: msg, regex: '\(added\) - .*:([^: ]+) =*$'}
-    normal: It always is.
-    meaning: The controller lists the service to this identity, to dial it or to host it.
+    normal: This is a routine message.
+    meaning: The identity now has Dial or Bind access to the service.
     samples:
       match: ['(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:635 on_event() =============== service event (added) - billing:sv1 ===============']
       other: ['(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:608 on_event() =============== service event (removed) - billing:sv1 ===============']
 
   - id: dial-service-withdrawn
-    title: A tunneler no longer sees a service
+    title: Service was removed from a tunneler
     category: dial
     severity: info
     effect: dial-name
@@ -28,14 +28,14 @@ signatures:
       sees: {text: "no"}
       service: {field: msg, regex: '\(removed\) - (.*):[^: ]+ =*$'}
       service-id: {field: msg, regex: '\(removed\) - .*:([^: ]+) =*$'}
-    normal: After a change of policies, or of the service.
-    meaning: The controller no longer lists the service to this identity.
+    normal: This is expected after a policy or service change.
+    meaning: The service is no longer in this identity's service list.
     samples:
       match: ['(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:608 on_event() =============== service event (removed) - billing:sv1 ===============']
       other: ['(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:635 on_event() =============== service event (added) - billing:sv1 ===============']
 
   - id: dial-service-intercepted
-    title: A tunneler listens for a service's clients
+    title: Tunneler started intercepting a service
     category: dial
     severity: info
     effect: dial-name
@@ -47,8 +47,8 @@ signatures:
       sees: {text: "yes"}
       service: [serviceName, {field: msg, regex: 'for service\[(.*)\]'}]
       service-id: serviceId
-    normal: It always is.
-    meaning: Programs on this machine can dial the service.
+    normal: This is a routine message.
+    meaning: Applications on this host can now connect to the service.
     samples:
       match:
         - '(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:999 on_service() starting intercepting for service[billing]'
@@ -56,7 +56,7 @@ signatures:
       other: ['(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1014 on_service() hosting server_address[tcp:10.1.1.5:5432] service[billing]']
 
   - id: dial-service-hosted
-    title: A tunneler hosts a service
+    title: Tunneler started hosting a service
     category: dial
     severity: info
     effect: dial-name
@@ -70,8 +70,8 @@ signatures:
       service-id: serviceId
       egress: routerId
       server: {field: msg, regex: 'server_address\[(?:\w+:)?(.*?)\]'}
-    normal: It always is.
-    meaning: The service has a host.
+    normal: This is a routine message.
+    meaning: The tunneler is binding the service so that clients can dial it.
     samples:
       match:
         - '(9)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1014 on_service() hosting server_address[tcp:10.1.1.5:5432] service[billing]'
@@ -80,7 +80,7 @@ signatures:
       other: ['(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:999 on_service() starting intercepting for service[billing]']
 
   - id: dial-router-named
-    title: A line that joins a router's name and its id
+    title: Controller logged a router's name and ID
     category: dial
     severity: info
     effect: dial-name
@@ -88,8 +88,8 @@ signatures:
       - {routerName: {exists: true}, routerId: {exists: true}, msg: data model subscription started}
       - {routerName: {exists: true}, routerId: {exists: true}, msg: broker detected}
     capture: {router: routerName, router-id: routerId}
-    normal: It always is.
-    meaning: The controller has to do with this router.
+    normal: This is a routine message.
+    meaning: zlog uses this message to map router IDs to names.
     samples:
       match:
         - '{"level":"info","msg":"data model subscription started","routerId":"ra","routerName":"er-a","time":"2026-04-02T08:00:00.000Z"}'
@@ -97,20 +97,20 @@ signatures:
       other: ['{"level":"info","msg":"data model subscription request received","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-router-started
-    title: Whose log it is, of a router
+    title: Router started
     category: dial
     severity: info
     effect: dial-name
     when: [{msg: {is: starting ziti router}}]
     capture: {self: {text: router}, router-id: routerId}
-    normal: It always is.
-    meaning: The router's first line names its id.
+    normal: This is a routine message.
+    meaning: The startup message identifies the router by its ID.
     samples:
       match: ['{"level":"info","msg":"starting ziti router","routerId":"ra","time":"2026-04-02T08:00:00.000Z","version":"v2.0.3"}']
       other: ['{"level":"info","msg":"starting ziti-controller","nodeId":"ctrl1","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-client-named
-    title: Whose log it is, of a tunneler, and its router
+    title: Tunneler logged its identity and edge router
     category: dial
     severity: info
     effect: dial-name
@@ -122,8 +122,8 @@ signatures:
       self: {text: client}
       client: [{field: msg, regex: ' identity\[(.*?)\]'}, {field: msg, regex: 'ziti_ctx\[(.*?)\] connected'}, {field: msg, regex: 'ztx\[[^\]]*/([^\]/\\]+?)(?:\.json)?\] authorization'}]
       ingress: {field: msg, regex: '\((.*?)\) new channel'}
-    normal: It always is.
-    meaning: The tunneler names its identity, and the router that it goes through.
+    normal: This is a routine message.
+    meaning: zlog uses this message to identify the client and its router.
     samples:
       match:
         - '(77)[        1.000]    INFO ziti-sdk:channel.c:356 new_ziti_channel() ch[0] (er-a) new channel for ztx[0] identity[anna]'
@@ -132,7 +132,7 @@ signatures:
       other: ['(77)[        1.000]    INFO ziti-sdk:channel.c:846 hello_reply_cb() ch[0] connected. EdgeRouter version: v2.0.3']
 
   - id: dial-client-started
-    title: A tunneler starts, and will list all its services
+    title: Tunneler started
     category: dial
     severity: info
     effect: dial-name
@@ -140,8 +140,8 @@ signatures:
       - {msg: {prefix: Ziti C SDK version}}
       - {msg: {prefix: "loading identity: "}}
     capture: {starts: {text: "yes"}}
-    normal: It always is.
-    meaning: What the tunneler does not list from here on the controller does not offer to it.
+    normal: This is a routine message.
+    meaning: The tunneler logs every available service after startup, so it has no access to any that are not listed.
     samples:
       match:
         - '(77)[        0.000]    INFO ziti-sdk:utils.c:169 ziti_log_init() Ziti C SDK version 1.18.7 @abc(HEAD) starting at (2026-04-02T08:00:00.000)'
@@ -149,7 +149,7 @@ signatures:
       other: ['(77)[        0.020]    INFO tunnel-sdk:ziti_tunnel.c:63 create_tunneler_ctx() Ziti Tunneler SDK (v1.18.7)']
 
   - id: dial-program-ended
-    title: A tunneler ends
+    title: Tunneler stopped
     category: dial
     severity: info
     effect: dial-name
@@ -157,8 +157,8 @@ signatures:
       - {msg: {prefix: "received signal: "}}
       - {msg: {regex: '^=+ service ends =+$'}, hint: " service ends "}
     capture: {ends: {text: "yes"}}
-    normal: When somebody stops it, or the machine.
-    meaning: Until it starts again nothing is dialled or hosted by it.
+    normal: This is expected when the tunneler or its host is shut down.
+    meaning: The tunneler cannot dial or host services until it restarts.
     samples:
       match:
         - '(9)[      900.100]    WARN ziti-edge-tunnel:ziti-edge-tunnel.c:1165 on_exit_signal() received signal: Terminated'
@@ -167,7 +167,7 @@ signatures:
 
   # What changes on the way. `touches` are the steps that it can break, or the reasons for which a dial can fail after it.
   - id: dial-link-lost
-    title: A link between routers was lost
+    title: Router link went down
     category: dial
     severity: info
     effect: dial-change
@@ -175,8 +175,8 @@ signatures:
       - {msg: {is: link fault}, func: {contains: "(*faultHandler)"}}
       - {msg: {is: link closed}, func: {contains: "(*closeHandler).HandleClose"}, linkId: {exists: true}}
     capture: {touches: {text: path}, link: linkId, router: routerId}
-    normal: When one of the routers restarts.
-    meaning: Until the link is back nothing goes over it.
+    normal: This is expected when either router restarts.
+    meaning: Circuits cannot use the link until it is re-established.
     samples:
       match:
         - '{"func":"github.com/openziti/ziti/controller/handler_ctrl.(*faultHandler).handleFaultedLink","level":"info","linkId":"l1","msg":"link fault","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}'
@@ -184,7 +184,7 @@ signatures:
       other: ['{"level":"info","linkId":"l1","msg":"accepted new link","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-link-up
-    title: A link between routers came up
+    title: Router link was established
     category: dial
     severity: info
     effect: dial-change
@@ -193,8 +193,8 @@ signatures:
       - {msg: {is: router reported link added}}
       - {msg: {is: link registered}}
     capture: {link: [linkId, newLinkId], up: {text: "yes"}, router: routerId, to: [destRouterId, destId, dest]}
-    normal: It always is.
-    meaning: Dials can go over it.
+    normal: This is a routine message.
+    meaning: Circuits can now use the link.
     samples:
       match:
         - '{"destId":"rb","level":"info","linkId":"l1","msg":"accepted new link","time":"2026-04-02T08:00:00.000Z"}'
@@ -203,47 +203,49 @@ signatures:
       other: ['{"level":"info","linkId":"l1","msg":"link closed","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-link-cut
-    title: A connection ended with its link
+    title: Circuit was removed after a link failure
     category: dial
     severity: info
     effect: dial-change
     when: [{msg: {is: "error rerouting circuit, removing"}, linkId: {exists: true}}]
     capture: {link: linkId, cut: {text: "yes"}}
-    normal: When a router restarts.
-    meaning: There was no other way for it.
+    normal: This is expected when a router restarts.
+    meaning: The controller could not reroute the circuit to an alternate path.
     samples:
       match: ['{"circuitId":"c1","error":"can''t route from ra -\u003e rb","level":"error","linkId":"l1","msg":"error rerouting circuit, removing","time":"2026-04-02T08:00:00.000Z"}']
       other: ['{"circuitId":"c1","level":"info","linkId":"l1","msg":"circuit uses link","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-link-forgotten
-    title: A controller took the end of a router's old connection for that of the new one
+    title: Controller handled a stale disconnect for a reconnected router
     category: dial
     severity: info
     effect: dial-change
     when: [{msg: "disconnect event, but channels do not match and existing channel is still open"}]
     capture: {touches: {text: path}, router: routerId, makes: {text: no-path link-forgotten}}
-    normal: If no link of the router was forgotten.
-    meaning: The router had connected anew before the controller noticed the end of its old connection. The controller may then forget links that still stand.
+    normal: This is harmless if the controller still lists all of the router's links.
+    meaning: >-
+      The router reconnected before the controller noticed that the old control channel had closed. The controller may
+      drop links that are still up.
     references: ["https://github.com/openziti/ziti/issues/4196", "https://github.com/openziti/ziti/issues/4198"]
     samples:
       match: ['{"level":"info","msg":"edge router [ra] disconnect event, but channels do not match and existing channel is still open, ignoring","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
       other: ['{"level":"info","msg":"edge router [ra] disconnect event, router rtx removed","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-router-lost
-    title: A controller lost a router
+    title: Router disconnected from a controller
     category: dial
     severity: info
     effect: dial-change
     when: [{msg: {is: disconnected}, routerId: {exists: true}}]
     capture: {touches: {text: controller path egress-router}, router: routerId}
-    normal: When the router restarts.
-    meaning: The controller can give no way through this router until it is back.
+    normal: This is expected when the router restarts.
+    meaning: The controller cannot route circuits through the router until it reconnects.
     samples:
       match: ['{"level":"warning","msg":"disconnected","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
       other: ['{"level":"info","msg":"accepted new router connection","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-program-started
-    title: A program on the way started
+    title: Component on the dial path started
     category: dial
     severity: info
     effect: dial-change
@@ -254,8 +256,8 @@ signatures:
     capture:
       touches: {text: intercept client-login client-session ingress-router controller path egress-router host}
       version: [version, {field: msg, regex: 'version (\S+)'}]
-    normal: It always is.
-    meaning: It may be another release, or have another configuration.
+    normal: This is a routine message.
+    meaning: The controller, router or tunneler may now have a different version or config.
     samples:
       match:
         - '{"level":"info","msg":"starting ziti router","routerId":"ra","time":"2026-04-02T08:00:00.000Z","version":"v2.0.3"}'
@@ -264,7 +266,7 @@ signatures:
       other: ['(77)[        0.020]    INFO tunnel-sdk:ziti_tunnel.c:63 create_tunneler_ctx() Ziti Tunneler SDK (v1.18.7)']
 
   - id: dial-router-certificate-renewed
-    title: A router's certificate was renewed
+    title: Router certificate was renewed
     category: dial
     severity: info
     effect: dial-change
@@ -272,8 +274,8 @@ signatures:
       - {msg: {is: enrollment extension done}}
       - {msg: {is: enrollment certificate response sent}}
     capture: {touches: {text: no-router no-controller no-answer no-path router-gone}, router: routerId, kind: {text: The certificate of a router}, name: routerName, did: {text: renewed}}
-    normal: A week before the old one ends.
-    meaning: Clients, other routers and the controllers see the new certificate at their next connection.
+    normal: This is expected a week before the old certificate expires.
+    meaning: Clients, routers and controllers receive the new certificate when they next connect.
     samples:
       match:
         - '{"channel":"ctrl","level":"info","msg":"enrollment extension done","newFingerprint":"ab12","time":"2026-04-02T08:00:00.000Z"}'
@@ -281,7 +283,7 @@ signatures:
       other: ['{"level":"info","msg":"waiting 8520h0m0s to renew certificates","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-certificate-reloaded
-    title: A program loaded new certificate files
+    title: Process reloaded its identity certificates
     category: dial
     severity: info
     effect: dial-change
@@ -290,29 +292,29 @@ signatures:
       touches: {text: client-login client-session key-unknown stale-session no-router no-controller no-answer no-path router-gone}
       kind: {text: The certificate of a controller or router}
       did: {text: renewed}
-    normal: When a certificate is renewed.
-    meaning: From here on it shows the new certificate, and a controller signs with its key.
+    normal: This is expected after a certificate renewal.
+    meaning: The process now presents the new certificate. A controller also signs tokens with its key.
     references: ["https://github.com/openziti/ziti/issues/4116"]
     samples:
       match: ['{"level":"info","msg":"reloading identity configuration","time":"2026-04-02T08:00:00.000Z"}']
       other: ['{"level":"error","msg":"could not reload identity configuration: tls: private key does not match public key","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-client-certificate-renewed
-    title: The certificate of a tunneler's identity was renewed
+    title: Tunneler's identity certificate was renewed
     category: dial
     severity: info
     effect: dial-change
     when: [{msg: successfully verified extended cert}]
     capture: {touches: {text: client-login client-session stale-session no-router host-not-logged-in}, kind: {text: The certificate of an identity}, did: {text: renewed}}
-    normal: Some weeks before the old one ends.
-    meaning: The tunneler shows the new certificate from here on.
+    normal: This is expected a few weeks before the old certificate expires.
+    meaning: The tunneler now authenticates with the new certificate.
     samples:
       match: ['(77)[      120.250]    INFO ziti-sdk:ziti.c:2365 cert_verify_cb() ztx[0] successfully verified extended cert. good until 2027-04-02 08:00']
       other: ['(77)[      120.250]    INFO ziti-sdk:ziti.c:2449 ztx_check_cert_extension() ztx[0] renewing identity certificate exp[2026-04-20 08:00]']
 
   # A controller's event stream, if it has the type entityChange: a policy's change leaves no other line there.
   - id: dial-policy-changed
-    title: A service policy was changed
+    title: Service policy changed
     category: dial
     severity: info
     effect: dial-change
@@ -323,14 +325,14 @@ signatures:
       name: [finalState.name, initialState.name]
       did: eventType
       by: metadata.author.name
-    normal: When somebody manages access.
-    meaning: It says who may dial or host which services.
+    normal: This is expected when an administrator updates access.
+    meaning: The change can affect which identities can dial or bind a service.
     samples:
       match: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"updated","metadata":{"author":{"type":"identity","id":"a1","name":"anna"}},"entityType":"servicePolicies","isParentEvent":false,"initialState":{"id":"p1","name":"billing-dial"},"finalState":{"id":"p1","name":"billing-dial","policyType":"Dial"}}']
       other: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"committed"}']
 
   - id: dial-router-policy-changed
-    title: A policy about routers was changed
+    title: Edge router policy or service edge router policy changed
     category: dial
     severity: info
     effect: dial-change
@@ -341,8 +343,8 @@ signatures:
       name: [finalState.name, initialState.name]
       did: eventType
       by: metadata.author.name
-    normal: When somebody manages access.
-    meaning: It says which routers clients and services may use.
+    normal: This is expected when an administrator updates access.
+    meaning: The change can affect which edge routers an identity or service can use.
     samples:
       match:
         - '{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"deleted","entityType":"edgeRouterPolicies","initialState":{"id":"p1","name":"all-routers"}}'
@@ -350,7 +352,7 @@ signatures:
       other: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"committed"}']
 
   - id: dial-check-changed
-    title: A posture check was changed
+    title: Posture check changed
     category: dial
     severity: info
     effect: dial-change
@@ -361,14 +363,14 @@ signatures:
       name: [finalState.name, initialState.name]
       did: eventType
       by: metadata.author.name
-    normal: When somebody manages access.
-    meaning: It says in which state a client's machine has to be.
+    normal: This is expected when an administrator updates access.
+    meaning: The change can affect which devices are allowed access.
     samples:
       match: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"updated","entityType":"postureChecks","finalState":{"id":"p1","name":"windows-11"}}']
       other: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"committed"}']
 
   - id: dial-config-changed
-    title: A service's configuration was changed
+    title: Service config changed
     category: dial
     severity: info
     effect: dial-change
@@ -379,14 +381,14 @@ signatures:
       name: [finalState.name, initialState.name]
       did: eventType
       by: metadata.author.name
-    normal: When somebody manages services.
-    meaning: It says which addresses clients catch, or to which server the host connects.
+    normal: This is expected when an administrator updates a service.
+    meaning: The change can affect the intercepted addresses or the backend server.
     samples:
       match: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"updated","entityType":"configs","finalState":{"id":"p1","name":"billing-host"}}']
       other: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"committed"}']
 
   - id: dial-identity-changed
-    title: An identity was changed
+    title: Identity was updated or deleted
     category: dial
     severity: info
     effect: dial-change
@@ -397,8 +399,8 @@ signatures:
       name: [finalState.name, initialState.name]
       did: eventType
       by: metadata.author.name
-    normal: When somebody manages identities.
-    meaning: It may have lost a role, and with it services, or was disabled.
+    normal: This is expected when an administrator updates identities.
+    meaning: The identity may have been disabled, or lost role attributes that granted it services.
     samples:
       match:
         - '{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"updated","entityType":"identities","finalState":{"id":"p1","name":"anna"}}'
@@ -407,7 +409,7 @@ signatures:
 
   # What programs notice of changed policies.
   - id: dial-service-taken
-    title: A service was taken from a program
+    title: Identity lost access to a service
     category: dial
     severity: info
     effect: dial-change
@@ -420,8 +422,8 @@ signatures:
       kind: {text: The service}
       did: {text: taken from}
       service: [{field: msg, regex: '\(removed\) - (.*):[^: ]+ =*$'}, {field: msg, regex: 'unavailable service: (.+)$'}, {field: msg, regex: '\. service (.+) was '}]
-    normal: After a change of policies, or of the service.
-    meaning: Its policies no longer let this program dial or host the service.
+    normal: This is expected after a policy or service change.
+    meaning: No policy now allows this identity to dial or bind the service.
     samples:
       match:
         - '(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:608 on_event() =============== service event (removed) - billing:sv1 ==============='
@@ -430,20 +432,20 @@ signatures:
       other: ['{"level":"info","msg":"service changed for er-a. service billing was access.gained","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-host-removed
-    title: Hosts of services went away
+    title: Terminators were removed
     category: dial
     severity: info
     effect: dial-change
     when: [{msg: {is: removed terminators}}]
     capture: {touches: {text: host}, router: routerId}
-    normal: When the host restarts.
-    meaning: Dials go to the service's other hosts, if there are any.
+    normal: This is expected when a hosting tunneler restarts.
+    meaning: Dials use the service's remaining terminators, if it has any.
     samples:
       match: ['{"level":"info","msg":"removed terminators","routerId":"rb","terminatorIds":["t1"],"time":"2026-04-02T08:00:00.000Z"}']
       other: ['{"level":"info","msg":"created terminator","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-login-refused
-    title: A tunneler is not logged in
+    title: Tunneler failed to authenticate
     category: dial
     severity: info
     effect: dial-name
@@ -455,8 +457,8 @@ signatures:
     capture:
       login: {text: refused}
       client: {field: msg, regex: 'identity\[(.*?)\]'}
-    normal: While the machine has no network, or the controller restarts.
-    meaning: Without a login the program can neither dial nor host anything.
+    normal: This is expected while the device is offline or the controller restarts.
+    meaning: The tunneler cannot dial or host services without an API session.
     samples:
       match:
         - '(77)[        1.120]    WARN ziti-sdk:ziti.c:236 ziti_set_unauthenticated() ztx[0] auth error: UNAUTHORIZED'
@@ -466,7 +468,7 @@ signatures:
       other: ['(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1042 on_ziti_event() ziti_ctx[anna] connected to controller']
 
   - id: dial-host-refused-by-network
-    title: A tunneler may not host a service
+    title: Tunneler is not authorized to bind a service
     category: dial
     severity: info
     effect: dial-name
@@ -477,8 +479,8 @@ signatures:
     capture:
       barred: {text: "yes"}
       service: [{field: msg, regex: 'Bind service\[(.*?)\]'}, {field: msg, regex: 'unable to host service (.*?): '}, {field: msg, regex: '^server\[[^\]]*\]\((.*?)\)'}]
-    normal: Right after a policy was changed.
-    meaning: The network does not let this identity host the service, so it has one host less, or none.
+    normal: This is expected just after a policy change.
+    meaning: The bind was rejected, so this identity provides no terminator for the service.
     samples:
       match:
         - '(9)[        1.000]    WARN ziti-sdk:bind.c:321 bind_service() server[0.1](billing) not authorized to Bind service[billing]'

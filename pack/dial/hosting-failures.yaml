@@ -2,217 +2,322 @@ version: 1
 
 recipes:
   - id: recipe-see-hosts
-    title: How to see who hosts a service
+    title: List a service's terminators
     steps:
-      - {do: "See who hosts it. An empty list means nobody.", command: "ziti edge list terminators 'service.name=\"{service|its name}\"'", machine: "where you are logged in to the controller"}
+      - do: List the service's terminators. An empty list means that it is not hosted.
+        command: ziti edge list terminators 'service.name="{service|the name}"'
 
   - id: recipe-see-access
-    title: How to see who may dial a service
+    title: Check an identity's access to a service
     steps:
-      - {do: "See what its policies lack for this client.", command: "ziti edge policy-advisor identities {client|the client's identity} {service|the service}", machine: "where you are logged in to the controller"}
+      - do: Run the policy advisor to find any missing policies.
+        command: ziti edge policy-advisor identities {client|the client's identity} {service|the service}
 
 diagnoses:
   - id: dial-host-stopped
-    title: The program that hosts the service was stopped
+    title: 'Service has no terminators: its hosting tunneler is stopped'
     program: any
     kind: fault
     severity: error
-    summary: "Dials of {dial.service} fail since {dial.since|the logs begin}: {dial.host}, which hosts it, was stopped at {dial.stopped} and has not started again. {dial.whom}"
-    cause: "A service works only while a program hosts it. This one ended, and no other hosts the service, so the controller has nobody to connect clients to."
+    summary: >-
+      Dials to {dial.service} have failed since {dial.since|the start of the logs}. {dial.host} was stopped at
+      {dial.stopped} and has not restarted. {dial.whom}
+    cause: No other identity hosts the service, so the controller cannot create circuits.
     remedy:
-      - {do: "Start the host again.", command: "sudo systemctl start ziti-edge-tunnel", machine: "{dial.host|the host}"}
-      - {recipe: recipe-see-hosts, with: {service: "{dial.service}"}}
-    confirm: [{command: "ziti edge list terminators", expect: "none of the service"}]
-    rivals: [{cause: "The host runs, but has lost its routers", tell: "its log would go on after that time"}]
+      - do: Start the tunneler.
+        command: sudo systemctl start ziti-edge-tunnel
+        machine: '{dial.host|the hosting tunneler}'
+      - recipe: recipe-see-hosts
+        with: {service: '{dial.service}'}
+    confirm:
+      - command: ziti edge list terminators
+        expect: no terminators for the service
+    rivals:
+      - cause: The hosting tunneler is running but disconnected from its routers.
+        tell: its log would continue past the stop time.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
     shows: [client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: host-stopped}}]}]
 
   - id: dial-host-lacks-policy
-    title: The host may not host the service
+    title: 'Service has no terminators: the hosting identity has no Bind policy'
     program: any
     kind: fault
     severity: error
-    summary: "Nobody hosts {dial.service}. {dial.host} gets it only to dial it: it has a Dial policy for it, and no Bind policy."
-    cause: "To host a service an identity needs a service policy of type Bind. With one of type Dial its tunneler listens for clients of the service instead."
+    summary: '{dial.host} has Dial access to {dial.service} but not Bind access.'
+    cause: Its tunneler therefore intercepts the service instead of hosting it.
     remedy:
-      - {do: "See which policy it lacks.", command: "ziti edge policy-advisor identities {dial.host|the host's identity} {dial.service}", machine: "where you are logged in to the controller"}
-      - {do: "Give it a Bind policy for the service. It begins to host within seconds.", command: "ziti edge create service-policy {dial.service}-bind Bind --identity-roles @{dial.host|the host's identity} --service-roles @{dial.service}", machine: "where you are logged in to the controller"}
-    confirm: [{command: "ziti edge policy-advisor identities {dial.host|the host's identity} {dial.service|the service}", expect: "Bind: N"}]
-    rivals: [{cause: "The host has lost its routers", tell: "the answer would be Bind: Y"}]
+      - do: Confirm the missing policy with the policy advisor.
+        command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service}
+      - do: Create a Bind policy for the identity. Hosting starts within seconds.
+        command: ziti edge create service-policy {dial.service}-bind Bind --identity-roles @{dial.host|the hosting identity} --service-roles @{dial.service}
+    confirm:
+      - command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service|the service}
+        expect: '`Bind: N`'
+    rivals:
+      - cause: The hosting tunneler is disconnected from its routers.
+        tell: 'the policy advisor would show `Bind: Y`.'
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]
     shows: [client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators]
     when: [{confidence: likely, steps: [{see: "fact:dial-fails", as: dial, where: {why: host-may-not}}]}]
 
   - id: dial-nobody-hosts
-    title: Nobody hosts the service
+    title: Service has no terminators
     program: any
     kind: fault
     severity: error
-    summary: "Dials of {dial.service} fail since {dial.since|the logs begin}: no program hosts it. {dial.whom}"
-    cause: "The host is down or not connected, or it has no Bind policy for the service. Its own log tells which."
+    summary: >-
+      Dials to {dial.service} have failed since {dial.since|the start of the logs} because no identity is hosting it.
+      {dial.whom}
+    cause: The hosting tunneler is down, disconnected or missing a Bind policy; its log shows which.
     remedy:
-      - {recipe: recipe-see-hosts, with: {service: "{dial.service}"}}
-      - {do: "See whether the program that should host it runs.", command: "systemctl status ziti-edge-tunnel", machine: "{dial.host|the host}"}
-      - {do: "If it runs, see whether it may host the service.", command: "ziti edge policy-advisor services {dial.service} -q", machine: "where you are logged in to the controller"}
-    confirm: [{command: "ziti edge list terminators", expect: "none of the service"}]
-    rivals: [{cause: "The host is there, under a name that the client does not ask for", tell: "the list would have a terminator with an identity"}]
+      - recipe: recipe-see-hosts
+        with: {service: '{dial.service}'}
+      - do: Check that the hosting tunneler is running.
+        command: systemctl status ziti-edge-tunnel
+        machine: '{dial.host|the hosting tunneler}'
+      - do: If it is running, check that its identity has Bind access.
+        command: ziti edge policy-advisor services {dial.service} -q
+    confirm:
+      - command: ziti edge list terminators
+        expect: no terminators for the service
+    rivals:
+      - cause: The service is hosted under a terminator identity that the client is not dialing.
+        tell: the terminator list would show an entry with an identity.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
     shows: [client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: nobody-hosts}}]}]
 
   - id: dial-server-refuses
-    title: The server behind the service refuses connections
+    title: Service's backend server is refusing connections
     program: any
     kind: fault
     severity: error
-    summary: "Dials of {dial.service} fail since {dial.since|the logs begin}: nothing listens at {dial.server|the server's address}, to which the host connects. {dial.whom}"
-    cause: "The network works: each dial comes to the host, which cannot connect to the server behind it. The server is down, or listens at another address or port."
+    summary: >-
+      Dials to {dial.service} have failed since {dial.since|the start of the logs} with connection refused from
+      {dial.server|the backend server}. {dial.whom}
+    cause: >-
+      The overlay is delivering dials to the hosting tunneler, but the server is down or listening on a different
+      address or port.
     remedy:
-      - {do: "Try it from the host.", command: "nc -vz {dial.server.host|the server} {dial.server.port|its port}", machine: "{dial.host|the host}"}
-      - {do: "Start the server, or correct its address in the service's host configuration."}
-    confirm: [{command: "nc -vz -w 5 {dial.server.host|the server} {dial.server.port|its port}", expect: "on the host: connection refused"}]
-    rivals: [{cause: "A firewall that rejects", tell: "the same command would work on the server itself"}]
+      - do: Test the connection to the backend server.
+        command: nc -vz {dial.server.host|the server} {dial.server.port|the port}
+        machine: '{dial.host|the hosting tunneler}'
+      - do: Start the server, or correct its address in the service's host config.
+    confirm:
+      - command: nc -vz -w 5 {dial.server.host|the server} {dial.server.port|the port}
+        expect: connection refused from the hosting side
+    rivals:
+      - cause: A firewall is rejecting the connections.
+        tell: the same connection test would succeed on the server itself.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
     shows: [client-dial-failed, sdk-code-conn-closed, host-refused-the-client]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: refused}}]}]
 
   - id: dial-server-name-unknown
-    title: The host cannot resolve the name of the server
+    title: Hosting tunneler cannot resolve the backend server's hostname
     program: any
     kind: fault
     severity: error
-    summary: "Dials of {dial.service} fail since {dial.since|the logs begin}: the name {dial.server|of the server} cannot be resolved on the host. {dial.whom}"
-    cause: "The network works: each dial comes to the host. The host's configuration names the server, and the host's DNS knows no such name."
+    summary: >-
+      Dials to {dial.service} have failed since {dial.since|the start of the logs} because DNS lookup of
+      {dial.server|the server's hostname} fails on the hosting side. {dial.whom}
+    cause: The overlay is delivering the dials, but the name in the service's host config does not resolve there.
     remedy:
-      - {do: "Look the name up on the host.", command: "getent hosts {dial.server.host,dial.server|the server's name}", machine: "{dial.host|the host}"}
-      - {do: "Put the name back into DNS, or correct it in the service's host configuration."}
-    confirm: [{command: "getent hosts {dial.server.host,dial.server|the server's name}", expect: "on the host: nothing"}]
-    rivals: [{cause: "The host's DNS server was away for a moment", tell: "the name would be found now"}]
+      - do: Resolve the server's hostname.
+        command: getent hosts {dial.server.host,dial.server|the server's name}
+        machine: '{dial.host|the hosting tunneler}'
+      - do: Restore the DNS record, or correct the hostname in the service's host config.
+    confirm:
+      - command: getent hosts {dial.server.host,dial.server|the server's name}
+        expect: no result on the hosting side
+    rivals:
+      - cause: The DNS server was briefly unavailable.
+        tell: the name would resolve now.
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/services/overview"]
     shows: [client-dial-failed, sdk-code-conn-closed, host-refused-the-client]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: name-unknown}}]}]
 
   - id: dial-server-silent
-    title: The server behind the service does not answer
+    title: Connections to the service's backend server time out
     program: any
     kind: fault
     severity: error
-    summary: "Dials of {dial.service} fail since {dial.since|the logs begin}: {dial.server|the server behind the host} does not answer the host. {dial.whom}"
-    cause: "The network works: each dial comes to the host. The server hangs or is off, or a firewall between them drops the packets."
+    summary: >-
+      Dials to {dial.service} have failed since {dial.since|the start of the logs} because {dial.server|the backend
+      server} is not responding to the hosting tunneler. {dial.whom}
+    cause: The overlay is delivering the dials, but the server is down or hung, or a firewall is dropping packets.
     remedy:
-      - {do: "Try it from the host.", command: "nc -vz -w 5 {dial.server.host|the server} {dial.server.port|its port}", machine: "{dial.host|the host}"}
-      - {do: "Look at the server, and at firewalls between it and the host."}
-    confirm: [{command: "nc -vz -w 5 {dial.server.host|the server} {dial.server.port|its port}", expect: "on the host: it times out"}]
-    rivals: [{cause: "The host itself hangs", tell: "its log would have no line about the dial"}]
+      - do: Test the connection to the backend server.
+        command: nc -vz -w 5 {dial.server.host|the server} {dial.server.port|the port}
+        machine: '{dial.host|the hosting tunneler}'
+      - do: Check the server and any firewalls between it and the hosting tunneler.
+    confirm:
+      - command: nc -vz -w 5 {dial.server.host|the server} {dial.server.port|the port}
+        expect: a timeout from the hosting side
+    rivals:
+      - cause: The hosting tunneler is hung.
+        tell: its log would not mention the dial.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
     shows: [client-dial-failed, sdk-code-conn-closed, host-refused-the-client]
     when: [{confidence: likely, steps: [{see: "fact:dial-fails", as: dial, where: {step: server, why: no-answer}}]}]
 
   - id: dial-egress-offline
-    title: The host's router has lost the controller
+    title: 'Service has no online terminators: its router is offline'
     program: any
     kind: fault
     severity: error
-    summary: "Dials of {dial.service} fail since {dial.since|the logs begin}: it has hosts, but their router, {dial.egress|whichever it is}, is not connected to the controller. {dial.whom}"
-    cause: "The router is down, or its control channel is. Its own log tells which."
+    summary: >-
+      Dials to {dial.service} have failed since {dial.since|the start of the logs} because {dial.egress|the
+      terminating router} is not connected to the controller. {dial.whom}
+    cause: Either the router or its control channel is down; the router's log shows which.
     remedy:
-      - {do: "See which routers are online.", command: "ziti edge list edge-routers", machine: "where you are logged in to the controller"}
-      - {do: "Start that router, or open its way to the controller's control port.", machine: "{dial.egress|the host's router}"}
-    confirm: [{command: "ziti edge list edge-routers", expect: "the host's router is not online"}]
-    rivals: [{cause: "The controller was restarted, and its routers come back", tell: "they would be online within a minute"}]
+      - do: Check which routers are online.
+        command: ziti edge list edge-routers
+      - do: Start the router, or restore its connectivity to the controller's control port.
+        machine: '{dial.egress|the terminating router}'
+    confirm:
+      - command: ziti edge list edge-routers
+        expect: the terminating router is offline
+    rivals:
+      - cause: The controller restarted and its routers are still reconnecting.
+        tell: the routers would be online within a minute.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
     shows: [dial-router-disconnected, router-silent, client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: router-gone}}]}]
 
   - id: dial-host-silent
-    title: The host does not answer
+    title: Hosting tunneler is not responding to dials
     program: any
     kind: fault
     severity: error
-    summary: "Dials of {dial.service} fail since {dial.since|the logs begin}: they come to the host's router, and the host does not answer it. {dial.whom}"
-    cause: "The machine that hosts the service sleeps or hangs, or its connection to the router is dead."
+    summary: >-
+      Dials to {dial.service} have failed since {dial.since|the start of the logs}. They reach the terminating router
+      but get no response from the hosting tunneler. {dial.whom}
+    cause: The tunneler's host is asleep or hung, or its router connection is dead.
     remedy:
-      - {do: "See whether the hosting program runs, and restart it if it hangs.", machine: "{dial.host|the host}"}
-      - {recipe: recipe-see-hosts, with: {service: "{dial.service}"}}
-    confirm: [{command: "ziti edge list terminators", expect: "the host is still in the list"}]
-    rivals: [{cause: "The server behind the host is slow", tell: "the host's log would have a line about the dial"}]
+      - do: Check the hosting application, and restart it if it is hung.
+        machine: '{dial.host|the hosting tunneler}'
+      - recipe: recipe-see-hosts
+        with: {service: '{dial.service}'}
+    confirm:
+      - command: ziti edge list terminators
+        expect: the terminator is still listed
+    rivals:
+      - cause: The backend server is slow.
+        tell: the hosting tunneler's log would mention the dial.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
     shows: [client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: host-silent}}]}]
 
   - id: dial-host-refuses
-    title: The host refuses the dial
+    title: Hosting application is rejecting dials
     program: any
     kind: fault
     severity: error
-    summary: "Dials of {dial.service} fail since {dial.since|the logs begin}: they come to the host, which refuses them. {dial.whom}"
-    cause: "The hosting program could not, or would not, connect to the server behind it. Its own log says why at that moment."
+    summary: >-
+      Dials to {dial.service} have failed since {dial.since|the start of the logs}, although they reach the hosting
+      application. {dial.whom}
+    cause: It could not connect to the backend server or declined to, for a reason recorded in its own log.
     remedy:
-      - {do: "Read the host's log of that time."}
-    confirm: [{command: "ziti edge list terminators", expect: "the host is in the list"}]
-    rivals: [{cause: "The host has just left", tell: "the router would say that it does not find the host"}]
+      - do: Read the hosting application's log for the time of the failure.
+    confirm:
+      - command: ziti edge list terminators
+        expect: the terminator is listed
+    rivals:
+      - cause: The hosting application has just disconnected.
+        tell: the router would report that the terminator was not found.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
     shows: [client-dial-failed, sdk-code-conn-closed, host-refused-the-client]
     when: [{confidence: likely, steps: [{see: "fact:dial-fails", as: dial, where: {why: host-refused}}]}]
 
   - id: dial-address-not-allowed
-    title: The host may not connect to that address
+    title: Service's host config does not allow the dialed address
     program: any
     kind: fault
     severity: error
-    summary: "Dials of {dial.service} fail since {dial.since|the logs begin}: the service's host configuration does not allow the address, port or protocol that the client asks for. {dial.whom}"
-    cause: "Clients catch more than the host forwards: the service's intercept configuration has addresses or ports that its host configuration does not allow."
+    summary: >-
+      Dials to {dial.service} have failed since {dial.since|the start of the logs} because the client requested an
+      address, port or protocol that is not allowed. {dial.whom}
+    cause: The service's intercept config covers more than its host config permits.
     remedy:
-      - {do: "Compare the addresses and ports of the two configurations.", command: "ziti edge list configs", machine: "where you are logged in to the controller"}
-    confirm: [{command: "ziti edge list configs", expect: "intercept.v1 has addresses, ports or protocols that host.v1 does not allow"}]
-    rivals: [{cause: "The server refuses", tell: "the host's log would say that it tried to connect"}]
+      - do: Compare the addresses and ports in the intercept and host configs.
+        command: ziti edge list configs
+    confirm:
+      - command: ziti edge list configs
+        expect: '`intercept.v1` has addresses, ports or protocols that `host.v1` does not allow'
+    rivals:
+      - cause: The backend server is refusing connections.
+        tell: the hosting tunneler would log a connection attempt.
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/services/overview"]
     shows: [client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: not-allowed}}]}]
 
   - id: dial-host-left
-    title: The host has just left
+    title: Dials are routed to a stale terminator
     program: any
     kind: fault
     severity: error
-    summary: "Dials of {dial.service} fail since {dial.since|the logs begin}: the controller sends them to a host that is no longer connected to its router. {dial.whom}"
-    cause: "The host ended, and the controller was not told. It finds out by itself within minutes; a terminator that stays must be deleted."
+    summary: >-
+      Dials to {dial.service} have failed since {dial.since|the start of the logs} because the hosting application is
+      no longer connected to its router. {dial.whom}
+    cause: The controller was not notified but should detect this within minutes. Delete the terminator if it remains.
     remedy:
       - {recipe: recipe-see-hosts, with: {service: "{dial.service}"}}
-    confirm: [{command: "ziti edge list terminators", expect: "a terminator of a host that does not run"}]
-    rivals: [{cause: "The host is there and hangs", tell: "the dial would time out"}]
+    confirm:
+      - command: ziti edge list terminators
+        expect: a terminator whose hosting application is not running
+    rivals:
+      - cause: The hosting application is connected but hung.
+        tell: dials would time out instead.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
     shows: [client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: host-left}}]}]
 
   - id: dial-host-not-logged-in
-    title: The host is not logged in
+    title: 'Service has no terminators: its hosting tunneler is not authenticated'
     program: any
     kind: fault
     severity: error
-    summary: "Dials of {dial.service} fail since {dial.since|the logs begin}: nobody hosts it, and {dial.host|the host} has no login at a controller."
-    cause: "Without a login a program can host nothing. Its log says why it has none: a refused certificate, an identity that was disabled or deleted, a controller that it does not reach."
+    summary: >-
+      Dials to {dial.service} have failed since {dial.since|the start of the logs} because {dial.host|the hosting
+      tunneler} has no API session.
+    cause: >-
+      Its log shows the reason, typically a rejected certificate, a disabled or deleted identity, or an unreachable
+      controller.
     remedy:
-      - {do: "See whether the host's identity is there, enabled and enrolled.", command: "ziti edge list identities 'name=\"{dial.host|its name}\"'", machine: "where you are logged in to the controller"}
-      - {recipe: recipe-see-hosts, with: {service: "{dial.service}"}}
-    confirm: [{command: "ziti edge list identities", expect: "the identity is missing, or disabled"}]
-    rivals: [{cause: "The host does not reach the controller", tell: "its log would say so, and the identity be in order"}]
+      - do: Check that the hosting identity exists and is enabled and enrolled.
+        command: ziti edge list identities 'name="{dial.host|the name}"'
+      - recipe: recipe-see-hosts
+        with: {service: '{dial.service}'}
+    confirm:
+      - command: ziti edge list identities
+        expect: the identity is missing or disabled
+    rivals:
+      - cause: The hosting tunneler cannot reach the controller.
+        tell: its log would show connection errors, and the identity would be valid.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
     shows: [client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators]
     when: [{confidence: likely, steps: [{see: "fact:dial-fails", as: dial, where: {why: host-not-logged-in}}]}]
 
   - id: dial-host-barred
-    title: The network does not let the host offer the service
+    title: Hosting identity is not authorized to bind the service
     program: any
     kind: fault
     severity: error
-    summary: "Dials of {dial.service} fail since {dial.since|the logs begin}: {dial.host|the host} wants to host it, and is refused."
-    cause: "The host has no Bind policy for the service any more, or no router that both may use."
+    summary: >-
+      Dials to {dial.service} have failed since {dial.since|the start of the logs} because bind requests from
+      {dial.host|the hosting tunneler} are being rejected.
+    cause: The identity has lost its Bind policy or has no edge router in common with the service.
     remedy:
-      - {do: "See what it lacks.", command: "ziti edge policy-advisor identities {dial.host|the host's identity} {dial.service}", machine: "where you are logged in to the controller"}
-    confirm: [{command: "ziti edge policy-advisor identities {dial.host|the host's identity} {dial.service|the service}", expect: "Bind: N, or no common routers"}]
-    rivals: [{cause: "The host asked before the policy came", tell: "the answer would be Bind: Y"}]
+      - do: Run the policy advisor to find the missing policy.
+        command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service}
+    confirm:
+      - command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service|the service}
+        expect: '`Bind: N`, or no common routers'
+    rivals:
+      - cause: The bind was attempted before the policy was added.
+        tell: 'the policy advisor would show `Bind: Y`.'
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]
     shows: [client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: host-barred}}]}]

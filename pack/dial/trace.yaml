@@ -12,7 +12,7 @@ version: 1
 signatures:
   # The client
   - id: dial-refused-to-client
-    title: The client's router says that the dial failed
+    title: Edge router reported a failed dial to the client
     category: dial
     severity: info
     effect: dial
@@ -31,14 +31,15 @@ signatures:
       service-id: {shared: dial-service-id}
       conn: {field: msg, regex: '^conn\[\d+\.(\d+)'}
       circuit: {shared: dial-circuit}
-    normal: Once, while the host restarts.
-    meaning: The router, or a program behind it, refused the dial; the reason is that of the program that refused it.
+    normal: One failure is expected while the hosting tunneler restarts.
+    meaning: >-
+      The logged reason comes from whichever component rejected the dial: the router or one further along the path.
     samples:
       match: ['(77)[      120.250]   ERROR ziti-sdk:connect.c:1098 connect_reply_cb() conn[0.4/a1B2c3D4/Connecting](billing) failed to connect, reason=service sv1 has no terminators']
       other: ['(77)[      120.250]   ERROR tunnel-cbs:ziti_tunnel_cbs.c:128 on_ziti_connect() ziti dial failed: connection is closed']
 
   - id: dial-unanswered
-    title: The client got no answer to its dial
+    title: Client's dial timed out
     category: dial
     severity: info
     effect: dial
@@ -51,8 +52,8 @@ signatures:
       why: {text: unsure unanswered}
       service: {field: msg, regex: 'to service\[(.*?)\] in '}
       conn: {field: msg, regex: '^conn\[\d+\.(\d+)'}
-    normal: Once, while something on the way restarts.
-    meaning: The client gave up. Any program behind it may be slow; the log of its router tells which.
+    normal: One timeout is expected while a component on the path restarts.
+    meaning: The client received no response. Its edge router's log shows which component was slow.
     samples:
       match:
         - '(77)[      120.250]    WARN ziti-sdk:connect.c:382 connect_timeout() conn[0.4/a1B2c3D4/Connecting](billing) failed to establish connection to service[billing] in 10s on ch[0]'
@@ -60,7 +61,7 @@ signatures:
       other: ['(77)[      120.250]   ERROR tunnel-cbs:ziti_tunnel_cbs.c:128 on_ziti_connect() ziti dial failed: operation did not complete in time']
 
   - id: dial-without-router
-    title: The client has no router for the dial
+    title: Client has no edge router for the dial
     category: dial
     severity: info
     effect: dial
@@ -73,8 +74,8 @@ signatures:
       why: {text: ingress-router no-router}
       service: {field: msg, regex: 'for service\[(.*?)\]'}
       conn: {field: msg, regex: '^conn\[\d+\.(\d+)'}
-    normal: Right after the start, or while the router restarts.
-    meaning: No router that the client may use for this service is connected.
+    normal: This is expected just after startup or while the router restarts.
+    meaning: The client is not connected to any router that it can use for this service.
     samples:
       match:
         - '(77)[      120.250]    WARN ziti-sdk:connect.c:380 connect_timeout() conn[0.4/a1B2c3D4/Connecting](billing) connect timeout: no suitable edge router for service[billing]'
@@ -82,7 +83,7 @@ signatures:
       other: ['(77)[      120.250]    INFO ziti-sdk:channel.c:846 hello_reply_cb() ch[0] connected. EdgeRouter version: v2.0.3']
 
   - id: dial-without-session
-    title: The client got no session for the dial
+    title: Client could not get a Dial session
     category: dial
     severity: info
     effect: dial
@@ -94,14 +95,14 @@ signatures:
       service: {field: msg, regex: 'for service\[(.*?)\]'}
       conn: {field: msg, regex: '^conn\[\d+\.(\d+)'}
       error: {field: msg, regex: 'for service\[.*?\]: (.*)$'}
-    normal: Right after a login has ended.
-    meaning: The controller gave the client no session for this service, so the dial never left the client.
+    normal: This is expected just after an API session ends.
+    meaning: The controller issued no session for the service, so the dial was never sent.
     samples:
       match: ['(77)[      120.250]    WARN ziti-sdk:connect.c:489 connect_get_net_session_cb() conn[0.4/a1B2c3D4/Initial](billing) failed to get ''Dial'' session for service[billing]: INVALID_POSTURE(posture check failed)']
       other: ['(77)[      120.250]    WARN ziti-sdk:bind.c:250 session_cb() server[0.1](billing) failed to get session for service[billing]: NOT_FOUND/none']
 
   - id: dial-not-permitted
-    title: The client may not dial the service
+    title: Client is not authorized to dial the service
     category: dial
     severity: info
     effect: dial
@@ -113,8 +114,8 @@ signatures:
       went: {text: failed}
       why: {text: intercept not-permitted}
       service: [{field: msg, regex: 'service\[(.*?)\]'}, {field: msg, regex: '^conn\[[^\]]*\]\((.*?)\)'}]
-    normal: Right after a policy was changed.
-    meaning: The controller does not list the service to this identity for dialling.
+    normal: This is expected just after a policy change.
+    meaning: The identity's service list does not include Dial access to this service.
     samples:
       match:
         - '(77)[      120.250]    WARN ziti-sdk:connect.c:447 process_connect() conn[0.4/a1B2c3D4/Initial](billing) not authorized to Dial'
@@ -122,7 +123,7 @@ signatures:
       other: ['(77)[      120.250]    WARN ziti-sdk:bind.c:321 bind_service() server[0.1](billing) not authorized to Bind service[billing]']
 
   - id: dial-without-login
-    title: The client is not logged in
+    title: Client cannot dial because it is not authenticated
     category: dial
     severity: info
     effect: dial
@@ -132,14 +133,14 @@ signatures:
       went: {text: failed}
       why: {text: client-login not-logged-in}
       service: {field: msg, regex: 'to service\[(.*?)\]'}
-    normal: In the first seconds after the start.
-    meaning: The client has no login at a controller, so it can ask for nothing.
+    normal: This is expected for a few seconds after startup.
+    meaning: The client has no API session with a controller.
     samples:
       match: ['(77)[      120.250]   ERROR ziti-sdk:connect.c:524 do_ziti_dial() conn[0.4/a1B2c3D4/Initial](billing) ziti context is not authenticated, cannot connect to service[billing]']
       other: ['(77)[      120.250]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1042 on_ziti_event() ziti_ctx[anna] connected to controller']
 
   - id: dial-failed-in-tunnel
-    title: The client's tunneler could not dial the service
+    title: Client's tunneler failed to dial the service
     category: dial
     severity: info
     effect: dial
@@ -160,8 +161,8 @@ signatures:
       service: [service, {field: text, regex: 'unable to dial service ''(.*?)'''}]
       service-id: {shared: dial-service-id}
       circuit: {shared: dial-circuit}
-    normal: Once, while the host restarts.
-    meaning: The dial was refused; the reason is that of the program that refused it.
+    normal: One failure is expected while the hosting tunneler restarts.
+    meaning: The logged reason comes from the component that rejected the dial.
     samples:
       match:
         - '{"error":"unable to dial service ''billing'' (dial failed: service sv1 has no terminators)","level":"error","msg":"tunnel failed","time":"2026-04-02T08:00:00.000Z"}'
@@ -170,7 +171,7 @@ signatures:
       other: ['{"error":"EOF","level":"error","msg":"copy failed","service":"billing","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-worked-in-tunnel
-    title: A dial of the client's tunneler worked
+    title: Client's tunneler dialed the service successfully
     category: dial
     severity: info
     effect: dial
@@ -180,28 +181,28 @@ signatures:
       went: {text: ok}
       service: {field: dst-local, regex: 'svcId=(.*) sourceIdentity='}
       circuit: circuitId
-    normal: It always is.
-    meaning: The whole way to the server stands.
+    normal: This is a routine message.
+    meaning: The path to the backend server is working.
     samples:
       match: ['{"circuitId":"c1","dst-local":"zitiConn connId=1 svcId=billing sourceIdentity=","level":"info","msg":"tunnel started","time":"2026-04-02T08:00:00.000Z"}']
       other: ['{"circuitId":"c1","dst-local":"zitiConn connId=1 svcId=billing sourceIdentity=anna","level":"info","msg":"tunnel started","time":"2026-04-02T08:00:00.000Z"}']
 
   # The client's router
   - id: dial-answered-by-router
-    title: A client's dial worked
+    title: Edge router completed a client's dial
     category: dial
     severity: info
     effect: dial
     when: [{msg: {prefix: sending connected response}}]
     capture: {at: {text: ingress-router}, went: {text: ok}, circuit: circuitId, peer: {shared: dial-peer}, client-id: identityId}
-    normal: It always is.
-    meaning: The whole way to the host stands.
+    normal: This is a routine message.
+    meaning: The path to the hosting application is working.
     samples:
       match: ['{"_context":"ch{edge}-\u003eu{classic}-\u003ei{ziti-sdk-c[0]@pc7/Kd3f}","circuitId":"c1","connId":4,"identityId":"id1","level":"info","msg":"sending connected response with legacy edge data flow","time":"2026-04-02T08:00:00.000Z"}']
       other: ['{"_context":"ch{edge}-\u003eu{classic}-\u003ei{ziti-sdk-c[0]@pc7/Kd3f}","connId":4,"identityId":"id1","level":"info","msg":"client using legacy edge data flow","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-failed-at-router
-    title: A client's dial failed at its router
+    title: Dial failed at the initiating router
     category: dial
     severity: info
     effect: dial
@@ -227,8 +228,8 @@ signatures:
       peer: {shared: dial-peer}
       client-id: identityId
       error: error
-    normal: Once, while the host restarts.
-    meaning: The router could not get a way to the host for its client, or refused the client itself.
+    normal: One failure is expected while the hosting tunneler restarts.
+    meaning: The router denied the client or could not get a circuit for it.
     samples:
       match:
         - '{"_context":"ch{edge}-\u003eu{classic}-\u003ei{ziti-sdk-c[0]@pc7/Kd3f}","connId":4,"error":"service sv1 has no terminators","level":"warning","msg":"failed to dial fabric","time":"2026-04-02T08:00:00.000Z"}'
@@ -239,7 +240,7 @@ signatures:
 
   # The controller
   - id: dial-refused-by-controller
-    title: A controller found no way for a dial
+    title: Controller could not create a circuit
     category: dial
     severity: info
     effect: dial
@@ -260,8 +261,8 @@ signatures:
       service-id: {shared: dial-service-id}
       router: routerId
       error: error
-    normal: Once, while the host restarts.
-    meaning: A router asked for a way to a host, and the controller could give none.
+    normal: One failure is expected while the hosting tunneler restarts.
+    meaning: The controller returned an error to a router's circuit request.
     samples:
       match:
         - '{"error":"service sv1 has no terminators","level":"error","msg":"responded with error","operation":"create.circuit","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}'
@@ -269,7 +270,7 @@ signatures:
       other: ['{"error":"invalid session","level":"error","msg":"responded with error","operation":"create.terminator","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-route-failed
-    title: A router on the way could not do its part of a dial
+    title: Router failed to set up its route for a circuit
     category: dial
     severity: info
     effect: dial
@@ -281,28 +282,28 @@ signatures:
       circuit: {shared: dial-circuit}
       service-id: {shared: dial-service-id}
       egress: {field: msg, regex: 'from \[r/([^\]]+)\]'}
-    normal: Once, while the host restarts.
-    meaning: The router that is named told the controller why it could not.
+    normal: One failure is expected while the hosting tunneler restarts.
+    meaning: The named router reported the reason to the controller.
     samples:
       match: ['{"circuitId":"c1","level":"warning","msg":"received failed route status from [r/rb] for attempt [#0] of [s/c1] (error creating route for [c/c1]: failed to establish connection with terminator address t1. error: (rejected by application))","serviceId":"sv1","time":"2026-04-02T08:00:00.000Z"}']
       other: ['{"circuitId":"c1","level":"debug","msg":"received successful route status from [r/rb] for attempt [#0] of [s/c1]","serviceId":"sv1","time":"2026-04-02T08:00:00.000Z"}']
 
   # The host's router
   - id: dial-sent-to-host
-    title: The host's router hands a dial to the host
+    title: Terminating router sent a dial to the hosting application
     category: dial
     severity: info
     effect: dial
     when: [{msg: sending dial request to sdk}]
     capture: {at: {text: egress-router}, went: {text: ok}, circuit: circuitId, service-id: {shared: dial-service-id}}
-    normal: It always is.
-    meaning: The dial has come through the whole network.
+    normal: This is a routine message.
+    meaning: The dial has crossed the overlay.
     samples:
       match: ['{"circuitId":"c1","level":"info","msg":"sending dial request to sdk","serviceId":"sv1","terminatorAddress":"t1","time":"2026-04-02T08:00:00.000Z"}']
       other: ['{"circuitId":"c1","level":"debug","msg":"handled route","serviceId":"sv1","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-failed-at-egress
-    title: The host's router could not complete a dial
+    title: Dial failed at the terminating router
     category: dial
     severity: info
     effect: dial
@@ -316,15 +317,15 @@ signatures:
       service-id: {shared: dial-service-id}
       binding: binding
       error: error
-    normal: Once, while the host restarts.
-    meaning: The host, the server behind it, or a link on the way refused the dial.
+    normal: One failure is expected while the hosting tunneler restarts.
+    meaning: The hosting application, the backend server or a link on the path rejected the dial.
     samples:
       match: ['{"circuitId":"c1","error":"error creating route for [c/c1]: failed to establish connection with terminator address t1. error: (rejected by application)","level":"error","msg":"failure while handling route update","serviceId":"sv1","time":"2026-04-02T08:00:00.000Z"}']
       other: ['{"level":"info","msg":"circuit unrouted","circuitId":"c1","time":"2026-04-02T08:00:00.000Z"}']
 
   # The host
   - id: dial-came-to-host
-    title: A dial came to the host
+    title: Hosting tunneler received a dial
     category: dial
     severity: info
     effect: dial
@@ -335,14 +336,14 @@ signatures:
       service: {field: msg, regex: 'hosted_service\[(.*?)\]'}
       client: {field: msg, regex: ' client\[(.*?)\]'}
       server: {field: msg, regex: 'dst_addr\[(?:\w+:)?(.*?)\]: incoming'}
-    normal: It always is.
-    meaning: The host connects to the server behind the service.
+    normal: This is a routine message.
+    meaning: The tunneler will now connect to the backend server.
     samples:
       match: ['(9)[      900.100]    INFO tunnel-cbs:ziti_hosting.c:751 on_hosted_client_connect() hosted_service[billing] client[anna] client_src_addr[tcp:100.64.0.1:40000] dst_addr[tcp:10.1.1.5:5432]: incoming connection']
       other: ['(9)[      900.100]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1014 on_service() hosting server_address[tcp:10.1.1.5:5432] service[billing]']
 
   - id: dial-failed-at-server
-    title: The host could not reach the server
+    title: Hosting tunneler could not connect to the backend server
     category: dial
     severity: info
     effect: dial
@@ -359,8 +360,8 @@ signatures:
       client: {field: msg, regex: ' client\[(.*?)\]'}
       server: [{field: msg, regex: 'connect to (\S+) failed'}, {field: msg, regex: 'getaddrinfo\((?:(?:tcp|udp):)?([^,)]+)'}]
       error: {field: msg, regex: '(?:failed|protocol|address|port): (.*)$'}
-    normal: Once, while the server restarts.
-    meaning: The dial came to the host, and went no further.
+    normal: One failure is expected while the server restarts.
+    meaning: The dial crossed the overlay and failed on the last hop.
     samples:
       match:
         - '(9)[      900.100]   ERROR tunnel-cbs:ziti_hosting.c:275 on_hosted_tcp_connector_connect() hosted_service[billing] client[anna]: connect to 10.1.1.5:5432 failed: connection refused'
@@ -370,7 +371,7 @@ signatures:
       other: ['(9)[      900.100]   ERROR tunnel-cbs:ziti_hosting.c:854 hosted_listen_cb() unable to host service billing: connection is closed']
 
   - id: dial-failed-at-tunnel-server
-    title: The hosting tunneler could not reach the server
+    title: Hosting tunneler could not connect to the backend server
     category: dial
     severity: info
     effect: dial
@@ -382,14 +383,14 @@ signatures:
       service: service
       server: [{field: error, regex: 'lookup (\S+)'}, {field: error, regex: 'dial (?:tcp|udp) (\S+): '}]
       error: error
-    normal: Once, while the server restarts.
-    meaning: The dial came to the host, and went no further.
+    normal: One failure is expected while the server restarts.
+    meaning: The dial crossed the overlay and failed on the last hop.
     samples:
       match: ['{"error":"dial tcp 10.1.1.5:5432: connect: connection refused","level":"error","msg":"dial failed","service":"billing","time":"2026-04-02T08:00:00.000Z"}']
       other: ['{"error":"dial tcp 10.1.1.5:5432: connect: connection refused","level":"error","msg":"dial failed","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-reached-tunnel-server
-    title: The hosting tunneler reached the server
+    title: Hosting tunneler connected to the backend server
     category: dial
     severity: info
     effect: dial
@@ -399,8 +400,8 @@ signatures:
       went: {text: ok}
       service: service
       client: {field: msg, regex: 'sourceIdentity=(.*?)->'}
-    normal: It always is.
-    meaning: The whole way to the server stands.
+    normal: This is a routine message.
+    meaning: The path is working end to end.
     samples:
       match: ['{"level":"info","msg":"successful connection zitiConn connId=7 svcId=billing sourceIdentity=anna-\u003eziti-edge-router connId=7, logical=r","service":"billing","time":"2026-04-02T08:00:00.000Z"}']
       other: ['{"level":"info","msg":"hosting service, waiting for connections","service":"billing","time":"2026-04-02T08:00:00.000Z"}']

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: connection-encryption-failed
-    title: The two ends cannot agree on encryption
+    title: End-to-end encryption setup failed
     category: clients
     severity: error
     program: sdk-c
@@ -50,41 +50,44 @@ signatures:
       - 'message/state corruption hash[%s' # ziti-sdk-c/library/connect.c
       - 'crypto failed: %s' # sdk-golang/ziti/edge/impl, until 0.13
     capture: [ctx, connId, marker, service]
-    normal: Once after the service's encryption setting was changed.
+    normal: One failure is expected after changing the service's encryption setting.
     harmless:
       - {lasts: 1m, same: [service]}
-    meaning: Client and host could not agree on end-to-end encryption, so the connection was dropped.
+    meaning: The client and the hosting application could not negotiate encryption, so the connection was closed.
     causes:
       - cause: >-
-          `no peer key`: the service requires encryption, but the other end sends no key: a terminator with binding
-          `transport`, or an end that still has the service's old setting
-        check: ziti edge list terminators 'service.name="SERVICE"'
-      - cause: '`crypto method mismatch`: one end is set to another method, or is too old to know it'
+          The service requires encryption, but the peer sent no key because it is a `transport` terminator or still
+          has the old setting.
+        check: run `ziti edge list terminators 'service.name="SERVICE"'`.
+        if: {text: [no peer key, did not receive peer key]}
+      - cause: One end uses a different encryption method or is too old to support this one.
+        if: {text: [crypto method mismatch]}
       - cause: >-
-          `crypto method mismatch` between a Go program (`ziti tunnel`, zrok) and ziti-edge-tunnel: a defect of routers
-          2.1.0-pre1 and 2.1.0-pre2
-        check: ziti edge list edge-routers -j
+          A bug in routers 2.1.0-pre1 and 2.1.0-pre2 breaks encryption between Go clients (`ziti tunnel`, zrok) and
+          `ziti-edge-tunnel`.
+        check: see the router versions in `ziti edge list edge-routers -j`.
+        if: {text: [crypto method mismatch]}
     steps:
-      - do: See who hosts the service. A host with binding `transport` cannot encrypt end to end.
+      - do: Check the service's terminators for the `transport` binding, which does not support end-to-end encryption.
         command: ziti edge list terminators 'service.name="{service}"'
-      - do: For such a host, let a tunneler (also the router's own) host the service.
-        danger: 'Do not turn encryption off instead: the routers between them could then read the data.'
-      - do: If the encryption setting was just changed, restart the host's tunneler.
+      - do: If there is one, host the service with a tunneler or a router's built-in tunneler instead.
+        danger: do not disable encryption as a workaround; routers on the path could then read the traffic.
+      - do: If the encryption setting has just changed, restart the hosting tunneler.
         command: sudo systemctl restart ziti-edge-tunnel
-        machine: on the host of the service
-        danger: All connections through this tunneler are cut, those of its other identities too.
-      - do: With routers of 2.1.0-pre1 or 2.1.0-pre2, move the routers to another release.
-        danger: A router's restart cuts the connections that run over it.
+        machine: the hosting tunneler's host
+        danger: this drops all connections through the tunneler, for every identity.
+      - do: If any routers run 2.1.0-pre1 or 2.1.0-pre2, move them to a different version.
+        danger: restarting a router drops the connections through it.
         versions: '>=2.1.0-pre1 <=2.1.0-pre2'
-      - do: Otherwise bring both ends to the same release and encryption method.
-        danger: An update restarts the tunneler and cuts its connections.
+      - do: If the error persists, run the same version and encryption method on both ends.
+        danger: upgrading restarts the tunneler and drops its connections.
     beside: >-
-      The other end has the same marker in its line. Known defect: openziti/ziti-sdk-c#644: dials failed with `crypto
-      error` until the host reconnected (2024). openziti/ziti#4287: routers 2.1.0-pre1 and 2.1.0-pre2 make encrypted
-      connections between Go and C programs fail; releases up to 2.0.3 are not affected.
+      The peer logs the same marker. Related bugs: openziti/ziti-sdk-c#644 (2024) caused `crypto error` until the
+      hosting tunneler reconnected, and openziti/ziti#4287 affects routers 2.1.0-pre1 and 2.1.0-pre2 but not 2.0.3 or
+      earlier.
 
   - id: connection-data-corrupt
-    title: Data arrived damaged, so the connection was closed
+    title: Connection closed after a decryption failure
     category: clients
     severity: error
     program: sdk-c
@@ -93,21 +96,19 @@ signatures:
       - message/state corruption hash[%s] # ziti-sdk-c/library/connect.c, from 0.36.4
       - 'decryption failed: %s' # ziti-sdk-c/library/connect.c, from 1.17.0
     capture: [ctx, connId, marker, service]
-    meaning: >-
-      Data of an open connection could not be decrypted and the connection was closed. Bytes were lost, repeated or changed on
-      the way.
+    meaning: Data on an established connection was lost, duplicated or modified in transit.
     causes:
-      - cause: '`payload corruption`: the data was changed between the two ends'
-      - cause: '`crypto state corruption`: a message was lost or came twice, for instance when a circuit was rerouted'
+      - cause: The payload was modified between the two ends.
+        if: {text: [payload corruption]}
+      - cause: A message was lost or duplicated, for example during a circuit reroute.
+        if: {text: [crypto state corruption]}
     steps:
-      - do: Open the connection again. There is nothing to set.
-      - do: >-
-          If it repeats, collect the logs of both ends and of the routers for this connection and report it at
-          github.com/openziti/ziti-sdk-c.
-    beside: The other end has the same marker; the routers have the circuit under connId.
+      - do: Reconnect. No config change is needed.
+      - do: If the error recurs, report it at github.com/openziti/ziti-sdk-c with logs from both ends and the routers.
+    beside: The peer logs the same marker, and routers log the circuit under `connId`.
 
   - id: connection-leftovers
-    title: A connection ended before all was sent
+    title: Connection closed with data still in flight
     category: clients
     severity: info
     program: sdk-c
@@ -130,11 +131,11 @@ signatures:
       - failed to write to client # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c
       - conn was closed err=%s # ziti-tunnel-sdk-c/lib/ziti-tunnel/tunnel_tcp.c
     meaning: >-
-      One side of a connection had closed while the other still had something to send. Normal when programs close or reset
-      their connections, and after a router or login was lost.
+      One end closed while the other was still sending. This is routine when an application closes or resets a
+      connection, or after losing a router or API session.
 
   - id: router-answer-too-late
-    title: A router's answer came after the client had given up
+    title: Edge router's reply arrived after the client timed out
     category: clients
     severity: info
     program: sdk-c
@@ -143,14 +144,14 @@ signatures:
       - could not find waiter for reply_to = %s ct[%s] # ziti-sdk-c/library/channel.c, from 1.5.0
     capture: [channel, replyTo]
     meaning: >-
-      An edge router answered a request that the client no longer waited for: usually a dial that had reached its time
-      limit of 10 seconds. `StateClosedType`: the dial failed. `StateConnectedType`: it succeeded, too late.
+      The request was usually a dial that hit its 10-second timeout. `StateClosedType` means that the dial failed;
+      `StateConnectedType` means that it succeeded too late.
     beside: >-
-      `reply_to` is the `chSeq` of that dial in the router's records; `failed to dial fabric` there has the reason. Before it
-      the client has `failed to establish connection to service[…]` with the same ch[N].
+      `reply_to` matches `chSeq` in the router's log, where `failed to dial fabric` gives the reason. The client first
+      logs `failed to establish connection to service[…]` with the same `ch[N]`.
 
   - id: intercept-write-failed
-    title: A connection to a service broke
+    title: Tunneler failed to write to an intercepted connection
     category: clients
     severity: info
     program: edge-tunnel
@@ -159,11 +160,11 @@ signatures:
       - 'ziti_write failed: service=%s, client=%s, ret=%s' # ziti-tunnel-sdk-c/lib/ziti-tunnel/tunnel_tcp.c
       - 'ziti_write(ziti_conn[%s]) failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c
     capture: [service, client]
-    meaning: An open intercepted connection ended because its path through the network was lost; the program sees a reset.
-    beside: 'Many at once: the edge router or the login was lost in the same second.'
+    meaning: The connection lost its path through the overlay, so the application sees a reset.
+    beside: A burst of these means that the edge router connection or API session was lost.
 
   - id: tunneler-connection-limit
-    title: The tunneler has no room for more connections
+    title: Tunneler reached its connection limit
     category: clients
     severity: error
     program: edge-tunnel
@@ -172,24 +173,24 @@ signatures:
       - failed to allocate tcp pcb - TCP connection limit is %s # ziti-tunnel-sdk-c/lib/ziti-tunnel/tunnel_tcp.c
       - unable to allocate UDP pcb - UDP connection limit is %s # ziti-tunnel-sdk-c/lib/ziti-tunnel/tunnel_udp.c
     capture: [limit]
-    meaning: The tunneler has as many intercepted connections as it can handle; new ones are dropped without an answer.
+    meaning: New intercepted connections are silently dropped until existing ones close.
     causes:
-      - cause: a program opens connections and does not close them
-        check: ziti-edge-tunnel ip_dump
-      - cause: really that many users behind one tunneler (512 each for TCP and UDP in the vendor's builds)
+      - cause: An application is leaking connections.
+        check: run `ziti-edge-tunnel ip_dump`.
+      - cause: Legitimate traffic exceeds the limit, which is 512 TCP and 512 UDP connections in official builds.
     steps:
-      - do: See which service holds the connections.
+      - do: Find the service with the most open connections.
         command: ziti-edge-tunnel ip_dump
-        machine: 'on the tunneler''s machine (Linux: with sudo)'
+        machine: the tunneler's host (with sudo on Linux)
         versions: '>=1.1.4'
-      - do: Find the program that keeps them open, and close it.
-        machine: on the tunneler's machine
-        danger: Its open connections are lost.
-      - do: If so many users are normal, spread them over more tunnelers, or use a router's tunneler.
-    beside: The program sees a connect that times out; nothing else is written.
+      - do: Stop the application that is holding them open.
+        machine: the tunneler's host
+        danger: this drops the application's connections.
+      - do: If the load is legitimate, spread it over more tunnelers or use a router's built-in tunneler.
+    beside: Applications see only a connection timeout.
 
   - id: tunneler-buffers-exhausted
-    title: The tunneler gets more data than it can pass on
+    title: 'Tunneler is dropping packets: buffers exhausted'
     category: clients
     severity: warning
     program: edge-tunnel
@@ -200,25 +201,24 @@ signatures:
       - 'ziti_write stalled: dropping UDP packet service=%s, client=%s, ret=%s' # ziti-tunnel-sdk-c/lib/ziti-tunnel/tunnel_udp.c, until 1.5.2
       - sndqueuelen limit reached (%s > %s) # ziti-tunnel-sdk-c/lib/ziti-tunnel/tunnel_tcp.c
     capture: [service, client]
-    normal: Short bursts; `pbufs are now available` or `ziti_write un-stalled` ends them.
+    normal: Short bursts that end with `pbufs are now available` or `ziti_write un-stalled` are harmless.
     harmless:
       - {then: [client-buffers-free], within: 1m}
-    meaning: The tunneler gets packets faster than it can send them on, and drops some.
+    meaning: Packets are arriving faster than the tunneler can forward them.
     causes:
-      - cause: 'the network to the edge router is slow: look for `write delay`'
-      - cause: a UDP program sends more than the network can carry
-      - cause: >-
-          `sndqueuelen limit reached`: here it is the other direction: a program on this machine reads more slowly than
-          data arrives; its connection may be closed
-        check: ziti-edge-tunnel ip_dump
+      - cause: The path to the edge router is slow, which also produces `write delay` messages.
+      - cause: A UDP application is sending faster than the network allows.
+      - cause: A local application is reading too slowly, and its connection may be closed.
+        check: run `ziti-edge-tunnel ip_dump`.
+        if: {text: [sndqueuelen limit reached]}
     steps:
-      - do: 'Look for `write delay` in the same log: it means that the network to the edge router is slow.'
+      - do: Search the log for `write delay`, which indicates a slow path to the edge router.
         command: journalctl -u ziti-edge-tunnel -o cat | grep 'write delay'
-        machine: on the tunneler's machine (Linux package)
-      - do: Reduce the traffic, or the load of the machine. TCP recovers by itself; lost UDP packets stay lost.
+        machine: the tunneler's host (Linux package)
+      - do: Reduce traffic or host load. TCP recovers automatically, but dropped UDP packets are not resent.
 
   - id: host-connection-trouble
-    title: A connection to a hosted service broke at the host
+    title: Hosted service connection failed at the hosting tunneler
     category: clients
     severity: warning
     program: edge-tunnel
@@ -252,28 +252,29 @@ signatures:
       - 'ziti_accept failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - 'ziti_write failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
       - 'ziti_write to %s failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
-    normal: Single lines, when the client or the server closes the connection at that moment.
+    normal: Isolated messages are expected when a client or server closes its connection.
     harmless:
       - {lasts: 5m}
       - {times: 10, in: 1h}
     meaning: >-
-      This machine hosts a service. A connection that came in for it could not be connected to the server behind it, or
-      broke while data was sent. The service itself is still hosted.
+      One inbound connection could not be bridged to the backend server, or broke mid-transfer. The service is still
+      hosted.
     causes:
-      - cause: the caller or the server closed the connection at that moment
-        check: single lines, and the next connections work
-      - cause: the server closes connections at once, or is overloaded
-        check: the server's own log at that time
-      - cause: this machine has no sockets or memory left
-        check: ulimit -n; free -m
+      - cause: The client or server closed the connection.
+        check: the messages are isolated, and later connections succeed.
+      - cause: The server is overloaded or closes connections immediately.
+        check: read the server's log for the same time.
+      - cause: The host is out of file descriptors or memory.
+        check: run `ulimit -n` and `free -m`.
     steps:
-      - do: Try the server by hand from this machine.
+      - do: Test the connection to the backend server.
         command: nc -vz {.host} {.port}
-        machine: the host of the service
-      - do: If that works and the lines go on, read the server's log of that moment.
+        machine: the hosting tunneler's host
+        stage: connect
+      - do: If the server is reachable and the errors persist, read its log for the same time.
 
   - id: client-address-without-service
-    title: No service of this identity has the address
+    title: No service matches the target address
     category: clients
     severity: error
     program: sdk-c
@@ -282,18 +283,14 @@ signatures:
       - no service for target address[%s:%s] # ziti-sdk-c/library/zitilib/zl_connect.c
       - no service for target address[%s:%s:%s] # ziti-sdk-c/library/zitilib.c
       - 'no service for target address[%s:%s:%s]: %s' # ziti-sdk-c/library/zitilib/zl_connect.c
-    meaning: >-
-      A program asked for an address, and no service that its identity may use is intercepted at this protocol, name and
-      port.
+    meaning: None of this identity's services intercepts the requested protocol, host and port.
     causes:
-      - cause: no Dial policy joins the identity and the service
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: the service has no intercept.v1 config, or another address, port or protocol in it
-        check: ziti edge list service configs SERVICE -j
+      - cause: No Dial policy grants the identity access to the service.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+      - cause: The service's `intercept.v1` config is missing or has a different address, port or protocol.
+        check: run `ziti edge list service configs SERVICE -j`.
     steps:
-      - do: 'See whether this identity may use the service (`Dial: Y`).'
+      - do: 'Check that the identity has access to the service (`Dial: Y`).'
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        machine: any machine where you are logged in
-      - do: Compare the address in the line with the service's intercept config.
+      - do: Compare the logged address with the service's intercept config.
         command: ziti edge list service configs {.service} -j
-        machine: any machine where you are logged in

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: tunneler-no-network-interface
-    title: The tunneler could not create its network interface
+    title: Tunneler cannot create its TUN interface
     category: clients
     severity: critical
     program: edge-tunnel
@@ -11,35 +11,40 @@ signatures:
       - 'failed to open network interface: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - 'tun initialization failed: %s' # edge/tunnel/intercept/tun/tun.go, until 0.17
     capture: [reason]
-    meaning: The tunneler could not create its network interface and ended. Nothing is intercepted or hosted on this machine.
+    meaning: The tunneler exited, so this host is not intercepting or hosting any services.
     causes:
-      - cause: '`open /dev/net/tun`: a container without the device, a missing kernel module, or no right to open it'
-        check: ls -l /dev/net/tun
-      - cause: '`failed to open tun device` or `utun device`, `Operation not permitted`: not root and no NET_ADMIN'
-        check: id
       - cause: >-
-          Windows, `Failed to load wintun.dll`, `Failed to create adapter`: an incomplete installation, or another VPN program
-          in the way
+          /dev/net/tun is not passed to the container, its kernel module is not loaded, or the tunneler lacks
+          permission to open it.
+        check: run `ls -l /dev/net/tun`.
+        if: {text: [open /dev/net/tun]}
+      - cause: The tunneler is running without root or `NET_ADMIN`.
+        check: run `id`.
+        if: {text: [failed to open tun device, utun device, Operation not permitted]}
+      - cause: On Windows, the Wintun installation is incomplete or conflicts with another VPN client.
+        if: {platform: windows}
+        confirmed-by: [Failed to load wintun.dll, Failed to create adapter]
     steps:
-      - do: See whether the device is there.
+      - do: Check that the TUN device exists.
         command: ls -l /dev/net/tun
-        machine: on the client (Linux)
-      - do: If it is missing, load the kernel's module for it.
+        machine: the client (Linux)
+      - do: If it is missing, load the `tun` kernel module.
         command: sudo modprobe tun
-        machine: on the client (Linux, not in a container)
-      - do: Start the tunneler through its service, or as root.
+        machine: the client (Linux, not in a container)
+      - do: Start the tunneler as a service or as root.
         command: sudo systemctl start ziti-edge-tunnel
-        machine: on the client (Linux package)
-      - do: Start a container with the device and the right to use it.
+        machine: the client (Linux package)
+      - do: If the tunneler runs in a container, add the TUN device and `NET_ADMIN`.
         command: docker run --device /dev/net/tun --cap-add NET_ADMIN -v {.volume}:/ziti-edge-tunnel openziti/ziti-edge-tunnel
-        machine: on the container's machine
-        danger: If the old container has no volume, its identity is lost with it. Copy /ziti-edge-tunnel out of it first.
-      - do: To host services only, start it with `run-host`, which needs neither.
+        machine: the container host
+        danger: >-
+          if the old container has no volume, copy /ziti-edge-tunnel out of it first, or its identity will be lost.
+      - do: If you only host services, use `run-host`, which needs no TUN device or privileges.
         command: ziti-edge-tunnel run-host -I {.directory}
-        machine: on the client
+        machine: the client
 
   - id: tunneler-dns-refused-by-system
-    title: The system refuses the tunneler's DNS server
+    title: Tunneler cannot register its nameserver with systemd-resolved
     category: clients
     severity: error
     program: edge-tunnel
@@ -59,70 +64,69 @@ signatures:
       - 'Failure in method invocation: %s for link: (%s): (%s, %s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, older releases
       - 'Failure reading DBus message: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
     capture: [method, interface]
-    meaning: >-
-      The system's resolver did not let the tunneler register itself. Services that are intercepted by name do not resolve;
-      those by IP address work.
+    meaning: Intercepted hostnames do not resolve. Services intercepted by IP address still work.
     causes:
-      - cause: >-
-          `interactive authentication required`, `access denied`: the polkit rule for the user `ziti` is missing or does not
-          fit the distribution
-        check: ls /usr/share/polkit-1/rules.d /var/lib/polkit-1/localauthority/10-vendor.d
-      - cause: systemd older than 243 cannot give such rights at all
-        check: systemctl --version
+      - cause: The polkit rule for the `ziti` user is missing or does not work on this distribution.
+        check: run `ls /usr/share/polkit-1/rules.d /var/lib/polkit-1/localauthority/10-vendor.d`.
+        if: {text: [interactive authentication required, access denied]}
+      - cause: systemd is older than 243 and cannot grant this permission.
+        check: run `systemctl --version`.
     steps:
-      - do: See whether the package's rule is there (`ziti-edge-tunnel.rules` or `.pkla`).
+      - do: Check for the package's polkit rule, `ziti-edge-tunnel.rules` or `.pkla`.
         command: sudo ls /usr/share/polkit-1/rules.d /var/lib/polkit-1/localauthority/10-vendor.d
-        machine: on the client (Linux package)
-      - do: See how old systemd is; before 243 no rule can help.
+        machine: the client (Linux package)
+      - do: Check the systemd version. The rule needs 243 or later.
         command: systemctl --version
-        machine: on the client (Linux package)
-      - do: If the rule is missing, put it back. Polkit before 0.106 needs the `.pkla` file, in the other directory.
+        machine: the client (Linux package)
+      - do: >-
+          If the rule is missing, restore it. Polkit before 0.106 needs the `.pkla` file in the `10-vendor.d`
+          directory instead.
         command: sudo cp /opt/openziti/share/ziti-edge-tunnel.rules.sample /usr/share/polkit-1/rules.d/ziti-edge-tunnel.rules
-        machine: on the client (Linux package)
-      - do: 'With systemd before 243, run the service as root: add `[Service]` and `User=root`.'
+        machine: the client (Linux package)
+      - do: If systemd is older than 243, add `User=root` under `[Service]`.
         command: sudo systemctl edit ziti-edge-tunnel
-        machine: on the client (Linux package)
-        danger: The tunneler then has all rights on this machine.
+        machine: the client (Linux package)
+        danger: this gives the tunneler full root privileges on the host.
       - do: Restart the tunneler.
         command: sudo systemctl restart ziti-edge-tunnel
-        machine: on the client (Linux package)
-        danger: All connections through this tunneler are cut, those of its other identities too.
+        machine: the client (Linux package)
+        danger: this drops all connections through the tunneler, for every identity.
     beside: >-
-      `resolvectl status` shows no DNS server for the tun interface. `Attempted to call unknown method` next to it is
-      harmless: an option that this systemd does not have. Known defect: openziti/ziti-tunnel-sdk-c#752 lists
-      distributions where the rule does not work.
+      `resolvectl status` shows no DNS server on the TUN interface. `Attempted to call unknown method` only reports an
+      unsupported option. See openziti/ziti-tunnel-sdk-c#752 for distributions where the rule fails.
 
   - id: tunneler-dns-no-way
-    title: 'The tunneler ended: it cannot set up DNS'
+    title: Tunneler exited because it cannot configure DNS
     category: clients
     severity: critical
     program: edge-tunnel
     attempt: resolve names
     texts:
       - Refusing to alter DNS configuration. /etc/resolv.conf is a symlink to systemd-resolved, but no systemd resolver succeeded # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/tun.c, from 0.20.4
-    meaning: The tunneler found no way to register as resolver and ended. Nothing is intercepted or hosted on this machine.
+    meaning: The tunneler could not register as a resolver, so this host is not intercepting or hosting any services.
     causes:
-      - cause: /etc/resolv.conf points to systemd-resolved, but that does not run
-        check: systemctl status systemd-resolved
-      - cause: a container that cannot reach the system bus
-        check: ls -l /var/run/dbus/system_bus_socket
+      - cause: /etc/resolv.conf links to systemd-resolved, which is not running.
+        check: run `systemctl status systemd-resolved`.
+      - cause: The tunneler's container has no access to the system D-Bus socket.
+        check: run `ls -l /var/run/dbus/system_bus_socket`.
     steps:
-      - do: See whether systemd-resolved runs.
+      - do: Check that systemd-resolved is running.
         command: systemctl status systemd-resolved
-        machine: on the client
-      - do: If not, start it. The tunneler's service then starts by itself.
+        machine: the client
+      - do: If it is stopped, enable it. The tunneler service then starts automatically.
         command: sudo systemctl enable --now systemd-resolved
-        machine: on the client
-      - do: In a container, mount the host's `/var/run/dbus/system_bus_socket`.
+        machine: the client
+      - do: If the tunneler runs in a container, mount the host's `/var/run/dbus/system_bus_socket`.
         command: docker run --network host --device /dev/net/tun --cap-add NET_ADMIN -v /var/run/dbus/system_bus_socket:/var/run/dbus/system_bus_socket -v {.volume}:/ziti-edge-tunnel openziti/ziti-edge-tunnel
-        machine: on the container's machine
-        danger: If the old container has no volume, its identity is lost with it. Copy /ziti-edge-tunnel out of it first.
-      - do: To host services only, start it with `run-host`, which needs no DNS.
+        machine: the container host
+        danger: >-
+          if the old container has no volume, copy /ziti-edge-tunnel out of it first, or its identity will be lost.
+      - do: If you only host services, use `run-host`, which does not configure DNS.
         command: ziti-edge-tunnel run-host -I {.directory}
-        machine: on the client
+        machine: the client
 
   - id: tunneler-dns-not-set
-    title: Service names do not resolve on this machine
+    title: Tunneler cannot update /etc/resolv.conf
     category: clients
     severity: error
     program: edge-tunnel
@@ -144,27 +148,26 @@ signatures:
       - 'error allocating %s remaining content buffer: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
       - 'error allocating replace buffer: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c
     capture: [address]
-    meaning: >-
-      The tunneler may not change /etc/resolv.conf, so services that are intercepted by name do not resolve on this machine.
+    meaning: The tunneler's nameserver is not registered, so intercepted hostnames do not resolve on this host.
     causes:
-      - cause: no systemd-resolved, and the service runs as the user `ziti`, as packages set it up
-        check: ls -l /etc/resolv.conf
+      - cause: The host has no systemd-resolved, and the package's `ziti` user lacks permission to edit the file.
+        check: run `ls -l /etc/resolv.conf`.
     steps:
-      - do: See what /etc/resolv.conf is and holds.
+      - do: Inspect /etc/resolv.conf.
         command: ls -l /etc/resolv.conf; cat /etc/resolv.conf
-        machine: on the client
-      - do: Save it, then put `nameserver` and the address from the line first. Keep the other servers below.
+        machine: the client
+      - do: Back up the file and add the logged address as the first `nameserver`, keeping the others.
         command: sudo cp -n /etc/resolv.conf /etc/resolv.conf.old && sudo sed -i --follow-symlinks '1i nameserver {address}' /etc/resolv.conf
-        machine: on the client
+        machine: the client
         danger: >-
-          While the tunneler is stopped, every name takes seconds to resolve. Remove the line when you remove the
-          tunneler. DHCP or NetworkManager may write the file again.
-      - do: 'Or use systemd-resolved, or run the tunneler as root: then it does this by itself.'
-        machine: on the client
-        danger: As root the tunneler has all rights on this machine.
+          all DNS lookups stall for seconds while the tunneler is stopped, so remove the entry if you uninstall it.
+          DHCP or NetworkManager may overwrite the file.
+      - do: If you want DNS configured automatically, use systemd-resolved or run the tunneler as root.
+        machine: the client
+        danger: running as root gives the tunneler full privileges on the host.
 
   - id: tunneler-dns-fallback
-    title: The tunneler entered itself in /etc/resolv.conf
+    title: Tunneler fell back to editing /etc/resolv.conf
     category: clients
     severity: info
     program: edge-tunnel
@@ -173,11 +176,10 @@ signatures:
       - Adding ziti resolver to /etc/resolv.conf. Ziti DNS functionality may be impaired # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/tun.c, from 0.20.4
       - libsystemd resolver unsuccessful. Falling back to legacy resolvers # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, from 0.20.11
     meaning: >-
-      There is no systemd-resolved to talk to; the tunneler writes itself into /etc/resolv.conf instead. Names work until
-      another program (DHCP, NetworkManager) writes that file again.
+      systemd-resolved is unavailable. Intercepted hostnames resolve until DHCP or NetworkManager overwrites the file.
 
   - id: tunneler-dns-addresses-used-up
-    title: No IP addresses are left for service names
+    title: Tunneler's DNS IP pool is exhausted
     category: clients
     severity: error
     program: edge-tunnel
@@ -186,27 +188,27 @@ signatures:
       - DNS ip pool exhausted (%s IPs). Try rerunning with larger DNS range. # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c, from 0.19.10
       - no IPs available after scanning entire pool # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c, from 0.19.10
     capture: [count]
-    meaning: Each intercepted host name gets its own IP address, and there are none left; further names do not resolve.
+    meaning: Every intercepted hostname needs an address from the pool, so additional names do not resolve.
     causes:
-      - cause: the range was set too small (`--dns-ip-range`, ZITI_DNS_IP_RANGE)
-      - cause: a wildcard domain is asked for very many names
+      - cause: The range in `--dns-ip-range` or `ZITI_DNS_IP_RANGE` is too small.
+      - cause: Clients are querying a very large number of names in a wildcard domain.
     steps:
-      - do: See which range is set; the default 100.64.0.1/10 holds millions.
+      - do: Check the configured range. The default, 100.64.0.1/10, has millions of addresses.
         command: grep ZITI_DNS_IP_RANGE /opt/openziti/etc/ziti-edge-tunnel.env
-        machine: on the client (Linux package)
-      - do: Set a larger one there, or with `--dns-ip-range`.
+        machine: the client (Linux package)
+      - do: Set a larger range in the env file or with `--dns-ip-range`.
         command: sudo sed -i 's|^ZITI_DNS_IP_RANGE=.*|ZITI_DNS_IP_RANGE=100.64.0.1/10|' /opt/openziti/etc/ziti-edge-tunnel.env
-        machine: on the client (Linux package)
-        danger: 'The range must not overlap with a network that this machine uses: that network would be cut off.'
+        machine: the client (Linux package)
+        danger: do not overlap a network that this host uses; that network would become unreachable.
       - do: Restart the tunneler.
         command: sudo systemctl restart ziti-edge-tunnel
-        machine: on the client (Linux package)
+        machine: the client (Linux package)
         danger: >-
-          All connections through this tunneler are cut, those of its other identities too. Names get new addresses; programs
-          that remember old ones must be restarted.
+          this drops all connections through the tunneler, for every identity. Intercepted names get new addresses, so
+          restart applications that cache them.
 
   - id: tunneler-dns-upstream-failed
-    title: The ordinary DNS server does not answer
+    title: Tunneler cannot query its upstream DNS server
     category: clients
     severity: warning
     program: edge-tunnel
@@ -223,26 +225,24 @@ signatures:
       - 'unexpected DNS response: too large' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c
       - upstream address[%s] is not IP format # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c
     capture: [server]
-    normal: While the network changes.
+    normal: This is expected during a network change.
     harmless:
       - {then: [client-reached-controller, client-reached-router], within: 10m}
       - {lasts: 5m}
-    meaning: >-
-      The tunneler forwards a name that is no service's to the ordinary DNS server, which could not be reached. Ordinary
-      names may fail on this machine.
+    meaning: Queries for non-Ziti names are forwarded upstream, so ordinary DNS resolution may fail on this host.
     causes:
-      - cause: the machine has no network at that moment
-      - cause: the upstream server was set by hand and is wrong, or belongs to another network (`--dns-upstream`)
+      - cause: The host is offline.
+      - cause: The `--dns-upstream` address is wrong or belongs to a different network.
     steps:
-      - do: See whether the machine has a network at all.
+      - do: Check that the host has a network route.
         command: ip route
-        machine: on the client
-      - do: If a server was set with `--dns-upstream`, correct it or leave the option out.
-        machine: on the client
-        danger: The tunneler must be restarted for it, which cuts its connections.
+        machine: the client
+      - do: If `--dns-upstream` is set, correct or remove it.
+        machine: the client
+        danger: this requires a tunneler restart, which drops its connections.
 
   - id: tunneler-dns-proxy-failed
-    title: DNS requests through a service fail
+    title: Tunneler cannot proxy DNS queries for a wildcard domain
     category: clients
     severity: warning
     program: edge-tunnel
@@ -257,19 +257,19 @@ signatures:
     harmless:
       - {lasts: 5m, same: [domain]}
     meaning: >-
-      MX, SRV and TXT records of a wildcard domain are looked up by the host of the service, and it could not be reached.
-      Plain addresses of the domain are not affected.
+      MX, SRV and TXT queries are resolved by the service's hosting tunneler, which is unreachable. Address lookups
+      are unaffected.
     causes:
-      - cause: nobody hosts the service at the moment
-        check: ziti edge list terminators 'service.name="SERVICE"'
-      - cause: the host is a program that does not answer such requests
+      - cause: The service has no terminators.
+        check: run `ziti edge list terminators 'service.name="SERVICE"'`.
+      - cause: The hosting application does not support proxied DNS queries.
     steps:
-      - do: If nobody needs MX, SRV or TXT records of that domain, ignore it.
-      - do: Otherwise see whether somebody hosts the service of this domain.
+      - do: If the domain's MX, SRV and TXT records are not needed, ignore this message.
+      - do: If they are needed, check that the domain's service has a terminator.
         command: ziti edge list terminators 'service.name="{.service}"'
 
   - id: tunneler-routes-failed
-    title: The tunneler could not set a route
+    title: Tunneler failed to update a route
     category: clients
     severity: warning
     vague: true
@@ -303,38 +303,37 @@ signatures:
       - 'tap: failed to delete route ''%s'': %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tap.c
     capture: [route]
     normal: >-
-      On Windows the same line at a steady pace means that the exclusion was never set; it matters only if an intercepted
-      range contains the controller or a router. `completed successfully` in it is not the reason.
+      On Windows, a steadily repeating exclusion route failure is harmless unless an intercepted range contains a
+      controller or router. Disregard `completed successfully` in the error.
     harmless:
       - {when: {text: completed successfully}}
       - {start: 1m}
       - {lasts: 5m}
     meaning: >-
-      A route could not be set. `cmd{…}` shows the command; with resolvectl, systemd-resolve or busctl in it, it is about
-      DNS, not a route. Either an intercepted address does not lead to the tunneler, or a controller or router inside an
-      intercepted range cannot be reached directly.
+      Intercepted traffic may bypass the tunneler, or a controller or router inside an intercepted range may be
+      unreachable. If `cmd{…}` shows `resolvectl`, `systemd-resolve` or `busctl`, the failure concerns DNS instead.
     causes:
-      - cause: no network at that moment
-      - cause: another VPN program owns the routes
-        check: 'ip route # Windows: route print'
-      - cause: not enough rights (NET_ADMIN)
-      - cause: the same route exists already
+      - cause: The host was offline.
+      - cause: Another VPN client controls the routes.
+        check: run `ip route`, or `route print` on Windows.
+      - cause: The tunneler lacks `NET_ADMIN`.
+      - cause: The route already exists.
         check: >-
-          `RTNETLINK answers: File exists` just before; the `File exists` at the end of the line itself is a left-over and
-          says nothing
-      - cause: the command was refused for another reason
-        check: the line of `ip` just before, such as `Invalid prefix for given prefix length`
+          `RTNETLINK answers: File exists` comes just before. A trailing `File exists` in this message is stale and
+          proves nothing.
+      - cause: The `ip` command failed for another reason.
+        check: read its output just before this message, such as `Invalid prefix for given prefix length`.
     steps:
-      - do: If all services work, do nothing.
-      - do: If one does not, see whether its address is routed to the tunneler's interface.
+      - do: If all services work, ignore this message.
+      - do: If a service fails, check that its address routes to the tunneler's interface. Use `route print` on Windows.
         command: ip route get {.address}
-        machine: 'on the client (Windows: route print)'
-      - do: If another VPN program owns the route, end that program and try again.
-        machine: on the client
-        danger: Connections through that VPN are cut.
+        machine: the client
+      - do: If another VPN client owns the route, stop that client and retry.
+        machine: the client
+        danger: this drops connections through that VPN.
 
   - id: tunneler-packets-with-wrong-length
-    title: The tunneler drops packets because of their length
+    title: Tunneler is dropping IP packets with an invalid length
     category: clients
     severity: error
     program: edge-tunnel
@@ -342,31 +341,29 @@ signatures:
     texts:
       - IP (len %s) is longer than pbuf (len %s), IP packet dropped # ziti-tunnel-sdk-c/lib/ziti-tunnel/lwip/lwiphooks_ip4.c
     capture: {len1: {field: msg, regex: 'IP \(len (\d+)\)'}, len2: {field: msg, regex: 'pbuf \(len (\d+)\)'}}
-    normal: Now and then a single packet.
+    normal: An occasional dropped packet is harmless.
     harmless:
       - {times: 5, in: 1h}
     meaning: >-
-      The tunneler gets intercepted packets from the system, reads a length in them that is greater than what came, and
-      drops them. If that happens to every packet, no service can be reached from this machine.
+      The length in the IP header exceeds the data received. If every packet is affected, no service is reachable from
+      this host.
     causes:
-      - cause: >-
-          the binary was built for the wrong byte order (endianness): one length is the other with its two bytes swapped, such
-          as 15360 for 60
-        check: printf '%04x %04x\n' LEN1 LEN2
-      - cause: 'single packets: one was cut off on its way'
-        check: other packets pass
+      - cause: The binary was built for the wrong endianness, so the lengths are byte-swapped, such as 15360 and 60.
+        check: run `printf '%04x %04x\n' LEN1 LEN2`.
+      - cause: An individual packet was truncated.
+        check: other packets get through.
     steps:
-      - do: 'Compare the two lengths: with swapped bytes, such as `3c00 003c`, the build is wrong.'
+      - do: Compare the two lengths in hex. Swapped bytes, such as `3c00 003c`, indicate a bad build.
         command: printf '%04x %04x\n' {len1} {len2}
       - do: >-
-          Build the tunneler again with the byte order of this machine's CPU (source 0.20.7 or later takes it from the
-          compiler), or install a binary made for this CPU.
+          Install or build a tunneler that matches this CPU's byte order. Source versions 0.20.7 and later detect it
+          from the compiler.
         command: lscpu | grep -i endian
-        machine: on the client
-    beside: It is printed without time and level, between lines of `netif_shim_input`.
+        machine: the client
+    beside: The message has no timestamp or level and appears among `netif_shim_input` messages.
 
   - id: tunneler-nrpt-not-effective
-    title: Windows does not apply the tunneler's DNS rules
+    title: Tunneler's NRPT rules are ineffective on Windows
     category: clients
     severity: info
     program: edge-tunnel
@@ -375,11 +372,11 @@ signatures:
       - NRPT policies are ineffective in this system # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c, from 0.18.0
       - 'Add domains NRPT script: %s(err=%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c, from 1.3.2
     meaning: >-
-      Windows does not apply the tunneler's DNS rules, usually because a group policy sets its own. The tunneler registers
-      as DNS server of its interface instead; if names fail, this is the reason to check first.
+      A group policy is usually overriding them, so the tunneler sets itself as its interface's DNS server instead.
+      Check this first if intercepted names do not resolve.
 
   - id: tunneler-network-device-failed
-    title: The tunneler lost its network device
+    title: Tunneler's network device failed
     category: clients
     severity: error
     program: edge-tunnel
@@ -389,9 +386,9 @@ signatures:
       - 'failed waiting for wintun read event(%s) from(%s) %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows
       - 'failed to open netlink socket: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux
       - 'failed to run event loop%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
-    meaning: The tunneler cannot use the network device that gives it the traffic to services.
+    meaning: The tunneler can no longer read intercepted traffic from the device.
     steps:
       - do: Restart the tunneler.
         command: sudo systemctl restart ziti-edge-tunnel
-        machine: on the client (Linux package)
-        danger: The restart cuts off the connections that run through this program.
+        machine: the client (Linux package)
+        danger: this drops connections through the tunneler.

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: host-cannot-offer-service
-    title: This machine does not host the service
+    title: Tunneler is unable to host a service
     category: clients
     severity: error
     program: edge-tunnel
@@ -13,32 +13,37 @@ signatures:
       - service[%s] is not available # ziti-sdk-c/library/bind.c, from 1.4.4
       - 'hosted_service[%s] incoming connection failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.22.13
     capture: [service, reason]
-    normal: Right after the Bind permission was removed or the identity was disabled on purpose.
+    normal: This is expected after intentionally revoking Bind access or disabling the identity.
     harmless:
       - {then: [client-reached-controller], within: 5m}
-    meaning: This machine does not host the service, so nobody reaches it through this host.
+    meaning: Clients cannot reach the service through this tunneler.
     causes:
-      - cause: '`service not available`: the identity has no Bind permission (any more), or the service is gone'
-        check: ziti edge policy-advisor services SERVICE -q
-      - cause: '`not authorized`, `invalid state`: the login was lost at that moment'
-      - cause: '`ziti context is disabled`: the identity is disabled on this machine'
-        check: ziti-edge-tunnel tunnel_status
+      - cause: The identity has no Bind access, or the service was deleted.
+        check: run `ziti edge policy-advisor services SERVICE -q`.
+        if: {text: [not available, not authorized to Bind]}
+      - cause: The tunneler had just lost its API session.
+        if: {text: [not authorized, invalid state]}
+      - cause: The identity is disabled in the tunneler.
+        check: run `ziti-edge-tunnel tunnel_status`.
+        if: {text: [ziti context is disabled]}
     steps:
-      - do: See whether its identity may host the service (Bind).
+      - do: Check that the identity has Bind access to the service.
         command: ziti edge policy-advisor services {service} -q
-      - do: If it may not, but should, give it a Bind policy. The tunneler then hosts the service by itself.
+      - do: If Bind access is missing, create a policy. The tunneler starts hosting automatically.
         command: ziti edge create service-policy {.policy} Bind --identity-roles '@{.host}' --service-roles '@{service}'
-        machine: where you are logged in
-        danger: Anyone who has this identity can then answer everybody who uses the service. Name only the right one.
-      - do: After `ziti context is disabled`, enable the identity again.
+        danger: >-
+          anyone holding this identity can then receive the service's traffic, so grant Bind only to the intended
+          identity.
+      - do: Re-enable the identity.
         command: ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o t
-        machine: 'on the host of the service (Linux: with sudo)'
+        machine: the hosting tunneler's host (with sudo on Linux)
+        if: {text: [ziti context is disabled]}
     beside: >-
-      Clients see `service … has no terminators`. `incoming connection failed` sounds like one client's problem, but it
-      means that the host has stopped hosting the service.
+      Clients see `service … has no terminators`. Despite its wording, `incoming connection failed` means that hosting
+      has stopped for all clients.
 
   - id: host-session-refused
-    title: The host may not offer the service at the moment
+    title: Hosting application cannot get a Bind session
     category: clients
     severity: error
     vague: true
@@ -50,29 +55,33 @@ signatures:
       - 'failed to list routers: %s' # ziti-sdk-c/library/bind.c, from 1.1.3
     capture: [ctx, connId, service, code]
     normal: >-
-      Once around a renewed login or a controller's restart. `failed to list routers` alone, if its reason is that the
-      controller does not find what was asked for: it is older than the client.
+      One failure is expected around re-authentication or a controller restart. A lone `failed to list routers` with a
+      not-found error only means that the controller is older than the client.
     harmless:
       - {then: [client-reached-controller], within: 5m}
       - {lasts: 5m, same: [service]}
-    meaning: The host got no session for the service from the controller and cannot host it now. Open connections go on.
+    meaning: The controller issued no session, so the service cannot be bound. Established connections are unaffected.
     causes:
-      - cause: '`NOT_FOUND`, `UNAUTHORIZED`: the Bind permission was taken away, or the login ended'
-        check: ziti edge policy-advisor services SERVICE -q
-      - cause: '`NO_EDGE_ROUTERS_AVAILABLE`: no online router is allowed for both identity and service'
-        check: ziti edge policy-advisor services SERVICE -q
-      - cause: '`CONTROLLER_UNAVAILABLE`: the controller does not answer'
+      - cause: Bind access was revoked, or the API session ended.
+        check: run `ziti edge policy-advisor services SERVICE -q`.
+        if: {text: [NOT_FOUND, UNAUTHORIZED]}
+      - cause: The identity and service have no online edge router in common.
+        check: run `ziti edge policy-advisor services SERVICE -q`.
+        if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
+      - cause: The controller is not responding.
+        if: {text: [CONTROLLER_UNAVAILABLE]}
     steps:
-      - do: 'Wait half a minute: the host tries again by itself.'
-      - do: See whether the service is hosted again.
+      - do: Wait 30 seconds for the automatic retry.
+      - do: Check that the service has a terminator again.
         command: ziti edge list terminators 'service.name="{service}"'
-      - do: 'If not, see what the host''s identity lacks: the Bind permission, or a router that is online.'
+      - do: If it has none, check the identity's Bind access and online routers.
         command: ziti edge policy-advisor services {service} -q
-      - do: 'After `unable to host service`, change what is missing: the host waits until its list of services changes.'
-    beside: '`ziti edge list terminators` shows whether the service is still hosted.'
+      - do: >-
+          If the log also shows `unable to host service`, fix the missing access. Hosting resumes only when the
+          service list changes.
 
   - id: host-bind-rejected
-    title: A router did not accept the host's service
+    title: Edge router rejected a bind request
     category: clients
     severity: warning
     program: sdk-c
@@ -82,34 +91,33 @@ signatures:
       - 'bind request failed on router[%s]: %s/%s' # ziti-sdk-c/library/bind.c, from 1.10.6
       - 'binding failed: %s/%s' # ziti-sdk-c/library/bind.c, from 0.33.0
     capture: [ctx, connId, service, router]
-    normal: Around restarts of routers and controllers.
+    normal: This is expected around router and controller restarts.
     harmless:
       - {then: [client-reached-router], within: 10m}
       - {lasts: 5m, same: [service]}
-    meaning: >-
-      One edge router did not accept the host. The service can still be reached over the others (three by default); if all
-      refuse, nobody reaches it.
+    meaning: The service stays reachable through its other routers (three by default), unless they all reject the bind.
     causes:
-      - cause: 'the router has lost the controller or is behind it: its text says so'
-        check: ziti edge list edge-routers
-      - cause: '`invalid session`, `no policies provide access`: the Bind permission was changed'
-        check: ziti edge policy-advisor services SERVICE -q
-      - cause: 'the connection to the router broke: look for `disconnected from edge router`'
+      - cause: The router is disconnected from the controller or out of sync with it.
+        check: read the router's error, and run `ziti edge list edge-routers`.
+      - cause: The identity's Bind access changed.
+        check: run `ziti edge policy-advisor services SERVICE -q`.
+        if: {text: [invalid session, no policies provide access]}
+      - cause: The router connection dropped, which also logs `disconnected from edge router`.
     steps:
-      - do: See whether the service is still hosted over other routers.
+      - do: Check that the service has terminators on other routers.
         command: ziti edge list terminators 'service.name="{service}"'
-      - do: 'Wait half a minute: the host tries again by itself.'
-      - do: If the same router refuses for long, look at its connection to the controllers.
+      - do: Wait 30 seconds for the automatic retry.
+      - do: If one router keeps rejecting the bind, check its connection to the controllers.
         command: journalctl -u ziti-router --since '1 hour ago'
-        machine: on that router's machine
-      - do: If all refuse, see whether the host's identity may still host the service.
+        machine: that router's host
+      - do: If every router rejects it, check that the identity still has Bind access.
         command: ziti edge policy-advisor services {service} -q
     beside: >-
-      A successful bind writes nothing at INFO; `ziti edge list terminators` is the proof. The router has the same connId and,
-      from 2.0, identityId.
+      Successful binds are not logged at INFO; confirm with `ziti edge list terminators`. The router logs the same
+      `connId` and, in 2.0 and later, the `identityId`.
 
   - id: host-server-unreachable
-    title: The host cannot reach the server behind the service
+    title: Hosting tunneler cannot connect to the backend server
     category: clients
     severity: error
     program: edge-tunnel
@@ -128,34 +136,40 @@ signatures:
     capture: [service, client, address]
     harmless:
       - {lasts: 5m, same: [address]}
-    meaning: >-
-      A client reached the host, but the host could not open a connection to the server behind the service. Network and
-      policies are fine up to here.
+    meaning: The dial reached the hosting tunneler, so the overlay and policies are working. Only the last hop failed.
     causes:
-      - cause: '`connection refused`: the server is not running, or listens on another port or only on another address'
-        check: ss -ltn
-      - cause: '`connection timed out`, `no route to host`: a firewall between host and server'
-      - cause: '`unknown node or service`: the name does not resolve on the host''s machine'
-        check: getent hosts NAME
-      - cause: 'address or port in the host config are wrong: they are seen from the host''s machine, not from the client''s'
-        check: ziti edge list service configs SERVICE -j
+      - cause: The server is down or listening on a different address or port.
+        check: run `ss -ltn` on the server.
+        if: {text: [connection refused]}
+        stage: connect
+      - cause: A firewall is blocking traffic between the tunneler and the server.
+        if: {text: [connection timed out, no route to host]}
+        stage: connect
+      - cause: The server's hostname does not resolve on the tunneler's host.
+        check: run `getent hosts NAME`.
+        if: {text: [unknown node or service]}
+        stage: dns
+      - cause: The host config's address or port is wrong from the hosting tunneler's point of view.
+        check: run `ziti edge list service configs SERVICE -j`.
     steps:
-      - do: Try the address and port of the line from the host.
+      - do: Test connectivity to the logged address and port.
         command: nc -vz {.address} {.port}
-        machine: on the host of the service
-      - do: See whether the server runs and listens there.
+        machine: the hosting tunneler's host
+        stage: connect
+      - do: Check that the server is listening there.
         command: ss -ltn
-        machine: on the server's machine
-      - do: See which address the host config names.
+        machine: the server's host
+        stage: connect
+      - do: Check the address in the service's host config.
         command: ziti edge list service configs {service} -j
-      - do: Start the server, open the firewall, or correct the host config.
-        danger: The host config applies to every host of the service.
+      - do: Start the server, open the firewall or correct the host config.
+        danger: a host config change affects every tunneler that hosts the service.
     beside: >-
-      `client[…]` is the client's identity; `client_src_addr[…]`, only from ziti-edge-tunnel and similar programs, is the
-      program's address there. The client sees `exceeded maximum … retries creating circuit … rejected by application`.
+      `client[…]` is the dialing identity, and `client_src_addr[…]` is its application's address when a tunneler
+      dialed. The client sees `exceeded maximum … retries creating circuit … rejected by application`.
 
   - id: host-server-name-unknown
-    title: The host cannot resolve the server's name
+    title: Hosting tunneler cannot resolve the backend server's hostname
     category: clients
     severity: error
     program: edge-tunnel
@@ -170,22 +184,29 @@ signatures:
     capture: [service, client, address]
     harmless:
       - {lasts: 5m, same: [address]}
-    meaning: The host cannot resolve the name of the server behind the service (from 1.14.7 on these lines are for UDP only).
+    meaning: >-
+      The DNS lookup failed on the hosting side, so the dial was rejected. In 1.14.7 and later, this message applies
+      only to UDP.
     causes:
-      - cause: 'the name is known only elsewhere: it must resolve on the host''s machine'
-        check: getent hosts NAME
-      - cause: the host's DNS does not answer
-      - cause: 'with `forwardAddress` the client''s name is used as it is: the host must know it too'
+      - cause: The name resolves elsewhere but not on the tunneler's host.
+        check: run `getent hosts NAME`.
+        stage: dns
+      - cause: The host's DNS server is not responding.
+        stage: dns
+      - cause: >-
+          The host config uses `forwardAddress`, so the name that the client dialed must also resolve on the hosting
+          side.
     steps:
-      - do: Look up the name on the host.
+      - do: Resolve the server's hostname.
         command: getent hosts {.name}
-        machine: on the host of the service
-      - do: Make the name known there, or put an IP address into the host config.
-        danger: The host config applies to every host of the service.
+        machine: the hosting tunneler's host
+        stage: dns
+      - do: Add a DNS record for the name, or use an IP address in the host config.
+        danger: a host config change affects every tunneler that hosts the service.
     beside: The client sees `rejected by application`.
 
   - id: host-address-not-allowed
-    title: The host config does not allow the address
+    title: Service's host config does not allow the requested address
     category: clients
     severity: error
     program: edge-tunnel
@@ -197,25 +218,26 @@ signatures:
       - hosted_service[%s], client[%s] client requested source IP %s is not allowed # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.18.11
       - hosted_service[%s] client requested address '%s' is not allowed # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
     capture: [service, client]
-    meaning: The client asked for an address, port, protocol or source address that the host config does not allow.
+    meaning: >-
+      The hosting tunneler rejected the dial because of its destination address, port, protocol or source address.
     causes:
-      - cause: the intercept config covers more than the host config allows
-        check: ziti edge list service configs SERVICE -j
+      - cause: The intercept config covers more than the host config allows.
+        check: run `ziti edge list service configs SERVICE -j`.
       - cause: >-
-          `client didn't send …`: the caller is an SDK application or an old tunneler that does not say where it wanted to go,
-          but the host config forwards what the client names
-      - cause: the name was entered in one config and the IP address in the other
+          The host config forwards the client's destination, but an SDK application or old tunneler did not send one.
+        if: {text: [client didn't send …]}
+      - cause: One config uses a hostname and the other an IP address.
     steps:
-      - do: See what intercept config and host config say.
+      - do: Compare the intercept and host configs.
         command: ziti edge list service configs {service} -j
       - do: >-
-          Make them agree: widen `allowedAddresses`, `allowedPortRanges`, `allowedProtocols` or `allowedSourceAddresses`, or
-          narrow the intercept config.
-        danger: Everybody who may use the service can then reach through the host what you allow here.
+          Narrow the intercept config, or widen `allowedAddresses`, `allowedPortRanges`, `allowedProtocols` or
+          `allowedSourceAddresses`.
+        danger: every client of the service can reach whatever you allow here, so keep the ranges narrow.
     beside: The client sees `rejected by application`.
 
   - id: host-source-address-failed
-    title: The host does not have the source address
+    title: Hosting tunneler cannot bind the requested source address
     category: clients
     severity: error
     program: edge-tunnel
@@ -225,20 +247,20 @@ signatures:
       - 'hosted_service[%s], client[%s]: uv_tcp_bind failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 0.22.12
       - 'hosted_service[%s] client[%s]: uv_udp_bind failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 0.22.12
     capture: [service, client]
-    meaning: The host should connect to the server from a certain source address, but cannot use that address.
+    meaning: The connection to the backend server requires a specific source IP that this host cannot use.
     causes:
-      - cause: the address is on no interface of the host
-        check: ip addr
+      - cause: The address is not assigned to any local interface.
+        check: run `ip addr`.
     steps:
-      - do: See which addresses the host has.
+      - do: List the host's addresses.
         command: ip addr
-        machine: on the host of the service
-      - do: Give the host the address that is asked for, or take `sourceIp` out of the intercept config.
-        danger: The server may accept only that source address.
+        machine: the hosting tunneler's host
+      - do: Assign the address to the host, or remove `sourceIp` from the intercept config.
+        danger: removing `sourceIp` locks clients out if the server accepts only that source address.
     beside: The client sees `rejected by application`.
 
   - id: host-config-invalid
-    title: The service's host config contradicts itself
+    title: Service's host config is invalid
     category: clients
     severity: error
     program: edge-tunnel
@@ -264,28 +286,29 @@ signatures:
       - 'unexpected protocol id %s for service %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - 'service %s is hostable but no server config of type %s is available' # tunnel/intercept, until 0.19
     capture: [service]
-    meaning: >-
-      The service's host config contradicts itself, so the host does not host the service, or drops the affected
-      connections.
+    meaning: The tunneler does not host the service, or drops the connections that the invalid setting affects.
     causes:
-      - cause: '`forwardX` is set but nothing is allowed'
-        check: ziti edge list service configs SERVICE -j
-      - cause: a host name where only an IP address or range may stand
-      - cause: a proxy is configured for a UDP service
+      - cause: A `forward…` option is enabled with an empty allow list.
+        check: run `ziti edge list service configs SERVICE -j`.
+        if: {text: [zero-length]}
+      - cause: A hostname is used where an IP address or range is required.
+        confirmed-by: [cannot use hostname]
+      - cause: A proxy is configured for a UDP service.
+        if: {text: [cannot use proxy for udp]}
     steps:
-      - do: Read the host config.
+      - do: Review the host config.
         command: ziti edge list service configs {service} -j
-      - do: Correct it on the controller. The host reads it by itself.
-        command: ziti edge update config {.config|the name of the configuration} -f new.json
-        machine: where you are logged in
-        danger: The file replaces the whole config. Save the old one first; it applies to every service that uses it.
-      - do: After the line about `forwardPort`, restart the tunneler once as well.
+      - do: Update the config on the controller. The tunneler picks up the change automatically.
+        command: ziti edge update config {.config|the config name} -f new.json
+        danger: the file replaces the whole config for every service that uses it, so save the old one first.
+      - do: Restart the tunneler after correcting `forwardPort`.
         command: sudo systemctl restart ziti-edge-tunnel
-        machine: on the host of the service
-        danger: All connections through this tunneler are cut, those of its other identities too.
+        machine: the hosting tunneler's host
+        danger: this drops all connections through the tunneler, for every identity.
+        if: {text: [forwardPort]}
 
   - id: host-client-gave-up
-    title: The client gave up before the server answered
+    title: Client closed its connection before the backend server responded
     category: clients
     severity: info
     program: edge-tunnel
@@ -294,4 +317,4 @@ signatures:
       - client closed before server connection was established # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - 'hosted_service[%s] client[%s] failed to connect: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
     capture: [service, client]
-    meaning: The client had left before the host reached the server. If it repeats, the server answers too slowly.
+    meaning: The hosting tunneler was still connecting. Repeated occurrences indicate a slow server.

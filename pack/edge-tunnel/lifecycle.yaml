@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: service-withdrawn
-    title: The identity lost a service
+    title: Service is no longer available to the identity
     category: clients
     severity: warning
     program: edge-tunnel
@@ -10,28 +10,26 @@ signatures:
     texts:
       - {text: 'service unavailable: %s', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c
     capture: [service]
-    normal: When the identity is disabled or the tunneler stops.
+    normal: This is expected when the identity is disabled or the tunneler stops.
     harmless:
       - {stop: 1m}
       - {then: [story-service-hosted, story-service-intercepted], within: 5m, same: [service]}
-    meaning: 'The identity lost a service: it is no longer intercepted or hosted here.'
+    meaning: The tunneler has stopped intercepting or hosting the service.
     causes:
-      - cause: a policy, role attribute or posture check changed
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: the service was deleted
-        check: ziti edge list services 'name="SERVICE"'
-      - cause: 'the identity was disabled or the tunneler is stopping: then all go at once'
+      - cause: A policy, role attribute or posture check changed.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+      - cause: The service was deleted.
+        check: run `ziti edge list services 'name="SERVICE"'`.
+      - cause: The identity was disabled or the tunneler is stopping, if all services disappear together.
     steps:
-      - do: If that was a mistake, see what is missing.
+      - do: If the identity should have access, run the policy advisor.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-      - do: See whether the service still exists.
+      - do: Check that the service still exists.
         command: ziti edge list services 'name="{service}"'
-    beside: >-
-      `service event (removed)` with the service's id follows. Alone, that line proves nothing: it also comes when a
-      service was only changed.
+    beside: '`service event (removed)` follows, but is also logged when a service is merely updated.'
 
   - id: story-tunneler-started
-    title: The tunneler started
+    title: Tunneler started
     category: clients
     severity: info
     program: edge-tunnel
@@ -41,11 +39,11 @@ signatures:
       - 'loading identity file: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.19.2
       - identity[%s] loaded # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.12.0
     capture: [version, identity]
-    meaning: The program starts and loads an identity. In the middle of a log it means a restart.
+    meaning: The tunneler is loading an identity. In the middle of a log, this indicates a restart.
 
   - id: story-service-intercepted
     was: [client-service-offered]
-    title: A service can be used from this machine
+    title: Tunneler is intercepting a service
     category: clients
     severity: info
     program: edge-tunnel
@@ -57,14 +55,13 @@ signatures:
       - service event (removed) - %s:%s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.18.0
     capture: {service: {field: msg, regex: 'service\[([^\]]+)\]'}}
     meaning: >-
-      The identity may use the service, and the tunneler intercepts its addresses. If `service event (added)` is alone,
-      the identity only hosts the service, or it has no intercept config and programs here do not reach it. `service event
-      (removed)` and `(added)` at once with the same name: the service was changed. A service that is gone has `service
+      Local applications can now reach the service. A lone `service event (added)` means that the service is Bind-only
+      or has no intercept config. A `(removed)` and `(added)` pair is an update; an actual removal logs `service
       unavailable`.
 
   - id: story-service-hosted
     was: [client-service-offered]
-    title: This machine begins to host a service
+    title: Tunneler started hosting a service
     category: clients
     severity: info
     program: edge-tunnel
@@ -73,12 +70,10 @@ signatures:
       - {text: 'hosting server_address[%s] service[%s]', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
       - '%s host for service[%s] with %s = %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c, from 1.9.8
     capture: {service: {field: msg, regex: 'service\[([^\]]+)\]'}}
-    meaning: >-
-      This machine starts to host the service. At INFO no line says that the routers accepted it; `ziti edge list
-      terminators` shows it.
+    meaning: Successful binds are not logged at INFO, so confirm with `ziti edge list terminators`.
 
   - id: story-connection
-    title: A connection came in at the host
+    title: Hosting tunneler received a connection
     category: clients
     severity: info
     program: edge-tunnel
@@ -86,10 +81,11 @@ signatures:
     texts:
       - 'dst_addr[%s:%s:%s]: incoming connection' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.15.0
     capture: [service, client]
-    meaning: A connection came in at the host. ziti-edge-tunnel writes nothing at INFO for a dial that succeeds.
+    meaning: >-
+      A client dialed a hosted service. On the client side, `ziti-edge-tunnel` does not log successful dials at INFO.
 
   - id: story-name-resolved
-    title: A service's name was resolved
+    title: Tunneler registered or resolved a service hostname
     category: clients
     severity: info
     program: edge-tunnel
@@ -99,11 +95,11 @@ signatures:
       - found record[%s] for query[%s:%s] # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c, from 0.17.25
     capture: [name, address]
     meaning: >-
-      A service's host name has an address, or a program has just asked for it: DNS on this machine leads to the tunneler.
-      If the service still fails, it fails later.
+      The name has an intercept address. A logged query also shows that local DNS reaches the tunneler, so any failure
+      is further along the path.
 
   - id: story-certificate-renewed
-    title: The client's certificate was renewed
+    title: Identity certificate is being renewed
     category: clients
     severity: info
     program: sdk-c
@@ -112,22 +108,20 @@ signatures:
       - successfully verified extended cert. good until %s-%s-%s %s:%s # ziti-sdk-c/library/ziti.c, from 1.5.0
       - renewing identity certificate exp[%s-%s-%s %s:%s] # ziti-sdk-c/library/ziti.c, from 1.5.0
     capture: [ctx, date]
-    meaning: The identity's certificate is renewed; the date says until when the new one is valid.
+    meaning: The success message shows the new certificate's expiry date.
 
   - id: story-woke-up
-    title: The machine woke from sleep
+    title: Host resumed from sleep
     category: clients
     severity: info
     program: edge-tunnel
     attempt: run a tunneler
     texts:
       - Received power resume event # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.18.0
-    meaning: >-
-      The machine woke from sleep. Lost routers, expired logins and failed calls in the next minute or two are caused by
-      that.
+    meaning: Router disconnects, expired API sessions and failed requests are expected for the next minute or two.
 
   - id: story-dns-set
-    title: The tunneler set up DNS
+    title: Tunneler configured DNS
     category: clients
     severity: info
     program: edge-tunnel
@@ -135,10 +129,10 @@ signatures:
     texts:
       - systemd-resolved selected as DNS resolver manager # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, from 0.22.0
       - NRPT policies are effective in this system # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c, from 0.18.0
-    meaning: The tunneler registered with the machine's DNS resolver.
+    meaning: The tunneler registered its nameserver with the system resolver.
 
   - id: tunneler-settings-not-saved
-    title: The tunneler could not save its settings
+    title: Tunneler could not save its config file
     category: clients
     severity: info
     program: edge-tunnel
@@ -159,11 +153,11 @@ signatures:
       - 'failed to scan dir[%s]: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
     capture: [file]
     meaning: >-
-      The tunneler's own settings (log level, disabled identities) could not be saved and are lost at a restart.
-      Identities and keys are not in this file.
+      The log level and the list of disabled identities will be lost on restart. Identities and keys are stored
+      separately.
 
   - id: story-controller-answered
-    title: The controller answered the client
+    title: Client connected to the controller
     category: clients
     severity: info
     program: sdk-c
@@ -173,6 +167,4 @@ signatures:
       - connected to %s controller %s version %s(%s %s) # ziti-sdk-c/library/ziti.c, from 1.1.0, until 1.9.4
       - using %s authentication method # ziti-sdk-c/library/ziti.c, from 1.9.5
     capture: [controller, ctx]
-    meaning: >-
-      The controller answered and sent its version. Network, name and certificate are fine; the login comes after this
-      line and can still fail.
+    meaning: DNS, connectivity and the server certificate are working. Authentication comes next and can still fail.

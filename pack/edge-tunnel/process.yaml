@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: tunneler-control-folder-of-another-user
-    title: The directory of the tunneler's sockets belongs to another user
+    title: Tunneler's IPC socket directory is owned by another user
     category: clients
     severity: warning
     program: edge-tunnel
@@ -13,28 +13,30 @@ signatures:
     capture:
       folder: {field: msg, regex: "(?:ownership of|permissions of|socket path) '?(/[^ ']+)"}
       owner: {field: msg, regex: 'ownership of \S+ to (\d+:\d+)'}
-    normal: In a container where nobody uses the commands.
+    normal: This is harmless in a container that does not use IPC commands.
     meaning: >-
-      Another user created the directory for the tunneler's sockets, and the tunneler cannot use it. Services work, but
-      commands like `ziti-edge-tunnel tunnel_status` and the desktop client cannot connect to it.
+      Services still work, but the desktop UI and commands such as `ziti-edge-tunnel tunnel_status` cannot connect to
+      the tunneler.
     causes:
-      - cause: 'somebody started the tunneler by hand as root: the directory now belongs to root'
-        check: ls -ld {folder}
+      - cause: The tunneler was once run manually as root, which now owns the directory.
+        check: run `ls -ld {folder}`.
     steps:
-      - do: See whom the directory belongs to.
+      - do: Check the directory's owner.
         command: ls -ld {folder}
-        machine: on the client
-      - do: Give it to the tunneler's own user.
+        machine: the client
+      - do: Make the tunneler's user the owner.
         command: sudo chown -R {owner} {folder}
-        machine: on the client
-        danger: This directory only. It contains nothing but sockets.
-      - do: Restart the tunneler through its service, and do not start it by hand as root.
+        machine: the client
+        danger: >-
+          change only this directory, which holds just the sockets; a recursive `chown` elsewhere can break other
+          services.
+      - do: Restart the tunneler as a service, not manually as root.
         command: sudo systemctl restart ziti-edge-tunnel
-        machine: on the client (Linux package)
-        danger: All connections through this tunneler are cut, those of its other identities too.
+        machine: the client (Linux package)
+        danger: this drops all connections through the tunneler, for every identity.
 
   - id: tunneler-no-control-socket
-    title: Commands and the desktop client cannot reach the tunneler
+    title: Tunneler cannot open its IPC socket
     category: clients
     severity: warning
     vague: true
@@ -52,32 +54,34 @@ signatures:
       - sudo groupadd --system %s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - sudo usermod --append --groups %s <USER> # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - 'users can then be added to the ''%s'' group with:' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
-    normal: In a container where nobody uses the commands.
+    normal: This is harmless in a container that does not use IPC commands.
     meaning: >-
-      The tunneler works, but commands like `ziti-edge-tunnel tunnel_status` and the desktop client cannot connect to it.
+      Services still work, but the desktop UI and commands such as `ziti-edge-tunnel tunnel_status` cannot connect to
+      the tunneler.
     causes:
-      - cause: the group `ziti` does not exist
-        check: getent group ziti
-      - cause: the tunneler was not started as root or as its own user
-      - cause: another tunneler runs already and owns the socket
-        check: pgrep -af ziti-edge-tunnel
+      - cause: The `ziti` group does not exist.
+        check: run `getent group ziti`.
+        confirmed-by: [group not found]
+      - cause: The tunneler is not running as root or as its service user.
+      - cause: Another tunneler process already owns the socket.
+        check: run `pgrep -af ziti-edge-tunnel`.
     steps:
-      - do: See whether the group `ziti` exists.
+      - do: Check that the `ziti` group exists.
         command: getent group ziti
-        machine: on the client
-      - do: 'See whether a second tunneler runs: it may own the socket.'
+        machine: the client
+      - do: Check for a second tunneler process.
         command: pgrep -af ziti-edge-tunnel
-        machine: on the client
+        machine: the client
       - do: If the group is missing, create it.
         command: sudo groupadd --system ziti
-        machine: on the client (Linux)
-      - do: Restart the tunneler through its service.
+        machine: the client (Linux)
+      - do: Restart the tunneler service.
         command: sudo systemctl restart ziti-edge-tunnel
-        machine: on the client (Linux package)
-        danger: All connections through this tunneler are cut, those of its other identities too.
+        machine: the client (Linux package)
+        danger: this drops all connections through the tunneler, for every identity.
 
   - id: tunneler-crashed
-    title: The tunneler crashed
+    title: Tunneler crashed
     category: clients
     severity: critical
     program: edge-tunnel
@@ -90,43 +94,43 @@ signatures:
       - Process terminating with default action of signal 11 # valgrind
     capture: [signal]
     meaning: >-
-      The tunneler crashed; its call stack follows. Its connections are gone, and services cannot be reached until it runs
-      again (the Linux package restarts it after 3 seconds).
+      All connections dropped, and services are unreachable until the tunneler restarts, which takes 3 seconds with
+      the Linux package. A stack trace follows in the log.
     causes:
-      - cause: a defect in the program
-      - cause: '`Aborted`: the program found an error in its own state, or got no memory'
-        check: free -m
+      - cause: The tunneler hit a bug.
+      - cause: The tunneler failed an internal consistency check or ran out of memory.
+        check: run `free -m`.
+        if: {text: [Aborted]}
     steps:
-      - do: See whether it runs again.
+      - do: Check whether the tunneler has restarted.
         command: systemctl status ziti-edge-tunnel
-        machine: on the client (Linux package)
-      - do: If not, start it.
+        machine: the client (Linux package)
+      - do: If it has not, start it.
         command: sudo systemctl start ziti-edge-tunnel
-        machine: on the client (Linux package)
-      - do: Save the log with the call stack before it is gone.
+        machine: the client (Linux package)
+      - do: Save the log and stack trace before they are rotated.
         command: journalctl -u ziti-edge-tunnel -o cat --since '1 hour ago' > crash.log
-        machine: on the client (Linux package)
-      - do: If it crashes again, update it. If it began with an update, go back to the release before.
-        machine: on the client
-        danger: The other release runs only after a restart, which cuts all connections.
-      - do: Report the crash with that log at github.com/openziti/ziti-tunnel-sdk-c.
-        danger: 'Read the log before you publish it: it names services and users.'
+        machine: the client (Linux package)
+      - do: If the crash recurs, upgrade the tunneler, or roll back if it began after an upgrade.
+        machine: the client
+        danger: changing versions requires a restart, which drops all connections.
+      - do: Report the crash with the saved log at github.com/openziti/ziti-tunnel-sdk-c.
+        danger: the log contains service and user names, so review it before publishing.
     beside: >-
-      The same words at level WARN are an ordinary stop (Interrupt, Terminated). The log then starts again with `Ziti C
-      SDK version`. From 1.18.7 on a command such as `enroll` writes the same when it crashes; a running tunneler is not
-      affected.
+      At WARN level, `received signal` (`Interrupt`, `Terminated`) is a normal shutdown. In 1.18.7 and later, a
+      crashing command such as `enroll` logs the same message without affecting the running tunneler.
 
   - id: tunneler-stopped
-    title: The tunneler was stopped
+    title: Tunneler was stopped
     category: clients
     severity: info
     program: edge-tunnel
     texts:
       - {text: 'received signal: %s', file: ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, level: warning} # from 1.2.0
-    meaning: Somebody or the system stopped the tunneler in the ordinary way.
+    meaning: A user or the system requested a normal shutdown.
 
   - id: tunneler-proxy-setting-unusable
-    title: The proxy setting keeps the tunneler from starting
+    title: Tunneler cannot start with an invalid proxy setting
     category: clients
     severity: critical
     program: edge-tunnel
@@ -135,31 +139,30 @@ signatures:
       - failed to parse '%s' as 'type://[username[:password]@]hostname:port' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.22.31
       - proxy type '%s' is not supported. 'http' is currently the only supported type # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.22.31
     capture: [url]
-    meaning: The proxy that was set cannot be used, and the tunneler ended at its start.
+    meaning: The proxy URL is malformed or has an unsupported type, so the tunneler exited.
     causes:
-      - cause: HTTP_PROXY (or http_proxy) of the service holds something else than `http://HOST:PORT`
-        check: systemctl show ziti-edge-tunnel -p Environment -p EnvironmentFiles
-      - cause: the same in `--proxy`
+      - cause: The service's `HTTP_PROXY` or `http_proxy` is not in `http://HOST:PORT` form.
+        check: run `systemctl show ziti-edge-tunnel -p Environment -p EnvironmentFiles`.
+      - cause: The `--proxy` value is not in `http://HOST:PORT` form.
     steps:
-      - do: See which value the service gets.
+      - do: Check the service's environment.
         command: systemctl show ziti-edge-tunnel -p Environment -p EnvironmentFiles
-        machine: on the client (Linux package)
+        machine: the client (Linux package)
       - do: >-
-          If you want a proxy, write it as `http://HOST:PORT` there or in `--proxy`. It must allow CONNECT to the ports of
-          controller and routers.
-        machine: on the client
+          If you need a proxy, set the variable or `--proxy` to `http://HOST:PORT`. The proxy must allow CONNECT to
+          the controller and router ports.
+        machine: the client
       - do: >-
-          If you want none, remove the variable for this service: add `[Service]` and `UnsetEnvironment=HTTP_PROXY
-          http_proxy`.
+          If you need no proxy, add `UnsetEnvironment=HTTP_PROXY http_proxy` under `[Service]`. An empty value still
+          counts as a proxy.
         command: sudo systemctl edit ziti-edge-tunnel
-        machine: on the client (Linux package)
-        danger: 'Do not set it to an empty value: that counts as a proxy without a name.'
-      - do: Start the tunneler again.
+        machine: the client (Linux package)
+      - do: Start the tunneler.
         command: sudo systemctl start ziti-edge-tunnel
-        machine: on the client (Linux package)
+        machine: the client (Linux package)
 
   - id: tunneler-settings-restored-after-update
-    title: Windows moved the identities during an upgrade
+    title: Windows upgrade moved the tunneler's identity files
     category: clients
     severity: warning
     program: edge-tunnel
@@ -169,33 +172,34 @@ signatures:
       - keeping existing file %s, backup file left at %s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 1.18.6
       - 'failed to copy backup identity file[%s]: %s/%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.18.0
     capture: [file]
-    normal: '`Restored` and `keeping existing file`.'
+    normal: The `Restored` and `keeping existing file` messages are harmless.
     harmless:
       - {when: {msg: Restored old identity}}
       - {when: {msg: keeping existing file}}
     meaning: >-
-      After a Windows upgrade the tunneler found its files in the old system's folder and copied them back. An ERROR among
-      the lines means that an identity is missing now.
+      The tunneler found its files in the previous installation's directory and tried to copy them back. An ERROR
+      means that an identity was not restored.
     causes:
-      - cause: Windows moved the service's profile in a feature update
+      - cause: A Windows feature update moved the service's profile.
     steps:
-      - do: If all lines say `Restored` or `keeping existing file`, do nothing.
-      - do: For an ERROR, copy the file that it names to a safe place at once, such as a new directory C:\ziti-saved.
-        machine: on the client, as administrator
-        danger: Windows deletes Windows.old after some days, and the key is nowhere else.
+      - do: If every message is `Restored` or `keeping existing file`, ignore them.
+      - do: If a copy failed, back up the named file immediately, for example to C:\ziti-saved.
+        machine: the client, as administrator
+        danger: Windows deletes Windows.old after a few days, and it holds the only copy of the key.
       - do: >-
-          Copy it under its old name into the tunneler's folder as well:
-          C:\Windows\System32\config\systemprofile\AppData\Roaming\NetFoundry
-        machine: on the client, as administrator
-        danger: 'Do not overwrite a file that is there: it is newer.'
+          Copy the file, with its original name, to
+          C:\Windows\System32\config\systemprofile\AppData\Roaming\NetFoundry.
+        machine: the client, as administrator
+        danger: do not overwrite an existing file there; it is newer.
       - do: Restart the tunneler.
         command: Restart-Service ziti
-        machine: on the client (PowerShell as administrator)
-        danger: All connections through this tunneler are cut, those of its other identities too.
-    beside: 'Known defect: openziti/ziti-tunnel-sdk-c#1392: settings lost after such an update, fixed in 1.18.7.'
+        machine: the client (PowerShell as administrator)
+        danger: this drops all connections through the tunneler, for every identity.
+    beside: >-
+      The related bug openziti/ziti-tunnel-sdk-c#1392, which lost settings after such an update, is fixed in 1.18.7.
 
   - id: tunneler-first-start
-    title: The tunneler has no settings or identities yet
+    title: Tunneler has no config or identities yet
     category: clients
     severity: info
     program: edge-tunnel
@@ -206,12 +210,10 @@ signatures:
       - 'NOTICE: no new JWT files in %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in
       - 'NOTICE: no identity files in %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in
       - 'INFO: skipping ''%s'' because ''%s'' already exists' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in
-    meaning: >-
-      There are no settings, tokens or identities yet, or an identity is not loaded yet: normal at a first start and when
-      identities are added or removed.
+    meaning: This is expected on first startup and while identities are being added or removed.
 
   - id: posture-answer-not-delivered
-    title: The controller did not get the device's posture data
+    title: Client failed to submit posture data
     category: clients
     severity: warning
     program: sdk-c
@@ -229,24 +231,24 @@ signatures:
       - 'failed to update posture: %s' # ziti-sdk-c/library/channel.c, until 1.9
       - 'error during individual posture response submission (%s) %s' # ziti-sdk-c/library/posture.c, until 1.3
     capture: [ctx, code]
-    normal: Around sleep and renewed logins.
+    normal: This is expected around sleep and re-authentication.
     harmless:
       - {then: [client-reached-controller], within: 10m}
       - {lasts: 5m}
     meaning: >-
-      The device's posture data (processes, domain, MAC, wake-up) did not reach the controller. Services with posture
-      checks may be refused until it does.
+      The controller has no current process, domain, MAC address or wake data for the device. Services with posture
+      checks may be denied until it does.
     causes:
-      - cause: the controller did not answer, or the login had ended
+      - cause: The controller did not respond, or the API session had ended.
     steps:
-      - do: 'Wait: the client sends it again as soon as it is logged in.'
-      - do: If it goes on, see whether the controller answers.
+      - do: Wait for the client to authenticate and resubmit.
+      - do: If the error persists, check that the controller responds.
         command: curl -k https://{.host}:{.port}/edge/client/v1/version
-        machine: on the client
-    beside: Dials then end with `failed posture check`.
+        machine: the client
+    beside: Affected dials report `failed posture check`.
 
   - id: tunneler-start-blocked-by-token
-    title: A bad enrolment token keeps the tunneler from starting
+    title: Failed enrollment is blocking tunneler startup
     category: clients
     severity: critical
     program: edge-tunnel
@@ -255,45 +257,44 @@ signatures:
       - 'ERROR: failed to enroll %s in %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in
     capture: [file]
     meaning: >-
-      The start script could not use an enrolment token (.jwt) in the identities directory and stops there. The tunneler
-      does not start at all, with none of its identities; systemd tries again every 3 seconds.
+      The startup script aborts when it cannot enroll a `.jwt` file in the identities directory. No identities load,
+      and systemd retries every 3 seconds.
     causes:
-      - cause: the token was used before, has expired, or its identity was deleted
-        check: ziti edge list enrollments
-      - cause: 'the controller cannot be reached yet: the problem solves itself'
-      - cause: '`File exists`: an interrupted enrolment left an empty .json of the same name'
-        check: sudo ls -l /opt/openziti/etc/identities
+      - cause: The JWT is used or expired, or its identity was deleted.
+        check: run `ziti edge list enrollments`.
+      - cause: The controller is not reachable yet, and a later retry will succeed.
+      - cause: An interrupted enrollment left an empty `.json` file with the same name.
+        check: run `sudo ls -l /opt/openziti/etc/identities`.
+        if: {text: [File exists]}
     steps:
-      - do: >-
-          Move the token that the line names out of the directory. The tunneler starts within seconds, with the identities
-          that are there.
+      - do: Move the JWT out of the directory. The tunneler then starts with its existing identities.
         command: sudo mv /opt/openziti/etc/identities/{file} /root/
-        machine: on the client (Linux package)
+        machine: the client (Linux package)
         danger: >-
-          Do not touch the .json files: they hold the private keys. You may remove only one of 0 bytes with the token's
-          name.
-      - do: Read why the token was refused.
+          do not remove the `.json` files, which hold the private keys. The only exception is a 0-byte file named
+          after the JWT.
+      - do: Find the enrollment error in the log.
         command: journalctl -u ziti-edge-tunnel -o cat --since '10 minutes ago'
-        machine: on the client (Linux package)
-      - do: 'If the controller could only not be reached, enrol later with the same token: it is still valid.'
+        machine: the client (Linux package)
+      - do: If the controller was only unreachable, enroll with the same JWT once it is back.
         command: sudo ziti-edge-tunnel add --jwt "$(sudo cat /root/{file})" --identity {.newname|a new name}
-        machine: on the client (Linux package), while the tunneler runs
-      - do: Otherwise make a new token for the missing identity. It is valid for 30 minutes.
+        machine: the client (Linux package), while the tunneler is running
+      - do: If the JWT is invalid, create a new one, which is valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        machine: where you are logged in
-      - do: If that says ENROLLMENT_EXISTS, delete the unused token first and repeat.
-        command: ziti edge delete enrollment {.id|the ID of the enrolment}
-        machine: where you are logged in
+      - do: >-
+          If that returns `ENROLLMENT_EXISTS`, find the unused enrollment with `ziti edge list enrollments`, delete it
+          and retry.
+        command: ziti edge delete enrollment {.id|the enrollment ID}
         danger: >-
-          A deleted token is no longer valid. Delete only one of this identity that nobody is about to use. `ziti edge
-          list enrollments` shows its ID.
-      - do: Enrol with the new token.
+          deleting an enrollment invalidates its JWT. Confirm that it belongs to this identity and is not about to be
+          used.
+      - do: Enroll with the new JWT.
         command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
-        machine: 'on the client, while its tunneler runs (Linux: with sudo)'
-    beside: The lines just before come from `enroll` and have the reason.
+        machine: the client, while the tunneler is running (with sudo on Linux)
+    beside: The preceding `enroll` output gives the reason.
 
   - id: tunneler-container-without-identity
-    title: The tunneler has no identity that it can use
+    title: Tunneler exited because it has no usable identity
     category: clients
     severity: critical
     program: edge-tunnel
@@ -304,41 +305,42 @@ signatures:
       - 'ERROR: need directory %s to find tokens and identities' # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh
       - 'ERROR: identity directory ''%s'' is not readable or executable (listable)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in
     capture: [directory]
-    meaning: The tunneler has no identity that it can use, and ends.
+    meaning: The entrypoint found no readable identity and could not enroll one.
     causes:
-      - cause: the volume with the identity is not mounted, or another one is
-        check: docker inspect CONTAINER
-      - cause: >-
-          there never was a volume: the identity of the first run was lost with the old container, and its token is used
-          up
-        check: docker ps -a
-      - cause: the token is empty, used or expired
-        check: ziti edge list enrollments
-      - cause: the directory cannot be read by the service's user
-        check: ls -ld /opt/openziti/etc/identities
+      - cause: The identity volume is not mounted, or the wrong volume is.
+        check: run `docker inspect CONTAINER`.
+      - cause: The identity was stored in an earlier container with no volume, and its JWT is already used.
+        check: run `docker ps -a`.
+      - cause: The enrollment JWT is empty, used or expired.
+        check: run `ziti edge list enrollments`.
+        confirmed-by: [failed to enroll with token]
+      - cause: The service user cannot read the identity directory.
+        check: run `ls -ld /opt/openziti/etc/identities`.
+        confirmed-by: [is not readable]
     steps:
-      - do: See which volume the container has.
+      - do: Check the container's volume mounts.
         command: docker inspect {.container}
-        machine: on the container's machine
-      - do: If the old container still exists, copy the identity out of it.
-        command: docker cp {.oldcontainer}:/ziti-edge-tunnel .
-        machine: on the container's machine
-        danger: 'Do not remove the old container before that: its identity may be the only one.'
-      - do: Mount the old volume, or one with that copy, at /ziti-edge-tunnel and start the container.
-      - do: If the directory is there but cannot be read, correct owner and rights.
+        machine: the container host
+      - do: If the old container still exists, copy its identity out.
+        command: docker cp {.oldcontainer|the old container}:/ziti-edge-tunnel .
+        machine: the container host
+        danger: do not remove the old container first; it may hold the only copy of the identity.
+      - do: Mount a volume containing the identity at /ziti-edge-tunnel, and start the container.
+      - do: If the directory is unreadable, fix its ownership and permissions.
         command: sudo sh -c 'cd /opt/openziti/etc/identities && chown root:ziti . && chmod 0770 . && chown ziti:ziti *.json && chmod 0660 *.json'
-        machine: on the client (Linux package)
-      - do: Only if the identity is gone, make a new token. It is valid for 30 minutes.
+        machine: the client (Linux package)
+      - do: If the identity is lost, create a new enrollment JWT, which is valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        machine: where you are logged in
-      - do: Start the container with a volume and the token, besides its other options.
+      - do: Start the container with a volume and the JWT, in addition to its usual options.
         command: docker run -v {.volume}:/ziti-edge-tunnel -e ZITI_ENROLL_TOKEN="$(cat new.jwt)" {.image}
-        machine: on the container's machine
-        danger: Without the volume the new identity is lost with the container, too.
-    beside: '`is not a mounted volume; identity renewals and updates will NOT be preserved` warned of it at the first run.'
+        machine: the container host
+        danger: without a volume, the new identity is lost when the container is removed.
+    beside: >-
+      A container with no volume warns on its first run: `is not a mounted volume; identity renewals and updates will
+      NOT be preserved`.
 
   - id: tunneler-option-wrong
-    title: The tunneler was started with a wrong option
+    title: Tunneler has a missing or invalid command-line option
     category: clients
     severity: error
     program: edge-tunnel
@@ -351,8 +353,8 @@ signatures:
       - output file option(-i|--identity) is required # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - 'controller URL should be provided' # ziti-sdk-c/library/ziti.c
       - 'config or controller/tls has to be set' # ziti-sdk-c/library/ziti.c
-    meaning: An option on the command line is missing or cannot be read; the text names it. The program ends.
+    meaning: '`ziti-edge-tunnel` exited after rejecting its arguments.'
     steps:
-      - do: See which options there are, and correct the one that the text names.
+      - do: Review the usage help and correct the option named in the error.
         command: ziti-edge-tunnel help
-        machine: on the client
+        machine: the client

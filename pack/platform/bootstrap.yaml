@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: package-setup-stopped
-    title: The setup of the package did not finish
+    title: Package bootstrap script did not finish
     category: deployment
     severity: error
     program: deployment
@@ -11,29 +11,32 @@ signatures:
       - sudo /opt/openziti/etc/router/bootstrap.bash # dist/dist-packages/linux/openziti-router/bootstrap.bash
       - Bootstrap exited with code %s. # dist/dist-packages/linux/openziti-controller/postinstall.bash
     meaning: >-
-      The script that creates configuration and certificates stopped. The package is installed, but the service has not
-      been set up yet. The script names its log and a file with the answers given so far, and prints this command to
-      continue with them.
+      The package is installed, but its config and certificates are incomplete. The script printed the paths to its
+      log and saved answers, and a command to resume.
     causes:
-      - cause: an answer is missing or was not accepted
-        check: the line with ERROR before `Something went wrong.`
-      - cause: no token for the router, or the controller cannot be reached
-        check: the output file that the script names
+      - cause: An answer was missing or invalid.
+        check: read the ERROR message before `Something went wrong.`
+      - cause: The router has no enrollment JWT, or the controller is unreachable.
+        check: read the script's output file.
     steps:
-      - do: Read the line with ERROR, or the output file that the script names.
+      - do: Find the ERROR message in the script's output file.
         command: less {.output-file}
-        machine: on the host
-      - do: Correct what it names, and run the printed command again.
-        command: sudo DEBUG=1 /opt/openziti/etc/router/bootstrap.bash {.answers}
-        machine: on the host; `controller` instead of `router` for a controller
-      - do: When all works, delete the file with the answers.
-        command: sudo rm {.answers}
-        machine: on the host
-        danger: It can contain the password of the administrator or the token of the router; so can the output with DEBUG=1.
-    beside: The script says `Something went wrong.` also when it was only stopped with Ctrl-C.
+        machine: the host
+      - do: >-
+          Fix the error and rerun the script with the saved answers. For a controller, replace `router` with
+          `controller`.
+        command: sudo DEBUG=1 /opt/openziti/etc/router/bootstrap.bash {.answers|the answers file}
+        machine: the host
+      - do: Delete the answers file once the bootstrap succeeds.
+        command: sudo rm {.answers|the answers file}
+        machine: the host
+        danger: >-
+          the answers file and `DEBUG=1` output can contain the admin password or the router's JWT, so do not share
+          them.
+    beside: The script also prints `Something went wrong.` when interrupted with Ctrl-C.
 
   - id: router-setup-lacks-answer
-    title: The setup of a router lacks an answer
+    title: Router bootstrap is missing a required variable
     category: deployment
     severity: error
     program: deployment
@@ -43,25 +46,25 @@ signatures:
       - 'ERROR: ZITI_ROUTER_ADVERTISED_ADDRESS is required' # dist/dist-packages/linux/openziti-router/bootstrap.bash
       - 'ERROR: ZITI_ROUTER_ADVERTISED_ADDRESS must be set' # dist/dist-packages/linux/openziti-router/bootstrap.bash
     meaning: >-
-      The setup runs without anybody to ask, and did not get the router's own address or its token. Nothing was enrolled.
+      The non-interactive bootstrap needs the router's advertised address and enrollment JWT. The router was not
+      enrolled.
     causes:
-      - cause: the variable that the text names is not in the file of answers, nor in the environment
-        check: with sudo, the environment is kept only with `sudo -E`
+      - cause: The named variable is in neither the answers file nor the environment.
+        check: '`sudo` drops the environment unless you use `sudo -E`.'
     steps:
-      - do: >-
-          Put the address and the token into a file: `ZITI_ROUTER_ADVERTISED_ADDRESS=…` and `ZITI_ENROLL_TOKEN=…`. The token
-          may also be the path of the .jwt file.
-        machine: on the host
-        danger: 'Clients and other routers use this address: choose one that they can reach, and that does not change.'
-      - do: Run the setup with that file.
-        command: sudo /opt/openziti/etc/router/bootstrap.bash {.answers}
-        machine: on the host
-      - do: If there is no token yet, create the router in the controller.
+      - do: If you have no JWT yet, create the router in the controller.
         command: ziti edge create edge-router {.name|a name for the router} -t -o {.name|a name for the router}.jwt
-        machine: any machine where you are logged in
+      - do: >-
+          Set `ZITI_ROUTER_ADVERTISED_ADDRESS` and `ZITI_ENROLL_TOKEN` in an answers file. The token can be a path to
+          the `.jwt` file.
+        machine: the host
+        danger: choose a stable address that clients and other routers can reach, or they will be unable to connect.
+      - do: Run the bootstrap script with that file.
+        command: sudo /opt/openziti/etc/router/bootstrap.bash {.answers|the answers file}
+        machine: the host
 
   - id: router-start-without-identity
-    title: The router has no identity and no token to get one
+    title: Router has no identity or enrollment token
     category: deployment
     severity: critical
     program: deployment
@@ -69,120 +72,113 @@ signatures:
     texts:
       - 'ERROR: set ZITI_ENROLL_TOKEN to enrollment token' # dist/dist-packages/linux/openziti-router/bootstrap.bash
     meaning: >-
-      The start script found no certificate of the router where it looks for it, and no token to enrol. The router does
-      not start. It looks for ROUTERNAME.cert in the data directory (in Kubernetes with the release's name instead of
-      ROUTERNAME).
+      The router cannot start without `ROUTERNAME.cert` in its data directory or a JWT to enroll with. In Kubernetes,
+      the file is named after the Helm release.
     causes:
-      - cause: the volume with the data is missing, empty or another one, so a router that worked is not found
-        check: docker inspect CONTAINER; kubectl -n NAMESPACE get pvc
-      - cause: '`ZITI_ROUTER_NAME`, or the name of the release, was changed: the old certificate has the old name'
-        check: ls the .cert files in the data directory
-      - cause: a new router, and no token was given, or the token file is empty
-        check: '`ZITI_ENROLL_TOKEN`, in the chart `enrollmentJwt`'
+      - cause: The data volume of a previously enrolled router is missing, empty or the wrong one.
+        check: run `docker inspect CONTAINER` or `kubectl -n NAMESPACE get pvc`.
+      - cause: "`ZITI_ROUTER_NAME` or the Helm release name changed, so the certificate's file name no longer matches."
+        check: list the `.cert` files in the data directory.
+      - cause: The router is new, and its JWT is missing or empty.
+        check: see `ZITI_ENROLL_TOKEN`, or `enrollmentJwt` in the chart.
     steps:
-      - do: If this router has worked before, restore its volume or its old name, and start it. Then it needs no token.
-        machine: on the host of the container, or in Kubernetes
-        danger: >-
-          Do not enrol it again to save time: after that, the certificate that may still be in the old volume is no longer
-          valid.
-      - do: For a new router get a token.
+      - do: If the router has worked before, restore its volume or previous name and start it. No JWT is needed.
+        machine: the container host or in Kubernetes
+        danger: do not re-enroll as a shortcut; that invalidates the certificate that may still be in the old volume.
+      - do: If the router is new, create it to get a JWT.
         command: ziti edge create edge-router {.name|a name for the router} -t -o {.name|a name for the router}.jwt
-        machine: any machine where you are logged in
-      - do: If the router exists in the controller, but its certificate is really lost, get a new token.
+      - do: If the router exists but its certificate is lost, create a re-enrollment JWT.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
-        machine: any machine where you are logged in
-        danger: >-
-          After that, every certificate that this router has is no longer valid: do not use it on a router that works.
-      - do: Start the container with the token.
+        danger: this invalidates all of the router's certificates, so never run it on a working router.
+      - do: Start the container with the JWT.
         command: ZITI_ENROLL_TOKEN="$(cat {.file|the token file without .jwt}.jwt)" docker compose up -d
-        machine: on the host of the container, in the directory of its compose file
-      - do: In Kubernetes give the token to the Helm release.
-        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-router --version {.chart-version|the version of the chart} --reuse-values --set-file enrollmentJwt={.file|the token file without .jwt}.jwt
-        machine: where kubectl reaches the cluster
+        machine: the container host, in the Compose file's directory
+      - do: If the router runs in Kubernetes, pass the JWT to its Helm release.
+        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-router --version {.chart-version|the chart version} --reuse-values --set-file enrollmentJwt={.file|the token file without .jwt}.jwt
 
   - id: container-config-missing
-    title: The configuration is missing, and making one is off
+    title: Config file is missing and ZITI_BOOTSTRAP_CONFIG is not enabled
     category: deployment
     severity: critical
     program: deployment
     texts:
       - 'ERROR: unexpected value in ZITI_BOOTSTRAP_CONFIG=%s' # dist/dist-packages/linux/openziti-controller/bootstrap.bash
     meaning: >-
-      The start script found no configuration file, and `ZITI_BOOTSTRAP_CONFIG` has neither the value `true` nor `force`. With
-      `false` the text misleads: that value is allowed, but then the file must be there.
+      The entrypoint generates a config file only when the variable is `true` or `force`. Despite the error, `false`
+      is valid if the file already exists.
     causes:
-      - cause: the volume or file with the configuration is not mounted, or is empty
-        check: docker inspect CONTAINER; kubectl describe pod POD
-      - cause: a wrong value
-        check: the text shows it
+      - cause: The config volume or file is empty or not mounted.
+        check: run `docker inspect CONTAINER` or `kubectl describe pod POD`.
+      - cause: The variable has an invalid value.
+        check: the error shows the value.
     steps:
-      - do: See whether the configuration is where the service looks for it.
+      - do: Check where the config is mounted.
         command: docker inspect {.container} | grep -E '"(Source|Destination)"'
-        machine: on the host of the container
-      - do: Mount the right volume, and start again.
+        machine: the container host
+      - do: Mount the correct volume and start the container.
         command: docker compose up -d
-        machine: on the host of the container
-      - do: 'Only for a new installation let the script create the file: `ZITI_BOOTSTRAP_CONFIG=true`.'
-        danger: On a volume that is empty by mistake a controller would get new certificates that no router or client trusts.
+        machine: the container host
+      - do: If this is a new installation, set `ZITI_BOOTSTRAP_CONFIG=true`.
+        danger: >-
+          do not do this if the volume is empty by mistake; a controller would generate new certificates that no
+          router or client trusts.
 
   - id: controller-ca-half-there
-    title: Half of the signing certificate is missing
+    title: Controller's signing certificate or its key is missing
     category: deployment
     severity: critical
     program: deployment
     attempt: set up a new controller
     texts:
       - must both exist or neither exist as non-empty files # dist/dist-packages/linux/openziti-controller/bootstrap.bash
-    meaning: >-
-      The certificate that signs routers and clients has a key, and only one of the two files exists. The setup stops and
-      changes neither.
+    meaning: The bootstrap script found only one of the two files and stopped without changing anything.
     causes:
-      - cause: the files were copied incompletely, or without the right to read the key
-        check: sudo ls -l on the two paths in the text
-      - cause: a first setup was cut off, for example by a full disk
-        check: df -h
+      - cause: The PKI was copied incompletely, or by a user who could not read the key.
+        check: run `sudo ls -l` on both paths in the error.
+      - cause: The first bootstrap was interrupted, for example by a full disk.
+        check: run `df -h`.
     steps:
-      - do: See which of the two files is missing or empty.
+      - do: Find out which file is missing or empty.
         command: sudo ls -l /var/lib/ziti-controller/pki/intermediate/certs /var/lib/ziti-controller/pki/intermediate/keys
-        machine: on the controller's host
-      - do: If this controller was in use, restore the missing file from the backup.
-        machine: on the controller's host
-        danger: Without this pair no router or client can be enrolled or renewed; a new pair does not fit the old one.
-      - do: >-
-          Only if no router and no client was ever enrolled, move the rest of the `pki` directory away, and run the setup
-          again.
-        command: sudo mv -T /var/lib/ziti-controller/pki /var/lib/ziti-controller/pki.old && sudo /opt/openziti/etc/controller/bootstrap.bash
-        machine: on the controller's host
+        machine: the controller's host
+      - do: If the controller has been in use, restore that file from a backup.
+        machine: the controller's host
         danger: >-
-          Devices that enrolled with the old CA are locked out permanently. Keep `pki.old`; if it already exists, take
-          another name.
+          do not generate a replacement. It would not match, and routers and clients cannot enroll or renew without
+          the original pair.
+      - do: If no router or client has ever enrolled, move the `pki` directory aside and rerun the bootstrap.
+        command: sudo mv -T /var/lib/ziti-controller/pki /var/lib/ziti-controller/pki.old && sudo /opt/openziti/etc/controller/bootstrap.bash
+        machine: the controller's host
+        danger: >-
+          this permanently locks out anything enrolled with the old CA. Keep `pki.old`, and choose another name if it
+          already exists.
 
   - id: router-enrolment-switched-off
-    title: The setup does not enrol the router
+    title: Router bootstrap skipped enrollment
     category: deployment
     severity: error
     program: deployment
     attempt: enrol a router
     texts:
       - 'WARN: ZITI_BOOTSTRAP_ENROLLMENT is not true in %s, not enrolling' # dist/dist-packages/linux/openziti-router/bootstrap.bash
-    normal: If the router brings its own identity, as after a move to another host.
+    normal: This is expected if the router already has an identity, for example after moving hosts.
     meaning: >-
-      The setup creates only the configuration, because enrolment is disabled in its settings. The router cannot connect
-      before it is enrolled.
+      Enrollment is disabled, so the script created only the config file. The router cannot connect until it is
+      enrolled.
     causes:
-      - cause: '`ZITI_BOOTSTRAP_ENROLLMENT` is not `true`'
-        check: grep ENROLLMENT /opt/openziti/etc/router/service.env
+      - cause: '`ZITI_BOOTSTRAP_ENROLLMENT` is not `true`.'
+        check: run `grep ENROLLMENT /opt/openziti/etc/router/service.env`.
     steps:
-      - do: Enrol it by hand.
+      - do: Enroll the router manually.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
-        machine: on the router's host
-        danger: 'It overwrites the router''s certificate files: do not use it on a router that works.'
-      - do: Give the new files to the service's user, and start it.
+        machine: the router's host
+        danger: this overwrites the router's certificate files, so never run it on a working router.
+      - do: Make the service user the owner of the new files, and start the router.
         command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl start ziti-router
-        machine: on the router's host
+        machine: the router's host
 
   - id: console-files-missing
-    title: The web console was not installed
+    title: Ziti Admin Console is not installed
     category: deployment
     severity: info
     program: deployment
@@ -191,38 +187,38 @@ signatures:
       - is missing; install 'openziti-console' to enable the console # dist/dist-packages/linux/openziti-controller/bootstrap.bash
       - 'WARN: install ''openziti-console'' package to provide console assets' # dist/dist-packages/linux/openziti-controller/bootstrap.bash
     meaning: >-
-      The configuration has the web console, but its pages are in a package of their own that is not installed. The
-      controller works without it; the address /zac/ stays empty.
+      The console is configured, but its assets ship in a separate package. The controller works normally, with
+      nothing served at /zac/.
     steps:
-      - do: Install the package if you want the console.
+      - do: If you want the console, install its package. With dnf, run `sudo dnf install openziti-console`.
         command: sudo apt install openziti-console
-        machine: on the controller's host; with dnf `sudo dnf install openziti-console`
+        machine: the controller's host
 
   - id: certificate-renewal-not-enabled
-    title: The controller's certificate will not renew itself
+    title: Controller's certificate renewal timer is not enabled
     category: deployment
     severity: info
     program: deployment
     attempt: renew a certificate
     texts:
       - {text: 'INFO: cert renewal timer installed but not enabled', level: info} # dist/dist-packages/linux/openziti-controller/bootstrap.bash
-    normal: If something else renews them.
+    normal: This is harmless if you renew the certificates another way.
     meaning: >-
-      The monthly renewal of the controller's certificates was not enabled at the setup. They expire one year after they
-      were made, and then no router and no client can connect.
+      Without the monthly renewal, the certificates expire a year after they were issued, and routers and clients can
+      no longer connect.
     causes:
-      - cause: the question about it was answered with no, or `ZITI_AUTO_RENEW_CERTS` is false
-        check: systemctl is-enabled ziti-controller-cert-renewal.timer
+      - cause: Renewal was declined during bootstrap, or `ZITI_AUTO_RENEW_CERTS` is false.
+        check: run `systemctl is-enabled ziti-controller-cert-renewal.timer`.
     steps:
-      - do: Enable the renewal.
+      - do: Enable the renewal timer.
         command: sudo systemctl enable --now ziti-controller-cert-renewal.timer
-        machine: on the controller's host
-      - do: See when the present certificate expires.
+        machine: the controller's host
+      - do: Check when the current certificate expires.
         command: sudo openssl x509 -noout -enddate -in /var/lib/ziti-controller/pki/intermediate/certs/server.chain.pem
-        machine: on the controller's host
+        machine: the controller's host
 
   - id: certificate-renewal-failed
-    title: The monthly renewal of the certificates failed
+    title: Controller's monthly certificate renewal failed
     category: deployment
     severity: error
     program: deployment
@@ -232,26 +228,25 @@ signatures:
       - Failed to start ziti-controller-cert-renewal.service # systemd
       - Failed to start Renew OpenZiti Controller leaf certificates # systemd
     meaning: >-
-      The controller's certificates were not renewed. The present ones work until they expire; that is up to eleven months
-      after the last successful renewal. At the first setup it means that there is no certificate yet, and the controller
-      cannot start.
+      The current certificates work until they expire, up to eleven months from now. If this happened during the first
+      bootstrap, the controller has no certificate and cannot start.
     causes:
-      - cause: the files belong to another user, often after a command as root
-        check: sudo find /var/lib/ziti-controller/pki ! -user ziti-controller
-      - cause: the key of the signing certificate was moved away or is not readable
-        check: the lines of this service
-      - cause: the disk is full
-        check: df -h /var/lib
+      - cause: The PKI files are owned by another user, often because a command was run as root.
+        check: run `sudo find /var/lib/ziti-controller/pki ! -user ziti-controller`.
+      - cause: The signing key was moved or is unreadable.
+        check: read the renewal service's log.
+      - cause: The disk is full.
+        check: run `df -h /var/lib`.
     steps:
-      - do: Read why it failed.
+      - do: Read the renewal service's log.
         command: sudo journalctl -u ziti-controller-cert-renewal -n 50 --no-pager
-        machine: on the controller's host
-      - do: See when the present certificate expires.
+        machine: the controller's host
+      - do: Check when the current certificate expires.
         command: sudo openssl x509 -noout -enddate -in /var/lib/ziti-controller/pki/intermediate/certs/server.chain.pem
-        machine: on the controller's host
-      - do: If files belong to another user, give them to the service.
+        machine: the controller's host
+      - do: If another user owns the PKI files, return them to the service user.
         command: sudo chown -R ziti-controller:ziti-controller /var/lib/ziti-controller/pki
-        machine: on the controller's host
-      - do: Run the renewal again.
+        machine: the controller's host
+      - do: Rerun the renewal.
         command: sudo systemctl start ziti-controller-cert-renewal.service
-        machine: on the controller's host
+        machine: the controller's host

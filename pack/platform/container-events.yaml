@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: container-killed-for-memory
-    title: The container was killed for using too much memory
+    title: Container was OOM-killed
     category: deployment
     severity: critical
     program: deployment
@@ -10,24 +10,24 @@ signatures:
     texts:
       - 'container oom %sopenziti/%s' # moby 27 daemon/monitor.go
     meaning: >-
-      The program used more memory than its container may, or than the host has, and the kernel killed it. All connections
-      through it are gone.
+      The process exceeded the container's memory limit or the host's memory, and the kernel killed it. All of its
+      connections dropped.
     causes:
-      - cause: the limit of the container is too low
-        check: docker inspect CONTAINER | grep '"Memory"'
-      - cause: the program needs more and more over days
-        check: docker stats --no-stream
+      - cause: The container's memory limit is too low.
+        check: run `docker inspect CONTAINER | grep '"Memory"'`.
+      - cause: The process is leaking memory.
+        check: track `docker stats --no-stream` over several days.
     steps:
-      - do: See that it runs again, and what it uses.
+      - do: Check that the container has restarted and how much memory it uses.
         command: docker ps; docker stats --no-stream
-        machine: on the host
-      - do: Raise `mem_limit` of the service, or take it out, and start the container anew.
+        machine: the host
+      - do: Raise or remove the service's `mem_limit`, then recreate the container.
         command: docker compose up -d
-        machine: on the host, in the folder of the compose file
-        danger: 'The container is exchanged: connections through it end once more.'
+        machine: the host, in the Compose file's directory
+        danger: recreating the container drops its connections.
 
   - id: container-killed
-    title: The container was killed from outside
+    title: Container was killed with SIGKILL (exit code 137)
     category: deployment
     severity: error
     program: deployment
@@ -37,41 +37,41 @@ signatures:
     harmless:
       - {stop: 15s}
       - {after: [container-told-to-end, container-killed-for-memory], within: 15s}
-    meaning: Something ended the program by force (status 137 is 128 and signal 9, KILL); it could not save or close anything.
+    meaning: The process was terminated externally, with no chance to shut down cleanly.
     causes:
-      - cause: the host was out of memory
-        check: sudo journalctl -k | grep -i 'out of memory'
-      - cause: it did not end within 10 seconds when it was told to
-        check: '`container kill` just before'
+      - cause: The host ran out of memory.
+        check: run `sudo journalctl -k | grep -i 'out of memory'`.
+      - cause: The process did not exit within 10 seconds of a stop request.
+        check: a `container kill` event comes just before.
     steps:
-      - do: Read the last lines of the program.
+      - do: Read the end of the container's log.
         command: docker logs --tail 50 {.container}
-        machine: on the host
-      - do: See whether it runs again.
+        machine: the host
+      - do: Check whether the container has restarted.
         command: docker ps -a
-        machine: on the host
+        machine: the host
 
   - id: container-started
-    title: The container was started
+    title: Container started
     category: deployment
     severity: info
     program: deployment
     attempt: keep a program running
     texts:
       - 'container start %sopenziti/%s' # moby 27 daemon/start.go
-    meaning: Docker started the program, for the first time or again.
+    meaning: Docker started or restarted the container.
 
   - id: container-told-to-end
-    title: Somebody stopped the container
+    title: Container received a stop signal
     category: deployment
     severity: info
     program: deployment
     texts:
       - 'container kill %sopenziti/%ssignal=%s' # moby 27 daemon/kill.go
-    meaning: Docker sent the program a signal, as `docker stop` does.
+    meaning: Docker signaled the process, as it does for `docker stop`.
 
   - id: container-ended-with-error
-    title: The program in the container ended with an error
+    title: Container exited with an error
     category: deployment
     severity: error
     program: deployment
@@ -81,10 +81,10 @@ signatures:
     harmless:
       - {stop: 15s}
       - {after: [container-told-to-end], within: 15s}
-    meaning: The program itself gave up (status 1), or crashed (status 2). The reason is in its last lines.
+    meaning: Exit code 1 indicates a fatal error, and 2 a crash.
     causes:
-      - cause: the last line of the program at level fatal, error or panic has the reason
+      - cause: The process failed for the reason in its last fatal, error or panic message.
     steps:
-      - do: Read the last lines of the program.
+      - do: Read the end of the container's log.
         command: docker logs --tail 50 {.container}
-        machine: on the host
+        machine: the host

@@ -2,52 +2,48 @@ version: 1
 
 signatures:
   - id: container-overwrites-identity
-    title: The identity in the settings replaces the one on disk
+    title: ZITI_IDENTITY_JSON overwrote the container's identity file
     category: deployment
     severity: info
     program: deployment
     attempt: load an identity
     texts:
       - 'WARN: clobbering non-empty Ziti identity file %s with contents of env var ZITI_IDENTITY_JSON' # dist/docker-images/ziti-tunnel/entrypoint.sh
-    normal: As long as the identity is still the same.
+    normal: This is harmless while the variable and the file are identical.
     meaning: >-
-      At every start the image openziti/ziti-tunnel writes the identity from its settings over the file in its volume.
-      This does no harm while both are the same. If the file was renewed or replaced since, the newer one is lost.
+      The `openziti/ziti-tunnel` image rewrites the file at every startup, so any renewed certificate or replacement
+      in the volume is lost.
     causes:
-      - cause: '`ZITI_IDENTITY_JSON` is still set after the first start'
-        check: docker compose config
+      - cause: '`ZITI_IDENTITY_JSON` was left set after the first startup.'
+        check: run `docker compose config`.
     steps:
       - do: >-
-          If the container has a volume at /netfoundry, take `ZITI_IDENTITY_JSON` out of the settings, keep
-          `ZITI_IDENTITY_BASENAME`, and create the container again.
+          If a volume is mounted at /netfoundry, remove `ZITI_IDENTITY_JSON`, keep `ZITI_IDENTITY_BASENAME`, and
+          recreate the container.
         command: docker compose up -d
-        machine: on the host of the container
-        danger: 'Without such a volume the identity exists only in these settings: do not change them then.'
+        machine: the container host
+        danger: do not remove the variable if there is no volume; it is then the only copy of the identity.
 
   - id: container-keeps-its-identity
-    title: The container ignores the identity in its settings
+    title: Container ignored ZITI_IDENTITY_JSON
     category: deployment
     severity: info
     program: deployment
     attempt: load an identity
     texts:
       - 'WARN: not clobbering existing identity file %s with contents of env var ZITI_IDENTITY_JSON' # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh
-    normal: At every start but the first.
-    meaning: >-
-      The volume already has an identity file, so the one in the settings is not used. This is right if it is the same
-      identity: the file in the volume may have a renewed certificate.
+    normal: This is expected on every startup after the first.
+    meaning: The existing identity file in the volume takes precedence, which preserves any renewed certificate.
     causes:
-      - cause: the container should get another identity
-        check: compare the names
+      - cause: The variable was changed to switch the container to a different identity.
+        check: compare the identity in the variable with the one in the file.
     steps:
-      - do: >-
-          Only to change to another identity: give it another name with `ZITI_IDENTITY_BASENAME`, and create the container
-          again.
+      - do: If you want to switch identities, set a new `ZITI_IDENTITY_BASENAME` and recreate the container.
         command: docker compose up -d
-        machine: on the host of the container
+        machine: the container host
 
   - id: container-old-variable-names
-    title: The container uses old names of its settings
+    title: Container uses deprecated NF_REG environment variables
     category: deployment
     severity: info
     program: deployment
@@ -56,11 +52,11 @@ signatures:
       - 'WARN: replacing deprecated %s with ZITI_' # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh
       - 'WARN: replacing deprecated var %s with ZITI_' # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh
     meaning: >-
-      The settings have old names (`NF_REG_…`). They still work. The text can show the token in the log: a used token is
-      worth nothing, an unused one is a secret.
+      The old names still work. The warning can expose the enrollment token in the log, which matters only if the
+      token is unused.
 
   - id: container-port-taken
-    title: The port of the container is already taken
+    title: Container's published port is already in use
     category: deployment
     severity: critical
     program: deployment
@@ -70,29 +66,32 @@ signatures:
       - failed to bind host port for %s # dockerd 28
       - failed to bind port %s/tcp # dockerd 27
       - 'Error starting userland proxy: listen tcp4 %s: bind: address already in use' # dockerd
-    meaning: >-
-      Docker could not open the port of the container on this host: another container or program has it. The container was not
-      started.
+    meaning: Docker could not bind the port on the host, so the container did not start.
     causes:
-      - cause: '`port is already allocated`: another container, often an earlier quickstart or a second copy of the same one'
-        check: docker ps
-      - cause: '`address already in use`: a program on the host itself, such as the controller or router of a package'
-        check: sudo ss -ltnp 'sport = :1280'
+      - cause: Another container has the port, often an earlier quickstart or a duplicate.
+        check: run `docker ps`.
+        if: {text: [port is already allocated]}
+      - cause: A host process has the port, such as a package-installed controller or router.
+        check: run `sudo ss -ltnp 'sport = :1280'`.
+        if: {text: [address already in use]}
     steps:
-      - do: See which program uses the port that the text names.
+      - do: Find the container or process using the port.
         command: docker ps; sudo ss -ltnp 'sport = :{.port}'
-        machine: on the host of the containers
-      - do: If it is left over from an earlier try, stop that one.
+        machine: the container host
+      - do: If it is a leftover container, stop it.
         command: docker stop {.container}
-        machine: on the host of the containers
-        danger: 'Make sure that nobody uses it: a controller or router that works must keep its port.'
-      - do: Otherwise give the new one another port, with `ZITI_CTRL_ADVERTISED_PORT` or `ZITI_ROUTER_PORT`, and start it.
+        machine: the container host
+        danger: confirm that it is unused; stopping a working controller or router causes an outage.
+      - do: >-
+          If the port is legitimately in use, choose another with `ZITI_CTRL_ADVERTISED_PORT` or `ZITI_ROUTER_PORT`
+          and start the container.
         command: docker compose up -d
-        machine: on the host of the containers
-        danger: 'Only at the first start: later, routers and clients know the old port.'
+        machine: the container host
+        danger: >-
+          change the port only before the first startup; existing routers and clients would keep dialing the old one.
 
   - id: container-volume-not-writable
-    title: The container may not write into its volume
+    title: 'Container cannot write to its volume: permission denied'
     category: deployment
     severity: critical
     program: deployment
@@ -104,107 +103,108 @@ signatures:
       - 'open /ziti-router/%s: permission denied' # Go
       - 'open /persistent/%s: permission denied' # Go
     meaning: >-
-      The directory with the data belongs to another user than the one that the container runs as. The images of
-      controller and router run as user 2171, ziti-host as user 65534, not as root.
+      The data directory is not writable by the container's user. The controller and router images run as UID 2171,
+      and `ziti-host` as 65534.
     causes:
-      - cause: a directory of the host was mounted, which Docker made as root
-        check: ls -ldn FOLDER
-      - cause: a volume made by an older image, or used with another `user:`
-        check: docker inspect CONTAINER | grep -E '"(User|Source|Destination)"'
-      - cause: 'SELinux: the owner is right, and still it fails'
-        check: sudo ausearch -m avc -ts recent
-      - cause: in Kubernetes the storage does not follow `fsGroup`, as with NFS or hostPath
-        check: kubectl -n NAMESPACE exec POD -- ls -ldn /persistent
+      - cause: Docker created the bind-mounted host directory as root.
+        check: run `ls -ldn DIR`.
+      - cause: The volume was created by an older image or with a different `user:`.
+        check: run `docker inspect CONTAINER | grep -E '"(User|Source|Destination)"'`.
+      - cause: SELinux is denying access despite correct ownership.
+        check: run `sudo ausearch -m avc -ts recent`.
+      - cause: In Kubernetes, the storage ignores `fsGroup`, as NFS and hostPath do.
+        check: run `kubectl -n NAMESPACE exec POD -- ls -ldn /persistent`.
+        if: {platform: kubernetes}
     steps:
-      - do: See which user the container runs as, and which volume it has.
+      - do: Find the container's user and volume.
         command: docker inspect {.container} | grep -E '"(User|Source|Destination)"'
-        machine: on the host of the containers
-      - do: Stop it, and give the volume to that user.
+        machine: the container host
+      - do: >-
+          Stop the container and make that user the owner of the volume shown as `Source`. For ziti-host, use 65534
+          instead of 2171.
         command: docker compose stop && docker run --rm -v {.volume}:/data busybox chown -R 2171:2171 /data
-        machine: on the host of the containers; 65534 instead of 2171 for ziti-host
+        machine: the container host
         danger: >-
-          The volume is the `Source` of the step before. Everything in it changes its owner: it must be a directory for
-          this container alone.
-      - do: Start it again.
+          this changes the owner of everything in the volume, so use it only on a directory dedicated to this
+          container.
+      - do: Start the container.
         command: docker compose up -d
-        machine: on the host of the containers
-      - do: If SELinux is the cause, add `:Z` to the volume in the compose file, and create the container again.
+        machine: the container host
+      - do: If SELinux is denying access, add `:Z` to the volume in the Compose file and recreate the container.
         command: docker compose up -d
-        machine: on the host of the containers
-        danger: '`:Z` relabels the whole directory for this one container: never use it on a home or system directory.'
+        machine: the container host
+        danger: never use `:Z` on a home or system directory; it relabels the whole directory for this one container.
 
   - id: container-mounts-folder-for-file
-    title: Docker found a directory where a file should be
+    title: Docker cannot mount a directory onto a file
     category: deployment
     severity: critical
     program: deployment
     texts:
       - Are you trying to mount a directory onto a file (or vice-versa) # dockerd 27
-    meaning: >-
-      The compose file mounts a single file of the host. That file was missing when the container was first started, so
-      Docker made an empty directory with its name, and now the two do not fit.
+    meaning: A bind-mounted file was missing at first startup, so Docker created an empty directory in its place.
     causes:
-      - cause: a file next to the compose file was not downloaded or was moved
-        check: ls -ld on the path in the text
+      - cause: A file that belongs next to the Compose file was moved or never downloaded.
+        check: run `ls -ld` on the path in the error.
     steps:
-      - do: Stop the container, and remove the empty directory.
-        command: docker compose down; sudo rmdir {.path|the path in the line}
-        machine: on the host of the containers
-        danger: Without `-v`, which would delete the data. `rmdir` removes only an empty directory.
-      - do: Put the right file in its place, and start again.
+      - do: Stop the container and remove the empty directory.
+        command: docker compose down; sudo rmdir {.path|the path in the message}
+        machine: the container host
+        danger: do not add `-v`, which would delete the data volumes.
+      - do: Put the correct file at that path and start the container.
         command: docker compose up -d
-        machine: on the host of the containers
+        machine: the container host
 
   - id: container-without-tun-device
-    title: The container gets no network device
+    title: Tunneler container cannot start without /dev/net/tun
     category: deployment
     severity: critical
     program: deployment
     attempt: start a tunneler
     texts:
       - error gathering device information while adding custom device "/dev/net/tun" # dockerd 27
-    meaning: The tunneler needs the device /dev/net/tun of the host, and the host has none. The container was not started.
+    meaning: Docker could not find the TUN device on the host.
     causes:
-      - cause: the kernel module is not loaded
-        check: lsmod | grep tun
-      - cause: the host is itself a container (LXC) or a small NAS
-        check: systemd-detect-virt
+      - cause: The `tun` kernel module is not loaded.
+        check: run `lsmod | grep tun`.
+      - cause: The host is an LXC container or a NAS without TUN support.
+        check: run `systemd-detect-virt`.
     steps:
-      - do: Load the module, and start the container.
+      - do: Load the `tun` module and start the container.
         command: sudo modprobe tun && docker compose up -d
-        machine: on the host of the containers
-      - do: Load it at every boot, too.
+        machine: the container host
+      - do: Configure the module to load at boot.
         command: echo tun | sudo tee /etc/modules-load.d/tun.conf
-        machine: on the host of the containers
-      - do: 'If the container only hosts services, use the image openziti/ziti-host: it needs no device.'
-        machine: on the host of the containers
+        machine: the container host
+      - do: If the container only hosts services, use the `openziti/ziti-host` image, which needs no TUN device.
+        machine: the container host
 
   - id: container-unhealthy-blocks-others
-    title: A container waits for one that is not healthy
+    title: Docker Compose dependency is unhealthy
     category: deployment
     severity: critical
     program: deployment
     texts:
       - 'dependency failed to start: container %s is unhealthy' # docker compose 2.32
     meaning: >-
-      Docker Compose did not start the next containers, because the controller or router before them did not become healthy in
-      time. Healthy means that `ziti agent stats` gets an answer inside that container.
+      A controller or router did not pass its `ziti agent stats` health check in time, so the containers that depend
+      on it did not start.
     causes:
-      - cause: the program in it ends again and again
-        check: docker ps says Restarting
-      - cause: it only needed longer, on a slow host
-        check: a moment later docker ps says healthy
+      - cause: The container is in a restart loop.
+        check: '`docker ps` shows `Restarting`.'
+      - cause: Startup was just slow.
+        check: '`docker ps` shows `healthy` shortly afterward.'
     steps:
-      - do: See its state, and read the last lines of the unhealthy one.
+      - do: Check the unhealthy container's status and log.
         command: docker compose ps; docker logs --tail 50 {.container}
-        machine: on the host of the containers
-      - do: If it is healthy by then, let Compose go on. Otherwise first fix what its lines name.
+        machine: the container host
+      - do: Rerun Compose once the container is healthy, fixing any logged errors first.
         command: docker compose up -d
-        machine: on the host of the containers
-        danger: 'Do not use `docker compose down -v`: it deletes the data with all certificates.'
+        machine: the container host
+        danger: do not run `docker compose down -v`; it deletes all data and certificates.
 
   - id: container-preparation-failed
-    title: A preparing container failed
+    title: Docker Compose init container failed
     category: deployment
     severity: critical
     vague: true
@@ -212,21 +212,20 @@ signatures:
     texts:
       - 'service "%s" didn''t complete successfully: exit %s' # docker compose 2.32
     meaning: >-
-      A short container that has to run first, such as the one that gives the volume to the right user, ended with an error.
-      Docker Compose did not start the others.
+      A setup step, such as setting volume ownership, exited with an error, so the remaining containers did not start.
     causes:
-      - cause: the image busybox could not be loaded, or the volume is read-only
-        check: the lines of that container
+      - cause: The `busybox` image could not be pulled, or the volume is read-only.
+        check: read the init container's log.
     steps:
-      - do: Read the lines of the container that the text names.
+      - do: Read the failed service's log.
         command: docker compose logs {.service}
-        machine: on the host of the containers
-      - do: Fix that, and start again.
+        machine: the container host
+      - do: Fix the error and rerun Compose.
         command: docker compose up -d
-        machine: on the host of the containers
+        machine: the container host
 
   - id: docker-not-reachable
-    title: Docker does not run, or you may not use it
+    title: Cannot connect to the Docker daemon
     category: deployment
     severity: warning
     program: deployment
@@ -234,50 +233,51 @@ signatures:
       - Cannot connect to the Docker daemon at %s. Is the docker daemon running # docker
       - permission denied while trying to connect to the Docker daemon socket # docker
       - permission denied while trying to connect to the docker API # docker 28
-    meaning: 'The command could not talk to Docker. It says nothing about the containers: they may run.'
+    meaning: The daemon is stopped or you lack permission to use it. The containers may still be running.
     causes:
-      - cause: your user is not in the group docker
-        check: id
-      - cause: the service is stopped
-        check: systemctl status docker
+      - cause: Your user is not in the `docker` group.
+        check: run `id`.
+        confirmed-by: [permission denied]
+      - cause: The Docker service is stopped.
+        check: run `systemctl status docker`.
+        if: {not-text: [permission denied]}
     steps:
-      - do: Try it with sudo.
+      - do: Retry with `sudo`.
         command: sudo docker ps
-        machine: on the host of the containers
-      - do: If that says that the daemon does not run, start it.
+        machine: the container host
+      - do: If the daemon is not running, start it.
         command: sudo systemctl start docker
-        machine: on the host of the containers
+        machine: the container host
 
   - id: container-name-taken
-    title: A container of this name exists already
+    title: Container name is already in use
     category: deployment
     severity: warning
     program: deployment
     texts:
       - Conflict. The container name %s is already in use by container # dockerd 27
-    meaning: An earlier container has this name, running or stopped. Docker does not start a second one.
+    meaning: A running or stopped container has this name, so Docker did not create the new one.
     causes:
-      - cause: it was stopped, not removed
-        check: docker ps -a
+      - cause: The previous container was stopped but not removed.
+        check: run `docker ps -a`.
     steps:
-      - do: See whether the old one still runs.
+      - do: Check the existing container's status.
         command: docker ps -a --filter name={.name}
-        machine: on the host of the containers
-      - do: If it is stopped and only needs to run again, start it.
+        machine: the container host
+      - do: If it is stopped and you want to keep it, start it.
         command: docker start {.name}
-        machine: on the host of the containers
-      - do: 'Only to replace it: first make sure that its data is in a volume.'
+        machine: the container host
+      - do: If you want to replace it, first confirm that its data is in a volume.
         command: docker inspect {.name} | grep -E '"(Source|Destination)"'
-        machine: on the host of the containers
+        machine: the container host
         danger: >-
-          If this prints nothing, the data is in the container itself: copy it out with `docker cp` before you remove
-          anything.
-      - do: Then remove the old one, and start the new one with the same volume.
+          empty output means that the data is inside the container. Save it with `docker cp` before removing anything.
+      - do: Remove the old container, then start the new one with the same volume.
         command: docker rm {.name}
-        machine: on the host of the containers
+        machine: the container host
 
   - id: image-source-limits-downloads
-    title: The image source allows no more downloads for now
+    title: Docker Hub pull rate limit reached
     category: deployment
     severity: error
     program: deployment
@@ -285,47 +285,46 @@ signatures:
       - You have reached your pull rate limit # Docker Hub
       - You have reached your unauthenticated pull rate limit # Docker Hub
     meaning: >-
-      Docker Hub limits the downloads of each address. Running containers are not affected; new ones cannot start until
-      the limit ends, within hours.
+      Images cannot be pulled from this IP address until the limit resets, within hours. Running containers are
+      unaffected.
     causes:
-      - cause: many hosts share one address, or a pod fails and loads its image again and again
+      - cause: Many hosts share one IP address, or a failing pod keeps pulling its image.
     steps:
-      - do: Log in to Docker Hub, which raises the limit, and try again.
+      - do: Log in to Docker Hub for a higher limit, then retry.
         command: docker login
-        machine: on the host of the containers
+        machine: the container host
       - do: >-
-          In Kubernetes name the login in `image.pullSecrets` of the chart, and take an image that the nodes have already,
-          with a fixed `image.tag`.
-        machine: in the values of the chart
+          If you use Kubernetes, set the chart's `image.pullSecrets` and pin `image.tag` to an image already on the
+          nodes.
+        machine: in the chart's values
 
   - id: image-not-found
-    title: The image does not exist or may not be loaded
+    title: Container image not found or pull access denied
     category: deployment
     severity: critical
     program: deployment
     texts:
       - pull access denied for %s, repository does not exist or may require 'docker login' # dockerd 27
       - 'manifest for openziti/%s not found: manifest unknown' # dockerd
-    meaning: The name or the release of the image is wrong. The container was not started.
+    meaning: Docker could not pull the image by that name and tag, so the container did not start.
     causes:
-      - cause: a typing mistake, or a release that has no image
-        check: docker compose config --images
-      - cause: a private copy of the images that needs a login
-        check: the name before the first slash
+      - cause: The name is misspelled, or that version has no image.
+        check: run `docker compose config --images`.
+      - cause: The image is in a private registry that requires a login.
+        check: see the registry name before the first slash.
     steps:
-      - do: See which images are asked for.
+      - do: List the images that the Compose file uses.
         command: docker compose config --images
-        machine: on the host of the containers
+        machine: the container host
       - do: >-
-          Correct the name and the release: openziti/ziti-controller, openziti/ziti-router, openziti/ziti-edge-tunnel or
-          openziti/ziti-host. Then start.
+          Correct the tag and name (`openziti/ziti-controller`, `openziti/ziti-router`, `openziti/ziti-edge-tunnel` or
+          `openziti/ziti-host`), then start the container.
         command: docker compose up -d
-        machine: on the host of the containers
-        danger: >-
-          For a controller do not use an older release than the one that ran before: it does not open the newer database.
+        machine: the container host
+        danger: do not downgrade a controller; an older version cannot open the newer database.
 
   - id: docker-networks-used-up
-    title: Docker has no free network left
+    title: Docker has run out of network address pools
     category: deployment
     severity: critical
     program: deployment
@@ -333,28 +332,28 @@ signatures:
       - all predefined address pools have been fully subnetted # dockerd 27
       - could not find an available, non-overlapping IPv4 address pool among the # dockerd
     meaning: >-
-      Docker could not make the network of the compose file: all its address ranges are in use, by old networks or by routes
-      of the host. The containers were not started.
+      Existing networks or host routes cover every available range, so Compose could not create its network or start
+      the containers.
     causes:
-      - cause: networks of earlier projects
-        check: docker network ls
-      - cause: a VPN or tunneler routes all private addresses
-        check: ip route
+      - cause: Networks from earlier projects are using the ranges.
+        check: run `docker network ls`.
+      - cause: A VPN or tunneler routes all private address ranges.
+        check: run `ip route`.
     steps:
-      - do: See which networks there are, and which routes.
+      - do: List Docker networks and host routes.
         command: docker network ls; ip route
-        machine: on the host of the containers
-      - do: Remove the networks that no container uses.
+        machine: the container host
+      - do: Remove unused networks.
         command: docker network prune
-        machine: on the host of the containers
+        machine: the container host
         danger: >-
-          Containers that are stopped lose their network, too; start them later with `docker compose up -d --force-recreate`,
-          which keeps their volumes.
-      - do: If a VPN uses the addresses, start the containers first, or name a free `subnet` in the compose file.
-        machine: on the host of the containers
+          stopped containers lose their networks too. Start them with `docker compose up -d --force-recreate`, which
+          keeps their volumes.
+      - do: If a VPN claims the ranges, start the containers before it, or set a free `subnet` in the Compose file.
+        machine: the container host
 
   - id: quickstart-containers-failed
-    title: The setup of the trial containers failed
+    title: Docker quickstart setup failed
     category: deployment
     severity: error
     program: deployment
@@ -365,27 +364,27 @@ signatures:
       - 'ERROR: failed to create access control policies after retries' # quickstart/docker/image/access-control.sh
       - 'ERROR: timed out waiting for https://%s' # quickstart/docker/image/ziti-cli-functions.sh
     meaning: >-
-      A step of the older Docker quickstart failed permanently: making the database, a router or the first policies. Its
-      network is incomplete.
+      The older Docker quickstart could not create the database, a router or the initial policies, leaving the network
+      incomplete.
     causes:
-      - cause: the controller does not run or has no leader
-        check: docker compose logs ziti-controller
-      - cause: a volume of an earlier try, half set up
-        check: docker volume ls
+      - cause: The controller is not running or has no leader.
+        check: run `docker compose logs ziti-controller`.
+      - cause: A partially initialized volume remains from an earlier attempt.
+        check: run `docker volume ls`.
     steps:
-      - do: Read the lines before it, and those of the controller.
+      - do: Read the preceding messages and the controller's log.
         command: docker compose logs --tail 100
-        machine: on the host of the containers
-      - do: 'Start the containers again: steps that are done are left out.'
+        machine: the container host
+      - do: Rerun Compose. Completed steps are skipped.
         command: docker compose up -d
-        machine: on the host of the containers
-      - do: If it fails again and nobody needs this network, delete it with its data, and start from the beginning.
+        machine: the container host
+      - do: If setup fails again and the network is disposable, delete it and start over.
         command: docker compose down -v && docker compose up -d
-        machine: on the host of the containers
-        danger: '`-v` deletes the whole network: certificates, identities and services.'
+        machine: the container host
+        danger: '`-v` deletes the entire network, including its certificates, identities and services.'
 
   - id: quickstart-already-set-up
-    title: The trial containers were already set up
+    title: Docker quickstart is already initialized
     category: deployment
     severity: info
     program: deployment
@@ -393,5 +392,5 @@ signatures:
     texts:
       - docker-compose init file has been detected, the initialization # quickstart/docker/image/run-with-ziti-cli.sh
     meaning: >-
-      This volume was set up by an earlier start, so the setup container has nothing to do and ends. This is normal at every
-      start but the first.
+      The init container found an existing setup in the volume and exited. This is expected on every startup after the
+      first.

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: go-panic
-    title: The process crashed with a panic
+    title: Process panicked
     category: process
     severity: critical
     vague: true
@@ -18,10 +18,10 @@ signatures:
     effect: panicked
     capture: {crash: {shared: crash}, why: {shared: why}}
     meaning: >-
-      {why|It met a state that it does not handle} and crashed at this, by the names of its functions: {crash.words|see the first OpenZiti function below
-      `panic:`}. The exit status is 2.
+      {why|The process hit an unhandled error}. It exited with status 2 after a panic in {crash.words|the first
+      OpenZiti function below `panic:`}.
     causes:
-      - a defect, often known and fixed in a later release
+      - The process hit a bug, which may be fixed in a later version.
     steps:
       - {recipe: recipe-after-crash, with: {function: "{crash.called}"}}
     samples:
@@ -60,7 +60,7 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/handler_peer_ctrl/command.go:40","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.(*commandHandler).HandleReceive.func1","level":"error","msg":"panic during command processing","time":"2026-11-22T19:34:21.834Z"}'
 
   - id: panic-config
-    title: The controller panicked over its configuration
+    title: Controller panicked on an invalid config file
     category: process
     severity: critical
     when:
@@ -69,14 +69,17 @@ signatures:
     capture:
       error: [{field: msg, regex: '^panic: (.*)'}]
     meaning: >-
-      Releases 1.x end with a Go panic when a setting is missing or wrong. Read the text after `panic:`. You do not need
-      the stack below it, and nothing is broken in the program.
+      In 1.x, a missing or invalid setting causes a panic. This is not a bug: the reason follows `panic:`, and the
+      stack trace can be ignored.
     causes:
-      - "a key in square brackets: that setting is missing or wrong; `[db] or [raft]` (1.6: `[db] or [cluster]`) also means that the section has the name of another release"
-      - "'SPIFFE' or 'trust domain': the certificate of this controller lacks its `spiffe://` name"
-      - "'interface conversion': a value is empty or has the wrong type"
-    remedy: >-
-      Correct what the text names and start the controller again.
+      - >-
+        The setting in square brackets is missing or invalid. `[db] or [raft]` (`[db] or [cluster]` in 1.6) can also
+        mean that the section uses another version's name.
+      - cause: The controller's certificate has no `spiffe://` URI.
+        if: {text: [SPIFFE, trust domain]}
+      - cause: A config value is empty or has the wrong type.
+        if: {text: [interface conversion]}
+    remedy: Correct the setting named in the panic message, then start the controller.
     samples:
       match:
         - |-
@@ -105,7 +108,7 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/config/config.go:588","func":"github.com/openziti/ziti/controller/config.LoadConfig","level":"fatal","msg":"provided value for ctrl/options/advertiseAddress is invalid (identity is not valid for provided host: [127.0.2.3]. is valid for: [192.0.2.10, ctrl3.example.com])","time":"2026-11-22T20:04:17.355Z"}'
 
   - id: panic-at-start
-    title: The controller gave up its start with a panic
+    title: Controller panicked at startup
     category: process
     severity: critical
     when:
@@ -114,15 +117,19 @@ signatures:
       - {msg: 'runtime error: '}
     effect: panicked
     meaning: >-
-      Releases 1.x report every failed start by a Go panic. The text after `panic:` is the reason, and it is about files,
-      ports or settings, not about a defect. If a database or raft is the reason, a line right before says so.
+      In 1.x, every startup failure is reported as a panic, normally about a file, port or setting rather than a bug.
+      Database and Raft errors are logged just before it.
     causes:
-      - "'no such file or directory' or 'permission denied': a path in the command line or in the configuration"
-      - "'unable to load identity': certificate or key files"
-      - "'address already in use': another process, perhaps an old instance, uses the port"
-      - "'yaml:': the file is not valid YAML; the text names the line"
-      - "a key in square brackets: that setting is missing"
-    remedy: 'Fix what the text names. For a port: `ss -ltnp` shows who uses it.'
+      - cause: A path on the command line or in the config file is wrong or inaccessible.
+        if: {text: [no such file or directory, permission denied]}
+      - cause: The certificate or key files cannot be loaded.
+        if: {text: [unable to load identity]}
+      - cause: Another process, possibly an old controller, is using the port.
+        if: {text: [address already in use]}
+      - cause: The config file has invalid YAML at the reported line.
+        if: {text: [yaml]}
+      - The setting in square brackets is missing.
+    remedy: Fix the problem in the panic message. For a port conflict, find the process with `ss -ltnp`.
     samples:
       match:
         - "panic: listen tcp 127.0.3.1:6262: bind: address already in use\n\ngoroutine 1 [running]:\ngithub.com/openziti/ziti/v2/ziti/run.(*ControllerAction).Run(0xc7ef94c9900)\n\tgithub.com/openziti/ziti/x.go:57 +0xd47"
@@ -169,19 +176,18 @@ signatures:
           	github.com/openziti/ziti/controller/controller.go:283 +0x9c9
 
   - id: panic-logged
-    title: The process ended itself; the line before says why
+    title: Process exited after logging a panic-level error
     category: process
     severity: critical
     when:
       - {msg: {prefix: 'panic: (*logrus.Entry) 0x'}}
     effect: panicked
     meaning: >-
-      The program wrote its reason as an ordinary line of level panic and then ended with a Go panic, exit status 2. The number
-      after `panic:` means nothing; read the `msg` and `error` of the line directly before.
+      The address after `panic:` is meaningless. The reason for the exit (status 2) is in the `msg` and `error` fields
+      of the preceding line.
     causes:
-      - "whatever the line before names, at start usually the database or raft files"
-    remedy: >-
-      Follow the line before.
+      - The error in the preceding line was fatal; at startup, it usually concerns the database or Raft files.
+    remedy: Fix the error in the preceding line.
     samples:
       match:
         - |-
@@ -202,7 +208,7 @@ signatures:
         - '{"error":"open /etc/ziti/vol/ctrl3/raft.db: read-only file system","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T20:00:03.276Z"}'
 
   - id: panic-database
-    title: The process crashed inside its database file
+    title: Process crashed on a corrupt bbolt database
     category: process
     severity: critical
     when: # a panic in the library itself: what changes the model is called by it, too, and stands above it then. A page that cannot be read is met by both
@@ -213,16 +219,18 @@ signatures:
     unless:
       - {msg: out of memory}
     effect: panicked
-    meaning: >-
-      The code that reads and writes the database file found damaged pages, or could not read them at all. The file is
-      damaged, and every start will end the same way.
+    meaning: bbolt found corrupt or unreadable pages in the database file. The crash will recur at every startup.
     causes:
-      - "'Page expected to be', 'page N: ... free', 'invalid freelist': damage on disk; after a power cut, a copy of a file in use, or two processes on one file"
-      - "'unexpected fault address' or 'fault': the disk could not read the page, or the file was cut off while in use"
-      - "`raft-boltdb` among the functions: raft.db is damaged; otherwise the controller's model database"
+      - cause: The file was corrupted by a power loss, a copy made while it was in use, or two processes sharing it.
+        confirmed-by: [Page expected to be, invalid freelist]
+      - cause: The disk could not read a page, or the file was truncated while in use.
+        confirmed-by: [unexpected fault address, 'fatal error: fault']
+      - >-
+        The corrupt file is `raft.db` if the stack trace includes `raft-boltdb`, and the controller's database
+        otherwise.
     remedy: >-
-      Check the disk, and keep the files as they are. With other healthy members: give this one fresh data; `zlog rules
-      show recipe-rejoin-node` tells the steps. A sole controller needs its last backup; see `zlog rules show
+      Check the disk and preserve the files. If other members are healthy, reset this controller and rejoin it: `zlog
+      rules show recipe-rejoin-node`. If it is the only controller, restore its latest backup: `zlog rules show
       recipe-restore-alone`.
     samples:
       match:
@@ -274,7 +282,7 @@ signatures:
         - '{"error":"failed to init FSM (unable to open controller database [/var/lib/ziti/ctrl3/ctrl-ha.db] (invalid database))","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T19:59:41.447Z"}'
 
   - id: panic-apply
-    title: A committed change makes the controller crash
+    title: Controller panicked applying a committed Raft log entry
     category: process
     severity: critical
     when:
@@ -282,14 +290,13 @@ signatures:
     unless:
       - {frames: {regex: '(?:^|\n(?:panic|runtime\.[^\n]*)\n)go\.etcd\.io/bbolt'}}
     meaning: >-
-      The process crashed while it applied a change that the cluster has already committed. Raft repeats the change at
-      every start, so this member crashes again, and others may crash at the same index.
+      Raft replays the entry at every startup, so the crash will recur. Other members may crash at the same index.
     causes:
-      - "a defect in this release: every member of the same release crashes at the same index"
-      - "a database that differs from the others: only this member crashes"
+      - This version has a bug, if every member running it crashes at the same index.
+      - This controller's database has diverged, if it is the only one crashing.
     remedy: >-
-      Only this member: give it fresh data; `zlog rules show recipe-rejoin-node` tells the steps. All: upgrade, and
-      report the trace.
+      If only this controller crashes, reset it and rejoin it: `zlog rules show recipe-rejoin-node`. If all do,
+      upgrade them and report the stack trace.
     samples:
       match:
         - |-
@@ -312,7 +319,7 @@ signatures:
           	github.com/hashicorp/raft@v1.7.3/raft.go:1300 +0xf58
 
   - id: panic-raft
-    title: Raft stopped the process
+    title: Controller panicked in Raft
     category: process
     severity: critical
     when:
@@ -320,14 +327,13 @@ signatures:
     unless:
       - {frames: 'raft.(*BoltDbFsm).'}
       - {frames: {regex: '(?:^|\n(?:panic|runtime\.[^\n]*)\n)go\.etcd\.io/bbolt'}}
-    meaning: >-
-      Raft could not read or write its own log or state and ended the process rather than go on with doubtful data.
+    meaning: Raft could not read or write its log or state, and panicked to avoid running with inconsistent data.
     causes:
-      - "raft.db or the snapshots were deleted, mixed with those of another state, or damaged: happens at every start"
-      - "the disk is full or fails: storage errors directly before"
+      - '`raft.db` or the snapshots are missing, mismatched or corrupt, if the panic recurs at every startup.'
+      - The disk is full or failing, if storage errors come just before the panic.
     remedy: >-
-      Restore the disk. If it happens at every start, give this member fresh data; `zlog rules show recipe-rejoin-node`
-      tells the steps.
+      Fix any disk problem. If the panic recurs at every startup, reset the controller and rejoin it: `zlog rules show
+      recipe-rejoin-node`.
     samples:
       match:
         - |-

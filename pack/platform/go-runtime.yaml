@@ -2,20 +2,19 @@ version: 1
 
 signatures:
   - id: segv
-    title: The process crashed on a nil pointer
+    title: 'Process panicked: nil pointer dereference'
     category: process
     severity: critical
     finding: false # the diagnosis of a crash tells of it
     when:
       - {msg: {prefix: 'panic: runtime error: invalid memory address or nil pointer dereference'}}
-    meaning: >-
-      The program used something that did not exist. That is a defect; the first OpenZiti function of the trace is the
-      place.
+    meaning: This is a bug, most likely in the first OpenZiti function of the stack trace.
     causes:
-      - "a defect: the same functions each time"
-      - "an empty section in the configuration, if `LoadConfig` is among the functions"
+      - The process hit a bug, which produces the same stack trace each time.
+      - A config section is empty, if the stack trace includes `LoadConfig`.
     remedy: >-
-      Restart. Search the upstream issues for the first OpenZiti function; upgrade or report it.
+      Restart the process. Search the OpenZiti issues for the first OpenZiti function in the trace, then upgrade or
+      report the bug.
     samples:
       match:
         - |-
@@ -29,7 +28,7 @@ signatures:
         - '{"backtrace":"goroutine 77 [running]:\n","error":"runtime error: invalid memory address or nil pointer dereference","file":"github.com/openziti/ziti/controller/network/network.go:211","func":"github.com/openziti/ziti/controller/network.NewNetwork.func1","level":"error","msg":"panic during message send to router","time":"2026-11-22T20:02:53.029Z"}'
 
   - id: go-fatal
-    title: The Go runtime stopped the process
+    title: Process crashed with a fatal Go runtime error
     category: process
     severity: critical
     vague: true
@@ -41,16 +40,17 @@ signatures:
     effect: panicked
     capture: {crash: {shared: crash}, why: {shared: why}}
     meaning: >-
-      {why|It met a state in which no program can go on} and crashed at this, by the names of its functions: {crash.words|see the first OpenZiti function
-      below `fatal error:`}. The exit status is 2.
+      {why|The Go runtime hit an unrecoverable error}. The process exited with status 2 in {crash.words|the first
+      OpenZiti function below `fatal error:`}.
     causes:
-      - "'concurrent map': a defect"
-      - "'all goroutines are asleep': a defect"
-      - >-
-        'fault' or 'unexpected fault address': a memory-mapped file could not be read; disk error, full disk or a file
-        that was cut off
+      - cause: A bug caused concurrent access to a map.
+        if: {text: [concurrent map]}
+      - cause: A bug deadlocked every goroutine.
+        if: {text: [all goroutines are asleep]}
+      - cause: A memory-mapped file was unreadable because of a disk error, a full disk or truncation.
+        if: {text: [fault]}
     remedy: >-
-      Restart. For a fault check disk and free space; for the others upgrade or report the trace.
+      Restart the process. For a fault, check disk health and free space; otherwise upgrade or report the stack trace.
     samples:
       match:
         - |-
@@ -77,7 +77,7 @@ signatures:
           	runtime/panic.go:1224 +0x1c6
 
   - id: go-oom
-    title: The process ran out of memory
+    title: Process ran out of memory
     category: process
     severity: critical
     when:
@@ -85,14 +85,14 @@ signatures:
       - {msg: {prefix: 'runtime: out of memory'}}
     effect: panicked
     meaning: >-
-      The process asked for memory, did not get it and ended. That happens under a hard limit of address space. When the
-      kernel kills a process for memory there is no line at all: the log just stops.
+      A memory allocation failed, typically because of a hard address space limit, and the process exited. A kernel
+      OOM kill, by contrast, leaves nothing in the process's log.
     causes:
-      - "a memory limit that is too low for this network"
-      - "a leak: memory grows steadily over days"
+      - The memory limit is too low for this network.
+      - The process is leaking memory, if usage grows steadily over days.
     remedy: >-
-      Raise the limit. To see what grows, take `ziti agent pprof-heap` some hours apart. `journalctl -k | grep -i oom` shows
-      kills by the kernel.
+      Raise the limit. To find a leak, compare `ziti agent pprof-heap` profiles taken hours apart. Check for OOM kills
+      with `journalctl -k | grep -i oom`.
     samples:
       match:
         - |-
@@ -118,7 +118,7 @@ signatures:
           	github.com/openziti/ziti/controller/network/network.go:439 +0xf58
 
   - id: sigquit-dump
-    title: The process was ended by a signal, with a dump
+    title: Process exited on a signal with a goroutine dump
     category: process
     severity: error
     when:
@@ -134,13 +134,12 @@ signatures:
     capture:
       signal: [{field: msg, regex: '^(SIG[A-Z]+): '}]
     meaning: >-
-      A signal ended the process: somebody or something sent SIGQUIT, SIGABRT or SIGSEGV, or the system refused what the
-      program asked for. The process wrote what all its goroutines were doing and ended, exit status 2. It did not crash
-      by itself.
+      A signal such as SIGQUIT, SIGABRT or SIGSEGV came from another process or from the OS. The Go runtime dumped all
+      goroutines and exited with status 2.
     causes:
-      - "an operator's `kill -3` or Ctrl-\\ on the terminal"
-      - "a watchdog that thinks that the process hangs: then the goroutines show what it was waiting for"
-    remedy: Start it again. To see the goroutines of a running process use `ziti agent stack`, which does not end it.
+      - An operator ran `kill -3` or pressed Ctrl-\ in the terminal.
+      - A watchdog killed a process that appeared hung; the dump shows what it was waiting for.
+    remedy: Restart the process. To dump goroutines without stopping it, use `ziti agent stack`.
     samples:
       match:
         - |-
@@ -204,7 +203,7 @@ signatures:
         - '{"file":"github.com/openziti/ziti/ziti/run/run_controller.go:117","func":"github.com/openziti/ziti/ziti/run.(*ControllerAction).waitForShutdown","level":"info","msg":"shutting down ziti-controller","time":"2026-11-22T20:08:22.782Z"}'
 
   - id: goroutine-stuck
-    title: A part of the program is stuck
+    title: Goroutine is blocked, indicating a possible deadlock
     category: process
     severity: error
     when: # other functions wait for hours for their next task, as they should
@@ -214,15 +213,17 @@ signatures:
         level: [error, fatal, panic]
     capture: {crash: {shared: crash}, minutes: [{field: msg, regex: ', (\d+) minutes'}]}
     meaning: >-
-      It has waited for {minutes|many} minutes at this, by the names of its functions: {crash.words|see the stack}. That should take a moment: whatever it
-      waits for never comes.
+      A goroutine has been waiting for {minutes|many} minutes in {crash.words|the function shown in the stack trace},
+      which should return almost immediately.
     causes:
-      - a defect that makes two parts of the program wait for each other, a deadlock; often fixed in a later release
+      - The process hit a deadlock bug, which may be fixed in a later version.
     steps:
-      - do: Restart the process. That ends the waiting.
-        danger: Connections over it end; clients connect again
-      - do: If it comes again, upgrade to the latest release, where many such defects are fixed.
-      - do: "Search OpenZiti's issues for `{crash.called|the first function of the stack}`. If there is none, report it with the whole dump."
+      - do: Restart the process to clear the deadlock.
+        danger: this drops its connections until clients reconnect.
+      - do: If the hang recurs, upgrade to the latest version.
+      - do: >-
+          Search the OpenZiti issues for `{crash.called|the first function in the stack trace}`. If there is no match,
+          report it with the full dump.
     samples:
       match:
         - |-
@@ -238,7 +239,7 @@ signatures:
           	github.com/openziti/ziti/router/forwarder/scanner.go:61 +0x125
 
   - id: handler-panic
-    title: A request made the controller stumble
+    title: Controller's API handler panicked
     category: process
     severity: error
     program: controller
@@ -248,15 +249,15 @@ signatures:
       - {msg: panic caught by timeout next}
     capture: {crash: {shared: crash}}
     meaning: >-
-      A request broke inside the program; the client got an empty answer with status 500. The controller goes on. The request broke at this, by the names
-      of the functions: {crash.words|see the stack in the text}.
+      A request panicked in {crash.words|the function shown in the stack trace} and returned an empty HTTP 500
+      response. The controller recovered.
     causes:
-      - cause: a defect in the program set off by this kind of request
-        check: the stack in the text
+      - cause: This type of request triggers a controller bug.
+        check: read the stack trace in the message.
     steps:
-      - do: Save the stack from the log, and look for a newer release.
+      - do: Save the stack trace, and check for a newer version.
         machine: the controller's host
-      - do: If no release fixes it, report the stack.
+      - do: If no version fixes the panic, report it with the stack trace.
     samples:
       match:
         - '{"file":"github.com/openziti/xweb/v2@v2.3.4/server.go:170","func":"github.com/openziti/xweb/v2.(*Server).wrapPanicRecovery.func1.1","level":"error","msg":"panic caught by server handler: runtime error: index out of range\ngoroutine 77 [running]:","time":"2026-11-22T19:43:15.356Z"}'
@@ -265,23 +266,25 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/api/timeouts.go:127","func":"github.com/openziti/ziti/controller/api.(*timeoutHandler).ServeHTTP","level":"error","method":"GET","msg":"timeout for request hit, returning Service Unavailable 503","time":"2026-11-22T19:43:15.356Z","url":"/edge/management/v1/identities"}'
 
   - id: handler-panic-stack
-    title: A request made the controller stumble
+    title: Controller's API handler panicked
     category: process
     severity: error
     program: controller
     frames: [debugz.GenerateLocalStack, panic(]
     capture: {crash: {shared: crash}}
     meaning: >-
-      A request broke inside the program at this, by the names of its functions: {crash.words|see the stack}. The client got an empty answer with status 500,
-      and the controller goes on.
+      A request panicked in {crash.words|the function shown in the stack trace} and returned an empty HTTP 500
+      response. The controller recovered.
     causes:
-      - a defect in the program set off by this kind of request, often fixed in a later release
+      - This type of request triggers a controller bug, which may be fixed in a later version.
     steps:
-      - do: If it comes again, upgrade the controller to the latest release, where many such defects are fixed.
-      - do: "Search OpenZiti's issues for `{crash.called|the first function below panic}`: they may name a way around it. If there is none, report the stack."
+      - do: If the panic recurs, upgrade the controller to the latest version.
+      - do: >-
+          Search the OpenZiti issues for `{crash.called|the first function below panic}` to find a workaround. If
+          there is no match, report the stack trace.
 
   - id: bg-panic
-    title: Details of a device were not saved
+    title: Controller panicked processing a background command
     category: process
     severity: error
     program: controller
@@ -290,11 +293,11 @@ signatures:
       - {msg: panic during background command processing}
       - {msg: panic during command processing}
     capture: [error, backtrace]
-    meaning: A defect in the program while it saved details such as a device's version. That one update is lost.
+    meaning: One update, such as a device's version information, was lost.
     causes:
-      - "a defect in the release: the same trace each time"
+      - This version has a bug, which produces the same stack trace each time.
     steps:
-      - do: If it happens again, report the `backtrace` of the record.
+      - do: If the panic recurs, report it with the `backtrace` field.
     samples:
       match:
         - '{"error":"runtime error: index out of range","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/command.go:40","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.newCommandHandler.func1","level":"error","msg":"panic during command processing","time":"2026-11-22T19:34:21.834Z"}'
@@ -303,17 +306,15 @@ signatures:
         - '{"error":"timeout","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/command.go:80","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.(*commandHandler).HandleReceive","level":"error","msg":"unable to queue command for processing","time":"2026-11-22T19:43:15.356Z"}'
 
   - id: channel-accept-panic
-    title: A panic while accepting a connection was caught
+    title: Listener recovered from a panic while accepting a connection
     category: process
     severity: error
     when:
       - {msg: panic during channel accept}
-    meaning: >-
-      One incoming connection hit a defect and was dropped; the listener goes on.
+    meaning: The connection was dropped, and the listener is still running.
     causes:
-      - "a defect that the other side's data triggers"
-    remedy: >-
-      Find out who connects at these times; report the trace upstream.
+      - Data from the peer triggered a bug.
+    remedy: Identify the peer that connected at that time, and report the stack trace to OpenZiti.
     samples:
       match:
         - '{"error":"runtime error: index out of range","file":"github.com/openziti/channel/v4@v4.2.28/classic_listener.go:79","func":"github.com/openziti/channel/v4.NewClassicListener.func1","level":"error","msg":"panic during channel accept","time":"2026-11-22T19:34:21.834Z"}'

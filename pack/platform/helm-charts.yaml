@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: chart-needs-cluster-mode
-    title: The chart wants to know how the controller runs
+    title: Controller Helm chart requires cluster.mode
     category: deployment
     severity: warning
     program: deployment
@@ -11,37 +11,35 @@ signatures:
       - nil pointer evaluating interface {}.mode # helm-charts ziti-controller/templates/_helpers.tpl:160
       - 'invalid cluster mode: %s; valid values are' # helm-charts ziti-controller/templates/_helpers.tpl:171
     meaning: >-
-      From chart version 3 on `cluster.mode` must be set; there is no default. Helm changed nothing: what runs still runs.
+      Chart version 3 and later have no default for this value. Helm made no changes, and the running release is
+      unaffected.
     causes:
-      - cause: an upgrade from chart 1 or 2
-        check: helm -n NAMESPACE list
-      - cause: '`nil pointer … .mode`: an upgrade with `--reuse-values`, which leaves out all new values of the chart'
+      - cause: The release is being upgraded from chart version 1 or 2.
+        check: run `helm -n NAMESPACE list`.
+      - cause: The upgrade used `--reuse-values`, which omits the chart's new values.
+        if: {text: [nil pointer … .mode]}
     steps:
-      - do: Save the values of the present installation.
+      - do: Save the release's current values.
         command: helm -n {.namespace} get values {.release|the Helm release} -o yaml > values.yaml
-        machine: where kubectl reaches the cluster
-        danger: The file can contain passwords and tokens.
-      - do: Copy the database before the new release changes it.
+        danger: the file can contain passwords and tokens.
+      - do: Back up the database before the upgrade migrates it.
         command: kubectl -n {.namespace} exec deploy/ziti-controller -c ziti-controller -- ziti agent controller snapshot-db
-        machine: where kubectl reaches the cluster
         danger: >-
-          The copy is in the same volume. Copy it to another place: `kubectl -n the namespace exec deploy/ziti-controller
-          -c ziti-controller -- cat FILE > copy.db`.
+          the backup is on the same volume and would be lost with it. Copy it off with `kubectl -n NAMESPACE exec
+          deploy/ziti-controller -c ziti-controller -- cat FILE > copy.db`.
       - do: >-
-          Add `cluster.mode: standalone` for the controller that ran alone until now, and upgrade with this file instead of
-          `--reuse-values`.
-        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the version of the chart} -f values.yaml
-        machine: where kubectl reaches the cluster
+          Add `cluster.mode: standalone` for an existing standalone controller, and upgrade with the values file
+          instead of `--reuse-values`.
+        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
         danger: >-
-          Do not use `cluster-init` for a controller that has data: it would start with a new, empty database. The
-          controller restarts; nobody can log in for a moment.
-      - do: 'Afterwards restart the routers: the vendor asks for it at this step.'
+          do not use `cluster-init` on a controller with data; it would start with an empty database. The upgrade
+          restarts the controller, briefly interrupting authentication.
+      - do: Restart the routers, as the chart's upgrade instructions require.
         command: kubectl -n {.namespace} rollout restart deployment ziti-router
-        machine: where kubectl reaches the cluster
-        danger: All connections over this router end; clients connect again.
+        danger: this drops connections through the router until clients reconnect.
 
   - id: chart-cluster-values-missing
-    title: The chart lacks a value for the cluster
+    title: Controller Helm chart is missing a required cluster value
     category: deployment
     severity: warning
     program: deployment
@@ -51,49 +49,46 @@ signatures:
       - cluster-migrate requires .Values.cluster.trustDomain and # helm-charts ziti-controller/templates/_helpers.tpl:183
       - cluster-join requires .Values.%s to be set # helm-charts ziti-controller/templates/_helpers.tpl:189
       - cluster-join requires .Values.cluster.trustDomain and # helm-charts ziti-controller/templates/_helpers.tpl:189
-    meaning: >-
-      A controller of a cluster needs more values than a single one; the text names the missing one. Helm changed nothing.
+    meaning: The selected cluster mode needs the value named in the error. Helm made no changes.
     causes:
-      - cause: '`trustDomain`: the same for all members; `nodeName`: another one for each'
+      - cause: '`trustDomain` (the same on every member) or `nodeName` (unique to each) is not set.'
+        if: {text: [trustDomain]}
       - cause: >-
-          `alternativeIssuer`: for a joining member the issuer `FIRST-RELEASE-edge-root-issuer` of the first one, in the same
-          namespace
-        check: kubectl -n NAMESPACE get issuer
-      - cause: '`endpoint`: for a joining member the address of the first one, as HOST:PORT without `tls:`'
+          The joining member's `alternativeIssuer` is not set to the first member's `FIRST-RELEASE-edge-root-issuer`
+          in the same namespace.
+        check: run `kubectl -n NAMESPACE get issuer`.
+        if: {text: [alternativeIssuer]}
+      - cause: The joining member's `endpoint` is not set to the first member's HOST:PORT, without `tls:`.
+        if: {text: [endpoint]}
     steps:
-      - do: Add the value to your file, and run the same command again.
-        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the version of the chart} -f values.yaml
-        machine: where kubectl reaches the cluster
-        danger: >-
-          Copy the trust domain from the first member: with another one the new member can never join. Never change it
-          later.
+      - do: Add the value to your values file and rerun the command.
+        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
+        danger: use the first member's trust domain and never change it; a member with a different one cannot join.
 
   - id: chart-address-missing
-    title: The chart lacks the address of the controller
+    title: Controller Helm chart requires clientApi.advertisedHost
     category: deployment
     severity: warning
     program: deployment
     texts:
       - You must set .Values.clientApi.advertisedHost # helm-charts ziti-controller/templates/configmap.yaml:163
-    meaning: The address that clients and routers use to reach the controller is missing. Helm changed nothing.
+    meaning: The address that clients and routers use to reach the controller is not set. Helm made no changes.
     causes:
-      - cause: 'an upgrade without the file of values: Helm then takes the defaults of the chart for everything'
-        check: helm -n NAMESPACE get values RELEASE
-      - cause: a new installation
+      - cause: The upgrade was run without a values file, so Helm used the chart's defaults.
+        check: run `helm -n NAMESPACE get values RELEASE`.
+      - cause: The value has not been set yet for a new installation.
     steps:
-      - do: Save the values of the present installation.
+      - do: Save the release's current values.
         command: helm -n {.namespace} get values {.release|the Helm release} -o yaml > values.yaml
-        machine: where kubectl reaches the cluster
-        danger: The file can contain passwords and tokens.
-      - do: Run the command again with this file.
-        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the version of the chart} -f values.yaml
-        machine: where kubectl reaches the cluster
+        danger: the file can contain passwords and tokens.
+      - do: Rerun the command with that file.
+        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
         danger: >-
-          Do not just type any address to continue: an address that differs from the old one is not in the certificates,
-          and all your other settings would be lost, too.
+          do not just set an arbitrary address. It would not match the certificates, and all your other values would
+          be lost.
 
   - id: chart-token-missing
-    title: The chart lacks a token or an identity
+    title: Helm chart requires an enrollment token or identity
     category: deployment
     severity: warning
     program: deployment
@@ -101,19 +96,17 @@ signatures:
     texts:
       - For new installations without an existing secret, you must supply either 'zitiIdentity' # helm-charts ziti-edge-tunnel/templates/validation.yaml:7
       - You must set an enrollmentJwtSecretName, when using enrollmentJwtFromSecret # helm-charts ziti-router/templates/deployment.yaml:67
-    meaning: The new tunneler or router got nothing with which it could enrol. Helm changed nothing.
+    meaning: The new tunneler or router has nothing to enroll with. Helm made no changes.
     steps:
-      - do: For a tunneler get a token, and give it with the command.
+      - do: If this is a tunneler, create an identity and pass its JWT to the chart.
         command: ziti edge create identity {.name|a name for the identity} -o {.name|a name for the identity}.jwt && helm -n {.namespace} upgrade --install {.release|the Helm release} openziti/ziti-edge-tunnel --set-file zitiEnrollToken={.name|a name for the identity}.jwt
-        machine: where kubectl reaches the cluster
       - do: >-
-          For a router with `enrollmentJwtFromSecret` name the secret in `enrollmentJwtSecretName`; its key must be
-          `enrollmentJwt`.
+          If this is a router using `enrollmentJwtFromSecret`, create a secret with the key `enrollmentJwt` and name
+          it in `enrollmentJwtSecretName`.
         command: kubectl -n {.namespace} create secret generic {.secret} --from-file=enrollmentJwt={.name}.jwt
-        machine: where kubectl reaches the cluster
 
   - id: chart-listener-or-volume-not-found
-    title: Two parts of the chart's values do not fit together
+    title: Helm values have a mismatched listener or certificate
     category: deployment
     severity: warning
     program: deployment
@@ -123,18 +116,17 @@ signatures:
       - Missing mountPath for certManager alt-server-cert # helm-charts ziti-controller/templates/configmap.yaml:309
       - must be distinct from .Values.edge.advertisedHost or SNI request routing will be ambiguous # helm-charts ziti-router/templates/configmap.yaml:112
     meaning: >-
-      An additional certificate or listener in the values refers to something that does not exist, or uses an address
-      twice. Helm changed nothing.
+      An additional certificate or listener references something undefined or reuses an address. Helm made no changes.
     causes:
-      - cause: the name of the secret or listener is written differently in its two places
-        check: grep the name in values.yaml
-      - cause: an additional listener has the same address as the first one
+      - cause: A secret or listener name is spelled differently in two places.
+        check: search values.yaml for the name.
+      - cause: An additional listener has the same address as the primary one.
+        confirmed-by: [must be distinct]
     steps:
-      - do: Make the two names equal, or the two addresses different, and run the same command again.
-        machine: where kubectl reaches the cluster
+      - do: Correct the name or assign a distinct address, then rerun the command.
 
   - id: chart-needs-cert-manager
-    title: cert-manager or trust-manager is missing
+    title: cert-manager or trust-manager is not installed
     category: deployment
     severity: error
     program: deployment
@@ -144,135 +136,117 @@ signatures:
       - no matches for kind "Issuer" in version "cert-manager.io/v1" # helm 3
       - no matches for kind "Bundle" in version "trust.cert-manager.io/v1alpha1" # helm 3
     meaning: >-
-      The chart of the controller needs two other programs in the cluster, cert-manager and trust-manager, for its
-      certificates. The cluster does not know their kinds of objects. Helm changed nothing.
+      The controller chart needs both to issue its certificates, but their CRDs are missing from the Kubernetes
+      cluster. Helm made no changes.
     causes:
-      - cause: a new cluster
-        check: kubectl get crd | grep cert-manager.io
-      - cause: they came with chart version 1 of the controller, and the upgrade to version 2 removed them
-        check: helm -n NAMESPACE history RELEASE
+      - cause: They were never installed in this cluster.
+        check: run `kubectl get crd | grep cert-manager.io`.
+      - cause: Controller chart version 1 bundled them, and upgrading to version 2 removed them.
+        check: run `helm -n NAMESPACE history RELEASE`.
     steps:
-      - do: If a controller already runs here, first save all its certificates and keys.
+      - do: If a controller is already installed, back up its certificates and keys.
         command: kubectl -n {.namespace} get secret -o yaml > secrets-copy.yaml
-        machine: where kubectl reaches the cluster
-        danger: 'Anyone who has this file can make valid identities: keep it safe.'
-      - do: Add their source.
+        danger: protect this file; anyone who has it can issue valid identities.
+      - do: Add the Jetstack Helm repository.
         command: helm repo add jetstack https://charts.jetstack.io
-        machine: where kubectl reaches the cluster
       - do: Install cert-manager.
         command: helm upgrade --install cert-manager jetstack/cert-manager --namespace cert-manager --create-namespace --set crds.enabled=true --wait
-        machine: where kubectl reaches the cluster
-      - do: Install trust-manager, and name the namespace of the controller, which must exist.
+      - do: Install trust-manager, pointing it to the controller's existing namespace.
         command: helm upgrade --install trust-manager jetstack/trust-manager --namespace cert-manager --set app.trust.namespace={.namespace} --wait
-        machine: where kubectl reaches the cluster
         danger: >-
-          One trust-manager serves the whole cluster and reads from one namespace only: if there is one already, first see
-          who uses it.
-      - do: Run the command for the controller again.
-        machine: where kubectl reaches the cluster
+          trust-manager is cluster-wide and reads from only one namespace. If it is already installed, changing that
+          can break its other users.
+      - do: Rerun the Helm command for the controller.
 
   - id: certificates-owned-by-nobody
-    title: cert-manager cannot be installed over its remains
+    title: cert-manager install conflicts with existing CRDs
     category: deployment
     severity: error
     program: deployment
     texts:
       - CustomResourceDefinition "%s.cert-manager.io" in namespace "" exists and cannot be imported into the current release # helm 3.17
     meaning: >-
-      Definitions of cert-manager are left in the cluster from an earlier installation, often from version 1 of the
-      controller's chart, which included it. Helm does not manage what another release made. Until cert-manager runs, no
-      certificate is renewed; the present ones still work.
+      Helm will not adopt CRDs from another release, often version 1 of the controller chart. Existing certificates
+      keep working but are not renewed until cert-manager runs.
     causes:
-      - cause: the controller's chart was upgraded from version 1 to 2 or later
-        check: helm -n NAMESPACE history RELEASE
+      - cause: The controller chart was upgraded from version 1, which bundled cert-manager.
+        check: run `helm -n NAMESPACE history RELEASE`.
     steps:
-      - do: Save all certificates and keys.
+      - do: Back up all certificates and keys.
         command: kubectl -n {.namespace} get secret -o yaml > secrets-copy.yaml
-        machine: where kubectl reaches the cluster
         danger: >-
-          Do not delete the definitions (CRDs) to continue: that deletes every certificate object in the whole cluster.
-          Keep the file safe: it contains keys.
-      - do: Fetch the chart. It has a script that gives the old objects to the new release.
+          do not delete the CRDs; that deletes every Certificate in the cluster. Protect the backup, which contains
+          private keys.
+      - do: Download the chart to get its ownership migration script.
         command: helm pull openziti/ziti-controller --untar
-        machine: where kubectl reaches the cluster
-      - do: Run it with the names and the namespace that you will give the new releases.
+      - do: Run the script with the names and namespaces of the new releases.
         command: CM_NAMESPACE=cert-manager CM_RELEASE_NAME=cert-manager TM_NAMESPACE=cert-manager TM_RELEASE_NAME=trust-manager ZITI_NAMESPACE={.namespace} bash ziti-controller/files/chown-cert-manager.bash
-        machine: where kubectl reaches the cluster
-      - do: Install cert-manager and trust-manager again, with the same names.
-        machine: where kubectl reaches the cluster
+      - do: Install cert-manager and trust-manager under those names.
 
   - id: certificate-helper-not-ready
-    title: cert-manager does not answer yet
+    title: cert-manager or trust-manager webhook is not responding
     category: deployment
     severity: warning
     program: deployment
     texts:
       - failed calling webhook "webhook.cert-manager.io" # kube-apiserver 1.31
       - failed calling webhook "trust.cert-manager.io" # kube-apiserver 1.31
-    normal: In the first minute after the installation of cert-manager.
+    normal: This is expected for the first minute after installing cert-manager.
     harmless:
       - {lasts: 5m}
-    meaning: >-
-      Kubernetes must ask cert-manager or trust-manager before it accepts such an object, and got no usable answer. Helm
-      stopped; some objects may be missing.
+    meaning: Kubernetes could not validate a resource, so Helm stopped. The release may be incomplete.
     causes:
-      - cause: it was installed a moment ago
-        check: kubectl -n cert-manager get pods
-      - cause: its pods do not run
-        check: the same
-      - cause: a firewall between the control plane and the nodes, as in private clusters
-        check: '`context deadline exceeded` or `i/o timeout` at the end'
+      - cause: cert-manager is still starting.
+        check: run `kubectl -n cert-manager get pods`.
+      - cause: The cert-manager pods are not running.
+        check: the pod list shows them pending or restarting.
+      - cause: A firewall blocks the control plane from reaching the nodes, as is common in private clusters.
+        confirmed-by: [context deadline exceeded, i/o timeout]
     steps:
-      - do: Wait until it is ready.
+      - do: Wait for the deployments to become available.
         command: kubectl -n cert-manager wait --for=condition=Available deployment --all --timeout=180s
-        machine: where kubectl reaches the cluster
-      - do: Run the same helm command again.
-        machine: where kubectl reaches the cluster
+      - do: Rerun the Helm command.
 
   - id: trusted-certificates-not-distributed
-    title: The list of trusted certificates is missing in the pod
+    title: Pod is waiting for the ctrl-plane-cas ConfigMap
     category: deployment
     severity: critical
     program: deployment
     attempt: set up a new controller
     texts:
       - configmap "%s-ctrl-plane-cas" not found # helm-charts ziti-controller/templates/ca-bundle.yaml
-    normal: For a minute or two at the first installation.
+    normal: This is expected for a minute or two during the first installation.
     harmless:
       - {lasts: 5m}
     meaning: >-
-      The pod waits for the list of certificates that all parts of the network trust. trust-manager makes it last, when all
-      certificates exist, and copies it into the namespaces. Without it neither controller nor zrok starts.
+      trust-manager publishes this CA bundle once all certificates are issued. The controller and zrok cannot start
+      without it.
     causes:
-      - cause: trust-manager reads from another namespace than that of the controller
-        check: kubectl -n cert-manager get deploy trust-manager -o yaml | grep trust-namespace
-      - cause: trust-manager is missing or does not run
-        check: kubectl get pods -A | grep trust-manager
-      - cause: a certificate is not ready yet
-        check: kubectl -n NAMESPACE get certificate
+      - cause: trust-manager's trust namespace is not the controller's namespace.
+        check: run `kubectl -n cert-manager get deploy trust-manager -o yaml | grep trust-namespace`.
+      - cause: trust-manager is not installed or not running.
+        check: run `kubectl get pods -A | grep trust-manager`.
+      - cause: A certificate has not been issued yet.
+        check: run `kubectl -n NAMESPACE get certificate`.
       - cause: >-
-          another namespace, as with zrok, lacks the label that `ctrlPlaneCasBundle.namespaceSelector` asks for, or its chart
-          names another controller
-        check: kubectl get namespace --show-labels
+          The pod's namespace, such as zrok's, does not match `ctrlPlaneCasBundle.namespaceSelector`, or its chart
+          references a different controller.
+        check: run `kubectl get namespace --show-labels`.
     steps:
-      - do: See what trust-manager is missing.
+      - do: Check the status of the Bundle.
         command: kubectl describe bundles.trust.cert-manager.io ziti-controller-ctrl-plane-cas
-        machine: where kubectl reaches the cluster
-      - do: If it reads from the wrong namespace, name the right one.
-        command: helm -n cert-manager upgrade trust-manager jetstack/trust-manager --version {.chart-version|the version of the chart} --reuse-values --set app.trust.namespace={.namespace}
-        machine: where kubectl reaches the cluster
+      - do: If the trust namespace is wrong, correct it, keeping the chart version shown by `helm -n cert-manager list`.
+        command: helm -n cert-manager upgrade trust-manager jetstack/trust-manager --version {.chart-version|the chart version} --reuse-values --set app.trust.namespace={.namespace}
         danger: >-
-          It reads from one namespace only: bundles of other programs with sources in the old one stop being renewed. The
-          chart version to give is the present one: `helm -n cert-manager list`.
-      - do: If the label is missing, add it.
+          trust-manager reads from only one namespace, so other bundles with sources in the old one will stop
+          updating.
+      - do: If the namespace label is missing, add it.
         command: kubectl label namespace {.other-namespace} {.key}={.value}
-        machine: where kubectl reaches the cluster
-      - do: The pod goes on by itself within two minutes.
+      - do: Wait up to two minutes for the pod to start.
         command: kubectl -n {.namespace} get pods -w
-        machine: where kubectl reaches the cluster
 
   - id: trust-source-not-found
-    title: trust-manager does not find the controller's certificate
+    title: trust-manager cannot find the bundle's source certificate
     category: deployment
     severity: error
     program: deployment
@@ -280,27 +254,26 @@ signatures:
     texts:
       - 'Bundle source was not found: %s' # trust-manager 0.14 pkg/bundle/bundle.go:155
       - bundle source was not found # trust-manager 0.14 pkg/bundle/bundle.go:142
-    normal: For a minute at the first installation.
+    normal: This is expected for a minute during the first installation.
     harmless:
       - {lasts: 5m}
     meaning: >-
-      trust-manager looks for the certificate of the controller in its own trust namespace, and it is not there. An existing
-      list stays as it is; a missing one is not made.
+      The controller's certificate is not in the trust namespace, so the CA bundle is neither created nor updated.
     causes:
-      - cause: trust-manager reads from another namespace than that of the controller
-        check: kubectl -n cert-manager get deploy trust-manager -o yaml | grep trust-namespace
-      - cause: cert-manager has not issued the certificate yet
-        check: kubectl -n NAMESPACE get certificate
+      - cause: trust-manager's trust namespace is not the controller's namespace.
+        check: run `kubectl -n cert-manager get deploy trust-manager -o yaml | grep trust-namespace`.
+      - cause: cert-manager has not issued the certificate yet.
+        check: run `kubectl -n NAMESPACE get certificate`.
     steps:
-      - do: Compare its trust namespace with that of the controller.
+      - do: >-
+          Compare the trust namespace with the controller's. If they differ, see
+          `trusted-certificates-not-distributed`.
         command: kubectl -n cert-manager get deploy trust-manager -o yaml | grep trust-namespace; kubectl get secret -A | grep edge-signer-secret
-        machine: where kubectl reaches the cluster
-      - do: If they differ, see `trusted-certificates-not-distributed`. Otherwise see why the certificate is not ready.
+      - do: If they match, find out why the certificate is not ready.
         command: kubectl -n {.namespace} describe certificate ziti-controller-edge-signer-cert
-        machine: where kubectl reaches the cluster
 
   - id: certificate-secret-not-there
-    title: A certificate for the pod has not been made yet
+    title: Controller pod is waiting for a certificate secret
     category: deployment
     severity: critical
     program: deployment
@@ -308,31 +281,28 @@ signatures:
     texts:
       - secret "%s-identity-secret" not found # helm-charts ziti-controller/templates/deployment.yaml
       - secret "%s-edge-signer-secret" not found # helm-charts ziti-controller/templates/deployment.yaml
-    normal: For a minute at the first installation.
+    normal: This is expected for a minute during the first installation.
     harmless:
       - {lasts: 5m}
-    meaning: >-
-      The pod of the controller waits for a certificate from cert-manager. It starts by itself as soon as all are there.
+    meaning: cert-manager has not issued the certificate. The pod starts automatically once all of its secrets exist.
     causes:
-      - cause: cert-manager does not run
-        check: kubectl -n cert-manager get pods
-      - cause: the issuer is not ready, or a joining member names one that does not exist in its namespace
-        check: kubectl -n NAMESPACE get issuer
-      - cause: the secret was deleted
-        check: cert-manager makes it again
+      - cause: cert-manager is not running.
+        check: run `kubectl -n cert-manager get pods`.
+      - cause: The issuer is not ready, or a joining member references one outside its namespace.
+        check: run `kubectl -n NAMESPACE get issuer`.
+      - cause: The secret was deleted.
+        check: cert-manager recreates it automatically.
     steps:
-      - do: See which certificates are not ready, and why.
+      - do: Find the certificates that are not ready.
         command: kubectl -n {.namespace} get certificate,issuer; kubectl -n {.namespace} describe certificate {.name}
-        machine: where kubectl reaches the cluster
-      - do: If the cert-manager pods do not run, fix them first.
+      - do: Check the cert-manager pods, and fix any that are not running.
         command: kubectl -n cert-manager get pods
-        machine: where kubectl reaches the cluster
         danger: >-
-          Do not delete other secrets to start again: without `edge-root-secret` or `edge-signer-secret`, enrolled routers
-          and clients may no longer trust the controller.
+          do not delete secrets to start over. Without `edge-root-secret` or `edge-signer-secret`, enrolled routers
+          and clients may stop trusting the controller.
 
   - id: certificate-issuer-not-usable
-    title: cert-manager cannot issue a certificate
+    title: cert-manager issuer is missing or not ready
     category: deployment
     severity: error
     program: deployment
@@ -342,46 +312,40 @@ signatures:
       - Referenced "Issuer" not found # cert-manager 1.16 certificaterequests/sync.go:94
       - Referenced "ClusterIssuer" not found # cert-manager 1.16 certificaterequests/sync.go:94
       - 'Error getting keypair for CA issuer: %s' # cert-manager 1.16 issuer/ca/setup.go:37
-    normal: For a minute at the first installation.
+    normal: This is expected for a minute during the first installation.
     harmless:
       - {lasts: 5m}
-    meaning: >-
-      The issuer that should sign the certificate is missing or has no certificate itself. It issues and renews nothing;
-      present certificates work until they expire.
+    meaning: No certificates can be issued or renewed. Existing ones work until they expire.
     causes:
-      - cause: 'the chain is being made at the moment: root first, then the signer, then the others'
-        check: the times of these lines
-      - cause: 'a joining member is in another namespace than the first one: an Issuer works only within its own'
-        check: kubectl get issuer -A
-      - cause: the secret of the root or signer was deleted
-        check: kubectl -n NAMESPACE get secret | grep edge
+      - cause: The chain is still being issued, starting with the root and the signer.
+        check: the messages stop shortly after installation.
+      - cause: A joining member is in a different namespace from the first member's Issuer.
+        check: run `kubectl get issuer -A`.
+      - cause: The root or signer secret was deleted.
+        check: run `kubectl -n NAMESPACE get secret | grep edge`.
     steps:
-      - do: See which issuer is not ready, and why.
+      - do: Find out which issuer is not ready and why.
         command: kubectl -n {.namespace} get issuer; kubectl -n {.namespace} describe issuer {.name}
-        machine: where kubectl reaches the cluster
       - do: >-
-          If a secret is missing that the controller used before, copy this one from your backup into a file of its own,
-          without its lines `uid` and `resourceVersion`, and put it back.
-        command: kubectl -n {.namespace} apply -f {.one-secret}.yaml
-        machine: where kubectl reaches the cluster
+          If a secret was deleted, extract only that secret from your backup, remove `uid` and `resourceVersion`, and
+          apply it.
+        command: kubectl -n {.namespace} apply -f {.one-secret|one of the secrets}.yaml
         danger: >-
-          Never apply the whole copy: it would bring back old passwords and old states of Helm. If cert-manager makes a new
-          root or signer instead, enrolled routers and clients may no longer trust the controller.
+          never apply the whole backup; it would restore old passwords and Helm state. If cert-manager generates a new
+          root or signer instead, enrolled routers and clients may stop trusting the controller.
 
   - id: certificate-being-issued
-    title: cert-manager is making a new certificate
+    title: cert-manager is issuing a new certificate
     category: deployment
     severity: info
     program: deployment
     attempt: renew a certificate
     texts:
       - Issuing certificate as Secret does not exist # cert-manager 1.16 policies/checks.go:45
-    meaning: >-
-      A certificate is being made because there is none yet. It takes seconds. If the line stays for minutes, the issuer is
-      not ready.
+    meaning: Issuance normally takes seconds. If the message persists for minutes, the issuer is not ready.
 
   - id: chart-pki-notice
-    title: The chart has changed how certificates are made
+    title: Controller Helm chart printed its PKI deprecation notice
     category: deployment
     severity: info
     program: deployment
@@ -389,20 +353,14 @@ signatures:
     texts:
       - PKI DEPRECATION NOTICE # helm-charts ziti-controller/templates/NOTES.txt:10
     meaning: >-
-      This notice comes after every installation and upgrade with chart version 3: all certificates now have one root, and
-      some old objects are left over. Nothing is wrong. After the upgrade from version 2 the controller and the routers
-      must be restarted once, so that they use the new certificates.
+      Chart version 3 uses a single root CA and prints this on every install or upgrade. After upgrading from version
+      2, restart the controller and routers once to load the new certificates.
     steps:
-      - do: After an upgrade from chart version 2 wait until the new certificate is ready.
+      - do: If you upgraded from chart version 2, wait for the new certificate.
         command: kubectl -n {.namespace} wait certificate.cert-manager.io ziti-controller-web-identity-cert --for condition=Ready=True --timeout 120s
-        machine: where kubectl reaches the cluster
-      - do: Then restart the controller and the routers.
+      - do: Restart the controller and routers.
         command: kubectl -n {.namespace} rollout restart deployment ziti-controller ziti-router
-        machine: where kubectl reaches the cluster
-        danger: All connections over these routers end; clients connect again.
+        danger: this drops connections through the routers until clients reconnect.
         takes: stop
-      - do: >-
-          Leave the old objects where they are. If you delete them at all, do it only when every router and client has
-          connected again.
-        machine: where kubectl reaches the cluster
-        danger: Without their secrets you can no longer go back to chart version 2.
+      - do: Keep the old PKI resources at least until every router and client has reconnected.
+        danger: deleting their secrets prevents a rollback to chart version 2.

@@ -2,40 +2,33 @@ version: 1
 
 signatures:
   - id: helm-operation-hangs
-    title: Helm thinks that another change is still running
+    title: Helm release is locked by another operation in progress
     category: deployment
     severity: warning
     program: deployment
     texts:
       - another operation (install/upgrade/rollback) is in progress # helm 3.17 pkg/action/action.go:62
     meaning: >-
-      An earlier helm command for this release was interrupted, or still runs. Helm refuses every further one. What runs
-      in the cluster is not affected.
+      An earlier Helm command is still running or was interrupted, which blocks further changes. Running workloads are
+      unaffected.
     causes:
-      - cause: somebody ended the command with Ctrl-C, or the connection or pipeline broke
-        check: helm -n NAMESPACE history RELEASE shows `pending-…` as the last state
-      - cause: somebody else works on it now
-        check: ask the others
+      - cause: The command was interrupted by Ctrl-C, a dropped connection or a failed pipeline.
+        check: the last revision in `helm -n NAMESPACE history RELEASE` is `pending-…`.
+      - cause: Another operator is updating the release.
+        check: ask your team.
     steps:
-      - do: See since when the last state is pending. If it is only some minutes, wait.
+      - do: Check how long the last revision has been pending. If it is only a few minutes, wait.
         command: helm -n {.namespace} history {.release|the Helm release}
-        machine: where kubectl reaches the cluster
-      - do: >-
-          Otherwise delete only the record of that interrupted step; N is its number in the list. This changes nothing
-          that runs.
+      - do: If the revision is stuck, delete its release secret, replacing N with the revision number.
         command: kubectl -n {.namespace} delete secret sh.helm.release.v1.{.release|the Helm release}.vN
-        machine: where kubectl reaches the cluster
         danger: >-
-          Only the last one, and only if it is pending. Never use `helm uninstall` to solve this: the chart also deletes
-          the volume with the database and all identities.
-      - do: Run the same command again, with the same values.
-        machine: where kubectl reaches the cluster
-        danger: >-
-          `helm rollback` instead can bring back an older controller, which does not open a database that the newer one has
-          upgraded.
+          delete only the last revision, and only if it is pending. Never run `helm uninstall`; it also deletes the
+          volume with the database and all identities.
+      - do: Rerun the Helm command with the same values.
+        danger: avoid `helm rollback`; an older controller cannot open a database that the newer one has migrated.
 
   - id: helm-gave-up-waiting
-    title: Helm gave up waiting; the change was made
+    title: Helm timed out waiting for pods to become ready
     category: deployment
     severity: error
     program: deployment
@@ -45,25 +38,21 @@ signatures:
       - 'UPGRADE FAILED: timed out waiting for the condition' # helm 3
       - 'INSTALLATION FAILED: timed out waiting for the condition' # helm 3
     meaning: >-
-      Helm has sent everything to the cluster, but not all pods became ready in its time, usually 5 minutes. The cluster
-      goes on trying. The reason is in the pods, not in Helm.
+      The changes were applied, but some pods were not ready within the timeout, usually 5 minutes. Kubernetes
+      continues the rollout.
     causes:
-      - cause: a pod does not start
-        check: kubectl -n NAMESPACE get pods
-      - cause: it only needs longer, for example to load the image or upgrade the database
-        check: a moment later the pods are ready
+      - cause: A pod is failing to start.
+        check: run `kubectl -n NAMESPACE get pods`.
+      - cause: An image pull or database migration is taking longer than the timeout.
+        check: the pods become ready shortly afterward.
     steps:
-      - do: See which pod is not ready, and read the last lines of its description.
+      - do: Find the pod that is not ready and read its events.
         command: kubectl -n {.namespace} get pods; kubectl -n {.namespace} describe pod {.pod} | tail -20
-        machine: where kubectl reaches the cluster
-      - do: 'If all are ready by then, run the same command again: Helm then notes success.'
-        machine: where kubectl reaches the cluster
-        danger: >-
-          Never use `helm uninstall` to solve this: the chart also deletes the volume with the database and all
-          identities.
+      - do: Rerun the Helm command once all pods are ready, so that the release is marked as deployed.
+        danger: never run `helm uninstall` to fix this; it also deletes the volume with the database and all identities.
 
   - id: helm-rolled-back-by-itself
-    title: Helm has taken the change back by itself
+    title: Helm rolled back or uninstalled the release because of --atomic
     category: deployment
     severity: critical
     program: deployment
@@ -72,43 +61,35 @@ signatures:
       - failed, and has been rolled back due to atomic being set # helm 3.17 pkg/action/upgrade.go:538
       - failed, and has been uninstalled due to atomic being set # helm 3.17 pkg/action/install.go:512
     meaning: >-
-      The command had the option `--atomic`: when the pods were not ready in time, Helm went back to the earlier release,
-      or removed the new installation, its volume included. An earlier controller cannot open a database that the newer
-      one has already upgraded.
+      The pods were not ready in time, so Helm restored the previous revision or removed the new installation and its
+      volume. A rolled-back controller cannot open a database that the newer version has migrated.
     causes:
-      - cause: the pods did not become ready in time
-        check: kubectl -n NAMESPACE get events --sort-by=.lastTimestamp | tail -30
+      - cause: The pods did not become ready before the timeout.
+        check: run `kubectl -n NAMESPACE get events --sort-by=.lastTimestamp | tail -30`.
     steps:
-      - do: See whether the earlier controller runs.
+      - do: Check that the rolled-back controller is running.
         command: kubectl -n {.namespace} get pods; kubectl -n {.namespace} logs deploy/ziti-controller -c ziti-controller --tail 30
-        machine: where kubectl reaches the cluster
       - do: >-
-          If it says `Unsupported edge datastore version`, upgrade again without `--atomic`, and fix what keeps the pods
-          from being ready.
-        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the version of the chart} -f values.yaml
-        machine: where kubectl reaches the cluster
-        danger: Do not delete the volume or the database. See `older-program-on-newer-database`.
+          If the controller logs `Unsupported edge datastore version`, upgrade again without `--atomic` and fix the
+          readiness failure.
+        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
+        danger: do not delete the volume or the database. See `older-program-on-newer-database`.
 
   - id: helm-name-in-use
-    title: A release of this name exists already
+    title: Helm release name is already in use
     category: deployment
     severity: warning
     program: deployment
     texts:
       - cannot re-use a name that is still in use # helm 3.17 pkg/action/install.go:547
-    meaning: >-
-      `helm install` makes new releases only, and this one already exists, perhaps from a failed first try. Nothing was
-      changed.
+    meaning: '`helm install` made no changes because the release exists, possibly from a failed attempt.'
     steps:
-      - do: Use `helm upgrade --install` with the same values.
-        command: helm -n {.namespace} upgrade --install {.release|the Helm release} openziti/{.chart} --version {.chart-version|the version of the chart} -f values.yaml
-        machine: where kubectl reaches the cluster
-        danger: >-
-          Never use `helm uninstall` to solve this: the chart also deletes the volume with the database and all
-          identities.
+      - do: Run `helm upgrade --install` with the same values.
+        command: helm -n {.namespace} upgrade --install {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
+        danger: never run `helm uninstall` to fix this; it also deletes the volume with the database and all identities.
 
   - id: kubernetes-not-reachable
-    title: The server that the command asks does not answer
+    title: Kubernetes API or controller is unreachable
     category: deployment
     severity: warning
     program: deployment
@@ -116,27 +97,30 @@ signatures:
       - Kubernetes cluster unreachable # helm 3.17 pkg/kube/client.go:129
       - The connection to the server %s was refused - did you specify the right host or port? # kubectl; ziti/cmd/helpers, until 0.31
     meaning: >-
-      Nothing listens at the address that the command asked. This says nothing about what else runs there. kubectl, helm and
-      older `ziti` programs say it in the same words; the port tells which.
+      The command could not connect to its server. `kubectl`, `helm` and older `ziti` CLIs share this wording, so
+      identify the server by its port.
     causes:
-      - cause: '`localhost:8080`: kubectl or helm has no access file, as with `sudo` or k3s'
-        check: echo $KUBECONFIG; ls ~/.kube/config
-      - cause: '`:1280`: the controller does not run, or listens on another address; `localhost` may mean ::1'
-        check: sudo ss -ltnp 'sport = :1280'
-      - cause: the cluster or the controller is down or behind a VPN
+      - cause: '`kubectl` or `helm` has no kubeconfig, which is common with `sudo` or k3s.'
+        check: run `echo $KUBECONFIG; ls ~/.kube/config`.
+        if: {text: ['localhost:8080']}
+      - cause: The controller is down or listening on a different address; `localhost` may resolve to `::1`.
+        check: run `sudo ss -ltnp 'sport = :1280'`.
+        if: {text: [':1280']}
+      - cause: The Kubernetes cluster or the controller is down, or requires a VPN.
     steps:
-      - do: With `localhost:8080`, name the access file. On k3s it is this one.
+      - do: Set `KUBECONFIG` to your kubeconfig file. The path shown is for k3s.
         command: export KUBECONFIG=/etc/rancher/k3s/k3s.yaml
-        machine: on the k3s host, as root
-      - do: With `:1280`, see whether the controller runs, and at which address it listens.
+        machine: the k3s host, as root
+        if: {text: ['localhost:8080']}
+      - do: Check that the controller is listening, and on which address.
         command: sudo ss -ltnp 'sport = :1280'
         machine: the controller's host
-      - do: For kubectl and helm, see which cluster they use.
+        if: {text: [':1280']}
+      - do: If the command was `kubectl` or `helm`, check its current context.
         command: kubectl config current-context; kubectl get nodes
-        machine: where kubectl reaches the cluster
 
   - id: helm-hook-failed
-    title: An additional step of the upgrade failed
+    title: Helm post-install or post-upgrade hook failed
     category: deployment
     severity: warning
     program: deployment
@@ -144,20 +128,17 @@ signatures:
       - 'post-upgrade hooks failed: %s' # helm 3.17 pkg/action/upgrade.go:468
       - 'failed post-install: %s' # helm 3.17 pkg/action/install.go:477
     meaning: >-
-      The upgrade itself was made; a step after it failed. In the chart ziti-host this is the step that moves the identity
-      from a secret into a volume.
+      The release was applied, but a follow-up job failed. In the `ziti-host` chart, that job migrates the identity
+      from a secret to a volume.
     causes:
-      - cause: the volume cannot be made or mounted
-        check: kubectl -n NAMESPACE get pvc
-      - cause: an image of the step cannot be loaded
-        check: kubectl -n NAMESPACE get pods
+      - cause: The volume cannot be provisioned or mounted.
+        check: run `kubectl -n NAMESPACE get pvc`.
+      - cause: The hook's image cannot be pulled.
+        check: run `kubectl -n NAMESPACE get pods`.
     steps:
-      - do: 'Save the secrets: the identity may still be in one of them.'
+      - do: Back up the secrets, which may still hold the identity.
         command: kubectl -n {.namespace} get secret -o yaml > secrets-copy.yaml
-        machine: where kubectl reaches the cluster
-        danger: The file contains private keys.
-      - do: Read what the step says.
+        danger: protect this file; it contains private keys.
+      - do: Read the hook job's log.
         command: kubectl -n {.namespace} get jobs,pods; kubectl -n {.namespace} logs job/{.job} --all-containers
-        machine: where kubectl reaches the cluster
-      - do: Fix that, and run the same upgrade again.
-        machine: where kubectl reaches the cluster
+      - do: Fix the error and rerun the upgrade.

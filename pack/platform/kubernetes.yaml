@@ -2,30 +2,26 @@ version: 1
 
 signatures:
   - id: volume-settings-cannot-change
-    title: The volume's settings cannot be changed afterwards
+    title: 'Helm upgrade failed: PVC settings are immutable'
     category: deployment
     severity: warning
     program: deployment
     texts:
       - spec is immutable after creation except resources.requests # kubernetes 1.31
       - only dynamically provisioned pvc can be resized # kubernetes 1.31
-    meaning: >-
-      The upgrade wants to change size, class or kind of an existing volume, and Kubernetes does not allow it. Helm
-      stopped; what runs still runs.
+    meaning: Kubernetes rejected a change to an existing volume's size, class or type. Running workloads are unaffected.
     causes:
-      - cause: '`persistence` in the values differs from before, or the file of values was left out'
-        check: helm -n NAMESPACE get values RELEASE
+      - cause: The `persistence` values changed, or the values file was omitted.
+        check: run `helm -n NAMESPACE get values RELEASE`.
     steps:
-      - do: See the settings of the volume.
+      - do: List the current PVC settings.
         command: kubectl -n {.namespace} get pvc -o wide
-        machine: where kubectl reaches the cluster
-      - do: Set `persistence` in the values back to those, and run the upgrade again.
-        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the version of the chart} -f values.yaml
-        machine: where kubectl reaches the cluster
-        danger: 'Do not delete the volume claim to continue: the database and all identities would be gone.'
+      - do: Set `persistence` to match them, and rerun the upgrade.
+        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
+        danger: do not delete the PVC; you would lose the database and all identities.
 
   - id: pod-crashes-again-and-again
-    title: The pod ends again and again
+    title: Pod is in CrashLoopBackOff
     category: deployment
     severity: critical
     vague: true
@@ -34,28 +30,23 @@ signatures:
       - Back-off restarting failed container # kubernetes 1.31
       - Back-off restarting failed container %s in pod %s # kubernetes 1.31
       - CrashLoopBackOff # kubernetes 1.31
-    meaning: >-
-      A program in the pod ends soon after each start. Kubernetes starts it again after longer and longer pauses, up to five
-      minutes. The reason is in the last lines of the program.
+    meaning: A container exits soon after every start, and Kubernetes restarts it with a backoff of up to five minutes.
     causes:
-      - cause: an error at each start
-        check: the lines before the end
-      - cause: not enough memory
-        check: '`OOMKilled` in the description of the pod'
+      - cause: The process fails at startup.
+        check: read the end of the previous container's log.
+      - cause: The container runs out of memory.
+        check: the pod description shows `OOMKilled`.
     steps:
-      - do: Read what the program wrote before it ended the last time.
+      - do: Read the previous container's log.
         command: kubectl -n {.namespace} logs {.pod} --all-containers --previous --tail 50
-        machine: where kubectl reaches the cluster
-      - do: If there is nothing, see how it ended.
+      - do: If the log is empty, check the termination reason.
         command: kubectl -n {.namespace} describe pod {.pod}
-        machine: where kubectl reaches the cluster
-      - do: When the cause is fixed, restart it. Do not wait for the pause to end.
+      - do: Restart the deployment once the cause is fixed, to skip the backoff.
         command: kubectl -n {.namespace} rollout restart deployment {.name}
-        machine: where kubectl reaches the cluster
-        danger: Do not delete the volume claim of the pod.
+        danger: do not delete the pod's PVC; its data would be lost.
 
   - id: pod-image-cannot-be-loaded
-    title: The image for the pod cannot be loaded
+    title: Pod cannot pull its image (ImagePullBackOff)
     category: deployment
     severity: critical
     program: deployment
@@ -63,31 +54,29 @@ signatures:
       - Back-off pulling image "%s # kubernetes 1.31 image_manager.go:148
       - Failed to pull image "%s # kubernetes 1.31 image_manager.go:159
       - ImagePullBackOff # kubernetes 1.31
-    meaning: The node cannot load the image, so the pod does not start. The same event says why.
+    meaning: The node failed to pull the image, so the pod cannot start.
     causes:
-      - cause: '`not found`: the release in `image.tag` does not exist'
-        check: 'kubectl -n NAMESPACE get pod POD -o yaml | grep image:'
-      - cause: '`429` or `toomanyrequests`: the image source limits downloads'
-      - cause: '`no such host` or a timeout: the node cannot reach the image source'
-      - cause: 'ziti-edge-tunnel itself carries the connection to that source: while it is replaced, nothing can be loaded'
-        check: the image source is an OpenZiti service
+      - cause: The version in `image.tag` does not exist.
+        check: run `kubectl -n NAMESPACE get pod POD -o yaml | grep image:`.
+        if: {text: [not found]}
+      - cause: The registry is rate-limiting pulls.
+        if: {text: [429, toomanyrequests]}
+      - cause: The node cannot reach the registry.
+        confirmed-by: [no such host, i/o timeout]
+      - cause: The registry is reached through the `ziti-edge-tunnel` pod that is being replaced.
+        check: the registry is an OpenZiti service.
     steps:
-      - do: Read the reason.
+      - do: Read the pull error in the pod's events.
         command: kubectl -n {.namespace} describe pod {.pod} | tail -20
-        machine: where kubectl reaches the cluster
-      - do: With a wrong `image.tag` correct or remove it, and upgrade.
-        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the version of the chart} -f values.yaml
-        machine: where kubectl reaches the cluster
-        danger: For a controller do not use an older release than the one that ran before.
-      - do: >-
-          If the network to the image source goes through the tunneler, load the new image onto the node by hand, or go
-          back to the old one.
+      - do: If `image.tag` is wrong, correct or remove it and upgrade.
+        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
+        danger: do not downgrade a controller; an older version cannot open the newer database.
+      - do: If the registry is reachable only through the tunneler, load the image onto the node manually or roll back.
         command: helm -n {.namespace} rollback {.release|the Helm release}
-        machine: where kubectl reaches the cluster
-        danger: For the tunneler only, not for a controller.
+        danger: roll back only the tunneler's release; a rolled-back controller may not open its database.
 
   - id: pod-killed-for-memory
-    title: The pod was killed for using too much memory
+    title: Pod was OOMKilled
     category: deployment
     severity: critical
     program: deployment
@@ -96,25 +85,21 @@ signatures:
       - 'Reason:       OOMKilled' # as kubectl describe prints it
       - 'reason: OOMKilled' # kubernetes 1.31
       - '"OOMKilled": true' # docker inspect
-    meaning: >-
-      The program used more memory than its container may, and was killed. All connections through it are gone; it is started
-      again.
+    meaning: The container exceeded its memory limit. All of its connections dropped, and Kubernetes is restarting it.
     causes:
-      - cause: '`resources.limits.memory` is too low: the 128Mi in the example of the charts is only an example'
-        check: kubectl -n NAMESPACE get pod POD -o yaml | grep -A6 resources
-      - cause: the program needs more and more over days
-        check: kubectl top pod
+      - cause: "`resources.limits.memory` is too low; the charts' 128Mi is only an example."
+        check: run `kubectl -n NAMESPACE get pod POD -o yaml | grep -A6 resources`.
+      - cause: The process is leaking memory.
+        check: track `kubectl top pod` over several days.
     steps:
-      - do: See the limit and how much memory it uses.
+      - do: Compare the pod's memory use with its limit.
         command: kubectl -n {.namespace} describe pod {.pod} | grep -A4 -i limits; kubectl -n {.namespace} top pod {.pod}
-        machine: where kubectl reaches the cluster
-      - do: Raise `resources.limits.memory` in the values, or take the limit out, and upgrade.
-        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the version of the chart} -f values.yaml
-        machine: where kubectl reaches the cluster
-        danger: 'The pod is replaced: connections through it end once more.'
+      - do: Raise or remove `resources.limits.memory`, then upgrade the release.
+        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
+        danger: replacing the pod drops its connections.
 
   - id: pod-waits-for-volume
-    title: The pod waits for its volume
+    title: Pod is pending on an unbound PersistentVolumeClaim
     category: deployment
     severity: critical
     program: deployment
@@ -124,75 +109,71 @@ signatures:
       - no persistent volumes available for this claim and no storage class is set # kubernetes 1.31
     harmless:
       - {lasts: 2m}
-    meaning: The cluster has made no disk for the pod, so it does not start.
+    meaning: No volume has been provisioned for the claim, so the pod cannot be scheduled.
     causes:
-      - cause: the cluster has no default storage class
-        check: kubectl get storageclass shows none with (default)
-      - cause: 'the storage class cannot make such disks: the tunneler''s chart asks for `ReadWriteMany`'
-        check: kubectl -n NAMESPACE describe pvc
-      - cause: no space left at the provider
-        check: the same
+      - cause: The cluster has no default storage class.
+        check: '`kubectl get storageclass` lists none as `(default)`.'
+        confirmed-by: [no storage class is set]
+      - cause: The storage class does not support the access mode, such as the tunneler chart's `ReadWriteMany`.
+        check: run `kubectl -n NAMESPACE describe pvc`.
+      - cause: The storage provider is out of capacity.
+        check: read the PVC's events.
     steps:
-      - do: See why the volume is not created.
+      - do: Find out why provisioning failed.
         command: kubectl get storageclass; kubectl -n {.namespace} get pvc; kubectl -n {.namespace} describe pvc
-        machine: where kubectl reaches the cluster
       - do: >-
-          On a new installation name a class in the values (`persistence.storageClass`, for the tunneler `pvc.storageClass`),
-          delete the empty claim, and upgrade.
+          If this is a new installation, set `persistence.storageClass` (`pvc.storageClass` for the tunneler), delete
+          the unbound PVC and upgrade.
         command: kubectl -n {.namespace} delete pvc {.name}
-        machine: where kubectl reaches the cluster
-        danger: 'Only if its state is Pending and it never was Bound: otherwise it contains the database or the identity.'
+        danger: delete the PVC only if it is Pending and was never Bound; otherwise it holds the database or identity.
       - do: >-
-          For a tunneler on several nodes without such storage take a secret with an enrolled identity instead
-          (`secret.existingSecretName`).
-        machine: where kubectl reaches the cluster
+          If a multi-node tunneler has no `ReadWriteMany` storage, supply an enrolled identity with
+          `secret.existingSecretName`.
 
   - id: volume-waits-for-pod
-    title: The volume is made as soon as the pod needs it
+    title: PVC is waiting for its first consumer
     category: deployment
     severity: info
     program: deployment
     texts:
       - waiting for first consumer to be created before binding # kubernetes 1.31 pv_controller.go:307
     meaning: >-
-      The disk is made only when a pod that uses it is placed on a node. This is normal. If it stays so, look at the pod: it
-      cannot be placed.
+      This is normal: the volume is provisioned when a pod that uses it is scheduled. If the wait continues, find out
+      why the pod is unschedulable.
 
   - id: volume-still-held-by-old-pod
-    title: The volume is still held by the old pod
+    title: 'Multi-Attach error: volume is attached to another node'
     category: deployment
     severity: error
     program: deployment
     texts:
       - Multi-Attach error for volume "%s # kubernetes 1.31
-    normal: For some minutes after a change of node.
+    normal: This is expected for a few minutes after a pod moves between nodes.
     harmless:
       - {lasts: 10m}
-    meaning: >-
-      The new pod needs a disk that only one node may use at a time, and another node still uses it. The new pod waits.
+    meaning: The volume supports only one node at a time, so the new pod waits for the old one to release it.
     causes:
-      - cause: the old pod is still ending
-        check: kubectl -n NAMESPACE get pods -o wide
-      - cause: its node is down, so nobody releases the disk
-        check: kubectl get nodes
-      - cause: an old chart of the router starts the new pod before the old one ends
-        check: kubectl -n NAMESPACE get deploy NAME -o yaml | grep -A3 strategy
+      - cause: The old pod is still terminating.
+        check: run `kubectl -n NAMESPACE get pods -o wide`.
+      - cause: The old pod's node is down and cannot detach the volume.
+        check: run `kubectl get nodes`.
+      - cause: An older router chart starts the new pod before stopping the old one.
+        check: run `kubectl -n NAMESPACE get deploy NAME -o yaml | grep -A3 strategy`.
     steps:
-      - do: See where the old pod is.
+      - do: Find the old pod and its node.
         command: kubectl -n {.namespace} get pods -o wide; kubectl get nodes
-        machine: where kubectl reaches the cluster
-      - do: If it still runs next to the new one, end it.
+      - do: If the old pod is still running, delete it.
         command: kubectl -n {.namespace} delete pod {.old-pod}
-        machine: where kubectl reaches the cluster
-        danger: Connections through it end.
-      - do: If its node is down, make sure that the machine is really off. Only then release the pod by force.
+        danger: this drops connections through that pod.
+      - do: If its node is down, confirm that the node is powered off, then force-delete the pod.
         command: kubectl -n {.namespace} delete pod {.old-pod} --force --grace-period=0
-        machine: where kubectl reaches the cluster
-        danger: If the node still runs and is only cut off, two controllers could write to the same database, and damage it.
-    beside: 'Known defect: openziti/helm-charts#357'
+        danger: >-
+          do not force-delete if the node may only be partitioned; two controllers could write to the same database
+          and corrupt it.
+    beside: See the known bug openziti/helm-charts#357.
 
   - id: pod-finds-no-node
-    title: No node can take the pod
+    title: Pod cannot be scheduled on any node
     category: deployment
     severity: critical
     program: deployment
@@ -202,123 +183,112 @@ signatures:
       - node(s) didn't have free ports for the requested pod ports # kubernetes 1.31
     harmless:
       - {lasts: 5m}
-    meaning: The pod waits, because no machine of the cluster fits. The text counts the reasons.
+    meaning: No node meets the pod's requirements, so it stays Pending.
     causes:
-      - cause: '`Insufficient memory` or `cpu`: the nodes are full'
-        check: kubectl describe nodes | grep -A6 Allocated
-      - cause: '`volume node affinity conflict`: the disk is in another zone or on a node that is gone'
-        check: kubectl get pv -o wide; kubectl get nodes
-      - cause: '`free ports`: with `hostNetwork` two pods want the same port'
-        check: kubectl get pods -A -o wide
-      - cause: '`untolerated taint`: the node is closed for ordinary pods'
-        check: kubectl describe node NODE | grep Taint
+      - cause: The nodes have insufficient memory or CPU.
+        check: run `kubectl describe nodes | grep -A6 Allocated`.
+        if: {text: [Insufficient memory, cpu]}
+      - cause: The volume is in a different zone or on a node that no longer exists.
+        check: run `kubectl get pv -o wide; kubectl get nodes`.
+        if: {text: [volume node affinity conflict]}
+      - cause: Another `hostNetwork` pod is using the same port.
+        check: run `kubectl get pods -A -o wide`.
+        if: {text: [free ports]}
+      - cause: The pod does not tolerate a node taint.
+        check: run `kubectl describe node NODE | grep Taint`.
+        if: {text: [untolerated taint]}
     steps:
-      - do: Read the reasons.
+      - do: Read the pod's scheduling events.
         command: kubectl -n {.namespace} describe pod {.pod} | tail -10
-        machine: where kubectl reaches the cluster
-      - do: >-
-          Free some space, start the missing node again, or change `resources`, `nodeSelector` or `tolerations` in the
-          values.
-        machine: where kubectl reaches the cluster
-        danger: >-
-          If the disk is bound to a node that is gone, do not delete its claim: start the node again, or restore the data
-          first.
+      - do: Free capacity, restore the missing node, or adjust `resources`, `nodeSelector` or `tolerations`.
+        danger: do not delete a PVC that is bound to a missing node. Restore the node or its data first.
 
   - id: secret-lacks-a-key
-    title: A secret does not have the expected entry
+    title: Kubernetes secret is missing a required key
     category: deployment
     severity: critical
     program: deployment
     texts:
       - couldn't find key %s in Secret %s # kubernetes 1.31
-    meaning: >-
-      The pod needs an entry of a secret. The secret exists, but has no entry with that name. The container is not
-      started.
+    meaning: The secret exists but does not contain the key that the pod references, so the container cannot start.
     causes:
-      - cause: 'your own secret for the administrator: the entries must be called `admin-user` and `admin-password`'
-        check: kubectl -n NAMESPACE describe secret NAME
-      - cause: 'your own secret for the router''s token: the entry must be called `enrollmentJwt`'
-        check: the same
+      - cause: A custom admin secret does not use the keys `admin-user` and `admin-password`.
+        check: run `kubectl -n NAMESPACE describe secret NAME`.
+      - cause: A custom router enrollment secret does not use the key `enrollmentJwt`.
+        check: list the secret's keys.
+        confirmed-by: [enrollmentJwt]
     steps:
-      - do: See which entries it has.
+      - do: List the secret's keys.
         command: kubectl -n {.namespace} describe secret {.name}
-        machine: where kubectl reaches the cluster
-      - do: Create it again with the right names. The pod goes on by itself.
+      - do: Recreate the secret with the correct keys. The pod then starts automatically.
         command: kubectl -n {.namespace} create secret generic {.name} --from-literal=admin-user=admin --from-literal=admin-password={.password} --dry-run=client -o yaml | kubectl apply -f -
-        machine: where kubectl reaches the cluster; here the one of the administrator
         danger: >-
-          Use the password that the controller has: changing the secret does not change it there. The command stays in the
-          history of your shell.
+          use the controller's current password, because changing the secret does not change it. The command leaves
+          the password in your shell history.
 
   - id: pod-forbidden-by-policy
-    title: The rules of the namespace forbid the pod
+    title: Pod violates the namespace's PodSecurity policy
     category: deployment
     severity: error
     program: deployment
     texts:
       - violates PodSecurity "%s # pod-security-admission 0.31
       - would violate PodSecurity "%s # pod-security-admission 0.31
-    normal: With `would violate` it is a warning only, and the pod starts.
+    normal: A `would violate` message is only a warning, and the pod still starts.
     harmless:
       - {when: {text: would violate PodSecurity}}
     meaning: >-
-      The namespace allows only pods with few rights. The tunneler ziti-edge-tunnel needs many: it changes the network of the
-      node. With `forbidden` there is no pod at all.
+      `ziti-edge-tunnel` needs privileges to change the node's networking, which the namespace does not allow. If the
+      error is `forbidden`, no pod is created.
     causes:
-      - cause: the namespace has the level `baseline` or `restricted`
-        check: kubectl get namespace NAMESPACE --show-labels
+      - cause: The namespace enforces the `baseline` or `restricted` level.
+        check: run `kubectl get namespace NAMESPACE --show-labels`.
     steps:
-      - do: Give the tunneler its own namespace, and allow it there.
+      - do: Put the tunneler in a dedicated namespace and label it `privileged`.
         command: kubectl label namespace {.namespace} pod-security.kubernetes.io/enforce=privileged --overwrite
-        machine: where kubectl reaches the cluster
-        danger: 'Every pod in this namespace can then take control of its node: put nothing else there.'
-      - do: 'To host services only, use the chart ziti-host: it needs no such rights on the network.'
-        machine: where kubectl reaches the cluster
+        danger: any pod in this namespace can then take over its node, so run nothing else there.
+      - do: If you only host services, use the `ziti-host` chart, which needs no network privileges.
 
   - id: node-port-taken
-    title: The chosen port is taken in this cluster
+    title: Kubernetes NodePort is already allocated
     category: deployment
     severity: warning
     program: deployment
     attempt: open a port
     texts:
       - provided port is already allocated # kubernetes 1.31 portallocator/allocator.go:43
-    meaning: Another service of the cluster already has this node port. Helm stopped.
+    meaning: Another Service uses the port, so the Helm command failed.
     causes:
-      - cause: another release, or an earlier one that was removed incompletely
-        check: kubectl get svc -A | grep PORT
+      - cause: The port belongs to another release, or one that was not fully removed.
+        check: run `kubectl get svc -A | grep PORT`.
     steps:
-      - do: See which service uses it.
+      - do: Find the Service that uses the port.
         command: kubectl get svc -A | grep {.port}
-        machine: where kubectl reaches the cluster
-      - do: Choose another one for the new service in the values.
-        machine: where kubectl reaches the cluster
-        danger: Do not change the service that clients and routers already use.
+      - do: Choose a different port in the new release's values.
+        danger: do not change the Service that clients and routers already use; they would lose connectivity.
 
   - id: node-out-of-resources
-    title: The node was short of something and ended the pod
+    title: Pod was evicted because its node is low on resources
     category: deployment
     severity: error
     program: deployment
     texts:
       - 'The node was low on resource: %s' # kubernetes 1.31 eviction/helpers.go:46
-    meaning: >-
-      The machine ran out of disk space or memory, and Kubernetes ended this pod to save it. It is started again, perhaps
-      on another machine.
+    meaning: The node ran short of disk space or memory. Kubernetes recreates the pod, possibly on another node.
     causes:
-      - cause: '`ephemeral-storage`: logs or images fill the disk of the node'
-        check: kubectl describe node NODE
-      - cause: '`memory`: the pods of the node use more than it has'
-        check: kubectl top node
+      - cause: Logs or images have filled the node's disk.
+        check: run `kubectl describe node NODE`.
+        if: {text: [ephemeral-storage]}
+      - cause: The node's pods use more memory than it has.
+        check: run `kubectl top node`.
+        if: {text: [memory]}
     steps:
-      - do: Make sure that a new pod runs.
+      - do: Check that a replacement pod is running.
         command: kubectl -n {.namespace} get pods -o wide
-        machine: where kubectl reaches the cluster
-      - do: Free some space on the node, or give the pod a reserve with `resources.requests`.
-        machine: where kubectl reaches the cluster
+      - do: Free resources on the node, or reserve them with `resources.requests`.
 
   - id: pod-restarted-by-health-check
-    title: Kubernetes restarted the pod because it did not answer
+    title: Container was restarted after failing its liveness probe
     category: deployment
     severity: error
     program: deployment
@@ -328,28 +298,27 @@ signatures:
       - 'Liveness probe failed: %sno processes found matching filter' # ziti/cmd/agentcli/agent.go
       - 'Liveness probe failed: %s' # kubernetes 1.31 prober/prober.go
     meaning: >-
-      Kubernetes asks the program regularly whether it works (router: `ziti agent stats`, tunneler: `ziti-edge-tunnel
-      tunnel_status`). It did not answer several times in a row, and was restarted. All connections through it ended.
+      The probe (`ziti agent stats` for a router, `ziti-edge-tunnel tunnel_status` for a tunneler) failed repeatedly.
+      The restart dropped all of the container's connections.
     causes:
-      - cause: the node or the container had too little processor time
-        check: kubectl top pod; kubectl top node
-      - cause: the program hangs
-        check: its last lines before
-      - cause: 'the router has not enrolled yet, or ended: `no processes found`'
-        check: kubectl -n NAMESPACE logs POD --previous
+      - cause: The node or container was starved of CPU.
+        check: run `kubectl top pod` and `kubectl top node`.
+      - cause: The process hung.
+        check: read its log before the restart.
+      - cause: The router has not enrolled yet or has exited.
+        check: run `kubectl -n NAMESPACE logs POD --previous`.
+        if: {text: [no processes found]}
     steps:
-      - do: Read its last lines before the restart.
+      - do: Read the previous container's log.
         command: kubectl -n {.namespace} logs {.pod} --previous --tail 50
-        machine: where kubectl reaches the cluster
       - do: >-
-          If it was only slow, raise `livenessProbe.timeoutSeconds` and `failureThreshold` in the values, or
+          If the process was only slow, raise `livenessProbe.timeoutSeconds` and `failureThreshold`, or
           `resources.limits.cpu`.
-        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the version of the chart} -f values.yaml
-        machine: where kubectl reaches the cluster
-        danger: 'The pod is replaced: connections through it end once more.'
+        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
+        danger: replacing the pod drops its connections.
 
   - id: controller-pod-not-ready-cluster
-    title: The controller runs, but its cluster is not set up
+    title: 'Controller pod is not ready: cluster initialization is incomplete'
     category: deployment
     severity: error
     program: deployment
@@ -357,37 +326,33 @@ signatures:
     texts:
       - 'not ready: cluster marker missing: %s' # helm-charts ziti-controller/templates/configmap.yaml:141
       - 'ERROR: ziti admin login failed after timeout' # helm-charts ziti-controller/templates/configmap.yaml:65
-    normal: For some minutes at the first start.
+    normal: This is expected for a few minutes on first startup.
     harmless:
       - {lasts: 10m}
     meaning: >-
-      The controller of a new cluster runs, but the step that makes its administrator did not finish, so the pod gets no
-      traffic. This step runs once at the start of the pod and is not repeated by itself.
+      The `cluster-init` container has not finished creating the admin user, so the pod receives no traffic. It runs
+      once per pod start and does not retry.
     causes:
-      - cause: 'it is still working: that can take some minutes'
-        check: its lines, see below
-      - cause: >-
-          the password in the secret is not the one that the controller has: the secret was made again, as tools like Argo
-          CD do that cannot read the old one
-        check: '`ziti admin login failed after timeout`'
-      - cause: the controller's name inside the cluster cannot be resolved
-        check: the same
+      - cause: Initialization is still running.
+        check: read the `cluster-init` container's log.
+      - cause: The admin secret was regenerated, as Argo CD can do, and no longer matches the controller's password.
+        check: the log shows `ziti admin login failed after timeout`.
+      - cause: The controller's in-cluster hostname does not resolve.
+        check: the admin login times out even with the correct password.
     steps:
-      - do: Read the lines of that step.
+      - do: Read the `cluster-init` container's log.
         command: kubectl -n {.namespace} logs deploy/ziti-controller -c cluster-init
-        machine: where kubectl reaches the cluster
-      - do: 'If it has ended with an error, restart the pod: the step runs again and leaves out what is done.'
+      - do: If it failed, restart the pod to rerun the remaining steps.
         command: kubectl -n {.namespace} rollout restart deployment ziti-controller
-        machine: where kubectl reaches the cluster
-        danger: Nobody can log in to this controller for a moment.
+        danger: clients cannot authenticate with this controller while it restarts.
         takes: stop
-      - do: If only the password is wrong, put the right one back into the secret, and restart the pod.
+      - do: >-
+          If the password is wrong, restore it in the secret, base64-encoded (`printf %s PASSWORD | base64`), and
+          restart the pod.
         command: kubectl -n {.namespace} edit secret ziti-controller-admin-secret
-        machine: where kubectl reaches the cluster
-        danger: 'The values there are written in base64: `printf %s PASSWORD | base64`.'
 
   - id: controller-pod-not-ready-answers
-    title: The controller in the pod does not answer yet
+    title: Controller pod is failing its readiness probe
     category: deployment
     severity: error
     program: deployment
@@ -397,24 +362,21 @@ signatures:
       - 'not ready: client API TLS handshake failed on %s' # helm-charts ziti-controller/templates/configmap.yaml:166
       - 'not ready: ctrl plane TLS handshake failed on %s' # helm-charts ziti-controller/templates/configmap.yaml:175
       - 'not ready: mgmt API TLS handshake failed on %s' # helm-charts ziti-controller/templates/configmap.yaml:185
-    normal: In the first minute after a start.
+    normal: This is expected for the first minute after startup.
     harmless:
       - {lasts: 3m}
-    meaning: >-
-      Kubernetes sends no traffic to the controller, because it does not answer inside its own pod. It is starting, or could
-      not start.
+    meaning: The controller is still starting or failed to start, so Kubernetes sends it no traffic.
     causes:
-      - cause: it upgrades the database, or waits for the other members
-        check: its lines
-      - cause: it ends again and again
-        check: kubectl -n NAMESPACE get pods shows many restarts
+      - cause: The controller is migrating its database or waiting for other members.
+        check: read its log.
+      - cause: The controller is in a crash loop.
+        check: '`kubectl -n NAMESPACE get pods` shows many restarts.'
     steps:
-      - do: Read its last lines.
+      - do: Read the end of the controller's log.
         command: kubectl -n {.namespace} logs deploy/ziti-controller -c ziti-controller --tail 50
-        machine: where kubectl reaches the cluster
 
   - id: controller-pod-makes-new-database
-    title: The controller makes a new, empty database
+    title: Controller pod is initializing a new, empty database
     category: deployment
     severity: info
     program: deployment
@@ -422,47 +384,40 @@ signatures:
     texts:
       - {text: 'INFO: initializing Ziti Controller', level: info} # helm-charts ziti-controller/templates/configmap.yaml:19
       - {text: 'INFO: initializing Ziti Cluster', level: info} # helm-charts ziti-controller/templates/configmap.yaml:36
-    normal: At the first installation.
+    normal: This is expected on a first installation.
     meaning: >-
-      The volume had no database, so the pod makes a new one, with only an administrator. At the first installation this
-      is right. If there was a network before, its data is not in this volume.
+      The pod found no database in its volume and created one with only an admin user. Any previous network's data is
+      not being used.
     causes:
-      - cause: a first installation
-      - cause: the volume claim was deleted, as `helm uninstall` does, or the release has another name or namespace now
-        check: kubectl get pv; kubectl get pvc -A
+      - cause: This is a new installation.
+      - cause: The PVC was deleted, for example by `helm uninstall`, or the release's name or namespace changed.
+        check: run `kubectl get pv; kubectl get pvc -A`.
       - cause: >-
-          `cluster.mode` was set to `cluster-init` on a controller that ran alone: it does not look at the old database,
-          ctrl.db, which is still there
-        check: kubectl -n NAMESPACE exec deploy/ziti-controller -c ziti-controller -- ls -l /persistent
-      - cause: '`persistence.enabled` is false: the data is lost with every pod'
-        check: helm -n NAMESPACE get values RELEASE -a | grep -A3 persistence
+          A standalone controller was switched to `cluster.mode: cluster-init`, which ignores the existing `ctrl.db`.
+        check: run `kubectl -n NAMESPACE exec deploy/ziti-controller -c ziti-controller -- ls -l /persistent`.
+      - cause: '`persistence.enabled` is false, so data is lost with each pod.'
+        check: run `helm -n NAMESPACE get values RELEASE -a | grep -A3 persistence`.
     steps:
-      - do: 'Only if there was a network before: stop the controller, so that nobody works with the empty one.'
+      - do: If a network existed before, stop the controller to prevent writes to the empty database.
         command: kubectl -n {.namespace} scale deployment ziti-controller --replicas=0
-        machine: where kubectl reaches the cluster
         takes: stop
-      - do: If the change to `cluster-init` caused it, see which revision was the last before it.
+      - do: If switching to `cluster-init` caused this, find the last revision before the switch.
         command: helm -n {.namespace} history {.release|the Helm release}
-        machine: where kubectl reaches the cluster
-      - do: 'Go back to that revision: it uses the old database again.'
+      - do: Roll back to that revision to use the old database.
         command: helm -n {.namespace} rollback {.release|the Helm release} {.revision}
-        machine: where kubectl reaches the cluster
         danger: >-
-          What was made in the new, empty network is not in the old one. To change to a cluster use `cluster.mode:
-          cluster-migrate`, and only after the directory /persistent/raft of the empty network was moved away: otherwise
-          the old data is not copied.
-      - do: Otherwise look for the old volume. One in the state Released still has its data.
+          anything created in the new database is not carried over. To migrate later, move /persistent/raft aside and
+          use `cluster.mode: cluster-migrate`, or the old data will not be imported.
+      - do: If the mode did not change, look for the old volume. A Released volume still has its data.
         command: kubectl get pv; kubectl get pvc -A
-        machine: where kubectl reaches the cluster
-        danger: Delete no volume and no claim now.
+        danger: do not delete any PV or PVC; it may hold the only copy of the data.
       - do: >-
-          Name the claim that has the data in `persistence.existingClaim`, and upgrade. A volume in the state Released first
-          needs a new claim that names it in `volumeName`, and its own entry `claimRef` removed.
-        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the version of the chart} -f values.yaml
-        machine: where kubectl reaches the cluster
+          Set `persistence.existingClaim` to the PVC with the data, and upgrade. For a Released volume, first remove
+          its `claimRef` and create a PVC that names it in `volumeName`.
+        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
 
   - id: controller-pod-already-set-up
-    title: The controller's data is there already
+    title: Controller pod is already initialized
     category: deployment
     severity: info
     program: deployment
@@ -471,11 +426,10 @@ signatures:
       - 'INFO: noop because BoltDB exists in %s' # helm-charts ziti-controller/templates/configmap.yaml:16
       - 'INFO: cluster already initialized - marker file %s' # helm-charts ziti-controller/templates/configmap.yaml:33
       - 'INFO: already joined cluster - marker file %s' # helm-charts ziti-controller/templates/configmap.yaml:97
-    meaning: >-
-      The setup step found the data of an earlier start and left it as it is. This is normal at every start but the first.
+    meaning: The init step found existing data and left it unchanged. This is expected on every startup after the first.
 
   - id: cluster-migration-failed
-    title: The change from a single controller to a cluster failed
+    title: Standalone-to-cluster migration job failed
     category: deployment
     severity: critical
     program: deployment
@@ -484,39 +438,30 @@ signatures:
       - Job has reached the specified backoff limit # kubernetes 1.31 job_controller.go:860
       - Job was active longer than specified deadline # kubernetes 1.31 job_controller.go:862
     meaning: >-
-      Kubernetes gave up a one-time task in the cluster. If it is `ziti-controller-migrate`, the controller is stopped as
-      long as `cluster.mode` is `cluster-migrate`: nobody can log in. The old database, ctrl.db, is still in the volume.
+      A Kubernetes Job hit its retry limit or deadline. If it is `ziti-controller-migrate`, the controller is down for
+      as long as `cluster.mode` is `cluster-migrate`. The original `ctrl.db` is still in the volume.
     causes:
-      - cause: the controller in the task ended with an error
-        check: its lines
+      - cause: The controller in the job exited with an error.
+        check: read the job's log.
     steps:
-      - do: Read the lines of the task.
+      - do: Read the migration job's log.
         command: kubectl -n {.namespace} logs job/ziti-controller-migrate --all-containers --tail 50
-        machine: where kubectl reaches the cluster
-      - do: >-
-          To get the network running again, go back to the single controller: see which revision was the last before the
-          change, and which chart version it has.
+      - do: Find the last standalone revision and its chart version, if you need to restore service now.
         command: helm -n {.namespace} history {.release|the Helm release}
-        machine: where kubectl reaches the cluster
-      - do: Go back to that revision.
+      - do: Roll back to that revision.
         command: helm -n {.namespace} rollback {.release|the Helm release} {.revision}
-        machine: where kubectl reaches the cluster
         danger: >-
-          Only if that revision has the same chart version, because an older controller may not open the database any more,
-          and only if the controller never ran as `cluster-init`: changes made since then are not in the old database.
-      - do: >-
-          To try again, first move away the data directory of the failed try, if there is one. Otherwise the old data is
-          not copied.
+          roll back only to the same chart version, because an older controller may not open the database. Do not roll
+          back after running as `cluster-init`; later changes would be lost.
+      - do: If you want to retry, move the failed attempt's data directory aside, or the old data will not be imported.
         command: kubectl -n {.namespace} exec deploy/ziti-controller-migrate-inspector -c wait-for-migration -- mv /persistent/raft /persistent/raft.failed
-        machine: where kubectl reaches the cluster
-        danger: 'Only if the controller never ran as `cluster-init`: afterwards this directory is its live data.'
-      - do: Delete the task, and run the upgrade with `cluster-migrate` once more.
+        danger: do not do this if the controller has ever run as `cluster-init`; the directory then holds live data.
+      - do: Delete the job and rerun the upgrade with `cluster-migrate`.
         command: kubectl -n {.namespace} delete job ziti-controller-migrate
-        machine: where kubectl reaches the cluster
-        danger: This deletes the task and its lines only. Do not delete the volume claim.
+        danger: delete only the job, not the PVC, which holds the database.
 
   - id: tunneler-pod-without-dbus
-    title: The tunneler's pod does not find the node's message bus
+    title: Tunneler pod cannot mount the node's D-Bus socket
     category: deployment
     severity: critical
     program: deployment
@@ -524,23 +469,19 @@ signatures:
     texts:
       - 'hostPath type check failed: %s is not a socket file' # kubernetes 1.31 volume/hostpath/host_path.go:484
     meaning: >-
-      The chart of ziti-edge-tunnel mounts a socket of the node to set the node's DNS server. On this node the socket is
-      somewhere else, or there is none. The pod does not start.
+      The `ziti-edge-tunnel` chart uses the socket to configure DNS on the node. It is not at the expected path, so
+      the pod cannot start.
     causes:
-      - cause: another path on this system
-        check: ls -la /run/dbus/ /var/run/dbus/ on the node
+      - cause: The node keeps the socket at a different path.
+        check: run `ls -la /run/dbus/ /var/run/dbus/` on the node.
     steps:
-      - do: Name the right path, often /run/dbus/system_bus_socket.
-        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-edge-tunnel --version {.chart-version|the version of the chart} --reuse-values --set systemDBus.systemDBusSocketMnt=/run/dbus/system_bus_socket
-        machine: where kubectl reaches the cluster
-      - do: If the node has none, set `systemDBus.enabled=false`.
-        machine: where kubectl reaches the cluster
-        danger: >-
-          Then you must tell the node's resolver yourself to ask the tunneler first; otherwise names of services are not
-          found.
+      - do: Set the correct socket path, often /run/dbus/system_bus_socket.
+        command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-edge-tunnel --version {.chart-version|the chart version} --reuse-values --set systemDBus.systemDBusSocketMnt=/run/dbus/system_bus_socket
+      - do: If the node has no D-Bus, set `systemDBus.enabled=false`.
+        danger: service names will not resolve until you make the tunneler the node's first nameserver.
 
   - id: miniziti-name-not-found
-    title: The names of the trial cluster are not found
+    title: miniziti hostnames do not resolve
     category: deployment
     severity: warning
     program: deployment
@@ -549,14 +490,14 @@ signatures:
       - does not resolve to '%s'. Did you add the record in /etc/hosts? # quickstart/kubernetes/miniziti.bash
       - OS requires a running minikube tunnel for ingresses # quickstart/kubernetes/miniziti.bash
       - traefik service external IP is still pending after %ss # quickstart/kubernetes/miniziti.bash
-    meaning: The network of miniziti runs in minikube, and this computer cannot resolve its names yet.
+    meaning: This host cannot yet resolve the names of the network running in minikube.
     causes:
-      - cause: the entry in the hosts file is missing
-        check: getent hosts NAME
-      - cause: on macOS and Windows `minikube tunnel` does not run
+      - cause: The hosts file entry is missing.
+        check: run `getent hosts NAME`.
+      - cause: On macOS or Windows, `minikube tunnel` is not running.
     steps:
-      - do: On macOS and Windows start the tunnel in another terminal, and leave it open.
+      - do: Start `minikube tunnel` in another terminal and leave it running, if you use macOS or Windows.
         command: minikube --profile miniziti tunnel
-        machine: on this computer
-      - do: Run the script again. It says which line to add to the hosts file.
-        machine: on this computer
+        machine: this host
+      - do: Rerun the script, which prints the entry to add to the hosts file.
+        machine: this host

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: package-data-moved-by-upgrade
-    title: The upgrade moved the data of the service
+    title: Package upgrade migrated the service's data directory
     category: deployment
     severity: info
     program: deployment
@@ -13,73 +13,74 @@ signatures:
       - Migrated state from DynamicUser layout to static user %s # dist/dist-packages/linux/openziti-controller/postinstall.bash
       - 'INFO: updated %s paths from /var/lib/private/%s' # dist/dist-packages/linux/openziti-controller/postinstall.bash
       - OpenZiti State Directory Migration # dist/dist-packages/linux/openziti-controller/postinstall.bash
-    normal: Always, if the service runs afterwards.
+    normal: This is expected once, provided the service starts afterward.
     meaning: >-
-      The first upgrade to a 2.x package moved the data from /var/lib/private/ziti-controller (or ziti-router) to
-      /var/lib/ziti-controller, gave it to a fixed user, and corrected the paths in config.yml. This is right, and happens
-      once. You must correct your own scripts, backups and other files that name the old directory.
+      The first 2.x upgrade moves /var/lib/private/ziti-controller (or ziti-router) to /var/lib, assigns it to a
+      static user and updates config.yml. Your own scripts and backups are not updated.
     steps:
-      - do: See whether something else still names the old directory.
+      - do: Search for remaining references to the old directory.
         command: sudo grep -rIl /var/lib/private/ziti /etc /opt/openziti /usr/local 2>/dev/null
-        machine: on the host
-      - do: Leave the directory with MIGRATED.txt where it is. Remove it only before you go back to a 1.x package.
-        machine: on the host
+        machine: the host
+      - do: Leave the directory containing MIGRATED.txt in place unless you downgrade to a 1.x package.
+        machine: the host
 
   - id: package-data-owner-not-changed
-    title: The data could not be given to the service's user
+    title: Package upgrade could not change the data directory's owner
     category: deployment
     severity: critical
     program: deployment
     attempt: open or upgrade the database
     texts:
       - 'WARN: failed to chown %s to %s' # dist/dist-packages/linux/openziti-controller/postinstall.bash
-    meaning: >-
-      The upgrade moved the data, but could not give it to the user of the service. The service will not be able to read it.
+    meaning: The data was moved, but the service user will not be able to read it.
     causes:
-      - cause: the user does not exist
-        check: getent passwd ziti-controller ziti-router
-      - cause: the data lies on a network disk that allows no change of owner, or on a read-only one
-        check: findmnt -T /var/lib/ziti-controller
+      - cause: The service user does not exist.
+        check: run `getent passwd ziti-controller ziti-router`.
+      - cause: The data is on a read-only or network file system that does not allow `chown`.
+        check: run `findmnt -T /var/lib/ziti-controller`.
     steps:
-      - do: See whether the user exists. If not, install the package again; this makes the user.
+      - do: Reinstall the package to create the user if it is missing. For a router, replace `controller` with `router`.
         command: getent passwd ziti-controller || sudo apt install --reinstall openziti-controller
-        machine: on the host; with `router` for a router
-        danger: If it asks whether to configure the service now, say no, and look for the data.
-      - do: Give the data to the user, and start.
+        machine: the host
+        danger: >-
+          decline if prompted to configure the service, and locate the existing data first; setup would create a new
+          network.
+      - do: >-
+          Make the service user the owner of the data, then start the service. For a router, replace `controller` with
+          `router`.
         command: sudo chown -R ziti-controller:ziti-controller /var/lib/ziti-controller && sudo systemctl start ziti-controller
-        machine: on the host; with `router` for a router
-    beside: '`status=217/USER` is the same error at the start. Known defect: openziti/ziti#4149, fixed in 2.0.2'
+        machine: the host
+    beside: A missing user also causes `status=217/USER` at startup (openziti/ziti#4149, fixed in 2.0.2).
 
   - id: package-question-without-answer
-    title: The upgrade stopped at a question about a changed file
+    title: Package upgrade stopped at a dpkg conffile prompt
     category: deployment
     severity: error
     program: deployment
     texts:
       - end of file on stdin at conffile prompt # dpkg 1.21
     meaning: >-
-      A file with settings was changed on this host and also differs in the new package. dpkg wanted to ask which one to keep,
-      but nobody could answer, as in a script. The package is unpacked, but not set up; the service may be stopped or run the
-      old program.
+      dpkg could not ask whether to keep a locally modified file in a non-interactive session. The package is unpacked
+      but unconfigured, so the service may be stopped or running the old version.
     causes:
       - cause: >-
-          the setup itself changes /opt/openziti/etc/controller/service.env and router/service.env, so these differ on most
-          hosts
-        check: the text before names the file
+          The bootstrap modifies `service.env` in /opt/openziti/etc/controller and /opt/openziti/etc/router, so most
+          hosts get this prompt.
+        check: the preceding output names the file.
     steps:
-      - do: Finish the upgrade and keep your own files.
+      - do: Finish the upgrade, keeping your versions of the files.
         command: sudo dpkg --force-confdef --force-confold --configure -a
-        machine: on the host
-      - do: Make sure that the service runs.
+        machine: the host
+      - do: Check that the service is running.
         command: systemctl status ziti-controller ziti-router
-        machine: on the host
-      - do: Compare your file with the new one next to it, which ends in .dpkg-dist.
+        machine: the host
+      - do: Compare each modified file with its `.dpkg-dist` counterpart.
         command: ls -l /opt/openziti/etc/*/*.dpkg-dist /etc/systemd/system/ziti-*.service.d/*.dpkg-dist
-        machine: on the host
-    beside: 'In scripts: `apt-get -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold install …`.'
+        machine: the host
+    beside: In scripts, use `apt-get -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold install …`.
 
   - id: package-not-configured-by-system
-    title: The last step of the package's installation failed
+    title: Package post-installation script failed
     category: deployment
     severity: error
     vague: true
@@ -88,97 +89,94 @@ signatures:
       - installed openziti-%s package post-installation script subprocess returned error exit status # dpkg 1.21
       - installed ziti-edge-tunnel package post-installation script subprocess returned error exit status # dpkg 1.21
     meaning: >-
-      The files of the package are in place, but the script that makes the user and moves data ended with an error. The
-      service may not start. Until this is fixed, apt complains at every other installation, too.
+      The files are installed, but creating the service user or migrating data failed. The service may not start, and
+      apt reports the error on every run until it is fixed.
     causes:
-      - cause: the line before has the reason
-        check: '`ERROR: could not stop …`, `chown: invalid user`, no space left'
+      - cause: The script hit an error, shown just before this message.
+        check: 'look for `ERROR: could not stop …`, `chown: invalid user` or a full disk.'
     steps:
-      - do: Read the lines before. If the service could not be stopped, stop it.
+      - do: >-
+          If the output shows that the service could not be stopped, stop it manually. For a router, replace
+          `controller` with `router`.
         command: sudo systemctl stop ziti-controller
-        machine: on the host; with `router` for a router
-        danger: Nobody can log in at this controller until it runs again.
+        machine: the host
+        danger: clients cannot authenticate with this controller while it is stopped.
         takes: stop
-        member: "{.another}"
-      - do: Run the last step again.
+        member: '{.another}'
+      - do: Rerun the package configuration.
         command: sudo dpkg --configure -a
-        machine: on the host
-      - do: Start the service, and make sure that it runs.
+        machine: the host
+      - do: Start the service and check its status. For a router, replace `controller` with `router`.
         command: sudo systemctl start ziti-controller; systemctl status ziti-controller
-        machine: on the host; with `router` for a router
-    beside: '`Failed to determine user credentials` at the next start has the same cause.'
+        machine: the host
+    beside: The same failure causes `Failed to determine user credentials` at the next startup.
 
   - id: package-source-not-trusted
-    title: The package source cannot be verified
+    title: 'apt cannot verify the OpenZiti repository: GPG error'
     category: deployment
     severity: warning
     program: deployment
     texts:
       - 'GPG error: https://packages.openziti.org/%s' # apt 2.6
-    meaning: >-
-      apt has no valid key for the OpenZiti packages, and does not update them: there are no upgrades. Installed programs
-      still work.
+    meaning: Without a valid signing key, apt offers no OpenZiti upgrades. Installed packages still work.
     causes:
-      - cause: the key file is missing or not readable for apt
-        check: ls -l /usr/share/keyrings/openziti.gpg
-      - cause: the key has changed since then
+      - cause: The keyring file is missing or unreadable.
+        check: run `ls -l /usr/share/keyrings/openziti.gpg`.
+      - cause: The repository's signing key has changed.
     steps:
-      - do: Fetch the key again.
+      - do: Download the current signing key.
         command: curl -sSLf https://get.openziti.io/tun/package-repos.gpg | sudo gpg --batch --yes --dearmor --output /usr/share/keyrings/openziti.gpg && sudo chmod a+r /usr/share/keyrings/openziti.gpg
-        machine: on the host
-      - do: Read the lists again.
+        machine: the host
+      - do: Update the package lists.
         command: sudo apt-get update
-        machine: on the host
-        danger: >-
-          Do not switch the check off with `trusted=yes`: anyone between you and the server could then give you other
-          packages.
+        machine: the host
+        danger: do not bypass verification with `trusted=yes`; anyone on the network path could then supply packages.
 
   - id: package-source-entered-twice
-    title: The package source is entered twice
+    title: OpenZiti apt repository has conflicting Signed-By entries
     category: deployment
     severity: warning
     program: deployment
     texts:
       - Conflicting values set for option Signed-By regarding source https://packages.openziti.org # apt
     meaning: >-
-      Two files name the OpenZiti package source with different keys. apt refuses to read any list, so nothing on this host
-      can be upgraded or installed.
+      The repository is listed twice with different keys, which blocks all apt installs and upgrades on this host.
     causes:
-      - cause: one entry was made by hand or by the zrok instructions, one by the install script
-        check: grep -rn packages.openziti.org /etc/apt/sources.list.d /etc/apt/sources.list
+      - cause: The install script added one entry, and the other was added manually or from the zrok instructions.
+        check: run `grep -rn packages.openziti.org /etc/apt/sources.list.d /etc/apt/sources.list`.
     steps:
-      - do: Find the two entries.
+      - do: Find both entries.
         command: grep -rn packages.openziti.org /etc/apt/sources.list.d /etc/apt/sources.list
-        machine: on the host
-      - do: Move away the one that does not name /usr/share/keyrings/openziti.gpg.
+        machine: the host
+      - do: Move the file that does not use /usr/share/keyrings/openziti.gpg out of the directory.
         command: sudo mv /etc/apt/sources.list.d/{.file|the file with the entry} /root/
-        machine: on the host
-        danger: Only if the file has no other package sources in it.
-      - do: Read the lists again.
+        machine: the host
+        danger: do not move a file that lists other repositories; they would stop receiving updates.
+      - do: Update the package lists.
         command: sudo apt-get update
-        machine: on the host
+        machine: the host
 
   - id: package-not-found
-    title: The system does not know the OpenZiti packages
+    title: apt cannot locate the OpenZiti package
     category: deployment
     severity: warning
     program: deployment
     texts:
       - Unable to locate package openziti # apt 2.6
       - Unable to locate package ziti-edge-tunnel # apt 2.6
-    meaning: This host has no package source with that package, or its lists have not been read since the source was added.
+    meaning: No configured repository provides the package, or the package lists are out of date.
     causes:
-      - cause: the package source was never added
-        check: ls /etc/apt/sources.list.d/
-      - cause: there is no package for this processor
-        check: dpkg --print-architecture
+      - cause: The OpenZiti repository has not been added.
+        check: run `ls /etc/apt/sources.list.d/`.
+      - cause: The package is not built for this architecture.
+        check: run `dpkg --print-architecture`.
     steps:
-      - do: Let the install script add the source and install the package.
+      - do: Run the install script to add the repository and install the package.
         command: curl -sS https://get.openziti.io/install.bash | sudo bash -s openziti-router
-        machine: on the host; name the package that you want
+        machine: the host
 
   - id: install-script-refuses
-    title: The install script cannot work on this system
+    title: OpenZiti install script failed its prerequisite checks
     category: deployment
     severity: warning
     program: deployment
@@ -188,61 +186,64 @@ signatures:
       - 'ERROR: No http client found. Tried ''wget'', ''curl''' # dist/dist-packages/linux/install.bash
       - 'ERROR: No package manager found. Tried ''dnf'', ''yum''' # dist/dist-packages/linux/install.bash
       - 'ERROR: No arguments provided. Please provide a space-separated list of packages' # dist/dist-packages/linux/install.bash
-    meaning: The script that adds the package source and installs the packages stopped. Nothing was installed.
+    meaning: The script exited without installing anything.
     causes:
-      - cause: a distribution outside the Debian and Red Hat families
-        check: cat /etc/os-release
-      - cause: a small system without gpg or curl
-        check: the text names what is missing
-      - cause: no package was named
+      - cause: The distribution is not in the Debian or Red Hat family.
+        check: run `cat /etc/os-release`.
+        if: {text: [Unsupported Linux distribution family, No package manager found]}
+      - cause: The system is missing `gpg`, or both `curl` and `wget`.
+        if: {text: [No GnuPG CLI found, No http client found]}
+      - cause: No package name was given.
+        if: {text: [No arguments provided]}
     steps:
-      - do: Install what the text names as missing, and run the script again.
+      - do: Install the missing tools and rerun the script.
         command: sudo apt-get install -y gnupg curl
-        machine: on the host
-      - do: Add the name of the package at the end.
+        machine: the host
+        if: {text: [No GnuPG CLI found, No http client found]}
+      - do: Pass the package name as an argument.
         command: curl -sS https://get.openziti.io/install.bash | sudo bash -s openziti
-        machine: on the host
-      - do: On another distribution use the container images or the released programs.
-        machine: on the host
+        machine: the host
+        if: {text: [No arguments provided]}
+      - do: Use the container images or release binaries on this distribution.
+        machine: the host
+        if: {text: [Unsupported Linux distribution family, No package manager found]}
 
   - id: tunneler-package-needs-restart
-    title: The upgraded tunneler still runs the old program
+    title: Tunneler needs a restart to finish its upgrade
     category: deployment
     severity: info
     program: deployment
     attempt: run a tunneler
     texts:
       - Completed configuration of ziti-edge-tunnel # package/deb/postinst.in
-    meaning: >-
-      The package of the tunneler was upgraded. On Debian and Ubuntu it does not restart the service, to keep connections
-      open: the old program runs until you restart it.
+    meaning: On Debian and Ubuntu, the package leaves the old version running to avoid dropping connections.
     steps:
-      - do: Restart it when few people work.
+      - do: Restart the tunneler at a quiet time.
         command: sudo systemctl restart ziti-edge-tunnel
-        machine: on the client
+        machine: the client
         danger: >-
-          All connections over OpenZiti on this machine are cut. If you work on it through OpenZiti, yours is cut too: it
-          comes back only if the new program starts.
-      - do: Make sure that it runs.
+          this drops all OpenZiti connections on the host. If your own session uses OpenZiti, you are locked out
+          unless the new version starts.
+      - do: Check the tunneler's status and version.
         command: systemctl status ziti-edge-tunnel; ziti-edge-tunnel version
-        machine: on the client
-    beside: On Red Hat and Fedora the service is restarted by the upgrade.
+        machine: the client
+    beside: On Red Hat and Fedora, the upgrade restarts the service.
 
   - id: tunneler-runs-as-root
-    title: The tunneler runs as root on this old system
+    title: Tunneler will run as root because polkit is too old
     category: deployment
     severity: info
     program: deployment
     attempt: run a tunneler
     texts:
       - will run as root, since policykit cannot be configured to authorize set-llmnr # package/deb/postinst.in
-    normal: On old systems always.
+    normal: This is expected on older distributions.
     meaning: >-
-      This system is too old to let an ordinary user set the DNS server, so the package lets the tunneler run as root. It
-      works, but without the protection of a separate user, until the system is upgraded.
+      This OS cannot authorize an unprivileged user to configure DNS. The tunneler works, but without privilege
+      separation until the OS is upgraded.
 
   - id: tunneler-token-skipped
-    title: A token in the identities directory was not used
+    title: Tunneler skipped an empty or unreadable enrollment JWT
     category: deployment
     severity: warning
     program: deployment
@@ -250,18 +251,17 @@ signatures:
     texts:
       - 'WARN: skipping unreadable JWT file in %s' # package/systemd/ziti-edge-tunnel.sh.in
       - 'WARN: skipping empty JWT file in %s' # package/systemd/ziti-edge-tunnel.sh.in
-    meaning: >-
-      The start script found a token that it cannot read or that is empty, and goes on without it. This identity is missing;
-      the others work.
+    meaning: That identity was not enrolled. Other identities are unaffected.
     causes:
-      - cause: the file was copied as root and only root may read it
-        check: sudo ls -l /opt/openziti/etc/identities
-      - cause: it was saved without content
-        check: '`skipping empty`'
+      - cause: The file was copied as root, and the tunneler's user cannot read it.
+        check: run `sudo ls -l /opt/openziti/etc/identities`.
+        if: {text: [unreadable]}
+      - cause: The file is empty.
+        if: {text: [skipping empty]}
     steps:
-      - do: Give the token to the tunneler's user, and restart the tunneler.
+      - do: Make `ziti` the owner of the JWT file, and restart the tunneler.
         command: sudo chown ziti:ziti /opt/openziti/etc/identities/{.file|the token file without .jwt}.jwt && sudo systemctl restart ziti-edge-tunnel
-        machine: on the client
+        machine: the client
         danger: >-
-          The restart cuts all connections over OpenZiti on this machine. Without a restart: `ziti-edge-tunnel add --jwt
-          "$(sudo cat the file.jwt)" --identity NAME`.
+          the restart drops all OpenZiti connections on the host. To avoid it, run `ziti-edge-tunnel add --jwt "$(sudo
+          cat FILE.jwt)" --identity NAME`.

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: native-crash
-    title: The program crashed
+    title: Process crashed with SIGSEGV or SIGABRT
     category: process
     severity: critical
     program: common
@@ -20,32 +20,31 @@ signatures:
       - segfault at %s ip %s sp %s error %s in ziti-%s # Linux
       - Process %s (ziti-%s) of user %s dumped core # systemd-coredump
     meaning: >-
-      It used memory that was not its own, or found a state that must not be, and the system ended it: a defect of the program. The lines before say what it
-      was doing.
+      An invalid memory access or failed assertion terminated the process. The preceding messages show what it was
+      doing.
     causes:
-      - cause: a defect, often fixed in a later release
-      - cause: 'a damaged or foreign identity file, if it crashes at each start'
+      - cause: The process hit a bug, which may be fixed in a later version.
+      - cause: An identity file is corrupt or was copied from another host, if the crash recurs at every startup.
     steps:
-      - do: See whether it runs again. If not, start it.
+      - do: Check whether the process has restarted, and start it if not.
         command: systemctl status 'ziti*'
-        machine: on its host
-      - do: If it crashes again, upgrade it to the latest release, where many such defects are fixed.
-      - do: If that does not help, save the stack for a report.
+        machine: the affected host
+      - do: If the crash recurs, upgrade to the latest version.
+      - do: If the latest version also crashes, save the stack trace for a bug report.
         command: coredumpctl info -1
-        machine: on its host
+        machine: the affected host
 
   - id: native-crash-stack
-    title: The program crashed
+    title: Process crashed in native code
     category: process
     severity: critical
     when:
       - {msg: {regex: '^#\d+ +(?:0x|\w+ \()'}, level: [error, fatal, panic], frames: {regex: '(?m)^(?:ziti|tlsuv|tunnel|um|uv_mbed)\w*_'}, hint: '#0  '}
     capture: {crash: {shared: crash}}
     meaning: >-
-      It crashed at this, by the names of its functions: {crash.words|see the stack}. The system ended it, for it used memory that was not its own or found a
-      state that must not be.
+      An invalid memory access or failed assertion occurred in {crash.words|the function shown in the stack trace}.
     causes:
-      - a defect, often known and fixed in a later release
+      - The process hit a bug, which may be fixed in a later version.
     steps:
       - {recipe: recipe-after-crash, with: {function: "{crash.called}"}}
     samples:
@@ -66,7 +65,7 @@ signatures:
       - {msg: {prefix: Ziti C SDK version}, text: ' starting at ('}
       - {msg: {prefix: 'loading identity: '}}
     effect: router-starting
-    meaning: The first line of a tunneler or of another program with the C SDK; the Go tunneler writes one for each identity.
+    meaning: Tunnelers and other C SDK applications log this at startup. The Go tunneler logs it once per identity.
     samples:
       match:
         - '(77)[        0.000]    INFO ziti-sdk:utils.c:169 ziti_log_init() Ziti C SDK version 1.18.7 @abc(HEAD) starting at (2026-04-02T08:00:00.000)'
@@ -75,7 +74,7 @@ signatures:
         - '(77)[        0.000]    INFO ziti-sdk:ziti_enroll.c:122 ziti_enroll() Ziti C SDK version 1.18.7 @abc(HEAD) starting enrollment at (2026-04-02T08:00:00.000)'
 
   - id: shutdown-begin
-    title: The process was told to stop
+    title: Process began a graceful shutdown
     category: process
     severity: info
     when:
@@ -86,9 +85,9 @@ signatures:
       - {msg: {is: stopping proxy interceptor}}
       - {msg: {is: stopping host interceptor}}
     effect: stopping
-    meaning: The process got a stop signal and begins an orderly stop. Whatever ends after this line ended on purpose.
+    meaning: The process received a stop signal, so the disconnects that follow are intentional.
     causes:
-      - "an operator, the service manager or a restart of the host"
+      - An operator, systemd or a host reboot stopped the process.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/ziti/run/run_controller.go:117","func":"github.com/openziti/ziti/ziti/run.(*ControllerAction).waitForShutdown","level":"info","msg":"shutting down ziti-controller","time":"2026-11-22T20:08:22.782Z"}'
@@ -102,17 +101,16 @@ signatures:
         - '(9)[      900.100]   ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:1173 on_crash_signal() received signal: Segmentation fault'
 
   - id: shutdown-complete
-    title: The process stopped in good order
+    title: Process shut down cleanly
     category: process
     severity: info
     when:
       - {msg: {is: shutdown complete}}
     effect: stopped
     meaning: >-
-      The orderly stop has finished. If the process starts again without this line before it, it was killed, crashed, lost
-      power, or ended itself to load a snapshot.
+      A startup without this message before it indicates a kill, a crash, a power loss or an exit to load a snapshot.
     causes:
-      - "an orderly stop"
+      - The process was stopped normally.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/server/controller.go:304","func":"github.com/openziti/ziti/controller/server.(*Controller).Shutdown","level":"info","msg":"shutdown complete","time":"2026-11-22T19:55:58.566Z"}'
@@ -120,18 +118,16 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/server/controller.go:290","func":"github.com/openziti/ziti/controller/server.(*Controller).Shutdown","level":"info","msg":"edge controller: shutting down...","time":"2026-11-22T19:55:58.565Z"}'
 
   - id: accept-closed
-    title: The listener was closed
+    title: Control channel listener closed
     category: process
     severity: error
     when:
       - {msg: {is: error accepting connection}, error: closed}
-    normal: >-
-      Every orderly stop writes this line: the listener is closed, and the loop that waits for connections reports it as
-      an error.
-    meaning: The loop that accepts control connections noticed that its listener was closed.
+    normal: Every clean shutdown logs this at error level.
+    meaning: The accept loop ended because its listener was closed.
     causes:
-      - "an orderly stop: 'shutdown complete' next to it"
-    remedy: 'Nothing at a stop.'
+      - The process was shutting down, and `shutdown complete` appears nearby.
+    remedy: Ignore this message during a shutdown.
     samples:
       match:
         - '{"error":"closed","file":"github.com/openziti/channel/v3@v3.0.5/accept_dispatcher.go:63","func":"github.com/openziti/channel/v3.(*UnderlayDispatcher).Run","level":"error","msg":"error accepting connection","time":"2026-11-22T19:55:58.566Z"}'
@@ -140,15 +136,15 @@ signatures:
         - '{"error":"accept tcp 127.0.2.1:6262: accept4: too many open files","level":"error","msg":"error accepting connection","time":"2026-11-22T19:55:58.566Z"}'
 
   - id: delay-start
-    title: The controller waits before it starts
+    title: Controller is delaying startup
     category: process
     severity: info
     versions: ">=2.0"
     when:
       - {msg: delaying start-up for}
-    meaning: The process before this one started it after a snapshot, and this one waits until the old one has ended.
+    meaning: The controller restarted itself after a snapshot and is waiting for the previous process to exit.
     causes:
-      - "a self-restart after a snapshot (`cluster.restartSelfOnSnapshot`)"
+      - '`cluster.restartSelfOnSnapshot` triggered the restart.'
     samples:
       match:
         - '{"level":"info","msg":"delaying start-up for 10 seconds","time":"2026-11-22T19:55:58.566Z"}'
@@ -156,20 +152,19 @@ signatures:
         - '{"error":"strconv.Atoi: parsing \"x\": invalid syntax","level":"error","msg":"could not parse DELAY_START_SECONDS, using default value of 10s","time":"2026-11-22T19:55:58.566Z"}'
 
   - id: fd-exhausted
-    title: No more files or connections can be opened
+    title: 'Process ran out of file descriptors: too many open files'
     category: process
     severity: critical
     when:
       - {error: too many open files}
       - {msg: too many open files}
-    meaning: >-
-      The process has reached its limit of open files, and connections count as files. New connections fail in both
-      directions, which looks like a problem with the network or the peers.
+    meaning: New inbound and outbound connections fail, which can look like a network or peer problem.
     causes:
-      - "the limit is too low for this number of routers and clients"
-      - "a leak: the number of open files grows steadily"
+      - The open file limit is too low for the number of routers and clients.
+      - The process is leaking file descriptors, if the count grows steadily.
     remedy: >-
-      Set `LimitNOFILE=65536` or more in the unit and restart. `ls /proc/<pid>/fd | wc -l` shows how many are in use.
+      Set `LimitNOFILE=65536` or higher in the systemd unit and restart. Check current usage with `ls /proc/<pid>/fd |
+      wc -l`.
     samples:
       match:
         - '{"error":"accept tcp 127.0.2.1:6262: accept4: too many open files","level":"error","msg":"error accepting connection","time":"2026-11-22T19:55:58.566Z"}'
@@ -178,18 +173,19 @@ signatures:
         - '{"error":"accept tcp 127.0.2.1:6262: use of closed network connection","level":"info","msg":"listener closed, exiting","time":"2026-11-22T19:49:19.934Z"}'
 
   - id: accept-failed-exit
-    title: A listener died
+    title: Listener stopped accepting connections
     category: process
     severity: critical
     when:
       - {msg: 'accept failed, exiting'}
     meaning: >-
-      The loop that accepts connections on one port met an error and ended. The process goes on, but nobody can connect to
-      that port until it is restarted. `_context` names the port.
+      An accept error shut down the listener in `_context`. The process keeps running, but that port is unusable until
+      it restarts.
     causes:
-      - "too many open files: `error` says so"
-      - "the network interface or its address went away"
-    remedy: Fix what `error` names and restart the process.
+      - cause: The process ran out of file descriptors.
+        if: {text: [too many open files]}
+      - The network interface or its address was removed.
+    remedy: Fix the cause in `error`, then restart the process.
     samples:
       match:
         - '{"_context":"tls:127.0.2.1:6262","error":"accept tcp 127.0.2.1:6262: accept4: too many open files","file":"github.com/openziti/transport/v2@v2.0.188/tls/listener.go:289","func":"github.com/openziti/transport/v2/tls.(*sharedListener).runAccept","level":"error","msg":"accept failed, exiting","time":"2026-11-22T19:49:19.934Z"}'
@@ -197,16 +193,15 @@ signatures:
         - '{"_context":"tls:127.0.2.1:6262","error":"accept tcp 127.0.2.1:6262: use of closed network connection","file":"github.com/openziti/transport/v2@v2.0.188/tls/listener.go:286","func":"github.com/openziti/transport/v2/tls.(*sharedListener).runAccept","level":"info","msg":"listener closed, exiting","time":"2026-11-22T19:49:19.934Z"}'
 
   - id: xweb-panic-fatal
-    title: A web server of the controller could not start
+    title: Controller exited because a web server failed to start
     category: process
     severity: critical
     when:
       - {msg: error starting xweb server for}
-    meaning: An entry of the `web` section could not be started, and the process ended.
+    meaning: The error names the `web` entry that could not be started.
     causes:
-      - "the text after the name: bind address, certificate or an option of that entry"
-    remedy: >-
-      Correct the named entry of the `web` section and start the controller.
+      - That entry has an invalid bind address, certificate or option.
+    remedy: Correct the named `web` entry, then start the controller.
     samples:
       match:
         - '{"file":"github.com/openziti/xweb/v2@v2.3.4/instance.go:149","func":"github.com/openziti/xweb/v2.(*InstanceImpl).Run","level":"fatal","msg":"error starting xweb server for client-management: could not listen","time":"2026-11-22T19:49:19.934Z"}'
@@ -214,7 +209,7 @@ signatures:
         - '{"file":"github.com/openziti/xweb/v2@v2.3.4/server.go:250","func":"github.com/openziti/xweb/v2.(*Server).Start.func1","level":"error","msg":"error starting server: listen tcp 127.0.2.1:1280: bind: address already in use","time":"2026-11-22T19:49:19.934Z"}'
 
   - id: network-watchdog
-    title: The controller's housekeeping is stuck
+    title: Controller's network maintenance loop is stalled
     category: process
     severity: warning
     program: controller
@@ -223,33 +218,33 @@ signatures:
     when:
       - {msg: network.Run did not finish within watchdog interval}
     capture: [watchdogInterval, consecutiveFails]
-    normal: Once, after the machine slept.
+    normal: One occurrence is expected after the host resumes from sleep.
     harmless:
       - {times: 2, in: 1h}
     meaning: >-
-      The controller's regular maintenance (dead links, better paths for connections) has not finished in two minutes.
-      After the third time it writes its goroutines into the log.
+      Link cleanup and smart rerouting have not completed in two minutes. After three consecutive failures, the
+      watchdog logs a goroutine dump.
     causes:
-      - cause: the controller's machine is overloaded or stood still
-        check: other lines missing in that time; CPU, disk
-      - cause: a deadlock inside the controller
-        check: consecutiveFails grows endlessly
+      - cause: The controller's host is overloaded or was paused.
+        check: look for a gap in the log and for high CPU or disk load.
+      - cause: The controller is deadlocked.
+        check: '`consecutiveFails` keeps increasing.'
     steps:
-      - do: See whether `consecutiveFails` grows from line to line.
+      - do: Check whether `consecutiveFails` is increasing.
         command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep 'watchdog interval'
-        machine: the controller's machine
-      - do: See whether the machine is overloaded, out of disk space, or was asleep.
+        machine: the controller's host
+      - do: Check for high load, a full disk or a recent suspend.
         command: uptime; df -h
-        machine: the controller's machine
-      - do: If the number keeps growing, save a stack dump for a report.
+        machine: the controller's host
+      - do: If the count keeps increasing, save a goroutine dump for a bug report.
         command: ziti agent stack -t controller > /var/tmp/stack.txt
-        machine: the controller's machine
-      - do: Then restart the controller.
+        machine: the controller's host
+      - do: Restart the controller after saving the dump.
         command: sudo systemctl restart ziti-controller
-        machine: the controller's machine
-        danger: While it restarts, nobody can log in or open a connection. Open connections go on.
+        machine: the controller's host
+        danger: authentication and new connections fail during the restart; established connections stay up.
         takes: stop
-    beside: New dials may hang or fail with timeouts.
+    beside: New dials may hang or time out.
     samples:
       match:
         - '{"consecutiveFails":1,"file":"github.com/openziti/ziti/controller/network/network.go:1000","func":"github.com/openziti/ziti/controller/network.(*Network).watchdog","level":"warning","msg":"network.Run did not finish within watchdog interval","time":"2026-11-22T19:49:19.934Z","watchdogInterval":"10s"}'
@@ -258,20 +253,31 @@ signatures:
 
 diagnoses:
   - id: controller-panic
-    title: The program crashed with a panic
+    title: Process panicked
     vague: true
     kind: fault
     severity: critical
-    summary: "{end.why|It met a state that it does not handle} and crashed at this, by the names of its functions: {end.crash.words|see the first OpenZiti function in the dump}."
-    cause: "A defect, often known and fixed in a later release."
+    summary: >-
+      {end.why|The process hit an unhandled error}. The panic occurred in {end.crash.words|the first OpenZiti function
+      of the stack trace}.
+    cause: This is probably an OpenZiti bug, and may be fixed in a later version.
     remedy:
-      - {do: "See whether it runs again, and since when.", command: "systemctl status 'ziti*'", machine: "{node}"}
-      - {do: "If it crashes again, upgrade it to the latest release, where many such defects are fixed.", danger: "Do not replace or delete data to make it start: the data is almost never the cause of a panic"}
-      - {do: "Search OpenZiti's issues for `{end.crash.called|the first OpenZiti function in the dump}`: they may name a way around it. If there is none, report it with the whole dump and the version."}
-    confirm: [{command: "journalctl -u 'ziti*'", expect: "status=2/INVALIDARGUMENT at that time"}]
+      - do: Check whether the process has restarted.
+        command: systemctl status 'ziti*'
+        machine: '{node}'
+      - do: If the panic recurs, upgrade to the latest version.
+        danger: do not delete or replace data to make it start. Data is rarely the cause.
+      - do: >-
+          Search the OpenZiti issues for `{end.crash.called|the first OpenZiti function in the stack trace}`. If there
+          is no match, open one with the full stack trace and version.
+    confirm:
+      - command: journalctl -u 'ziti*'
+        expect: '`status=2/INVALIDARGUMENT` at the time of the panic'
     rivals:
-      - {cause: "A mistake in the configuration", tell: "the dump's first OpenZiti function would be the loading of the configuration"}
-      - {cause: "SIGQUIT", tell: "the first line would say so"}
+      - cause: The config file is invalid.
+        tell: the first OpenZiti function in the stack trace would be the config loader.
+      - cause: The process received SIGQUIT.
+        tell: the dump's first line would name the signal.
     references: ["https://github.com/openziti/ziti/issues"]
     hides: [killed-without-trace]
     shows: [go-panic, go-fatal, go-oom, segv, panic-at-start, panic-logged, panic-apply, panic-raft, start-failed-config, controller-did-not-start, peer-conn-refused]
@@ -279,24 +285,31 @@ diagnoses:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: [go-panic, go-fatal, go-oom, segv, panic-at-start, critical-command-failed], at: node, as: end}]}
-      - {name: a start that fails for another reason, confidence: possible, summary: "{node} gave up its start: {gave.error}", steps: [{see: [raft-start-failed, raft-bootstrap-panic, controller-did-not-start], at: node, as: gave}]}
+      - {name: startup failure, confidence: possible, summary: '{node} failed to start: {gave.error}', steps: [{see: [raft-start-failed, raft-bootstrap-panic, controller-did-not-start], at: node, as: gave}]}
 
   - id: process-aborted
-    title: Somebody ended a controller with a signal that writes a dump
+    title: Controller was terminated by a signal and dumped its goroutines
+    headline: '{node} was terminated by {dump.signal}'
+    resolved-headline: '{node} was terminated by {dump.signal} and has restarted'
     kind: fault
     severity: warning
-    summary: "{node} got {dump.signal} and wrote its goroutines before it ended."
-    cause: >-
-      Somebody, or a watchdog, sent the signal (systemd's watchdog sends SIGABRT). It is not a crash: a crash of a Go
-      program begins with `panic:` or `fatal error:`.
+    summary: '{node} exited after receiving {dump.signal}.'
+    cause: An operator or a watchdog sent the signal; systemd's watchdog uses SIGABRT. The controller did not crash.
     remedy:
-      - {do: "See whether it runs again.", command: "systemctl status ziti-controller", machine: "{node}"}
-      - {do: "Ask who sent the signal. The dump shows what the process was doing."}
-      - {do: "Next time use the agent: its dump does not end the process.", command: "ziti agent stack", machine: "{node}, as root"}
-      - {recipe: recipe-agent}
-    confirm: [{command: "journalctl -u ziti-controller", expect: "status=2, and a SIGQUIT line"}]
+      - do: Check whether the controller has restarted.
+        command: systemctl status ziti-controller
+        machine: '{node}'
+      - do: Find out who sent the signal. The dump shows what the controller was doing.
+      - do: Use the agent for future dumps, which leaves the process running.
+        command: ziti agent stack
+        machine: '{node}, as root'
+      - recipe: recipe-agent
+    confirm:
+      - command: journalctl -u ziti-controller
+        expect: '`status=2` and a SIGQUIT message'
     rivals:
-      - {cause: "A crash", tell: "the first line would begin with `panic:` or `fatal error:`"}
+      - cause: The controller crashed.
+        tell: the dump would begin with `panic:` or `fatal error:`.
     hides: [controller-panic, killed-without-trace]
     shows: [sigquit-dump, peer-conn-refused]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
@@ -306,18 +319,32 @@ diagnoses:
       - {confidence: certain, steps: [{see: sigquit-dump, at: node, as: dump}]}
 
   - id: restart-loop
-    title: A controller starts again and again
+    title: Controller is in a restart loop
+    headline: '{node} is in a restart loop'
+    resolved-headline: '{node} was in a restart loop and has recovered'
     kind: fault
     severity: critical
-    summary: "{node} started {loop.times} times within minutes without a clean stop between."
-    cause: "The process ends soon after each start; the service manager starts it again."
+    summary: '{node} started {loop.times} times within minutes, with no clean shutdown in between.'
+    cause: It exits soon after each startup and is restarted automatically.
     remedy:
-      - {do: "Look at the last lines before each start. If there are none, look for the out-of-memory killer.", command: "sudo journalctl -k --grep oom", machine: "{node}"}
-      - {do: "Stop it while you look, if it fills the disk: each start that upgrades or refuses the database leaves a copy of it.", command: "sudo systemctl stop ziti-controller", machine: "{node}", danger: "Delete nothing in its data directory", takes: stop, member: "{node}"}
-      - {do: "When the cause is fixed, start it again.", command: "sudo systemctl start ziti-controller", machine: "{node}"}
-    confirm: [{command: "systemctl show ziti-controller -p NRestarts", expect: "a number that rises"}]
+      - do: Read the last messages before each startup. If none explains the exit, check for OOM kills.
+        command: sudo journalctl -k --grep oom
+        machine: '{node}'
+      - do: If the disk is filling up, stop the controller. Each attempted database migration leaves another copy.
+        command: sudo systemctl stop ziti-controller
+        machine: '{node}'
+        danger: do not delete anything in the data directory; you could lose data.
+        takes: stop
+        member: '{node}'
+      - do: Start the controller once the cause is fixed.
+        command: sudo systemctl start ziti-controller
+        machine: '{node}'
+    confirm:
+      - command: systemctl show ziti-controller -p NRestarts
+        expect: an increasing restart count
     rivals:
-      - {cause: "Planned restarts", tell: "each would begin with shutdown lines"}
+      - cause: The restarts were planned.
+        tell: each would be preceded by shutdown messages.
     explains: [killed-without-trace]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     shows: [peer-conn-refused, service-restarts-endlessly, service-start-limit, service-ended-with-error, service-ended-with-panic, service-not-running]
@@ -327,18 +354,30 @@ diagnoses:
       - {confidence: certain, blame: [node], steps: [{see: fact:restart-loop, at: node, as: loop}]}
 
   - id: killed-without-trace
-    title: A controller ended without writing why
+    title: Controller exited without logging a shutdown
+    headline: '{nodes} exited without logging a shutdown'
+    resolved-headline: '{nodes} exited without logging a shutdown and later restarted'
     kind: fault
     severity: warning
-    summary: "The log of {nodes} stops without a shutdown line: kill -9, out of memory, power, or a lost machine."
-    cause: "A process that is killed from outside writes nothing."
+    summary: The log from {nodes} ends abruptly.
+    cause: This suggests SIGKILL, an out-of-memory kill, a power loss or a host failure.
     remedy:
-      - {do: "Look for the out-of-memory killer and for reboots at that time.", command: "sudo journalctl -k --grep oom; last -x reboot", machine: "{node}"}
-      - {do: "If it has not come back, start it.", command: "sudo systemctl start ziti-controller", machine: "{node}", danger: "First ask whether somebody stopped it on purpose, such as a controller that was removed from its cluster"}
-    confirm: [{command: "last -x reboot", expect: "a reboot at that time, or none"}]
+      - do: Check for an OOM kill or a reboot at that time.
+        command: sudo journalctl -k --grep oom; last -x reboot
+        machine: '{node}'
+      - do: If the controller is still down, start it.
+        command: sudo systemctl start ziti-controller
+        machine: '{node}'
+        danger: >-
+          confirm first that it was not stopped on purpose. A controller removed from its cluster must stay stopped.
+    confirm:
+      - command: last -x reboot
+        expect: whether the host rebooted at that time
     rivals:
-      - {cause: "A log that was cut or not collected to its end", tell: "then its peers would still reach it"}
-      - {cause: "A lost rotation", tell: "the next start would lack the lines before it, too"}
+      - cause: The log is truncated or incomplete.
+        tell: peers would still have been able to reach the controller.
+      - cause: A rotated log file is missing.
+        tell: messages would also be missing before the next startup.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     shows: [index-wait-timeout, cluster-peer-not-connected, peer-conn-refused]
     over:

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: service-start-limit
-    title: The service was restarted too often and gave up
+    title: Service hit systemd's start limit
     category: deployment
     severity: critical
     vague: true
@@ -12,26 +12,25 @@ signatures:
       - Start request repeated too quickly. # systemd 252
       - Failed with result 'start-limit-hit' # systemd 252
     meaning: >-
-      The service ended at once after each of its last starts. So systemd gave up and no longer starts it, even when the
-      cause is gone. The cause is further up, in the lines of the first of these starts.
+      The process exited immediately on several consecutive starts, so systemd has stopped restarting it. The original
+      error is earlier in the log.
     causes:
-      - cause: 'the service file was made by hand, without `RestartSec`: the limit is 5 starts in 10 seconds'
-        check: systemctl show SERVICE -p RestartUSec -p StartLimitBurst
-      - cause: somebody or a script started it several times in a row
-        check: the packages of controller, router and tunneler wait 3 seconds between starts, and never get here by themselves
+      - cause: A custom unit without `RestartSec` exceeded the limit of 5 starts in 10 seconds.
+        check: run `systemctl show SERVICE -p RestartUSec -p StartLimitBurst`.
+      - cause: An operator or a script started the service repeatedly.
+        check: the packaged units wait 3 seconds between restarts and never reach the limit on their own.
     steps:
-      - do: 'Read why the program ended: the reason is in its own last lines, before those of systemd.'
+      - do: Find the process's last error before the systemd messages.
         command: sudo journalctl -u {.service} -n 50 --no-pager
-        machine: on the host
-      - do: Fix that cause.
-        machine: on the host
-      - do: Let systemd forget the failures, and start the service.
+        machine: the host
+      - do: Fix that error.
+        machine: the host
+      - do: Clear the failed state and start the service. Raising the limit would not help.
         command: sudo systemctl reset-failed {.service} && sudo systemctl start {.service}
-        machine: on the host
-        danger: 'Do not raise the limit instead: the program would only fail more often.'
+        machine: the host
 
   - id: service-restarts-endlessly
-    title: The service ends again and again
+    title: Service keeps exiting and restarting
     category: deployment
     severity: error
     vague: true
@@ -39,33 +38,33 @@ signatures:
     attempt: keep a program running
     texts:
       - Scheduled restart job, restart counter is at %s # systemd 252
-    normal: 'Once, when a member of a cluster has got a copy of the data: it ends on purpose and must be started again.'
+    normal: One restart is expected after a cluster member installs a snapshot.
     harmless:
       - {when: {text: {regex: 'restart counter is at [12]\b'}}}
     meaning: >-
-      The program ended, and systemd starts it again. The number counts the restarts: one that grows every few seconds means
-      that the program cannot start.
+      systemd restarted the process after it exited. A counter that rises every few seconds means that startup is
+      failing.
     causes:
-      - cause: 'an error at each start: configuration, certificates, a port in use, rights'
-        check: the last lines of the program before each `Main process exited`
-      - cause: a single crash, or an end that the program wanted
-        check: the number stays the same
+      - cause: Startup fails on a config, certificate, port or permission error.
+        check: read the messages before each `Main process exited`.
+      - cause: The process crashed or exited intentionally only once.
+        check: the restart counter is not increasing.
     steps:
-      - do: 'See whether the number still grows: run this twice, some seconds apart.'
+      - do: Check the restart counter twice, a few seconds apart.
         command: systemctl show {.service} -p NRestarts -p SubState
-        machine: on the host
-      - do: If it grows, read the last lines of the program before it ended.
+        machine: the host
+      - do: If it is increasing, read the messages before each exit.
         command: sudo journalctl -u {.service} -n 50 --no-pager
-        machine: on the host
-      - do: If they do not help and you have just upgraded or downgraded this controller, stop it until the cause is clear.
+        machine: the host
+      - do: If the cause is unclear and you have just changed this controller's version, stop it while you investigate.
         command: sudo systemctl stop {.service}
-        machine: on the host
+        machine: the host
         danger: >-
-          Nobody can log in to this controller until then. If it keeps running, an old program on a newer database writes
-          a full copy of it at each start, until the disk is full.
+          clients cannot authenticate while it is stopped. Left looping, an older controller copies a newer database
+          at every startup until the disk is full.
 
   - id: service-ended-with-error
-    title: The program of the service ended with an error
+    title: Service exited with status 1
     category: deployment
     severity: error
     vague: true
@@ -76,18 +75,16 @@ signatures:
     harmless: # ziti-edge-tunnel ends with status 1 whenever it is stopped
       - {restart: 1m}
       - {stop: 10s}
-    meaning: >-
-      The program itself gave up. systemd does not know why; the reason is in the last lines that the program wrote before
-      this one.
+    meaning: The process reported a failure and exited. Its own last messages give the reason.
     causes:
-      - cause: the last line of the program at level fatal, error or panic has the reason
+      - cause: The process failed for the reason in its last fatal, error or panic message.
     steps:
-      - do: Read the last lines of the program.
+      - do: Read the end of the service's log.
         command: sudo journalctl -u {.service} -n 50 --no-pager
-        machine: on the host
+        machine: the host
 
   - id: service-not-running
-    title: The service did not start, or ended
+    title: Service failed to start or exited
     category: deployment
     severity: error
     vague: true
@@ -101,14 +98,14 @@ signatures:
     harmless: # ziti-edge-tunnel ends with status 1 whenever it is stopped
       - {restart: 1m}
       - {stop: 10s}
-    meaning: systemd only says that the program ended. Why is in the last lines that the program wrote before.
+    meaning: systemd records only the failure. The reason is in the process's preceding messages.
     steps:
-      - do: Read the last lines of the program.
+      - do: Read the end of the service's log.
         command: sudo journalctl -u {.service} -n 50 --no-pager
-        machine: on the host
+        machine: the host
 
   - id: service-ended-with-panic
-    title: The program crashed (status 2 is no wrong argument)
+    title: Service panicked (status=2/INVALIDARGUMENT)
     category: deployment
     severity: critical
     vague: true
@@ -117,31 +114,27 @@ signatures:
     texts:
       - Main process exited, code=exited, status=2/INVALIDARGUMENT # systemd 252
     meaning: >-
-      Controller, router or another Go program ended with a panic. systemd calls the number 2 INVALIDARGUMENT, which misleads:
-      nothing is wrong with the arguments of the service.
+      Go processes exit with status 2 after a panic. Despite systemd's label, the service's arguments are not the
+      problem.
     causes:
-      - cause: >-
-          an error in the configuration that makes the program panic: a wrong address, a missing certificate, a port that
-          it may not use
-        check: the line that begins with `panic:`
-      - cause: a defect in the program
-        check: '`nil pointer dereference`, `concurrent map`, and the functions below it'
+      - cause: A config error, such as a bad address, missing certificate or privileged port, caused the panic.
+        check: read the line that starts with `panic:`.
+      - cause: The process hit a bug.
+        check: look for `nil pointer dereference` or `concurrent map` above the stack trace.
     steps:
-      - do: >-
-          Find the line that begins with `panic:` or `fatal error:`. It has the reason; the lines below it only show the
-          place in the program.
+      - do: Find the `panic:` or `fatal error:` line, which gives the reason.
         command: sudo journalctl -u {.service} --no-pager -o cat | grep -nE '^(panic|fatal error):' | tail -5
-        machine: on the host
-      - do: If that line names a setting, a file or a port, correct it, and start again.
+        machine: the host
+      - do: If it names a setting, file or port, correct that and start the service.
         command: sudo systemctl start {.service}
-        machine: on the host
-      - do: Otherwise save the log with all lines of the crash, and report it to github.com/openziti/ziti.
+        machine: the host
+      - do: If it does not, save the full stack trace and report it at github.com/openziti/ziti.
         command: sudo journalctl -u {.service} -o cat --since '1 hour ago' > crash.log
-        machine: on the host
-        danger: 'Read the log before you publish it: it names services, users and addresses.'
+        machine: the host
+        danger: the log contains service names, user names and addresses, so review it before publishing.
 
   - id: service-program-killed
-    title: The program was killed from outside
+    title: Service was killed with SIGKILL
     category: deployment
     severity: critical
     program: deployment
@@ -150,24 +143,24 @@ signatures:
       - Main process exited, code=killed, status=9/KILL # systemd 252
     harmless:
       - {after: [service-did-not-stop-in-time, host-out-of-memory], within: 10s}
-    meaning: Something killed the program; it could not save or close anything. Usually the system was out of memory.
+    meaning: The process was terminated externally, most often by the OOM killer, with no chance to shut down cleanly.
     causes:
-      - cause: the host was out of memory
-        check: sudo journalctl -k | grep -i 'out of memory'
-      - cause: it did not stop in time when the service was stopped or the host shut down
-        check: '`timed out. Killing.` just before'
-      - cause: somebody used `kill -9`
+      - cause: The host ran out of memory.
+        check: run `sudo journalctl -k | grep -i 'out of memory'`.
+      - cause: The process exceeded its stop timeout during a service stop or host shutdown.
+        check: '`timed out. Killing.` comes just before.'
+      - cause: An operator ran `kill -9`.
     steps:
-      - do: See whether the system killed it because memory was short.
+      - do: Check the kernel log for an OOM kill.
         command: sudo journalctl -k --since '1 day ago' | grep -iE 'out of memory|oom-kill'
-        machine: on the host
-      - do: See whether it runs again.
+        machine: the host
+      - do: Check whether the service has restarted.
         command: systemctl status {.service}
-        machine: on the host
-    beside: '`A process of this unit has been killed by the OOM killer` proves the lack of memory.'
+        machine: the host
+    beside: '`A process of this unit has been killed by the OOM killer` confirms memory exhaustion.'
 
   - id: service-started
-    title: The service was started
+    title: Service started
     category: deployment
     severity: info
     program: deployment
@@ -176,10 +169,10 @@ signatures:
       - 'Started ziti-%s.service - %s' # systemd 252
       - Started OpenZiti Controller # systemd before 249, with the units of the packages
       - Started OpenZiti Router
-    meaning: systemd started the program, for the first time or again.
+    meaning: systemd started or restarted the process.
 
   - id: host-out-of-memory
-    title: The host was out of memory and killed the program
+    title: Process was killed by the OOM killer
     category: deployment
     severity: critical
     program: deployment
@@ -190,86 +183,82 @@ signatures:
       - 'Out of memory: Killed process %s (ziti' # Linux kernel
       - 'Memory cgroup out of memory: Killed process %s (ziti' # Linux kernel
     meaning: >-
-      The memory of the host, or the limit set for the service or container, was used up, and the kernel killed the program.
-      All connections through it are gone; the packages start it again after 3 seconds.
+      The host, service or container ran out of memory, and all of the process's connections dropped. The packaged
+      units restart it after 3 seconds.
     causes:
-      - cause: the host has too little memory, or another program takes it
-        check: ps -eo pid,rss,comm --sort=-rss | head
-      - cause: a limit on the service or container is too low
-        check: '`Memory cgroup out of memory`; systemctl show SERVICE -p MemoryMax'
-      - cause: the program needs more and more over days
-        check: compare its memory over time
+      - cause: The host has too little memory, or another process is using it.
+        check: run `ps -eo pid,rss,comm --sort=-rss | head`.
+      - cause: The service's or container's memory limit is too low.
+        check: run `systemctl show SERVICE -p MemoryMax`.
+        confirmed-by: [Memory cgroup out of memory]
+      - cause: The process is leaking memory.
+        check: track its memory use over several days.
     steps:
-      - do: Make sure that the program runs again, and see which programs use the memory.
+      - do: Check that the service has restarted, and find the largest memory users.
         command: systemctl status {.service}; free -m; ps -eo pid,rss,comm --sort=-rss | head
-        machine: on the host
-      - do: If it was the limit of the service, raise `MemoryMax` below `[Service]`, and restart it.
+        machine: the host
+      - do: If the service hit its own limit, raise `MemoryMax` under `[Service]` and restart it.
         command: sudo systemctl edit {.service}
-        machine: on the host
-        danger: The restart cuts off the connections that run through this program.
-      - do: Otherwise give the host more memory, or move the other program to another host.
-        machine: on the host
+        machine: the host
+        danger: the restart drops the service's connections.
+      - do: If the host ran out, add memory or move other workloads elsewhere.
+        machine: the host
       - do: >-
-          If the memory of a controller or router grows by itself, save a memory profile of it before the next crash, and
-          report it.
+          If a controller's or router's memory keeps growing, capture a heap profile for a bug report. If several
+          processes are running, add `-t controller` or `-t router`.
         command: ziti agent pprof-heap -o heap.pprof
-        machine: on the host, as root; with several programs add `-t controller` or `-t router`
+        machine: the host, as root
 
   - id: security-module-denied-selinux
-    title: SELinux has stopped the program from doing something
+    title: SELinux denied access to an OpenZiti process
     category: deployment
     severity: error
     program: deployment
     texts:
       - 'avc:  denied  { %s } for  pid=%s comm="ziti' # Linux audit
-    normal: 'With `permissive=1`: then it was only logged, not forbidden.'
+    normal: With `permissive=1`, the denial is logged but not enforced.
     harmless:
       - {when: {text: permissive=1}}
-    meaning: >-
-      The security rules of this system (SELinux) denied the program an access. The program itself then says `permission
-      denied`, although owner and rights of the file are right.
+    meaning: The process reports `permission denied` even though file ownership and permissions are correct.
     causes:
-      - cause: a program or data in a home directory, which services may not use
-        check: '`tcontext=` with user_home or admin_home'
-      - cause: files that were moved there with `mv` and kept their old label
-        check: ls -Z FILE
-      - cause: a directory mounted into a container without `:Z`
-        check: '`tcontext=` without container_file'
+      - cause: The binary or its data is in a home directory, which services cannot access.
+        check: '`tcontext=` contains `user_home` or `admin_home`.'
+      - cause: Files moved with `mv` kept their old label.
+        check: run `ls -Z FILE`.
+      - cause: A directory is mounted into a container without `:Z`.
+        check: '`tcontext=` does not contain `container_file`.'
     steps:
-      - do: 'See what was denied: `path` or `name` is the file, `tcontext` its label.'
+      - do: Find the denied file (`path` or `name`) and its label (`tcontext`).
         command: sudo ausearch -m avc -c ziti -ts today
-        machine: on the host
-      - do: Give the files of the package their proper labels.
+        machine: the host
+      - do: Restore the default labels on the package's files.
         command: sudo restorecon -Rv /var/lib/ziti-controller /var/lib/ziti-router /opt/openziti /usr/bin/ziti
-        machine: on the host
-      - do: With a container add `:Z` to the volume, and create it again.
+        machine: the host
+      - do: If the process runs in a container, add `:Z` to the volume and recreate the container.
         command: docker compose up -d
-        machine: on the host of the containers
-        danger: '`:Z` relabels the whole directory for this one container: never use it on a home or system directory.'
-    beside: Do not switch SELinux off for this.
+        machine: the container host
+        danger: never use `:Z` on a home or system directory; it relabels the whole directory for this one container.
+    beside: Do not disable SELinux as a workaround.
 
   - id: security-module-denied-apparmor
-    title: AppArmor has stopped the program from doing something
+    title: AppArmor denied access to an OpenZiti process
     category: deployment
     severity: error
     program: deployment
     texts:
       - apparmor="DENIED" operation="%s" %s comm="ziti # Linux audit
-    normal: With `apparmor="ALLOWED"`.
-    meaning: >-
-      The security rules of this system (AppArmor) denied the program an access. The program itself then says `permission
-      denied`.
+    normal: Messages with `apparmor="ALLOWED"` are harmless.
+    meaning: An AppArmor profile blocked the operation, which the process reports as `permission denied`.
     causes:
-      - cause: it runs in a container with the standard profile
-        check: '`profile="docker-default"`'
-      - cause: it runs under a profile of its own, as with snap
-        check: '`profile=` in the line'
+      - cause: The process runs in a container under Docker's default profile.
+        if: {text: [docker-default]}
+      - cause: The process has its own profile, as snaps do.
+        check: see `profile=` in the message.
     steps:
-      - do: See what was denied, and by which profile.
+      - do: Find the denied operation and its profile.
         command: sudo journalctl -k | grep apparmor= | grep ziti | tail
-        machine: on the host
-      - do: >-
-          If it is `docker-default`, see whether the container lacks a right that the vendor's compose file gives, such as
-          NET_ADMIN or `privileged`.
-        machine: on the host of the containers
-        danger: Give such rights to the tunneler or router only, not to other containers.
+        machine: the host
+      - do: Compare the container's privileges with the official Compose file, including `NET_ADMIN` and `privileged`.
+        machine: the container host
+        danger: grant these privileges only to the tunneler or router, because they weaken container isolation.
+        if: {text: [docker-default]}

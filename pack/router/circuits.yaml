@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: controller-operation-failed
-    title: The controller did not accept a router's report
+    title: Controller rejected a router's request
     category: circuits
     severity: warning
     program: controller
@@ -10,22 +10,23 @@ signatures:
     texts:
       - {text: operation failed, weak: true} # controller/handler_edge_ctrl/common.go
     capture: [routerId, operation, token, error]
-    normal: health.event next to a host that stops.
+    normal: A failed `health.event` is expected while a hosting application stops.
     harmless:
       - {when: {operation: health.event}}
       - {lasts: 5m, same: [operation]}
     meaning: >-
-      A router's report or request (see `operation`: health.event, tunnel.health.event, tunnel.create.terminator) was not
-      accepted; `error` has the reason.
+      The request in `operation` (`health.event`, `tunnel.health.event` or `tunnel.create.terminator`) failed for the
+      reason in `error`.
     causes:
-      - cause: the terminator or session it is about has gone already
-        check: '`error`'
+      - cause: The terminator or session no longer exists.
+        check: read `error`.
     steps:
-      - do: 'If `operation` is tunnel.create.terminator, act on the reason in `error`: the router does not host that service.'
-      - do: For the others do nothing, unless they go on.
+      - do: Fix the cause in `error`, because the router is not hosting the service.
+        if: {text: [tunnel.create.terminator]}
+      - do: If the operation is a health event, investigate only if the failures persist.
 
   - id: circuit-cut-for-lack-of-path
-    title: A live connection was cut because no other path was left
+    title: Controller could not reroute a circuit
     category: circuits
     severity: error
     program: controller
@@ -36,29 +37,30 @@ signatures:
       - error sending route to [r/%s] # controller/network/network.go
       - error sending smart route update to router # controller/network/network.go
     capture: [circuitId, linkId, routerId, attempt, error]
-    normal: 'When a router was stopped or restarted: connections that begin or end there are lost in any case.'
+    normal: This is expected when a router stops or restarts, for circuits that start or end there.
     harmless:
       - {lasts: 5m}
     meaning: >-
-      A live connection lost its path and no other was found, or a router did not accept the new one. After `error
-      rerouting circuit, removing` it is cut and the client must connect again. After the other texts a further try can
-      still save it, except for `error re-routing circuit` with attempt 1: that was the last one.
+      The circuit lost its path, and there was no alternate or a router rejected it. After `error rerouting circuit,
+      removing`, or `error re-routing circuit` on attempt 1, the client must reconnect. Other reroute errors are
+      retried.
     causes:
-      - cause: the only link or the only router between client and host went down
-        check: '`error` is `can''t route from A -> B`; ziti fabric list links'
-      - cause: the client's or the host's own router disconnected
-        check: 'controller: `disconnected` with its routerId'
+      - cause: The only link or transit router on the path went down.
+        check: run `ziti fabric list links`.
+        confirmed-by: [can't route from]
+      - cause: The initiating or terminating router disconnected.
+        check: the controller logs `disconnected` with that `routerId`.
     steps:
-      - do: See which links and routers are left between client and host.
+      - do: List the remaining links between the initiating and terminating routers.
         command: ziti fabric list links
-      - do: Bring back the link or the router that went down. The client then connects again.
-      - do: Give the two routers a second path, over another router, so that one may fail.
+      - do: Restore the failed link or router so that clients can reconnect.
+      - do: Add a redundant path through another router.
     beside: >-
-      Clients see their connection close. In releases before 2.1.0 the new path may go over the router that just left:
-      openziti/ziti#4079. Known defect: openziti/ziti#4079, fixed in 2.1.0
+      Clients see their connection close. Before 2.1.0, a reroute can choose the router that just disconnected
+      (openziti/ziti#4079).
 
   - id: router-cannot-reach-owning-controller
-    title: The router cannot report that connections ended
+    title: Router cannot report circuit faults to a controller
     category: circuits
     severity: warning
     program: router
@@ -73,27 +75,27 @@ signatures:
       - error sending fault # router/handler_xgress/close.go
       - error sending link fault # router/handler_ctrl/dial.go, until 1.8.0-pre5
     capture: [ctrlId, circuitId, error]
-    normal: While a controller restarts.
+    normal: This is expected while a controller restarts.
     harmless:
       - {lasts: 10m, same: [ctrlId]}
       - {stop: 30s}
     meaning: >-
-      The router cannot tell the controller that made a connection that it has ended or is broken: there is no channel to
-      it. Dead connections stay in the lists until it is back.
+      The router has no control channel to the controller that owns the circuits. Dead circuits remain listed until it
+      reconnects.
     causes:
-      - cause: that controller is down or unreachable
-        check: ctrlId; ziti fabric inspect connected-routers
-      - cause: 'cluster: the controller was removed permanently'
-        check: ziti fabric list controllers
+      - cause: The controller in `ctrlId` is down or unreachable.
+        check: run `ziti fabric inspect connected-routers`.
+      - cause: The controller was removed from the cluster.
+        check: run `ziti fabric list controllers`.
     steps:
-      - do: See which controller it is (ctrlId), and whether the router is connected to it.
+      - do: Check whether the router is connected to the controller in `ctrlId`.
         command: ziti fabric inspect connected-routers
-      - do: Start that controller again. Open connections go on.
+      - do: Check that controller, and start it if it is down. Established circuits are unaffected.
         command: systemctl status ziti-controller
-        machine: that controller's machine
+        machine: that controller's host
 
   - id: tunnelled-data-cannot-be-decrypted
-    title: A connection broke because its data could not be decrypted
+    title: Router's tunneler could not decrypt a message
     category: circuits
     severity: warning
     program: router
@@ -103,19 +105,17 @@ signatures:
     capture: [error]
     harmless:
       - {lasts: 1m}
-    meaning: >-
-      The router's own tunneler got data of an encrypted connection that it cannot decrypt; that connection is
-      interrupted.
+    meaning: The affected end-to-end encrypted connection was closed.
     causes:
-      - cause: data was lost or reordered on the way, or the client's SDK has a fault
-        check: releases of client and router; whether it is always the same client
+      - cause: Data was lost or reordered in transit, or the client's SDK has a bug.
+        check: compare client and router versions, and note whether it is always the same client.
     steps:
-      - do: Let the client connect again.
-      - do: If it happens again, upgrade the older one of client and router.
-        danger: The upgraded program restarts, and its open connections end.
+      - do: Reconnect the client.
+      - do: If the error recurs, upgrade the client or router, whichever is older.
+        danger: the upgrade restarts that process and drops its connections.
 
   - id: circuit-cleanup-not-delivered
-    title: A router was not told to remove a connection
+    title: Controller could not send an unroute to a router
     category: circuits
     severity: info
     program: controller
@@ -131,13 +131,11 @@ signatures:
       - error sending unroute to router for circuit # controller/handler_ctrl/circuit_confirmation.go
       - error sending unroute message to router # controller/handler_ctrl/route_result.go
     capture: [circuitId, routerId]
-    normal: Always, when a router left.
-    meaning: >-
-      The controller could not tell a router to remove a connection that has ended. The router finds out by itself within
-      a minute or two.
+    normal: This is expected whenever a router disconnects.
+    meaning: The router will clean up the closed circuit automatically within a minute or two.
 
   - id: answer-to-client-not-sent
-    title: A client left before it got its answer
+    title: Router could not send a connection state message to a client
     category: circuits
     severity: info
     program: router
@@ -151,11 +149,11 @@ signatures:
       - failed to send hop response # router/xgress_edge/listener.go
       - 'failed to dispatch to fabric: (%s)' # router/xgress_edge/fabric.go
     capture: [connId, circuitId, error]
-    normal: When a client disconnects.
-    meaning: The client left or reads too slowly; the router could not tell it that a connection opened or closed.
+    normal: This is expected when a client disconnects.
+    meaning: The client had disconnected or was reading too slowly to learn that a connection opened or closed.
 
   - id: client-protocol-trouble
-    title: A client sent a message that fits no connection
+    title: Router received a client message with an invalid connection ID
     category: circuits
     severity: info
     program: router
@@ -169,17 +167,15 @@ signatures:
       - received edge data message for unknown conn id, data may be from a non-xgress client on an xgress circuit # router/xgress_edge/listener.go, from 2.0.0-pre10
       - tried to iterate msg mux sink, but it wasn't edgeXgressConn, instead was %s # router/xgress_edge/listener.go, from 2.0.0-pre1
     capture: [connId, identityId, channel, error]
-    normal: Single lines at the end of connections.
-    meaning: >-
-      A client sent something that fits no connection: a number that is in use, a missing number, or data for a connection
-      that is already closed.
+    normal: Isolated messages are expected as connections close.
+    meaning: The ID was missing, already in use or belonged to a closed connection.
     causes:
-      - cause: data was still on its way when the connection closed
-      - cause: a client program with a defect of its own
-        check: the same identity again and again
+      - cause: Data was in flight when the connection closed.
+      - cause: The client application has a bug.
+        check: the same identity appears repeatedly.
 
   - id: router-listener-client-trouble
-    title: A client closed the connection at a port of the router
+    title: Client connection failed on a router's service listener
     category: circuits
     severity: info
     program: router
@@ -193,13 +189,11 @@ signatures:
       - error closing packet connection (%s) # router/xgress_proxy_udp/listener.go
       - error reading packet (%s) # router/xgress_proxy_udp/listener.go
       - {text: dropping, file: router/xgress_proxy_udp/listener.go}
-    normal: Port scanners and health checks cause these.
-    meaning: >-
-      There was a problem with a client that connected to a port of the router that leads to a service: it closed the
-      connection, sent invalid data, or sent UDP packets before the service could be dialled.
+    normal: This is expected from port scans and health checks.
+    meaning: The client disconnected, sent invalid data, or sent UDP packets before the service was dialed.
 
   - id: host-bookkeeping
-    title: A host left while it was being registered
+    title: Hosting application disconnected during a terminator operation
     category: circuits
     severity: info
     program: router
@@ -217,11 +211,11 @@ signatures:
       - unable to send close msg to edge client for hosted service # router/xgress_edge/fabric.go, until 2.0.0-pre3
       - error, cancelling processing # router/xgress_edge/listener.go, from 0.33.0
     capture: [terminatorId, connId, routerId, error]
-    normal: When hosts connect and disconnect.
-    meaning: A host left while it was being registered, checked or removed; the router cleans up by itself.
+    normal: This is expected as hosting applications connect and disconnect.
+    meaning: The terminator was being created, checked or removed. The router cleans it up automatically.
 
   - id: terminator-checks-hampered
-    title: A check of the terminators was not finished
+    title: Terminator validation did not complete
     category: circuits
     severity: info
     program: controller
@@ -233,11 +227,11 @@ signatures:
       - unable to queue inspect # router/handler_ctrl/validate_terminators_v2.go, from 0.33.0
       - failed to send validate terminators v2 response # router/handler_ctrl/validate_terminators_v2.go, from 0.31.1
     capture: [routerId, terminatorId, error]
-    normal: When a router disconnects.
-    meaning: Controller and router compare which terminators still exist, and one step failed. It is repeated.
+    normal: This is expected when a router disconnects.
+    meaning: One step of reconciling terminators between the controller and a router failed and will be retried.
 
   - id: circuit-moved-to-another-path
-    title: A live connection was moved to another path
+    title: Controller is rerouting a circuit
     category: circuits
     severity: info
     program: controller
@@ -245,18 +239,18 @@ signatures:
     texts:
       - rerouting circuit # controller/network/network.go
     capture: [circuitId]
-    normal: 'If `rerouted circuit` (info) follows: the users notice at most a short pause.'
-    meaning: A link in use has gone; the controller moves a live connection to another path.
+    normal: This is harmless if `rerouted circuit` follows; users notice at most a brief pause.
+    meaning: A link on the circuit's path failed, so the circuit is moving to an alternate path.
     causes:
-      - cause: a link or a router on the way went down
-        check: '`link fault`, `circuit uses link` with the linkId just before'
+      - cause: A link or router on the path went down.
+        check: '`link fault` or `circuit uses link` comes just before, with the `linkId`.'
     steps:
-      - do: Do nothing, unless it happens often. Then find out why links come and go.
+      - do: If reroutes are frequent, look for flapping links.
         command: ziti fabric list links
-    beside: 'Routers: `link closed`.'
+    beside: The routers log `link closed`.
 
   - id: circuit-removal-trouble
-    title: A connection was gone before it was removed
+    title: Controller could not remove a circuit that no longer exists
     category: circuits
     severity: info
     program: controller
@@ -274,11 +268,11 @@ signatures:
       - error removing idle circuit with no service # controller/handler_ctrl/circuit_confirmation.go, from 0.31.3
       - error removing idle circuit which has exceeded max idle time # controller/handler_ctrl/circuit_confirmation.go, from 0.31.3
     capture: [circuitId, routerId, error]
-    normal: 'Nearly always: both ends close at the same time.'
-    meaning: The controller wanted to remove a connection that was already gone, or its service has been deleted in between.
+    normal: This is almost always harmless, because both ends often close at the same time.
+    meaning: The circuit had already been removed, or its service was deleted.
 
   - id: circuit-closed-for-idleness
-    title: An idle connection was closed
+    title: Controller removed an idle circuit
     category: circuits
     severity: info
     program: controller
@@ -287,23 +281,21 @@ signatures:
       - removing idle circuit, idle time of %s exceeds max idle time of %s # controller/handler_ctrl/circuit_confirmation.go, from 0.31.3
       - service for circuit gone, removing idle circuit # controller/handler_ctrl/circuit_confirmation.go, from 0.31.3
     capture: [circuitId, routerId, idleTime, maxIdleTime]
-    normal: As configured.
-    meaning: >-
-      The controller ended a connection that was idle for longer than the service allows (maxIdleTime), or whose service
-      no longer exists.
+    normal: This is expected when the service has an idle timeout.
+    meaning: The circuit exceeded the service's `maxIdleTime`, or its service was deleted.
     causes:
-      - cause: long silent sessions (ssh, databases) on a service with a maximum idle time
-        check: ziti edge list services 'name="NAME"' -j (maxIdleTimeMillis)
+      - cause: A long-lived SSH or database session exceeded the service's idle timeout.
+        check: see `maxIdleTimeMillis` in `ziti edge list services 'name="NAME"' -j`.
+        if: {not-text: [service for circuit gone]}
     steps:
-      - do: Let the application send keepalives.
-      - do: Or allow a longer idle time; 0 means no limit.
+      - do: Enable keepalives in the application.
+      - do: If keepalives are not an option, increase the idle timeout. A value of 0 disables it.
         command: ziti edge update service {.service} --max-idle-time 8h
-        machine: where you are logged in
-    beside: 'Router: `circuit exceeds idle threshold` before, `circuit unrouted` after.'
+    beside: The router logs `circuit exceeds idle threshold` before this and `circuit unrouted` after it.
 
   - id: data-for-a-closed-connection
     was: [router-side-no-forwarder]
-    title: Data came for a connection that had ended
+    title: Router received data for a closed circuit
     category: circuits
     severity: info
     program: router
@@ -319,15 +311,15 @@ signatures:
       - no edge forwarder found for xgress control # router/xgress_edge/listener.go, from 2.1.0-pre1
       - failed to forward xgress control # router/xgress_edge/listener.go, from 2.1.0-pre1
     capture: [circuitId, seq, origin, ctrlId, circuitCount, error]
-    normal: At the end of connections.
+    normal: This is expected as connections close.
     meaning: >-
-      Data arrived for a connection that this router has closed or does not know. Up to 1.7 these lines come at warning or
-      error level at the end of ordinary connections, later at debug.
+      The router has already removed the circuit or does not know it. Versions 1.7 and earlier log this as a warning
+      or error even for normal closes.
     causes:
-      - cause: one end closed while the other was still sending
-      - cause: a router in the middle was restarted and lost its connections
-        check: the router's start just before; then many at once
+      - cause: One end closed while the other was still sending.
+      - cause: A transit router restarted and lost its circuits.
+        check: a burst of these messages follows the router's startup.
     steps:
-      - do: Do nothing about single lines. If there are many at once, see whether a router was restarted just before.
-    beside: 'Known defect: openziti/ziti#3265 and #3337: needless lines, at debug level from 1.7.0 and 2.0.0 on'
+      - do: If many appear together, check for a recent router restart.
+    beside: These messages moved to debug level in 1.7.0 (openziti/ziti#3265) and 2.0.0 (#3337).
     references: ["https://github.com/openziti/ziti/issues/3337"]

@@ -2,89 +2,111 @@ version: 1
 
 diagnoses:
   - id: router-restarted
-    title: A router or tunneler was stopped cleanly and started again
+    title: Router or tunneler restarted cleanly
     program: any
     kind: transient
     severity: info
-    summary: "{nodes} stopped cleanly and came back."
-    cause: "Somebody or the service manager stopped the program and started it again. The connections through it broke, and clients made new ones."
-    remedy: [{do: "Nothing."}]
-    confirm: [{command: "ziti fabric list routers", expect: "ONLINE is true"}]
+    summary: '{nodes} shut down normally and started back up.'
+    cause: Connections dropped during the restart, and clients reconnected.
+    remedy:
+      - do: Confirm that the restart was planned. No repair is needed.
+    confirm:
+      - command: ziti fabric list routers
+        expect: '`ONLINE` is true'
     rivals:
-      - {cause: "A crash", tell: "there would be no line of a stop"}
+      - cause: The process crashed.
+        tell: no shutdown would have been logged.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     when:
       - {confidence: certain, steps: [{see: fact:returned, at: node}]}
 
   - id: router-unknown
-    title: A router connects that the controllers do not know
+    title: Controller rejected an unknown or unenrolled router
     program: any
     kind: fault
     severity: warning
-    summary: "Router {unknown.router} is refused by {node}: it is not enrolled here, or with another certificate."
-    cause: "The router was deleted or re-created in the model, its certificate was replaced, or it belongs to another network."
+    summary: '{node} rejected router {unknown.router}, which is not enrolled or presented a different certificate.'
+    cause: The router was deleted or recreated, had its certificate replaced, or belongs to a different network.
     remedy:
-      - {do: "See whether the controllers know the router. Add -j to see the fingerprints too.", command: "ziti edge list edge-routers 'limit none'", machine: "where you are logged in"}
-      - {do: "If it does not belong here, stop it.", command: "sudo systemctl disable --now ziti-router", machine: "the router's host", danger: "All connections over it end"}
-      - {do: "If it was deleted, it cannot enrol again: create a new one, and go on below where its directory is copied.", command: 'ziti edge create edge-router "${ROUTER_NAME:?its name}" -o router.jwt', machine: "where you are logged in", danger: "It gets a new id: everything that named the old one has to be set up again"}
-      - {do: "If it is in the list and belongs here, enrol it again, as follows. This also writes its CA file again."}
-      - {recipe: recipe-enrol-router, with: {router: "{unknown.router}"}}
-    confirm: [{command: "ziti edge list edge-routers 'limit none'", expect: "the id is missing, or with -j its fingerprint differs"}]
+      - do: Check whether the router exists. Add `-j` to see fingerprints.
+        command: ziti edge list edge-routers 'limit none'
+      - do: If the router does not belong to this network, stop it.
+        command: sudo systemctl disable --now ziti-router
+        machine: the router's host
+        danger: this drops all connections through the router.
+      - do: If the router was deleted, recreate it, then continue from the backup step below.
+        command: ziti edge create edge-router "${ROUTER_NAME:?the name}" -o router.jwt
+        danger: the router gets a new ID, so everything that references the old one must be updated.
+      - do: If the router exists and belongs here, re-enroll it, which also refreshes its CA bundle.
+      - recipe: recipe-enrol-router
+        with: {router: '{unknown.router}'}
+    confirm:
+      - command: ziti edge list edge-routers 'limit none'
+        expect: the router's ID is missing, or `-j` shows a different fingerprint
     rivals:
-      - {cause: "An expired certificate", tell: "the refusal would name two times"}
+      - cause: The router's certificate has expired.
+        tell: the error would show the current time and the expiry time.
     hides: [router-reconnect-storm]
     shows: [router-unknown-to-controller, router-fp-mismatch, router-cert-unverified, router-enroll-incomplete, router-side-hello-refused, channel-hello-failed, router-side-no-controller-at-start, cert-unknown-authority]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/routers"]
     when:
       # a controller that was away knows a router of meanwhile only when the leader reaches it again, some ten seconds after its start
       - {confidence: certain, steps: [{see: [router-unknown-to-controller, router-fp-mismatch], at: node, as: unknown}, {absent: start-controller, at: node, within: {of: unknown, from: -20s, to: 0s}}, {see: [router-unknown-to-controller, router-fp-mismatch], at: node, times: 2}]}
-      - {name: by several, confidence: certain, summary: "Router {unknown.router} is refused by several controllers: it is not enrolled here, or with another certificate.", steps: [{see: [router-unknown-to-controller, router-fp-mismatch], as: unknown, times: 4, nodes: 2}]}
-      - {name: for half a minute, confidence: certain, steps: [{see: [router-unknown-to-controller, router-fp-mismatch], at: node, as: unknown}, {see: [router-unknown-to-controller, router-fp-mismatch], at: node, within: {of: unknown, from: 30s, to: 15m}}]}
-      - {name: its certificate is from another CA, confidence: certain, summary: "{node} refuses a router whose certificate comes from a CA that it does not trust.", steps: [{see: router-cert-unverified, at: node, as: unknown, times: 3, where: {error: "~unknown authority"}}]}
-      - {name: it does not trust the controllers either, confidence: likely, summary: "The router {node} dials {refused.endpoint} and does not trust the CA of its certificate: the router was enrolled in another network, or its CA file is out of date.", steps: [{see: router-side-tls-failed, at: node, as: refused, times: 8, where: {error: "~unknown authority", endpoint: "!"}}, {absent: [peer-cert-unknown-authority, mesh-no-certs-matched]}]}
-      - {name: its enrolment is not finished, confidence: likely, summary: "Router {unknown.router} is refused by {node}: a new enrolment was begun and not finished.", steps: [{see: router-enroll-incomplete, at: node, as: unknown, times: 8}, {absent: router-accepted, at: node, where: {routerId: $unknown.router}, within: {of: unknown, from: 0s, to: 10m}}]}
+      - {name: rejected by several controllers, confidence: certain, summary: 'Several controllers rejected router {unknown.router}, which is not enrolled or presented a different certificate.', steps: [{see: [router-unknown-to-controller, router-fp-mismatch], as: unknown, times: 4, nodes: 2}]}
+      - {name: rejected for 30 seconds, confidence: certain, steps: [{see: [router-unknown-to-controller, router-fp-mismatch], at: node, as: unknown}, {see: [router-unknown-to-controller, router-fp-mismatch], at: node, within: {of: unknown, from: 30s, to: 15m}}]}
+      - {name: certificate from an untrusted CA, confidence: certain, summary: '{node} rejected a router whose certificate was issued by an untrusted CA.', steps: [{see: router-cert-unverified, at: node, as: unknown, times: 3, where: {error: "~unknown authority"}}]}
+      - {name: router does not trust the controllers, confidence: likely, summary: 'Router {node} does not trust the CA of the controller at {refused.endpoint}, so its CA bundle is outdated or from a different network.', steps: [{see: router-side-tls-failed, at: node, as: refused, times: 8, where: {error: "~unknown authority", endpoint: "!"}}, {absent: [peer-cert-unknown-authority, mesh-no-certs-matched]}]}
+      - {name: enrollment incomplete, confidence: likely, summary: '{node} rejected router {unknown.router} because its re-enrollment was never completed.', steps: [{see: router-enroll-incomplete, at: node, as: unknown, times: 8}, {absent: router-accepted, at: node, where: {routerId: $unknown.router}, within: {of: unknown, from: 0s, to: 10m}}]}
 
   - id: router-certificate-expired
-    title: A router's certificate has expired
+    title: Router certificate has expired
     program: any
     kind: fault
     severity: error
-    summary: "{node} refuses a router whose certificate has expired."
-    cause: "The router was off, or could not reach a controller, when its certificate should have been renewed."
+    summary: '{node} is rejecting a router with an expired certificate.'
+    cause: The router was down or could not reach a controller when its automatic renewal was due.
     remedy:
-      - {do: "See whether the clock is right. If it is wrong, set it: the certificate may be valid.", command: "timedatectl", machine: "the router's host", danger: "Do not restart the router before you have a new token: a connection that is still open would be lost"}
-      - {do: "Enrol the router again, as follows."}
-      - {recipe: recipe-enrol-router}
+      - do: Check the clock, and correct it if it is wrong; the certificate may still be valid.
+        command: timedatectl
+        machine: the router's host
+        danger: do not restart the router until you have a new JWT; it could not reconnect.
+      - do: Re-enroll the router.
+      - recipe: recipe-enrol-router
     confirm:
-      - {command: 'sudo openssl x509 -noout -enddate -in "${CERT:?the file of identity.cert}"', expect: "a date in the past"}
+      - command: sudo openssl x509 -noout -enddate -in "${CERT:?the identity.cert path}"
+        expect: an expiry date in the past
     rivals:
-      - {cause: "A controller's certificate", tell: "the refused address would be a controller's, and raft would miss it"}
+      - cause: A controller's certificate has expired instead.
+        tell: the rejected address would be a controller's, and Raft would report that peer as unreachable.
     hides: [certificate-expired, router-reconnect-storm]
     shows: [router-refused-certificate-expired, cert-expired, router-side-cert-expired, router-certificate-expired, router-certificate-not-renewed-here, router-certificate-renewal-refused, router-new-certificate-not-in-use, router-side-hello-refused, router-cert-unverified, channel-hello-failed]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/routers"]
     when:
       - {confidence: likely, steps: [{see: router-refused-certificate-expired, at: node, as: refusal, times: 2}, {absent: peer-cert-expired, during: refusal}]}
-      - {confidence: certain, summary: "The certificate of the router {node} has expired.", steps: [{see: router-side-cert-expired, at: node}]}
+      - {confidence: certain, summary: 'Router {node} can no longer authenticate with its certificate.', steps: [{see: router-side-cert-expired, at: node}]}
 
   - id: link-dialled-at-old-address
-    title: A router dials another router's old address
+    title: Router is dialing a link peer's old address
     program: any
     kind: fault
     severity: error
-    summary: "{node} dials {dial.dialled} for a link with {told.router}, whose address is {told.ip}."
+    summary: '{node} is dialing {dial.dialled}, but {told.router} has moved to {told.ip}.'
     cause: >-
-      That router has a new address. Up to 1.6.6 the others keep using the address that they learnt first, until they are
-      restarted. This is a known defect, openziti/ziti#3199; 1.6.7 has the fix.
+      In 1.6.6 and earlier, routers keep a peer's first address until they restart. This is openziti/ziti#3199, fixed
+      in 1.6.7.
     remedy:
-      - do: "Restart the router that dials."
-        command: "sudo systemctl restart ziti-router"
-        machine: "{node}"
-        danger: "All connections over it end; clients connect again"
-      - {do: "Then upgrade the routers to 1.6.7 or later, one after the other.", danger: "All connections over a router end when it restarts"}
+      - do: Restart the dialing router.
+        command: sudo systemctl restart ziti-router
+        machine: '{node}'
+        danger: this drops connections through the router until clients reconnect.
+      - do: Upgrade the routers to 1.6.7 or later, one at a time.
+        danger: each restart drops the connections through that router.
     confirm:
-      - {command: "ziti fabric list routers", expect: "the column Listeners shows {told.ip}"}
+      - command: ziti fabric list routers
+        expect: the `Listeners` column shows {told.ip}
     rivals:
-      - {cause: "The other router has two addresses, and this one is unreachable", tell: "the column Listeners shows both"}
+      - cause: The peer has two link addresses, and one is unreachable.
+        tell: the `Listeners` column would show both.
     references: ["https://github.com/openziti/ziti/issues/3199"]
     shows: [link-dial-fails, link-broken-off, link-not-accepted]
     over:
@@ -97,21 +119,32 @@ diagnoses:
           - {absent: link-address-told, at: node, where: {key: $key, ip: $dial.dialled}}
 
   - id: router-connection-unsteady
-    title: A router loses its controller again and again
+    title: Router's control channel is flapping
     program: any
     kind: fault
     severity: warning
-    summary: "{node} loses its connection to a controller every few minutes, and dials again each time."
+    summary: '{node} disconnects from a controller and reconnects every few minutes.'
     cause: >-
-      Something on the way cuts the connection (a firewall, load balancer or VPN that ends what is idle or old), or the network loses
-      packets. If another machine runs with the same identity, the two throw each other out.
+      Likely causes are a firewall, load balancer or VPN timeout, packet loss, or a second host using the same
+      identity.
     remedy:
-      - {do: "See whether it breaks at even intervals: then a device on the way ends it. Let that device keep connections to the controller open.", command: "journalctl -u ziti-router -o cat | grep 'starting reconnection process' | tail -20", machine: "{node}"}
-      - {do: "See whether the network loses packets, with the host of the controller.", command: 'ping -c 100 -i 0.2 "${HOST:?the host of the controller}"', machine: "{node}"}
-      - {do: "Read why the controller ended the connection, if it did: its log of that second says it.", command: "journalctl -u ziti-controller --since '1 hour ago'", machine: "the host of the controller"}
-    confirm: [{command: "ziti edge list edge-routers 'limit none'", expect: "the router goes online and offline"}]
+      - do: >-
+          Check whether the disconnects occur at regular intervals. If so, raise the timeout on the device that is
+          closing the connection.
+        command: journalctl -u ziti-router -o cat | grep 'starting reconnection process' | tail -20
+        machine: '{node}'
+      - do: Set HOST to the controller's address and measure packet loss.
+        command: ping -c 100 -i 0.2 "${HOST:?the controller's hostname}"
+        machine: '{node}'
+      - do: Check whether the controller logged a reason for closing the connection.
+        command: journalctl -u ziti-controller --since '1 hour ago'
+        machine: the host of the controller
+    confirm:
+      - command: ziti edge list edge-routers 'limit none'
+        expect: the router alternates between online and offline
     rivals:
-      - {cause: "A controller that starts again and again", tell: "all routers lose it at the same moments"}
+      - cause: The controller is in a restart loop.
+        tell: all routers would disconnect at the same times.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     shows: [router-side-connection-lost]
     when:
@@ -124,25 +157,32 @@ diagnoses:
           - {see: router-side-connection-lost, at: node, as: five, within: {of: four, from: 2m, to: 20m}}
 
   - id: router-reconnect-storm
-    title: Routers connect again and again, or all at once
+    title: Routers are reconnecting repeatedly or all at once
     program: any
     kind: fault
     severity: warning
-    summary: "Router connections to {node} broke {count} times, at once or again and again."
+    summary: Router connections to {node} dropped {count} times.
     cause: >-
-      If many do it at once, the cause is the controller or its network. If one router alternates between two addresses,
-      its identity was copied.
+      Many routers dropping together points to the controller or its network. One router alternating between two
+      addresses points to a cloned identity.
     remedy:
-      - {do: "Look at what {node} did at that moment: a restart, a freeze, a full disk."}
-      - {do: "If one router alternates between two addresses, its identity was copied: stop the copy.", command: "sudo systemctl disable --now ziti-router", machine: "the host of the copy", danger: "All connections over it end; the copy is usually the newer installation"}
-    confirm: [{command: "ziti edge list edge-routers 'limit none'", expect: "routers go online and offline"}]
+      - do: Check {node} for a restart, hang or full disk at that time.
+      - do: If one router alternates between two addresses, stop the clone, usually the newer installation.
+        command: sudo systemctl disable --now ziti-router
+        machine: the clone's host
+        danger: this drops all connections through that router.
+    confirm:
+      - command: ziti edge list edge-routers 'limit none'
+        expect: routers alternate between online and offline
     rivals:
-      - {cause: "A restart of the controller", tell: "its start would come just before"}
-      - {cause: "One copied identity", tell: "the same router id would alternate between two addresses"}
+      - cause: The controller restarted.
+        tell: its startup would be logged just before the reconnects.
+      - cause: A router's identity was cloned.
+        tell: one router ID would alternate between two addresses.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     shows: [router-disconnected, router-connects-a-second-time]
     when:
       # a router of 2.0 that starts is told of more controllers, and dials each anew: up to three breaks in as many seconds
       - {confidence: likely, steps: [{see: [router-disconnected, router-replaced], at: node, times: 8, in: 10s, as: broke}, {absent: [shutdown-begin, start-controller], at: node, within: {of: broke, from: -20s, to: 5s}}]}
-      - {name: one identity that is used twice, confidence: likely, summary: "{node} refused router {broke.router} {count} times, because there already is a connection with its identity.", steps: [{see: router-connects-a-second-time, at: node, bind: {router: router}, times: 16, in: 10m, as: broke}]}
+      - {name: duplicate router identity, confidence: likely, summary: '{node} rejected router {broke.router} {count} times because its identity was already connected.', steps: [{see: router-connects-a-second-time, at: node, bind: {router: router}, times: 16, in: 10m, as: broke}]}
       - {confidence: possible, steps: [{see: [router-disconnected, router-replaced], at: node, bind: {router: router}, times: 6, in: 10m, as: broke}, {absent: [shutdown-begin, start-controller], at: node, within: {of: broke, from: -20s, to: 5s}}]}

@@ -10,9 +10,7 @@ signatures:
     effect: router-starting
     capture:
       release: version
-    meaning: >-
-      This is the first line of a router that has read its configuration; `routerId` and `version` say which router and
-      release.
+    meaning: The router loaded its config and logged its `routerId` and `version`.
     samples:
       match:
         - '{"arch":"amd64","build-date":"2020-01-01 01:01:01","configFile":"/etc/ziti/router1/router.yml","file":"github.com/openziti/ziti/ziti/run/run_router.go:76","func":"github.com/openziti/ziti/ziti/run.(*RouterAction).Run","go-version":"go1.26.8","level":"info","msg":"starting ziti router","os":"linux","revision":"local","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:43.141Z","version":"v0.0.0"}'
@@ -20,12 +18,14 @@ signatures:
         - '{"arch":"amd64","build-date":"2020-01-01 01:01:01","file":"github.com/openziti/ziti/ziti/run/run_controller.go:73","func":"github.com/openziti/ziti/ziti/run.(*ControllerAction).Run","go-version":"go1.26.8","level":"info","msg":"starting ziti-controller","nodeId":"ctrl1","os":"linux","revision":"local","time":"2026-11-22T20:02:29.351Z","version":"v0.0.0"}'
 
   - id: router-side-not-on-linux
-    title: The router runs on Windows or macOS
+    title: Router is running on Windows or macOS
     category: routers
     severity: info
     when:
       - {msg: {is: starting ziti router}, os: [windows, darwin]}
-    meaning: The router can carry and host services here, but intercept none, so nothing uses its DNS server.
+    meaning: >-
+      On these platforms, the router can forward traffic and host services but not intercept them, so its DNS server
+      is unused.
     samples:
       match:
         - '{"arch":"amd64","configFile":"router.yml","level":"info","msg":"starting ziti router","os":"windows","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:43.141Z","version":"v1.3.3"}'
@@ -36,25 +36,27 @@ signatures:
 
   - id: router-side-hello-refused
     attempt: connect to a controller
-    title: A controller closes the connection to this router
+    title: Controller closed the router's connection with EOF
     category: routers
     severity: error
     when:
       - {msg: unable to connect controller, error: 'error connecting ctrl (EOF)'}
       - {msg: 'hello attempt [#', text: '(EOF)'}
     meaning: >-
-      TCP and TLS worked, the router sent its hello, and the controller closed the connection without a message. That is
-      how a controller refuses a router, but `EOF` never says why; the controller's log of the same second does.
+      TLS succeeded, but the controller closed the connection after the router's hello. This is how it rejects a
+      router; only the controller's log gives the reason.
     causes:
-      - "the router is not in that controller's model: 'unknown/unenrolled router' there"
-      - "the certificate is expired or not trusted: 'x509:' in 'connection handler error' there"
-      - "the certificate is not the enrolled one: 'router fingerprint mismatch' there"
-      - "the controller still has an older connection: 'router already connected' there, gone after a minute"
-      - "the controller was just stopping: one line, then 'connection refused'"
+      - The router is not in the controller's database, and the controller logs `unknown/unenrolled router`.
+      - >-
+        The router's certificate is expired or untrusted, and the controller logs `connection handler error` with
+        `x509:`.
+      - The certificate is not the enrolled one, and the controller logs `router fingerprint mismatch`.
+      - The controller still holds an older connection and logs `router already connected` for up to a minute.
+      - The controller was shutting down, if `connection refused` follows.
     remedy: >-
-      Read the controller's log at the same second and search it for the router's id. Then enrol the router again
-      (`ziti edge re-enroll edge-router <id>`, `ziti router enroll <config> --jwt <token file>`), or repair the controller
-      if the others accept this router.
+      Search the controller's log for the router's ID at that time. If other controllers accept the router, fix this
+      controller. Otherwise, re-enroll with `ziti edge re-enroll edge-router <id>` and `ziti router enroll <config>
+      --jwt <token file>`.
     samples:
       match:
         - '{"endpoint":"tls:127.0.2.2:6262","error":"error connecting ctrl (EOF)","file":"github.com/openziti/ziti/router/env/ctrls.go:208","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func2","level":"error","msg":"unable to connect controller","time":"2026-11-22T20:02:53.474Z"}'
@@ -64,7 +66,7 @@ signatures:
         - '{"_context":"u{reconnecting}-\u003ei{nrZn}","error":"EOF","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_impl.go:44","func":"github.com/openziti/channel/v3.(*reconnectingImpl).Rx","level":"error","msg":"rx error. closed peer and starting reconnection process","time":"2026-11-22T19:37:40.978Z"}'
 
   - id: router-side-tls-failed
-    title: This router and a controller do not trust each other's certificates
+    title: TLS handshake between the router and controller failed
     category: routers
     severity: error
     when:
@@ -76,20 +78,20 @@ signatures:
       error: [error, msg]
       endpoint: [endpoint, {field: _context, regex: '@(\S+)$'}]
     meaning: >-
-      The TLS handshake with the controller failed. `x509:` means that the router does not accept the controller's
-      certificate; `remote error: tls:` means that the controller did not accept the router's.
+      An `x509:` error means that the router rejected the controller's certificate. `remote error: tls:` means that
+      the controller rejected the router's.
     causes:
-      - "'x509: ... unknown authority': the CA file of the router's identity lacks the controllers' root"
-      - >-
-        'x509: ... has expired or is not yet valid': the controller's certificate has expired, or this host's clock is
-        wrong; the text has both times
-      - "'x509: certificate is valid for ...': the endpoint address of the controller is not in its certificate"
-      - >-
-        'remote error: tls: bad certificate', 'expired certificate' or 'unknown certificate authority': the router's own
-        certificate is the cause
+      - cause: The router's CA bundle does not contain the controllers' root CA.
+        if: {text: [unknown authority]}
+      - cause: The controller's certificate has expired, or this host's clock is wrong.
+        if: {text: [has expired or is not yet valid]}
+      - cause: The controller's endpoint address is not in its certificate's SANs.
+        if: {text: [certificate is valid for, cannot validate certificate for, not valid for any names]}
+      - cause: The controller rejected the router's own certificate.
+        if: {text: [bad certificate, expired certificate, unknown certificate authority]}
     remedy: >-
-      Compare `openssl s_client -connect <host>:<port> -showcerts` with the router's CA file. For the router's own
-      certificate: `ziti edge re-enroll edge-router <id>` and enrol again.
+      Compare `openssl s_client -connect <host>:<port> -showcerts` with the router's CA bundle. If the router's
+      certificate was rejected, run `ziti edge re-enroll edge-router <id>` and enroll with the new JWT.
     samples:
       match:
         - '{"endpoint":"tls:127.0.2.2:6262","error":"error connecting ctrl (x509: certificate signed by unknown authority)","file":"github.com/openziti/ziti/router/env/ctrls.go:208","level":"error","msg":"unable to connect controller","time":"2026-11-22T19:33:06.328Z"}'
@@ -103,7 +105,7 @@ signatures:
         - '{"_context":"u{reconnecting}-\u003ei{nrZn} @tls:127.0.3.3:6262","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_dialer.go:128","func":"github.com/openziti/channel/v3.(*reconnectingDialer).Reconnect","level":"error","msg":"reconnection attempt [#1] failed (dial tcp 127.0.3.3:6262: connect: connection refused)","time":"2026-11-22T19:37:40.979Z"}'
 
   - id: router-side-retries-stopped
-    title: The router gave up one address of a controller
+    title: Router stopped retrying a controller endpoint
     category: routers
     severity: error
     program: router
@@ -111,26 +113,23 @@ signatures:
     when:
       - {msg: 'unable to connect controller, stopping retries.'}
     capture: [ctrlId, detail, endpoint, error]
-    normal: If `ziti fabric inspect connected-routers` shows the router at every controller, as is usual.
-    meaning: The router does not try this address any longer. Usually there is no need to; `error` says why.
+    normal: This is harmless if `ziti fabric inspect connected-routers` shows the router on every controller.
+    meaning: The router abandoned this address, usually because it is no longer needed.
     causes:
-      - cause: '`controller removed before connection established`: the controller was taken out of the cluster''s list'
-        check: '`removing old ctrl`'
-      - cause: >-
-          `duplicate channel with id`: the router is connected to that controller already, over another address or attempt
-          (up to 2.0)
-        check: ziti fabric inspect router-controllers ROUTERID
+      - cause: The controller was removed from the cluster.
+        check: look for `removing old ctrl`.
+        if: {text: [controller removed before connection established]}
+      - cause: The router is already connected to that controller through another address or attempt (2.0 and earlier).
+        check: run `ziti fabric inspect router-controllers ROUTERID`.
+        if: {text: [duplicate channel with id]}
     steps:
-      - do: See whether each controller lists the router. Then nothing needs to be done.
+      - do: Check that every controller lists the router.
         command: ziti fabric inspect connected-routers
-        machine: any machine where you are logged in
-      - do: If one does not, and the line was the last one about that controller, restart the router.
+      - do: If one does not and the router has logged nothing about it since, restart the router.
         command: sudo systemctl restart ziti-router
         machine: the router's host
-        danger: All connections over this router end; clients connect again.
-    beside: >-
-      Known defect: openziti/ziti#4196: up to 2.0 a reconnected router could stay unregistered until it was restarted; fixed
-      in 2.1.0
+        danger: this drops connections through the router until clients reconnect.
+    beside: Before 2.1.0, a reconnected router could remain unregistered until it restarted (openziti/ziti#4196).
     samples:
       match:
         - '{"endpoint":"tls:127.0.2.2:6262","error":"duplicate channel with id ctrl2","file":"github.com/openziti/ziti/router/env/ctrls.go:217","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func3","level":"error","msg":"unable to connect controller, stopping retries.","time":"2026-11-22T20:02:53.474Z"}'
@@ -138,7 +137,7 @@ signatures:
         - '{"endpoint":"tls:127.0.3.3:6262","error":"error connecting ctrl (dial tcp 127.0.3.3:6262: connect: connection refused)","file":"github.com/openziti/ziti/router/env/ctrls.go:129","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func2","level":"error","msg":"unable to connect controller","time":"2026-11-22T19:49:38.087Z"}'
 
   - id: router-side-no-controller-at-start
-    title: The router finds no controller and ends
+    title: Router exited because it could not connect to any controller
     category: routers
     severity: critical
     vague: true
@@ -147,47 +146,45 @@ signatures:
     when:
       - {msg: unable to connect to any controllers before timeout}
     capture: [startupTimeout, everConnected, connectedCount]
-    normal: Once or twice while the only controller restarts.
+    normal: One or two occurrences are expected while the only controller restarts.
     finding: true
     harmless:
       - {works: 5m}
     meaning: >-
-      30 seconds after its start (`ctrl.startupTimeout`) the router had no connection to any controller, and ends. A
-      service manager starts it again, so this repeats until a controller answers. Until then nobody can use this router.
+      No control channel came up within `ctrl.startupTimeout` (30 seconds). The router keeps restarting and stays
+      unavailable until a controller accepts it.
     causes:
-      - cause: every controller is down, or a firewall or DNS keeps the router from them
-        check: the `error` of `unable to connect controller` just before
+      - cause: All controllers are down, or unreachable because of a firewall or DNS.
+        check: read `error` in the preceding `unable to connect controller`.
       - cause: >-
-          the controller closes the connection: the router was deleted or disabled, or its certificate has expired or is
-          not the enrolled one
-        check: '`EOF` in that `error`; the controller''s log at the same second names the reason'
-      - cause: 'the router asks old addresses: it prefers the list that it saved in its endpoints file over the configuration'
-        check: '`loading controller endpoints from`; look into that file'
-      - cause: neither the configuration nor the saved list has an address
-        check: '`router configured with 0 controller endpoints`'
-      - cause: 'up to 2.0: the router had been connected and was between two connections'
-        check: '`successfully connected to controller` within those 30 seconds'
+          The controller rejects the router because it is deleted or disabled, or has an expired or unrecognized
+          certificate.
+        check: that `error` is `EOF`, and the controller's log gives the reason.
+      - cause: The saved endpoints file, which overrides the config, has outdated addresses.
+        check: inspect the file named in `loading controller endpoints from`.
+      - cause: Neither the config nor the endpoints file has a controller address.
+        check: look for `router configured with 0 controller endpoints`.
+      - cause: In 2.0 and earlier, the check ran while a previously connected router was reconnecting.
+        check: '`successfully connected to controller` appears within those 30 seconds.'
     steps:
-      - do: 'Read why: the line just before this one has the reason.'
+      - do: Find the most recent connection error.
         command: journalctl -u ziti-router | grep 'unable to connect controller' | tail -3
         machine: the router's host
-      - do: See which addresses the router asks.
+      - do: List the saved controller endpoints.
         command: sudo cat /var/lib/ziti-router/endpoints.yml
         machine: the router's host
-      - do: Make sure that `ctrl.endpoint` is in the router's configuration and is right.
-        command: sudo grep -n -A4 '^ctrl' {.config|its configuration file}
+      - do: Check that `ctrl.endpoint` is set correctly in the router's config.
+        command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
         machine: the router's host
-      - do: >-
-          If the saved addresses are old, move them aside and restart the router. It writes a new list when a controller
-          sends it one.
+      - do: If the saved endpoints are outdated, move the file aside and restart the router.
         command: sudo systemctl stop ziti-router; sudo mv --backup=numbered /var/lib/ziti-router/endpoints.yml /var/lib/ziti-router/endpoints.yml.old; sudo systemctl start ziti-router
         machine: the router's host
         danger: >-
-          Do it only if `ctrl.endpoint` is in the configuration and is right: some configurations have none, and then the
-          router knows no controller at all. All connections over this router end.
+          do this only if `ctrl.endpoint` is set and correct, or the router will have no controller address. The
+          restart drops its connections.
     beside: >-
-      Proof that it is over: `successfully connected to controller`. Known defect: openziti/ziti#4248: the check also
-      ended routers that were only between two connections; fixed in 2.1.0
+      `successfully connected to controller` confirms recovery. The false timeout during a reconnect is
+      openziti/ziti#4248, fixed in 2.1.0.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/router/router.go:760","func":"github.com/openziti/ziti/router.(*Router).startControlPlane.func1","level":"fatal","msg":"unable to connect to any controllers before timeout","time":"2026-11-22T20:02:53.474Z"}'
@@ -195,7 +192,7 @@ signatures:
         - '{"endpoint":"tls:127.0.3.3:6262","error":"error connecting ctrl (dial tcp 127.0.3.3:6262: connect: connection refused)","file":"github.com/openziti/ziti/router/env/ctrls.go:129","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func2","level":"error","msg":"unable to connect controller","time":"2026-11-22T19:49:38.087Z"}'
 
   - id: router-side-connection-lost
-    title: This router lost a connection and dials again
+    title: Router lost its control channel and is reconnecting
     category: routers
     severity: error
     when:
@@ -203,18 +200,15 @@ signatures:
       - {msg: 'tx error (', text: starting reconnection process}
       - {msg: 'unable to ping (', func: reconnectingDialer}
       - {msg: error closing peer after rx error}
-    normal: >-
-      The router noticed that a connection ended and dials again by itself. Every restart of a controller, and the
-      router's own stop, leaves such lines.
+    normal: This is expected whenever a controller restarts or the router shuts down.
     meaning: >-
-      A control connection broke while reading or writing. `EOF` means that the controller closed it, `use of closed
-      network connection` that this router did, `reset by peer` that the other process ended or a device in the network
-      cut it.
+      `EOF` means that the controller closed the connection, and `use of closed network connection` that the router
+      did. `reset by peer` means that the controller exited or a network device dropped it.
     causes:
-      - "the controller stopped or restarted: then 'connection refused', then connected again"
-      - "the controller disconnected this router: then 'hello attempt ... (EOF)' forever"
-      - "the router itself is stopping: last lines of its log"
-    remedy: Nothing if it is back within seconds; otherwise look at the controller at that address.
+      - The controller stopped or restarted, if `connection refused` and then a reconnect follow.
+      - The controller is rejecting this router, if `hello attempt ... (EOF)` keeps repeating.
+      - The router is shutting down, if these are its last messages.
+    remedy: If the router does not reconnect within seconds, check the controller at the logged address.
     samples:
       match:
         - '{"_context":"u{reconnecting}-\u003ei{nrZn}","error":"EOF","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_impl.go:44","func":"github.com/openziti/channel/v3.(*reconnectingImpl).Rx","level":"error","msg":"rx error. closed peer and starting reconnection process","time":"2026-11-22T19:37:40.978Z"}'
@@ -225,7 +219,7 @@ signatures:
         - '{"_context":"u{reconnecting}-\u003ei{NzKG} @tls:127.0.3.1:6262","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_dialer.go:123","func":"github.com/openziti/channel/v3.(*reconnectingDialer).Reconnect","level":"error","msg":"hello attempt [#1] failed (EOF)","time":"2026-11-22T19:48:57.923Z"}'
 
   - id: router-side-reconnect-failed
-    title: This router's attempt to reconnect failed
+    title: Router failed to reconnect to a controller
     category: routers
     severity: error
     when:
@@ -235,17 +229,18 @@ signatures:
       - {text: '(EOF)'}
       - {text: 'x509: '}
       - {text: 'tls: '}
-    normal: >-
-      While a controller restarts it cannot be reached, and the router tries again every few seconds until it can. A few of
-      these lines belong to every restart.
-    meaning: >-
-      The router lost a controller and dials it again. The number counts the attempts since the loss; the reason of the
-      failed dial is in the bracket.
+    normal: A few failed attempts are expected during every controller restart.
+    meaning: The message shows the number of attempts since the disconnect and the latest dial error.
     causes:
-      - "'connection refused': the controller's process is not up (yet)"
-      - "'reset by peer': it was just going down"
-      - "'i/o timeout', 'no route to host': network or firewall; high numbers that never end"
-    remedy: If the number keeps growing, check the controller and the network to it.
+      - cause: The controller is not running or has not finished starting.
+        if: {text: [connection refused]}
+        stage: connect
+      - cause: The controller was shutting down.
+        if: {text: [reset by peer]}
+      - cause: A network failure or firewall is blocking the connection.
+        if: {text: [i/o timeout, no route to host]}
+        stage: connect
+    remedy: If the attempt count keeps rising, check the controller and the network path to it.
     samples:
       match:
         - '{"_context":"u{reconnecting}-\u003ei{nrZn} @tls:127.0.3.3:6262","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_dialer.go:128","func":"github.com/openziti/channel/v3.(*reconnectingDialer).Reconnect","level":"error","msg":"reconnection attempt [#1] failed (dial tcp 127.0.3.3:6262: connect: connection refused)","time":"2026-11-22T19:37:40.979Z"}'
@@ -255,12 +250,12 @@ signatures:
         - '{"_context":"u{reconnecting}-\u003ei{NzKG} @tls:127.0.3.1:6262","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_dialer.go:123","func":"github.com/openziti/channel/v3.(*reconnectingDialer).Reconnect","level":"error","msg":"hello attempt [#1] failed (EOF)","time":"2026-11-22T19:48:57.923Z"}'
 
   - id: router-side-reconnected
-    title: This router has reconnected
+    title: Router reconnected to a controller
     category: routers
     severity: info
     when:
       - {msg: {is: reconnected}, func: '.(*reconnectingImpl).'}
-    meaning: The lost connection to a controller is there again.
+    meaning: The control channel has been restored.
     samples:
       match:
         - '{"_context":"u{reconnecting}-\u003ei{nrZn} @tls:127.0.3.3:6262","func":"github.com/openziti/channel/v4.(*reconnectingImpl).Rx","level":"info","msg":"reconnected","time":"2026-11-22T19:38:02.484Z"}'
@@ -268,19 +263,18 @@ signatures:
         - '{"func":"github.com/openziti/ziti/router/link.(*linkRegistryImpl).run","level":"info","msg":"resending link states after reconnect","time":"2026-11-22T19:38:02.484Z"}'
 
   - id: router-side-heartbeat-send-failed
-    title: A heartbeat could not be sent
+    title: Router failed to send a heartbeat
     category: routers
     severity: error
     when:
       - {msg: pulse failed to send heartbeat}
       - {msg: handleUnresponded failed to send heartbeat}
-    normal: >-
-      The connection that the heartbeat belongs to is being dialled again at that moment, so there is nothing to send it on.
-    meaning: A heartbeat could not be sent in time. `channelId` says on which connection.
+    normal: This is expected while that connection is being re-established.
+    meaning: The heartbeat timed out on the connection in `channelId`.
     causes:
-      - "the other side is restarting: 'reconnection attempt' lines next to it"
-      - "the connection hangs: no reconnect lines, the line comes back every few seconds"
-    remedy: Nothing; the connection is dialled again.
+      - The peer is restarting, if `reconnection attempt` messages appear nearby.
+      - The connection is hung, if this repeats every few seconds with no reconnect attempts.
+    remedy: Wait for the router to reconnect automatically.
     samples:
       match:
         - '{"channelId":"ch{ctrl}-\u003eu{reconnecting}-\u003ei{lR7Y}","error":"timeout waiting for message to be written to wire: context deadline exceeded","file":"github.com/openziti/channel/v3@v3.0.5/heartbeater.go:180","func":"github.com/openziti/channel/v3.(*heartbeater).sendHeartbeat","level":"error","msg":"pulse failed to send heartbeat","time":"2026-11-22T19:38:02.484Z"}'
@@ -289,21 +283,21 @@ signatures:
         - '{"file":"github.com/openziti/ziti/router/state/manager.go:817","func":"github.com/openziti/ziti/router/state.(*ManagerImpl).StartHeartbeat.func1","level":"error","msg":"error during heartbeat runner","time":"2026-11-22T19:38:02.484Z"}'
 
   - id: router-side-cert-expired
-    title: This router's client certificate has expired
+    title: Router's client certificate has expired
     category: routers
     severity: critical
     when:
       - {msg: error while running certchecker, error: client certificate has expired}
     meaning: >-
-      The router found at its start, or when it should have renewed it, that its own certificate has already expired.
-      Renewal needs a valid certificate, so the router cannot help itself: every controller will refuse it.
+      Every controller will reject the router. It cannot renew automatically, because renewal requires a valid
+      certificate.
     causes:
-      - "the router was off, or cut off from all controllers, during the last week of the certificate"
-      - "renewal failed again and again: 'could not extend enrollment' earlier in the log"
-      - "the clock of this host is ahead: compare it with the controllers"
+      - The router was down or disconnected during the certificate's last week.
+      - Renewal kept failing, as earlier `could not extend enrollment` messages would show.
+      - This host's clock is ahead of the controllers' clocks.
     remedy: >-
-      `ziti edge re-enroll edge-router <id>`, then `ziti router enroll <config> --jwt <token file>` on the router and start
-      it. Check the host's clock first.
+      Check the host's clock first. Then run `ziti edge re-enroll edge-router <id>`, enroll with `ziti router enroll
+      <config> --jwt <token file>`, and start the router.
     samples:
       match:
         - '{"error":"could not determine enrollent extension wait time: client certificate has expired","file":"github.com/openziti/ziti/router/state/certchecker.go:82","func":"github.com/openziti/ziti/router/state.NewCertExpirationChecker.func1","level":"error","msg":"error while running certchecker","time":"2026-11-22T20:02:53.424Z"}'
@@ -311,7 +305,7 @@ signatures:
         - '{"error":"already running","file":"github.com/openziti/ziti/router/state/certchecker.go:82","func":"github.com/openziti/ziti/router/state.NewCertExpirationChecker.func1","level":"error","msg":"error while running certchecker","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: router-side-enroll-failed
-    title: Router enrolment failed
+    title: Router enrollment failed
     category: routers
     severity: error
     when:
@@ -320,16 +314,21 @@ signatures:
       - {msg: no valid root CAs were found}
       - {msg: 'could not load JWT file from path ['}
     meaning: >-
-      `ziti router enroll` did not finish. `failed to parse JWT` often misleads: the token is checked with the controller
-      that it names, so a failed connection to that controller ends in the same words.
+      `ziti router enroll` did not complete. `failed to parse JWT` can also mean a connection failure, because the
+      token is verified against its controller.
     causes:
-      - "the token was used already or has expired (24 hours by default): 'HTTP status [400' or '[404' in the text"
-      - "the controller named in the token cannot be reached: `cause` is about dial, lookup, i/o timeout or tls"
-      - "the token is damaged: `cause` is about segments or signature"
-      - "a file cannot be written or read: 'unable to write' or 'could not load JWT file'"
+      - cause: The JWT was already used or has expired (after 24 hours by default).
+        confirmed-by: ['HTTP status [400', 'HTTP status [404']
+      - cause: The controller named in the JWT is unreachable.
+        confirmed-by: [dial tcp, no such host, i/o timeout]
+      - cause: The JWT is malformed, if `cause` mentions segments or a signature.
+        confirmed-by: [invalid number of segments]
+      - cause: A file could not be read or written.
+        if: {text: [unable to write, could not load JWT file]}
     remedy: >-
-      Read the text in brackets or `cause`. Try `curl -k https://<controller>:<port>/edge/client/v1/version` from the router's
-      host; then make a new token with `ziti edge re-enroll edge-router <id>`.
+      Read the error in parentheses or in `cause`. Test connectivity from the router's host with `curl -k
+      https://<controller>:<port>/edge/client/v1/version`, then create a new JWT with `ziti edge re-enroll edge-router
+      <id>`.
     references: ["https://github.com/openziti/ziti/issues/2898"]
     samples:
       match:
@@ -342,7 +341,7 @@ signatures:
         - '{"file":"github.com/openziti/ziti/v2/router/enroll/enroll.go:211","func":"github.com/openziti/ziti/v2/router/enroll.(*RestEnroller).Enroll","level":"warning","msg":"failed to parse JWT for custom claims: token is malformed","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: router-side-config-invalid
-    title: The router cannot use its configuration file
+    title: Router cannot load its config file
     category: routers
     severity: critical
     program: router
@@ -351,32 +350,32 @@ signatures:
       - {msg: error loading ziti router config}
     capture: [configFile, error, version]
     meaning: >-
-      The router cannot use its configuration file and ends at once. `error` names the reason. Up to 2.0 the line is an error
-      and a panic with the same text follows. A service manager starts the router again every few seconds, so the line
-      repeats.
+      The router exits immediately for the reason in `error`, and repeats this on every automatic restart. In 2.0 and
+      earlier, a panic with the same error follows.
     causes:
-      - cause: the file is not there or may not be read by the service's user
-        check: '`no such file or directory` or `permission denied` in `error`; ls -l CONFIG'
-      - cause: 'the file is not valid YAML: a tab, a wrong indentation, a missing quote'
-        check: '`yaml: line N` in `error`'
-      - cause: the router was never enrolled, so its certificate files are missing
-        check: '`unable to load identity` in `error`'
-      - cause: a setting is missing or has a value that cannot be used
-        check: the setting's name in `error`
-      - cause: >-
-          a setting has the wrong type, for example a number in quotes: then there is no such line, only `panic: interface
-          conversion` with `router/env.LoadConfigWithOptions` or `LoadEdgeConfigFromMap` below it
-        check: the two types in the panic's text
+      - cause: The file is missing or not readable by the service user.
+        check: run `ls -l CONFIG`.
+        if: {text: [no such file or directory, permission denied]}
+      - cause: The YAML is invalid, often because of a tab, bad indentation or a missing quote.
+        confirmed-by: ['yaml: line']
+      - cause: The router has not been enrolled, so its certificate files are missing.
+        if: {text: [unable to load identity]}
+      - cause: A setting is missing or has an invalid value.
+        check: '`error` names the setting.'
+      - cause: A setting has the wrong type, such as a quoted number.
+        check: >-
+          the router logs only `panic: interface conversion`, with both types, in `router/env.LoadConfigWithOptions`
+          or `LoadEdgeConfigFromMap`.
     steps:
-      - do: Correct what the end of the line names.
+      - do: Correct the problem named at the end of the error.
         machine: the router's host
-      - do: Compare with a fresh configuration of the same release. This command only prints one.
+      - do: Compare the file with a generated config for the same version.
         command: ziti create config router edge --routerName {.router}
         machine: the router's host
-      - do: Start the router, unless its service manager does so by itself.
+      - do: Start the router if it has not restarted automatically.
         command: sudo systemctl start ziti-router
         machine: the router's host
-    beside: No line `starting ziti router` follows.
+    beside: The router exits before logging `starting ziti router`.
     samples:
       match:
         - '{"arch":"amd64","configFile":"/etc/ziti/router1/router.yml","error":"unable to load identity (open /etc/ziti/router1/cert.pem: no such file or directory)","file":"github.com/openziti/ziti/ziti/run/run_router.go:69","func":"github.com/openziti/ziti/ziti/run.(*RouterAction).Run","level":"error","msg":"error loading ziti router config","os":"linux","time":"2026-11-22T20:02:53.424Z","version":"v1.6.8"}'
@@ -385,7 +384,7 @@ signatures:
         - '{"arch":"amd64","error":"yaml: line 3: did not find expected key","file":"github.com/openziti/ziti/ziti/controller/run.go:56","func":"github.com/openziti/ziti/ziti/controller.run","level":"error","msg":"error starting ziti-controller","os":"linux","time":"2026-11-22T19:50:32.621Z","version":"v0.0.0"}'
 
   - id: router-side-config-panic
-    title: Router panicked over its configuration
+    title: 'Router panicked at startup: invalid configuration'
     category: routers
     severity: critical
     when:
@@ -395,14 +394,15 @@ signatures:
       - {msg: {prefix: 'panic: '}, frames: '.(*enrollEdgeRouterAction).enrollEdgeRouter'}
     effect: panicked
     meaning: >-
-      Releases 1.x end with a Go panic when they cannot use their configuration. Read the text after `panic:`. You do not
-      need the stack below it, and nothing is broken in the program.
+      In 1.x, the router reports a configuration error as a Go panic and exits. The message after `panic:` identifies
+      the problem; the stack trace does not indicate a bug.
     causes:
-      - "a mistake in the file: the text names the key"
-      - "a missing file, or a router that was not enrolled: 'no such file or directory'"
-      - "'interface conversion' or 'config version mismatch': a value is empty or of the wrong type, or `v: 3` is missing at the top"
-    remedy: >-
-      Correct what the text names and start the router again.
+      - The configuration file has an invalid setting, which the message names.
+      - cause: A required file is missing, or the router has not been enrolled.
+        confirmed-by: [no such file or directory]
+      - cause: 'A value is empty or has the wrong type, or the file is missing `v: 3` at the top.'
+        confirmed-by: [interface conversion, config version mismatch]
+    remedy: Fix the setting named in the panic message, then restart the router.
     samples:
       match:
         - "panic: config version mismatch\n\ngoroutine 1 [running]:\ngithub.com/openziti/ziti/v2/ziti/run.(*RouterAction).Run(0xc7ef94c9900)\n\tgithub.com/openziti/ziti/x.go:57 +0xd47"
@@ -447,7 +447,7 @@ signatures:
           	github.com/openziti/ziti/router/xgress_edge/listener.go:164 +0xd73
 
   - id: router-side-panic-recovered
-    title: A defect in the program stopped one task of the router
+    title: Router recovered from a panic in a worker
     category: routers
     severity: error
     program: router
@@ -460,20 +460,20 @@ signatures:
       - {msg: panic during router data model event}
     capture: [error, backtrace]
     meaning: >-
-      A defect in the program itself hit one task of the router: a dial, a check of terminators, a link dial, a message to
-      a controller, or a change of its copy of the policies. The router goes on, the task is lost.
+      A bug aborted one operation, such as a dial, terminator validation or a router data model update. The router is
+      still running, but that operation was lost.
     causes:
-      - cause: a defect of the product
-        check: '`error` and `backtrace`'
+      - cause: The router has a bug.
+        check: the `error` and `backtrace` fields show where it panicked.
     steps:
-      - do: After `router data model event`, compare the router's copy of the policies with the controllers' data.
+      - do: Validate the router data model against the controllers.
         command: ziti fabric validate router-data-model 'name="{.router}"'
-        machine: any machine where you are logged in
-      - do: Upgrade the router. If it has the newest release, report the defect with the backtrace.
+        if: {text: [router data model event]}
+      - do: Upgrade the router. If it already runs the latest version, report the bug with the backtrace.
         command: ziti version
         machine: the router's host
-        danger: An upgrade restarts the router, and all connections over it end.
-    beside: After `panic during xgress dial` the controller runs into `timeout creating routes` for that dial.
+        danger: upgrading restarts the router and drops all of its connections.
+    beside: After `panic during xgress dial`, the controller logs `timeout creating routes` for the same dial.
     samples:
       match:
         - '{"backtrace":"goroutine 77 [running]:\n","error":"runtime error: invalid memory address or nil pointer dereference","file":"github.com/openziti/ziti/router/handler_ctrl/bind.go:61","func":"github.com/openziti/ziti/router/handler_ctrl.NewBindHandler.func1","level":"error","msg":"panic during xgress dial","time":"2026-11-22T20:02:53.029Z"}'
@@ -485,7 +485,7 @@ signatures:
         - '{"backtrace":"goroutine 77 [running]:\n","error":"runtime error: index out of range","file":"github.com/openziti/ziti/controller/network/network.go:211","func":"github.com/openziti/ziti/controller/network.NewNetwork.func1","level":"error","msg":"panic during message send to router","time":"2026-11-22T20:02:53.029Z"}'
 
   - id: router-side-stopped
-    title: Router stopped in good order
+    title: Router shut down cleanly
     category: routers
     severity: warning
     when:
@@ -494,13 +494,11 @@ signatures:
       - {msg: 'error accepting (closed)', func: xgress_edge}
       - {msg: {is: exiting}, func: xgress_edge.(*Acceptor).Run}
     effect: router-stopping
-    normal: >-
-      These lines, some of them marked as errors, are what a router writes when it is told to stop.
-    meaning: >-
-      The router got a stop signal and its parts end one after another.
+    normal: These messages are part of a clean shutdown, even those logged as errors.
+    meaning: The router received a stop signal and closed its components in order.
     causes:
-      - 'the service manager or an operator stopped it - a signal in the lines before'
-    remedy: Nothing, if the stop was on purpose.
+      - An operator or systemd stopped the router; the preceding lines show the signal.
+    remedy: Take no action if the shutdown was intended.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/router/router.go:301","func":"github.com/openziti/ziti/router.(*Router).ListenForShutdownSignal","level":"info","msg":"shutting down ziti router","time":"2026-11-22T20:03:23.195Z"}'

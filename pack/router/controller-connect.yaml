@@ -3,7 +3,7 @@ version: 1
 signatures:
   - id: router-cannot-reach-controller
     was: [router-side-connect-failed]
-    title: The router cannot connect to its controller
+    title: Router cannot connect to a controller
     category: routers
     severity: error
     program: router
@@ -15,69 +15,69 @@ signatures:
       - 'hello attempt [#%s] failed (%s)' # channel/reconnecting_dialer.go
     capture: [endpoint, ctrlId, detail, error, _context]
     normal: >-
-      While a controller restarts. In a cluster it matters if it goes on: another controller keeps the router in use, but
-      connections that the missing one sets up cannot use this router.
+      This is expected while a controller restarts. If it persists in an HA cluster, circuits created by the
+      unreachable controller cannot use this router.
     harmless:
       - {works: 10m, lasts: 10m}
       - {lasts: 5m, same: [_context]} # one controller after the other is updated
     meaning: >-
-      The router tried to connect to a controller and failed. It tries again by itself, with pauses that grow up to 5
-      minutes. Without any controller, existing connections go on, but no new ones can be made over this router.
+      The control channel could not be established, and the router is retrying with a backoff of up to 5 minutes. With
+      no controller connected, existing circuits keep working, but new ones cannot use this router.
     causes:
-      - cause: 'the controller is down, restarting, or not reachable: refused, timed out, no such host'
-        check: the text in `error`; `endpoint` says where
+      - cause: The controller is down, restarting or unreachable at the address in `endpoint`.
+        stage: connect
+        confirmed-by: [connection refused, i/o timeout, no such host]
       - cause: >-
-          `EOF` or `connection reset by peer`: usually the controller closed the connection on purpose, without saying
-          why: it does not know the router, has it disabled, or does not accept its certificate (expired, or not the
-          enrolled one)
+          The controller probably rejected the router because it is unknown or disabled, or because its certificate
+          has expired or differs from the enrolled one.
         check: >-
-          the controller's log at the same second: `connection handler error`, `unknown/unenrolled router`, `router
-          fingerprint mismatch`, `router disabled`
-      - cause: '`x509:` in `error`: the router does not accept the controller''s certificate (this is not about the router''s own)'
-        check: openssl s_client -connect HOST:PORT -showcerts </dev/null
-      - cause: '`already connected on another channel` or `duplicate channel`: two attempts met; the connection is up'
-        check: no further line for this endpoint
-      - cause: >-
-          `does not support JWT format legacy sessions`: a router of 2.x meets a controller of 1.x; controllers have to be
-          upgraded first
-        check: ziti version on both hosts
+          at the same time, the controller logs `connection handler error`, `unknown/unenrolled router`, `router
+          fingerprint mismatch` or `router disabled`.
+        if: {text: [EOF, connection reset by peer]}
+      - cause: The router could not verify the controller's server certificate.
+        check: inspect the chain with `openssl s_client -connect HOST:PORT -showcerts </dev/null`.
+        if: {text: [x509]}
+        stage: tls
+      - cause: Two connection attempts overlapped, and the control channel is already up.
+        check: the error does not recur for this endpoint.
+        if: {text: [already connected on another channel, duplicate channel]}
+      - cause: The router runs 2.x but the controller runs 1.x. Controllers must be upgraded first.
+        check: run `ziti version` on both hosts.
+        if: {text: [does not support JWT format legacy sessions]}
     steps:
-      - do: See whether the controller's port answers.
+      - do: Check that the controller's port is reachable.
         command: nc -vz {.host} {.port}
         machine: the router's host
-      - do: If it answers, read the controller's reason, written in the same second.
+        stage: connect
+      - do: If the port is reachable, find out why the controller rejected the connection.
         command: journalctl -u ziti-controller | grep -E 'connection handler error|fingerprint mismatch|router disabled|enrollment incomplete|unenrolled router' | tail
         machine: the controller's host
-      - do: See which controllers the router is connected to.
+      - do: List the controllers that the router is connected to.
         command: ziti agent inspect router-controllers
         machine: the router's host
         versions: '>=2.0'
-      - do: >-
-          Only if the controller refuses this router's certificate, because it has expired or is not the enrolled one, get
-          a new token.
+      - do: If the controller rejects the router's certificate as expired or mismatched, issue a new enrollment token.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
-        machine: any machine where you are logged in
         danger: >-
-          The router's present certificate is no longer valid at once. An open connection goes on. Once it breaks, the
-          router is locked out until it is enrolled with the new token, which is valid for 3 hours. Name, id and policies
-          stay. It does not help if a connection is refused or times out.
-      - do: Take the token to the router's host and enrol the router with it.
+          this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
+          out until you enroll it with the new token, valid for 3 hours. Do not re-enroll for a refused connection or
+          a timeout.
+      - do: Copy the token to the router and enroll it.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         machine: the router's host
         danger: >-
-          It overwrites the router's certificate files. Run it in the directory where the service runs, here that of the
-          Linux package. In another directory the new certificate may be written to a wrong place, and the token is used
-          up.
-      - do: Give new files to the service's user, and restart the router.
+          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
+          Linux package), or the certificate may be saved in the wrong place and the token spent.
+      - do: Restore ownership of the files to the service account and restart the router.
         command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
         machine: the router's host
-        danger: All connections over this router end; clients connect again.
+        danger: restarting drops all connections through this router.
     beside: >-
-      It is over with `successfully connected to controller`. For the present state: ziti agent inspect router-controllers
-      (on the router's host, from 2.0), or ziti fabric inspect router-controllers (from 1.1.6).
+      `successfully connected to controller` marks recovery. For the current state, run `ziti agent inspect
+      router-controllers` on the router (2.0 and later) or `ziti fabric inspect router-controllers` (1.1.6 and later).
 
   - id: router-controller-address-unusable
-    title: The router was told an unusable controller address
+    title: Router received an invalid controller endpoint
     category: routers
     severity: error
     program: router
@@ -88,31 +88,31 @@ signatures:
       - unable to parse endpoint address, ignoring # router/env/ctrls.go, until 2.0.0-pre3
     capture: [ctrlId, endpoint, detail, error]
     meaning: >-
-      The router got the address of a controller, and it is empty or cannot be read. So the router cannot connect to that
-      controller, and connections that this controller sets up cannot use this router, even if others do.
+      A controller's endpoint address is empty or cannot be parsed. The router cannot connect to that controller, so
+      circuits created by that controller cannot use this router.
     causes:
-      - cause: a controller of the cluster is listed with an address that cannot be read
-        check: ziti agent cluster list (on a controller's host, column Address)
-      - cause: the saved list of controllers was edited by hand
-        check: the endpoints file named in `loading controller endpoints from`
+      - cause: A cluster member advertises a malformed address.
+        check: run `ziti agent cluster list` on a controller and read the Address column.
+      - cause: The router's endpoints file was edited manually.
+        check: inspect the file named in `loading controller endpoints from`.
     steps:
-      - do: See which address is wrong in the cluster's own list.
+      - do: Check the addresses of the cluster members.
         command: ziti agent cluster list
         machine: the controller's host
-      - do: If it is wrong there, correct the cluster's list. You cannot correct it on the router.
+      - do: If a member's address is wrong, fix it in the cluster; the router cannot override it.
         machine: the controller's host
-      - do: Make sure that `ctrl.endpoint` is in the router's configuration and is right.
-        command: sudo grep -n -A4 '^ctrl' {.config|its configuration file}
+      - do: Confirm that the router's configuration has a correct `ctrl.endpoint`.
+        command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
         machine: the router's host
-      - do: If only the router's saved list is wrong, move it aside and restart the router.
+      - do: If only the endpoints file is wrong, move it aside and restart the router.
         command: sudo systemctl stop ziti-router; sudo mv --backup=numbered /var/lib/ziti-router/endpoints.yml /var/lib/ziti-router/endpoints.yml.old; sudo systemctl start ziti-router
         machine: the router's host
         danger: >-
-          Do it only if `ctrl.endpoint` is in the configuration and is right: some configurations have none, and then the
-          router knows no controller at all. All connections over this router end.
+          do not do this without a correct `ctrl.endpoint` in the configuration, or the router will have no controller
+          to connect to. Restarting drops all of its connections.
 
   - id: controller-stopped-answering
-    title: A controller has stopped answering the router
+    title: Controller stopped responding to the router's heartbeats
     category: routers
     severity: warning
     program: router
@@ -121,34 +121,33 @@ signatures:
       - no heartbeat response from controller in time, closing control channel # router/env/ctrl.go, from 2.1.0-pre2
       - error closing unresponsive control channel # router/env/ctrl.go, from 2.1.0-pre2
     capture: [address, timeSinceLastResponse, error]
-    normal: Once, when a controller's machine goes down.
+    normal: One occurrence is expected when a controller's host goes down.
     harmless:
       - {works: 10m, lasts: 10m}
     meaning: >-
-      A controller has not answered this router for 30 seconds (`ctrl.heartbeats.closeUnresponsiveTimeout`). The router
-      closes the connection and connects again. Without another controller, no new connections can be made over this
-      router until then.
+      After 30 seconds without a response (`ctrl.heartbeats.closeUnresponsiveTimeout`), the router closes the control
+      channel and reconnects. Until then, it cannot carry new circuits unless another controller is connected.
     causes:
-      - cause: the controller's machine or the network between is down or suspended
-        check: the lines of `unable to connect controller` that follow
-      - cause: the controller is overloaded or frozen
-        check: many routers write it in the same second
-      - cause: a firewall or NAT silently dropped the connection
-        check: always after the same time
+      - cause: The controller's host is down or suspended, or the network path has failed.
+        check: '`unable to connect controller` errors follow.'
+      - cause: The controller is overloaded or hung.
+        check: many routers log this in the same second.
+      - cause: A firewall or NAT device silently dropped the connection.
+        check: the connection always drops after the same interval.
     steps:
-      - do: See whether that controller runs.
+      - do: Check whether the controller is running.
         command: systemctl status ziti-controller
         machine: the controller's host
-      - do: If it runs, see whether the router can reach it. The router reconnects by itself.
+      - do: Check that the router can reach the controller; it reconnects automatically.
         command: nc -vz {.host} {.port}
         machine: the router's host
     beside: >-
-      It is over with `successfully connected to controller`. Known defect: openziti/ziti#4247: before 2.1.0 the router
-      does not close such a connection, and may keep it for some 15 minutes without this line
+      `successfully connected to controller` marks recovery. Before 2.1.0, a router may keep a dead control channel
+      for about 15 minutes without logging this message (openziti/ziti#4247).
 
   - id: saved-controller-list-unusable
     was: [router-side-endpoints-file]
-    title: The router cannot read its saved list of controllers
+    title: Router cannot read its controller endpoints file
     category: routers
     severity: warning
     program: router
@@ -161,33 +160,32 @@ signatures:
       - {text: failed to initialize data directory, file: router/router.go, level: error} # until 1.3.3
     capture: [dir, error]
     meaning: >-
-      The router keeps the list of controllers in a file, normally endpoints.yml next to its configuration. It cannot read
-      that file and uses the addresses in its configuration instead. If its directory cannot be created (`failed to
-      initialize`), or the file exists but is empty (up to 1.3), the router ends.
+      The router falls back to the endpoints in its configuration when it cannot read this file, normally
+      endpoints.yml in the same directory. It exits if the directory cannot be created (`failed to initialize`) or, in
+      1.3 and earlier, if the file is empty.
     causes:
-      - cause: the file is empty or cut, for example after a full disk
-        check: the path in `loading controller endpoints from`
-      - cause: the service's user may not read the file or make the directory
-        check: ls -l on the path
+      - cause: The file is empty or truncated, for example because the disk filled up.
+        check: inspect the file named in `loading controller endpoints from`.
+      - cause: The service account lacks permission to read the file or create the directory.
+        check: run `ls -l` on the path.
+        confirmed-by: [permission denied]
     steps:
-      - do: Make sure that `ctrl.endpoint` is in the router's configuration and is right.
-        command: sudo grep -n -A4 '^ctrl' {.config|its configuration file}
+      - do: Confirm that the router's configuration has a correct `ctrl.endpoint`.
+        command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
         machine: the router's host
-      - do: Give the directory and the file to the service's user.
+      - do: Restore ownership of the directory and file to the service account.
         command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/
         machine: the router's host
-      - do: >-
-          If the file is damaged, move it aside and restart the router. It writes a new one when a controller sends it the
-          list.
+      - do: If the file is corrupt, move it aside and restart the router, which recreates it from the controller's list.
         command: sudo systemctl stop ziti-router; sudo mv --backup=numbered /var/lib/ziti-router/endpoints.yml /var/lib/ziti-router/endpoints.yml.old; sudo systemctl start ziti-router
         machine: the router's host
         danger: >-
-          Do it only if `ctrl.endpoint` is in the configuration and is right: some configurations have none, and then the
-          router knows no controller at all. All connections over this router end.
+          do not do this without a correct `ctrl.endpoint` in the configuration, or the router will have no controller
+          to connect to. Restarting drops all of its connections.
 
   - id: controller-list-not-saved
     was: [router-side-endpoints-file]
-    title: The router could not save its list of controllers
+    title: Router cannot save its controller endpoints file
     category: routers
     severity: warning
     program: router
@@ -199,28 +197,28 @@ signatures:
       - unable to write updated controller endpoints to file # router/router.go, until 1.3.3
     capture: [error]
     meaning: >-
-      The router got a new list of controllers but could not save it. It uses the list now. After a restart it asks the
-      old addresses, and finds no controller if all of those are gone.
+      The updated controller list is held only in memory. After a restart, the router will use the old endpoints and
+      cannot connect if none of them still works.
     causes:
       - cause: >-
-          the service's user may not write the endpoints file, or the disk is full or read-only (a container with a
-          read-only configuration directory)
-        check: the path in `error`; ls -l; df -h
+          The service account lacks write permission, or the disk is full or read-only, as with a read-only
+          configuration mount in a container.
+        check: run `ls -l` and `df -h` on the path in `error`.
     steps:
-      - do: 'Make the file that `error` names writable: check its rights and the disk.'
+      - do: Check disk space and permissions, and make the file named in `error` writable.
         command: df -h; ls -ld /var/lib/ziti-router
         machine: the router's host
-      - do: Or set `ctrl.endpointsFile` to a place that is writable, and restart the router.
+      - do: If the file cannot be made writable, point `ctrl.endpointsFile` at a writable path and restart the router.
         command: sudo systemctl restart ziti-router
         machine: the router's host
         danger: >-
-          All connections over this router end; clients connect again. First copy the present file to another place, if
-          the configuration has no `ctrl.endpoint`.
+          restarting drops all connections through this router. If the configuration has no `ctrl.endpoint`, copy the
+          current file to the new location first, or the router will have no controller.
         versions: '>=1.4'
-      - do: Or set `ctrl.dataDir` to a place that is writable, and restart the router.
+      - do: If the directory cannot be made writable, point `ctrl.dataDir` at a writable one and restart the router.
         command: sudo systemctl restart ziti-router
         machine: the router's host
         danger: >-
-          All connections over this router end; clients connect again. First copy the present file to another place, if
-          the configuration has no `ctrl.endpoint`.
-        versions: '<1.4'
+          restarting drops all connections through this router. If the configuration has no `ctrl.endpoint`, copy the
+          current file to the new location first, or the router will have no controller.
+        versions: <1.4

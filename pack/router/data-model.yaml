@@ -3,7 +3,7 @@ version: 1
 signatures:
   - id: policy-copy-behind
     was: [router-model-unsent]
-    title: The router missed a change of the policies
+    title: Router data model is out of sync
     category: routers
     severity: warning
     program: router
@@ -19,35 +19,36 @@ signatures:
       - error to subscribing to router data model changes # router/state/manager.go, from 1.3.0
     capture: [ctrlId, subscribedCtrlId, subscriptionId, index, error]
     normal: >-
-      Single lines. The two texts that end in `message` and `state` (up to 1.8) come only while the router stops, and mean
-      nothing.
+      Isolated occurrences are harmless. In 1.8 and earlier, the two variants ending in `message` and `state` appear
+      only during shutdown.
     harmless:
       - {times: 5, in: 1h}
       - {lasts: 2m}
     meaning: >-
-      The router missed a change of services, identities or policies. Until it has caught up, clients on this router may
-      not have a new service yet, or keep one that they should no longer have.
+      The router missed an update to services, identities or policies. Until it resyncs, its clients may not see new
+      services or may keep access that was revoked.
     causes:
-      - cause: so many changes at once that the router's queue was full
-        check: '`queue`; a script or bulk change at that time'
-      - cause: a change was lost around a reconnect
-        check: '`gap detected`'
-      - cause: the connection to the controller broke while the router asked for changes
-        check: '`error to subscribing`; `unable to connect controller`'
-      - cause: router and controller of very different releases
-        check: '`could not unmarshal`; ziti fabric list routers (column Version)'
+      - cause: A burst of changes filled the router's queue.
+        check: a script or bulk update ran at that time.
+        confirmed-by: [could not queue]
+      - cause: An update was lost during a reconnect.
+        confirmed-by: [gap detected]
+      - cause: The control channel dropped while the router was subscribing to updates.
+        check: the router also logs `unable to connect controller`.
+        confirmed-by: [error to subscribing]
+      - cause: The router and controller versions are too far apart.
+        check: compare the Version column of `ziti fabric list routers` with the controller's version.
+        confirmed-by: [could not unmarshal]
     steps:
-      - do: See whether the router has caught up. That takes half a minute at most.
+      - do: Check whether the router has resynced, which takes up to 30 seconds.
         command: ziti fabric validate router-data-model 'name="{.router}"'
-        machine: any machine where you are logged in
-      - do: If a difference stays, give the router a new copy.
+      - do: If differences remain, resync the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
-        machine: any machine where you are logged in
         versions: '>=1.3'
-    beside: '`gap detected`: the numbers are in `error`.'
+    beside: With `gap detected`, the `error` field shows the indexes involved.
 
   - id: policy-copy-file-unreadable
-    title: The router cannot read its saved copy of the policies
+    title: Router cannot load its saved router data model
     category: routers
     severity: warning
     program: router
@@ -55,27 +56,28 @@ signatures:
     texts:
       - could not load router model from file [%s] # router/state/manager.go, from 0.32.0-alpha-1
     capture: [error]
-    normal: If `finished processing full router data model state` follows.
+    normal: This is harmless if `finished processing full router data model state` follows.
     harmless:
       - {works: 10m}
     meaning: >-
-      The router could not read its saved copy of the policies and starts with an empty one. As soon as a controller
-      answers, it gets the whole copy again. Until then no client can use this router.
+      The router started with an empty data model. Clients cannot use this router until a controller sends it the full
+      model.
     causes:
-      - cause: the file is cut, for example after a crash or a full disk
-        check: '`unexpected EOF`, `gzip: invalid header`; ls -l on the path'
-      - cause: the service's user may not read it
-        check: '`permission denied`'
+      - cause: The file was truncated by a crash or a full disk.
+        check: check its size with `ls -l`.
+        confirmed-by: [unexpected EOF, 'gzip: invalid header']
+      - cause: The service account lacks permission to read the file.
+        if: {text: [permission denied]}
     steps:
-      - do: 'See whether the router is connected to a controller: then it gets a new copy by itself.'
+      - do: Check that the router is connected to a controller, which resends the model automatically.
         command: ziti fabric inspect connected-routers
-        machine: any machine where you are logged in
-      - do: For `permission denied`, give the file back to the service's user.
+      - do: Restore ownership of the file to the service account.
         command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/
         machine: the router's host
+        if: {text: [permission denied]}
 
   - id: client-token-refused-by-router
-    title: The router refuses the login of a client
+    title: Router rejected a client's API session token
     category: routers
     severity: error
     program: router
@@ -87,40 +89,40 @@ signatures:
       - provided an api session token with invalid type '%s' # router/state/manager.go, from 1.7.0
       - public key not found # router/state/manager.go, from 0.32.0-alpha-1
     capture: [error]
-    normal: Single bursts, for clients that come back after a pause.
+    normal: Occasional bursts are expected when clients return after being offline.
     harmless:
       - {when: {error: token is expired}}
       - {lasts: 5m}
     meaning: >-
-      A client showed a login token that this router does not accept, and is refused. The router looks again for 5
-      seconds, so one attempt writes the line a dozen times or more.
+      JWT validation failed, so the client could not connect. The router retries validation for 5 seconds, and one
+      attempt can log this a dozen times or more.
     causes:
-      - cause: the token has expired, for example after the device slept
-        check: '`token is expired`'
+      - cause: The token expired, for example while the device was asleep.
+        confirmed-by: [token is expired]
       - cause: >-
-          `public key not found`: the router does not know the key of the controller that made the token, because its copy of
-          the policies is behind or that controller is new
-        check: only tokens of one controller; ziti fabric validate router-data-model 'name="ROUTER"'
-      - cause: the clocks of router and controller differ
-        check: '`used before issued` or `not valid yet`; timedatectl on both'
+          The router is missing the issuing controller's signing key, because its data model is stale or the
+          controller is new.
+        check: only tokens from one controller fail; run `ziti fabric validate router-data-model 'name="ROUTER"'`.
+        if: {text: [public key not found]}
+      - cause: There is clock skew between the router and the controller.
+        check: compare `timedatectl` on both hosts.
+        confirmed-by: [used before issued, not valid yet]
     steps:
-      - do: Check the clock of the router and of the controllers.
+      - do: Check the clocks for skew.
         command: timedatectl
         machine: the router's host and the controllers' hosts
-      - do: If the clocks agree, see whether the router is missing a key of a controller.
+      - do: If the clocks agree, check whether the router data model is missing a controller's signing key.
         command: ziti fabric validate router-data-model 'name="{.router}"'
-        machine: any machine where you are logged in
-      - do: If a difference stays, give the router a new copy.
+      - do: If differences remain, resync the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
-        machine: any machine where you are logged in
         versions: '>=1.3'
-      - do: If only one client is refused again and again, restart that client. Otherwise it gets a new login by itself.
-        machine: the client's machine
-        danger: The client's own connections end.
-    beside: Then `failure accepting edge channel` with `no api session found for token`.
+      - do: If one client keeps failing instead of re-authenticating, restart it.
+        machine: the client's host
+        danger: restarting drops the client's connections.
+    beside: '`failure accepting edge channel` follows, with `no api session found for token`.'
 
   - id: router-login-list-not-synchronized
-    title: The router did not get the whole list of logins
+    title: Router failed to synchronize API sessions
     category: routers
     severity: warning
     program: router
@@ -134,29 +136,29 @@ signatures:
       - syncStrategy [%s] is not supported # router/state/apiSessionAdded.go
       - 'sync headers not present (old controller) or only partial present(error), treating as legacy: %s' # router/state/apiSessionAdded.go
     capture: [error, strategy]
-    normal: Once after a reconnect, if `finished synchronizing api sessions` follows.
+    normal: One occurrence after a reconnect is harmless if `finished synchronizing api sessions` follows.
     harmless:
       - {then: [router-got-logins], within: 10m}
       - {lasts: 5m}
     meaning: >-
-      After connecting, a controller sends the router the list of logins (those of the old kind, without their own token).
-      It did not arrive completely within 20 seconds, or in a form that the router does not know. This router may refuse
-      clients with such a login until the list has come.
+      The controller's list of legacy API sessions did not arrive in full within 20 seconds, or used an unsupported
+      format. The router may reject clients with legacy API sessions until the sync completes.
     causes:
-      - cause: slow network or overloaded controller, with very many logins
-        check: '`timeout` in `error`'
-      - cause: the controller is much older or newer than the router
-        check: '`syncStrategy`, `sync headers`; ziti fabric list routers (column Version)'
+      - cause: There are too many API sessions for a slow network or an overloaded controller.
+        confirmed-by: [timeout]
+      - cause: The controller and router versions are too far apart.
+        check: compare the Version column of `ziti fabric list routers` with the controller's version.
+        confirmed-by: [syncStrategy, sync headers]
     steps:
-      - do: 'Wait for `finished synchronizing api sessions`: the router asks for the list again by itself.'
+      - do: Wait for the automatic retry to log `finished synchronizing api sessions`.
         command: journalctl -u ziti-router | grep 'synchronizing api sessions' | tail -3
         machine: the router's host
-      - do: If it does not come, look at the load of the controller and at the network to it.
+      - do: If the sync never finishes, check the controller's load and the network path to it.
         command: uptime
         machine: the controller's host
 
   - id: router-crashed-on-message
-    title: The router crashed on a message from a controller
+    title: Router panicked while handling a controller message
     category: routers
     severity: critical
     program: router
@@ -174,25 +176,24 @@ signatures:
       - could not start heartbeat runner # router/state/manager.go
     capture: [error, strategy, msgContentType]
     meaning: >-
-      The router got a message from a controller that it cannot read, or could not start an internal part, and ends with a
-      panic. All connections over it break; the service manager starts it again.
+      The router could not parse a message from a controller or could not start an internal component. It exited,
+      dropping all of its connections.
     causes:
-      - cause: the releases of controller and router do not fit together
-        check: ziti fabric list routers (column Version)
-      - cause: a defect of the product
-        check: it repeats with matching releases
+      - cause: The controller and router versions are incompatible.
+        check: compare the Version column of `ziti fabric list routers` with the controller's version.
+      - cause: The router has a bug.
+        check: the panic recurs when the versions match.
     steps:
-      - do: See whether the releases of controllers and routers fit together (column Version).
+      - do: Compare the routers' Version column with the controllers' version.
         command: ziti fabric list routers
-        machine: any machine where you are logged in
-      - do: Upgrade them to the same release line, the controllers first.
+      - do: Upgrade everything to the same minor version, starting with the controllers.
         machine: all controllers and routers
-        danger: Each restart ends the connections over that router. First copy the controllers' data.
-      - do: If it goes on with the same releases, report it with the text of the panic.
-    beside: Then `starting ziti router`, once the service manager has started it again.
+        danger: back up the controller databases first. Restarting a router drops all of its connections.
+      - do: If the panic recurs with matching versions, report it with the panic message.
+    beside: '`starting ziti router` follows once the router has been restarted.'
 
   - id: client-ca-unreadable-for-router
-    title: The router cannot read the CA of some clients
+    title: Router cannot parse a trusted client CA certificate
     category: routers
     severity: error
     program: router
@@ -202,36 +203,30 @@ signatures:
       - could not parse x509 certificate data for TLS client verification # router/state/cert_validating_identity.go, from 2.0.0-pre12
     capture: [kid, error]
     meaning: >-
-      A CA certificate that the controllers trust for clients cannot be read by this router and is left out. Clients with
-      certificates of that CA are refused here. The line comes with every connection attempt of any client.
+      The router skips this CA and rejects client certificates that it issued. The error is logged whenever any client
+      connects.
     causes:
-      - cause: >-
-          the certificate has a form that this release's Go does not take, for example a negative serial number (from Go 1.23
-          on)
-        check: '`error`; ziti edge list cas'
+      - cause: The certificate uses an encoding that Go rejects, such as a negative serial number in Go 1.23 and later.
+        check: list the CAs with `ziti edge list cas`.
+        confirmed-by: [negative serial number]
     steps:
-      - do: Find the CA whose `fingerprint` is in `kid`.
+      - do: Find the CA whose `fingerprint` matches the logged `kid`.
         command: ziti edge list cas -j
-        machine: any machine where you are logged in
-      - do: >-
-          If there is none, the line means a certificate of the controllers themselves: issue that one again, with the same CA
-          and names.
+      - do: If no CA matches, the certificate is a controller's; reissue it with the same CA and SANs.
         machine: the controller's host
       - do: >-
-          If there is one, have its certificate issued again in a valid form, with the same name and key. Then the
-          certificates of its clients stay valid.
-        machine: where that CA is kept
-      - do: Add it as a further CA with the same settings.
-        command: ziti edge create ca {.newname|a new name} {.cafile}
-        machine: any machine where you are logged in
-        danger: 'Keep the old one until its clients work: without it they are locked out.'
-      - do: Verify the new one.
-        command: ziti edge verify ca {.newname|a new name} --cacert {.cafile} --cakey {.cakey}
-        machine: any machine where you are logged in
-    beside: Clients see a refused connection; `client certificate not issued by a trusted CA`.
+          If a CA matches, reissue its certificate with the same subject and key, so that its client certificates stay
+          valid.
+        machine: the host that holds that CA
+      - do: Register the reissued certificate as a second CA with the same settings.
+        command: ziti edge create ca {.newname|a new name} {.cafile|the CA file}
+        danger: do not delete the old CA until its clients work with the new one, or they will be locked out.
+      - do: Verify the new CA.
+        command: ziti edge verify ca {.newname|a new name} --cacert {.cafile|the CA file} --cakey {.cakey|the CA key}
+    beside: Affected clients are rejected with `client certificate not issued by a trusted CA`.
 
   - id: router-ca-of-controller-unknown
-    title: A client's certificate could not be checked
+    title: Router cannot verify a client certificate without a controller
     category: routers
     severity: warning
     program: router
@@ -239,23 +234,23 @@ signatures:
     texts:
       - no ctrl channel available to determine controller root CA # router/state/cert_origin.go, from 2.0.0-pre12
       - ctrl channel has no certificates # router/state/cert_origin.go, from 2.0.0-pre12
-    normal: For seconds after a start or while a controller restarts.
+    normal: This is expected for a few seconds after startup or while a controller restarts.
     harmless:
       - {start: 1m}
       - {lasts: 5m}
     meaning: >-
-      A client connected while the router had no connection to any controller, and its certificate could not be compared
-      with the network's own CA. The client may be refused with `invalid client certificate for api session`.
+      With no control channel, the router could not determine the network's root CA. The client may be rejected with
+      `invalid client certificate for api session`.
     causes:
-      - cause: the router is cut off from its controllers
-        check: '`unable to connect controller`'
+      - cause: The router cannot reach any controller.
+        check: the router also logs `unable to connect controller`.
     steps:
-      - do: Repair the router's connection to a controller. The client tries again by itself.
+      - do: Find out why the control channel is down; clients retry automatically once it is restored.
         command: journalctl -u ziti-router | grep 'unable to connect controller' | tail -3
         machine: the router's host
 
   - id: posture-check-crashed-at-router
-    title: The router could not check the state of a device
+    title: Posture check evaluation panicked on the router
     category: routers
     severity: error
     program: router
@@ -265,34 +260,32 @@ signatures:
       - {text: 'invalid semantic, expected %s or %s got [%s]', file: router/posture/process.go, level: panic} # from 0.32.0-alpha-1
     capture: [postureCheckId, postureCheckName]
     meaning: >-
-      The router could not evaluate a posture check. 1.6.20, and 2.0.3 and later, count the check as failed: nobody gets a
-      service over this router if only policies with this check grant it. All other releases end with a panic instead, and all
-      connections over the router break.
+      In 1.6.20, and in 2.0.3 and later, the router treats the check as failed and denies any access that depends on
+      it. Other versions crash, dropping all connections through the router.
     causes:
-      - cause: '`invalid semantic`: the check for several processes has neither AllOf nor AnyOf'
-        check: ziti edge list posture-checks 'id="ID"' -j
-      - cause: a defect of the product that shows with certain answers of a client
-        check: the trace in the text
+      - cause: A multi-process posture check has a semantic other than AllOf or AnyOf.
+        check: run `ziti edge list posture-checks 'id="ID"' -j`.
+        if: {text: [invalid semantic]}
+      - cause: A particular posture response from a client triggers a bug.
+        check: read the logged stack trace.
     steps:
-      - do: See which check it is and whether it is complete.
+      - do: Inspect the posture check for missing fields.
         command: ziti edge list posture-checks 'id="{postureCheckId}"' -j
-        machine: any machine where you are logged in
-      - do: For `invalid semantic`, create the check again, and put the new one into the policy instead of the old one.
-        command: ziti edge create posture-check process-multi {.name} AllOf {.os} {.paths}
-        machine: any machine where you are logged in
-        danger: >-
-          Add the new check before you remove the old one: a policy without its check opens the service to devices that it
-          should keep out.
-      - do: For any other text, upgrade the routers; if they are new, report it with the trace.
+      - do: Recreate the posture check with a valid semantic and swap it into the policy.
+        command: ziti edge create posture-check process-multi {.name} AllOf {.os|the operating system} {.paths}
+        danger: add the new check before removing the old one, or the policy will admit devices that it should block.
+        if: {text: [invalid semantic]}
+      - do: Upgrade the routers. If they already run the latest version, report the bug with the stack trace.
         command: ziti version
         machine: the router's host
         danger: >-
-          An upgrade restarts the router, and all connections over it end. Do not remove the check from the policy only to
-          silence the line.
+          upgrading restarts the router and drops its connections. Do not remove the check from the policy to silence
+          the error; that opens the service to unchecked devices.
+        if: {not-text: [invalid semantic]}
     beside: The client's dial fails with a posture check error.
 
   - id: mfa-answer-not-counted-by-router
-    title: The router did not count a second factor
+    title: Router rejected an MFA token or posture response
     category: routers
     severity: warning
     program: router
@@ -304,28 +297,27 @@ signatures:
       - received totp token for api session %s, but instance is for %s # router/posture/checks.go, from 1.7.0
       - 'received unknown posture response type: no fields updated, type: %s' # router/posture/checks.go, from 1.7.0
     capture: [error]
-    normal: Single lines, if the user gets to the service.
+    normal: Isolated occurrences are harmless if the user can reach the service.
     harmless:
       - {lasts: 5m}
     meaning: >-
-      A client told the router that its user has entered the MFA code, or answered another posture check, and the router
-      could not use the answer. This client cannot use services that need it over this router.
+      The router could not use a client's TOTP token or other posture response. On this router, the client cannot
+      reach services that require that posture check.
     causes:
-      - cause: the proof has expired or was made for an earlier login
-        check: '`token is expired`, or two different session ids in the text'
-      - cause: the router does not yet know the key of the controller that made the proof
-        check: '`public key not found`'
-      - cause: the client is newer than the router and reports something unknown to it
-        check: '`unknown posture response type`'
+      - cause: The TOTP token has expired or belongs to an earlier API session.
+        confirmed-by: [token is expired, but instance is for]
+      - cause: The router does not have the issuing controller's signing key yet.
+        confirmed-by: [public key not found]
+      - cause: The client is newer than the router and sent an unsupported posture response type.
+        if: {text: [unknown posture response type]}
     steps:
-      - do: Let the user enter the code again.
+      - do: Ask the user to enter the MFA code again.
         machine: the user's device
-      - do: If many users are affected, look at the router's connections to its controllers.
+      - do: If many users are affected, check the router's connections to the controllers.
         command: ziti fabric inspect router-controllers
-        machine: any machine where you are logged in
 
   - id: token-key-unreadable
-    title: A key for checking logins cannot be read
+    title: Router cannot parse a controller's JWT signing key
     category: routers
     severity: error
     program: router
@@ -336,33 +328,31 @@ signatures:
       - unknown public key format # common/router_data_model.go, from 0.34.2
     capture: [kid, format, error]
     meaning: >-
-      A key with which a controller signs the tokens of clients cannot be read, and is not used. The router that writes
-      the line refuses tokens of this controller, so clients that logged in there cannot work.
+      The router ignores the key and rejects tokens signed with it, so clients that authenticated with that controller
+      cannot connect.
     causes:
-      - cause: >-
-          the certificate has a form that this release's Go does not take, for example a negative serial number (from Go 1.23
-          on)
-        check: the `error` field
+      - cause: The certificate uses an encoding that Go rejects, such as a negative serial number in Go 1.23 and later.
+        confirmed-by: [negative serial number]
     steps:
-      - do: Find the controller whose server certificate has the fingerprint in `kid`.
+      - do: Find the controller whose server certificate fingerprint matches the logged `kid`.
         command: sudo openssl x509 -noout -fingerprint -sha1 -in {.server-cert|the server certificate}
         machine: each controller's host
-      - do: Copy the old certificate file, and issue the certificate again with the same CA and the same names.
+      - do: Back up that certificate, then reissue it with the same CA and SANs.
         command: ziti pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --key-file {.key} --server-file {.name} --dns {.names} --ip {.addresses} --allow-overwrite
-        machine: the host where that CA is kept
+        machine: the host that holds that CA
         danger: >-
-          With another CA, or without one of the old names, routers and clients refuse the controller. In a cluster add
-          `--spiffe-id controller/NODE_ID`, or the controller does not start.
-      - do: Install the new certificate, and restart that controller.
+          routers and clients will reject the controller if the CA changes or a SAN is missing. In an HA cluster, add
+          `--spiffe-id controller/NODE_ID`, or the controller will not start.
+      - do: Install the new certificate and restart the controller.
         command: sudo systemctl restart ziti-controller
         machine: the controller's host
-        danger: Without another controller nobody can log in or connect again until it is back.
+        danger: unless another controller is up, clients cannot authenticate or reconnect during the restart.
         takes: stop
-        member: "{.another}"
-    beside: A controller writes the same text about the keys of other members.
+        member: '{.another}'
+    beside: Controllers log the same error for other cluster members' keys.
 
   - id: policy-copy-incomplete
-    title: The router's copy of the policies has a gap
+    title: Router data model is inconsistent
     category: routers
     severity: warning
     program: router
@@ -385,33 +375,31 @@ signatures:
       - identity not found when updating service policy # common/router_data_model.go, from 2.0.0
       - identity not found while checking for subscription initialization # common/router_data_model.go, from 2.0.0
     capture: [identityId, serviceId, policyId, servicePolicyId, postureCheckId, configId]
-    normal: Single lines while services, policies or configs are deleted.
+    normal: Isolated occurrences are expected while services, policies or configs are being deleted.
     harmless:
       - {times: 5, in: 1h}
       - {lasts: 2m}
     meaning: >-
-      The router uses a copy of the policies to decide which services a client may use. The copy lacks an entry that
-      another one refers to, or a change came out of order. Clients on this router may miss a service, or get it without
-      its settings.
+      The model references an entity that it does not contain, or an update arrived out of order. Clients on this
+      router may be missing a service or its configs.
     causes:
-      - cause: '`gap detected`: a change was lost on the way, and the router asks for the whole copy again'
-        check: '`gap detected in data model events, triggering resubscribe` follows'
-      - cause: entries were deleted at that moment
-        check: 'the entry in the field no longer exists: ziti edge list services ''id="ID"'''
-      - cause: the database of the controller refers to an entry that is gone
-        check: ziti fabric db start-check-integrity, then ziti fabric db check-integrity-status
+      - cause: An update was lost, and the router is requesting a full resync.
+        check: '`gap detected in data model events, triggering resubscribe` follows.'
+        if: {text: [gap detected]}
+      - cause: The entity was being deleted at the time.
+        check: the logged ID no longer exists, for example in `ziti edge list services 'id="ID"'`.
+      - cause: The controller's database has a dangling reference.
+        check: run `ziti fabric db start-check-integrity`, then `ziti fabric db check-integrity-status`.
     steps:
-      - do: Compare the router's copy with the controllers' data.
+      - do: Validate the router data model against the controllers.
         command: ziti fabric validate router-data-model 'name="{.router}"'
-        machine: any machine where you are logged in
-      - do: If a difference stays, give the router a new copy.
+      - do: If differences remain, resync the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
-        machine: any machine where you are logged in
         versions: '>=1.3'
-    beside: The same text `could not apply change set` on a controller means that this change was not sent to its routers.
+    beside: On a controller, `could not apply change set` means that the change was not sent to its routers.
 
   - id: policy-copy-not-saved
-    title: The router could not save its copy of the policies
+    title: Router cannot save the router data model to disk
     category: routers
     severity: warning
     program: router
@@ -422,18 +410,20 @@ signatures:
       - could not marshal router data model # common/router_data_model.go, from 0.34.0
     capture: [error]
     meaning: >-
-      The router could not save its copy of the policies to its file. Nothing changes now. If the router restarts while no
-      controller can be reached, it starts with an old copy or none, and clients cannot work there.
+      There is no immediate impact. If the router restarts while no controller is reachable, it will load a stale or
+      empty model and be unable to serve clients.
     causes:
-      - cause: the service user may not write in that directory, or the disk is full
-        check: the path in `error`; ls -ld DIR; df -h DIR
+      - cause: The service account lacks write permission on the directory, or the disk is full.
+        check: run `ls -ld` and `df -h` on the directory in `error`.
     steps:
-      - do: 'Make the directory that `error` names writable: check its rights and the disk. The next change is saved again.'
+      - do: >-
+          Check disk space and permissions, and make the directory in `error` writable. The router saves again on the
+          next change.
         command: df -h; ls -ld /var/lib/ziti-router
         machine: the router's host
 
   - id: router-restarts-for-data-model
-    title: The router restarts because its controller works in another way
+    title: Router is restarting to switch data model mode
     category: routers
     severity: info
     program: router
@@ -442,5 +432,5 @@ signatures:
       - 'controller has moved from legacy mode to router data model mode, restarting so the router can work with router data model' # router/env, 1.4 to 1.6
       - 'controller no longer supports the router data model, restarting so the router can work in legacy mode' # router/env, 1.4 to 1.6
     meaning: >-
-      After an upgrade or downgrade of the controller the router gets policies in another form. It ends, so that the
-      service manager starts it again with the right form. It happens once.
+      A controller upgrade or downgrade switched between legacy mode and the router data model. The router exits once
+      and must be restarted, normally by systemd, to use the new mode.

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: hosting-router-could-not-build-route
-    title: The router could not connect a client with the host
+    title: Router failed to create a route
     category: circuits
     severity: error
     program: router
@@ -10,34 +10,35 @@ signatures:
     texts:
       - {text: failure while handling route update, weak: true} # router/handler_ctrl/route.go
     capture: [circuitId, attempt, attemptNumber, binding, destination, serviceId, sessionId, apiSessionId, context, error]
-    normal: If the controller's second attempt works, or while the server behind the service restarts.
+    normal: This is harmless if the controller's retry succeeds, and expected while the backend server restarts.
     harmless:
       - {lasts: 5m, same: [destination]}
     meaning: >-
-      This router should have connected a client to the service that is hosted here (binding and destination are given),
-      or should have passed a connection on (no binding), and could not. `error` has the reason.
+      The router could not connect a circuit to a service that it terminates or, if no binding is logged, forward the
+      circuit to the next hop. The `error` field gives the reason.
     causes:
-      - cause: 'binding edge: a client program hosts the service; it refused, did not answer or is gone'
-        check: the host's own log, at the same second
-      - cause: 'binding tunnel: this router''s own tunneler hosts the service and could not reach the server'
-        check: '`error` has the address; try it from the router''s machine'
-      - cause: 'binding edge_transport or transport: a terminator made by hand; `destination` is the server''s address'
-        check: try the address from the router's machine
-      - cause: 'no binding: a link is missing'
-        check: '`error` is `invalid link destination …`'
+      - cause: With binding `edge`, the hosting application rejected the dial, did not respond or has disconnected.
+        check: read the hosting application's log at the same time.
+      - cause: With binding `tunnel`, the router's built-in tunneler could not reach the backend server.
+        check: test the address in `error` from the router's host.
+      - cause: With binding `edge_transport` or `transport`, the router could not reach a static terminator's address.
+        check: test the address in `destination` from the router's host.
+      - cause: The link to the next hop is missing.
+        if: {text: [invalid link destination]}
     steps:
-      - do: 'Read the reason in `error`: it is the real one. The controller and the client only repeat it.'
-      - do: If `binding` is `edge`, look at the log of the hosting program at the same second.
-        machine: the host's machine
-      - do: If `binding` is `tunnel`, `edge_transport` or `transport`, try the server from this router.
+      - do: Read the `error` field for the root cause; the controller and the client only repeat it.
+      - do: If `binding` is `edge`, read the hosting application's log at the same time.
+        machine: the hosting tunneler's host
+      - do: If `binding` is `tunnel`, `edge_transport` or `transport`, test the connection to the backend server.
         command: nc -vz {.host} {.port}
-        machine: the router's machine
+        machine: the router's host
+        stage: connect
     beside: >-
-      The controller writes `route attempt for circuit failed` with the same circuitId; the dialling router and the client
-      have the same text inside a longer one. attempt counts from 0, attemptNumber is the controller's count.
+      The controller logs `route attempt for circuit failed` with the same `circuitId`, and the initiating router and
+      the client log the same error, wrapped. `attempt` counts from 0; `attemptNumber` is the controller's count.
 
   - id: terminator-outlived-its-host
-    title: A terminator is left over from a host that has gone
+    title: Dial was routed to a stale terminator
     category: circuits
     severity: warning
     program: router
@@ -47,31 +48,32 @@ signatures:
       - tunnel terminator for destination %s not found # router/xgress_edge_tunnel/dialer.go
       - router is not hosting tunnel services, terminator for destination %s not found # router/xgress_edge_tunnel_v2/dialer.go, from 1.6.20, until 1.6.20
     capture: [circuitId, binding, destination, serviceId, sessionId, error]
-    normal: Single dials after a host or router restart; the client's dial may still succeed on the next terminator.
+    normal: >-
+      Occasional failures are expected after a hosting application or router restarts, and the dial may still succeed
+      on another terminator.
     harmless:
       - {lasts: 5m, same: [destination]}
     meaning: >-
-      The controller sent a dial to a host that this router does not have any more. The controller deletes the terminator and
-      tries another one.
+      The terminator's host is no longer connected to this router. The controller deletes the terminator and tries
+      another one.
     causes:
-      - cause: the host disconnected a moment before
-        check: 'router: `terminator removed from router set` with the same terminatorId, at info'
-      - cause: this router was restarted and its hosts have not come back yet
-        check: the router started within the last minutes
-      - cause: the router cannot make the controller forget old terminators
-        check: 'router: `remove terminator failed`'
+      - cause: The hosting application had just disconnected.
+        check: the router logs `terminator removed from router set` at info level with the same `terminatorId`.
+      - cause: The router restarted, and its hosting applications have not rebound yet.
+        check: the router started within the last few minutes.
+      - cause: The router cannot remove old terminators from the controller.
+        check: the router logs `remove terminator failed`.
     steps:
-      - do: 'Wait, if these are single lines: the controller removes the terminator by itself.'
-      - do: If they go on, see which terminators the routers do not know any more.
+      - do: If the errors are occasional, wait for the controller to remove the terminator.
+      - do: If they persist, list the service's invalid terminators.
         command: ziti fabric validate terminators --filter 'service.name="{.service}"'
-      - do: Read that list, then let the controller delete what it calls invalid.
+      - do: Review the list, then delete the invalid terminators.
         command: ziti fabric validate terminators --filter 'service.name="{.service}"' --fix-invalid
-        machine: where you are logged in
-        danger: Terminators of running hosts stay. One that was made by hand does not come back, so note it down first.
-    beside: 'Circuit event: ROUTER_ERR_INVALID_TERMINATOR.'
+        danger: record any static terminators first; they are not recreated after deletion.
+    beside: The circuit event's failure cause is `ROUTER_ERR_INVALID_TERMINATOR`.
 
   - id: host-refused-the-client
-    title: The host refused the connection
+    title: Hosting application rejected the dial
     category: circuits
     severity: error
     program: router
@@ -81,32 +83,37 @@ signatures:
     capture: [circuitId, destination, terminatorAddress, bindConnId, connId, serviceId, sessionId, error]
     harmless:
       - {lasts: 5m, same: [destination]}
-    meaning: The program that hosts the service was reached and refused; its own reason is in the brackets.
+    meaning: The dial reached the application that hosts the service, which returned the error in parentheses.
     causes:
-      - cause: '`dial tcp …`: a Go tunneler (ziti tunnel, zrok) could not reach the server behind it'
-        check: 'host''s log: `dial failed` at the same second'
-      - cause: '`rejected by application`: a host built on the C SDK could not reach the server behind it'
-        check: 'host''s log: `connect to … failed` at the same second'
-      - cause: '`invalid token`, `application closed connection`: the host has just ended or restarted its listener'
-        check: it ends by itself
-      - cause: >-
-          `did not receive peer crypto key`, `crypto method mismatch`, `failed to establish crypto`: client and host disagree
-          about encryption
-        check: releases of client and host SDK
+      - cause: A Go tunneler (ziti tunnel or zrok) could not reach the backend server.
+        check: the hosting tunneler logs `dial failed` at the same time.
+        if: {text: [dial tcp …]}
+      - cause: A hosting application built on the C SDK could not reach the backend server.
+        check: it logs `connect to … failed` at the same time.
+        if: {text: [rejected by application]}
+      - cause: The hosting application just closed or restarted its listener.
+        check: the errors stop without intervention.
+        if: {text: [invalid token, application closed connection]}
+      - cause: The client and the hosting application disagree on end-to-end encryption.
+        check: compare their SDK versions.
+        if: {text: [did not receive peer crypto key, crypto method mismatch, failed to establish crypto]}
     steps:
-      - do: 'Read the host''s log at the same second: it has the reason.'
-        machine: the host's machine
-      - do: If the reason is `dial tcp …`, start the server behind the host, or repair the network between them.
+      - do: Read the hosting application's log at the same time for the reason.
+        machine: the hosting tunneler's host
+      - do: Check that the backend server is running and reachable.
         command: nc -vz {.host} {.port}
-        machine: the host's machine
-      - do: If the reason is about crypto, upgrade the older one of client and host.
-        danger: The upgraded program restarts, and its open connections end.
+        machine: the hosting tunneler's host
+        if: {text: [dial tcp …]}
+      - do: Upgrade the client or the hosting application, whichever is older.
+        danger: upgrading restarts the application and drops its connections.
+        if: {text: [crypto]}
     beside: >-
-      The same text is written at info with connId and terminatorAddress just before. Go hosts write the circuitId too; C
-      hosts do not. Circuit event: ROUTER_ERR_GENERIC, from 2.0 more exact for some texts, but never `connection refused`.
+      The same error is logged just before at info level, with `connId` and `terminatorAddress`. Go SDK hosts also log
+      the `circuitId`; C SDK hosts do not. The circuit event's failure cause is `ROUTER_ERR_GENERIC`; 2.0 and later
+      are more specific for some errors, but not for `connection refused`.
 
   - id: host-rejected-by-application
-    title: The host could not reach the server behind it
+    title: Dial rejected by the hosting application
     category: circuits
     severity: error
     program: router
@@ -117,27 +124,29 @@ signatures:
     harmless:
       - {lasts: 5m, same: [destination]}
     meaning: >-
-      A host built on the C SDK (ziti-edge-tunnel, the desktop and mobile tunnelers) closed the new connection before it
-      was ready. For a tunneler this nearly always means that it could not reach the server behind the service.
+      A C SDK application, such as ziti-edge-tunnel or a desktop or mobile tunneler, closed the connection during
+      setup. For a tunneler, this almost always means that it could not reach the backend server.
     causes:
-      - cause: the server is down, refuses or is slow
-        check: 'host''s log: `hosted_service[…] client[…]: connect to … failed: REASON`'
-      - cause: the server's name does not resolve on the host
-        check: 'host''s log: `connect to … failed: unknown node or service`, for UDP `getaddrinfo(…) failed`'
-      - cause: host.v1 does not allow the address, port or protocol
-        check: 'host''s log: `failed to compute destination address`'
+      - cause: The backend server is down, refusing connections or slow.
+        check: 'the hosting tunneler logs `hosted_service[…] client[…]: connect to … failed: REASON`.'
+      - cause: The hosting tunneler cannot resolve the backend server's hostname.
+        check: 'it logs `connect to … failed: unknown node or service` or, for UDP, `getaddrinfo(…) failed`.'
+      - cause: The host.v1 config does not allow the address, port or protocol.
+        check: the hosting tunneler logs `failed to compute destination address`.
     steps:
-      - do: 'Read the host''s log at the same second: only it has the real reason.'
+      - do: Read the hosting tunneler's log, which is the only one that records the reason.
         command: journalctl -u ziti-edge-tunnel --since '1 hour ago' | grep hosted_service
-        machine: the host's machine
-      - do: Try the server from there.
+        machine: the hosting tunneler's host
+      - do: Test the connection to the backend server.
         command: nc -vz {.host} {.port}
-        machine: the host's machine
-      - do: Start the server, or correct its address in host.v1.
-    beside: 'Circuit event: ROUTER_ERR_REJECTED_BY_APPLICATION from 2.0, ROUTER_ERR_GENERIC before.'
+        machine: the hosting tunneler's host
+      - do: Start the backend server, or correct its address in host.v1.
+    beside: >-
+      The circuit event's failure cause is `ROUTER_ERR_REJECTED_BY_APPLICATION` in 2.0 and later, and
+      `ROUTER_ERR_GENERIC` in earlier versions.
 
   - id: host-does-not-answer
-    title: The host does not answer
+    title: Dial timed out waiting for the hosting application
     category: circuits
     severity: error
     program: router
@@ -148,31 +157,29 @@ signatures:
     harmless:
       - {lasts: 5m, same: [destination]}
       - {times: 10, in: 1h}
-    meaning: >-
-      The router sent the client's dial to the hosting program over its open connection, and got no answer within 5
-      seconds.
+    meaning: The router forwarded the dial to the hosting application but received no reply within 5 seconds.
     causes:
-      - cause: the host's machine sleeps or lost its network; the router has not noticed yet
-        check: 'host''s log: a gap, then a reconnect'
-      - cause: the hosting program hangs or is overloaded
-        check: its CPU and its log
-      - cause: a Go tunneler waits longer for the server behind it than the router waits for the tunneler
-        check: host.v1 listenOptions.connectTimeout above 5 s
+      - cause: The application's host is asleep or offline, and the router has not detected it yet.
+        check: the application's log has a gap followed by a reconnect.
+      - cause: The hosting application is hung or overloaded.
+        check: review its CPU usage and log.
+      - cause: A Go tunneler's backend connect timeout is longer than the router's dial timeout.
+        check: '`listenOptions.connectTimeout` in host.v1 exceeds 5s.'
     steps:
-      - do: See whether the host's machine is awake and online, and whether the program runs there.
-        machine: the host's machine
-      - do: If the program hangs, restart it.
-        machine: the host's machine
-        danger: Its open connections end.
+      - do: Check that the hosting application is running and that its host is awake and online.
+        machine: the hosting tunneler's host
+      - do: If the application is hung, restart it.
+        machine: the hosting tunneler's host
+        danger: restarting drops the application's connections.
       - do: >-
-          If it waits for a slow server behind it, repair that server. A `listenOptions.connectTimeout` below 5s in
-          host.v1 makes the host name the reason in time.
+          If the backend server is slow, fix it. Set `listenOptions.connectTimeout` in host.v1 below 5s so that the
+          tunneler reports the real error in time.
     beside: >-
-      Just before, at info: `sending dial request to sdk` with the circuitId and no result after it. Circuit event:
-      ROUTER_ERR_DIAL_TIMED_OUT.
+      The router first logs `sending dial request to sdk` at info level with the `circuitId`, and no result. The
+      circuit event's failure cause is `ROUTER_ERR_DIAL_TIMED_OUT`.
 
   - id: router-could-not-reach-server
-    title: The router cannot reach the server of the service
+    title: Router cannot reach the service's backend server
     category: circuits
     severity: error
     program: router
@@ -180,41 +187,46 @@ signatures:
     texts:
       - 'error creating route for [c/%s]: dial %s' # router/handler_ctrl/route.go
     capture: [circuitId, binding, destination, serviceId, sessionId, error]
-    normal: While the server behind the service restarts, if later dials of the service succeed.
+    normal: This is expected while the backend server restarts, provided that later dials succeed.
     harmless:
       - {lasts: 5m, same: [destination]}
     meaning: >-
-      The router could not open the connection to the server behind the service. It hosts the service itself, with its own
-      tunneler or a terminator made by hand. After `dial` come the protocol, the address and the system's reason.
+      The router hosts this service through its built-in tunneler or a static terminator, and its connection to the
+      backend failed. The address and the system error follow `dial` in the message.
     causes:
-      - cause: the server is not running, or listens on another address or port
-        check: 'from the router''s machine or container: nc -vz HOST PORT'
-      - cause: '`no such host`: the name in host.v1 does not resolve on the router'
-        check: getent hosts NAME on the router
-      - cause: '`127.0.0.1` in host.v1 means the router''s own machine or container'
-        check: the address in the text
-      - cause: '`too many open files`: the router has no sockets left; the server is not the cause'
-        check: ulimit -n of the router's service; raise LimitNOFILE
+      - cause: The backend server is down or listens on a different address or port.
+        check: run `nc -vz HOST PORT` from the router's host or container.
+        stage: connect
+      - cause: The router cannot resolve the hostname in host.v1.
+        check: run `getent hosts NAME` on the router.
+        if: {text: [no such host]}
+        stage: dns
+      - cause: The host.v1 config uses `127.0.0.1`, which is the router's own host or container.
+        if: {text: [127.0.0.1]}
+      - cause: The router has run out of file descriptors; the backend server is not at fault.
+        check: review `LimitNOFILE` for the router's service.
+        if: {text: [too many open files]}
     steps:
-      - do: Try the address in the text from the router. In a container, try it inside the container.
-        command: nc -vz {.host} {.port}
-        machine: "{.at|the router's machine}"
-      - do: Start the server, or open the port to it.
-      - do: If the address is wrong, correct it in host.v1. There, 127.0.0.1 means the router itself.
-        command: ziti edge list service configs {.service}
-      - do: >-
-          If the text says `too many open files`, the server is not the cause: raise `LimitNOFILE` for the router and
-          restart it.
+      - do: Raise the router's `LimitNOFILE`, then restart it.
         command: sudo systemctl edit ziti-router
-        machine: "{.at|the router's machine}"
-        danger: The restart cuts the connections that run over the router.
+        machine: "{.at|the router's host}"
+        danger: restarting drops all connections through this router.
+        if: {text: [too many open files]}
+      - do: Test the logged address, from inside the container if the router runs in one.
+        command: nc -vz {.host} {.port}
+        machine: "{.at|the router's host}"
+        stage: connect
+      - do: Start the backend server, or open its port in the firewall.
+        stage: connect
+      - do: If the address is wrong, correct it in host.v1, where 127.0.0.1 refers to the router itself.
+        command: ziti edge list service configs {.service}
     beside: >-
-      Circuit event up to 1.7: ROUTER_ERR_CONN_REFUSED for a refusal, ROUTER_ERR_DIAL_TIMED_OUT for every other network error,
-      even `no such host`; from 2.0 also DNS_RESOLUTION_FAILED and RESOURCES_NOT_AVAILABLE. Known defect: openziti/ziti#3364,
-      #3543: wrong cause code in events; fixed in 2.0.0
+      In 1.7 and earlier, circuit events report `ROUTER_ERR_CONN_REFUSED` for a refused connection and
+      `ROUTER_ERR_DIAL_TIMED_OUT` for any other network error, even `no such host`. 2.0.0 fixes this by adding
+      `DNS_RESOLUTION_FAILED` and `RESOURCES_NOT_AVAILABLE` (openziti/ziti#3364, #3543).
 
   - id: host-config-forbids-destination
-    title: The host config does not allow this address
+    title: Destination is not allowed by the service's host.v1 config
     category: circuits
     severity: error
     program: router
@@ -226,34 +238,35 @@ signatures:
       - '%s required but not provided' # tunnel/entities/service.go
     capture: [circuitId, binding, destination, serviceId, error]
     meaning: >-
-      The service forwards whatever address the client asked for, and its host.v1 configuration does not allow this one.
-      `required but not provided`: the client did not say which address it wants.
+      The service forwards the client's requested destination, but that address, port or protocol is not allowed or
+      was not provided. The dial fails.
     causes:
-      - cause: intercept.v1 covers more addresses, ports or protocols than host.v1 allows
+      - cause: The intercept.v1 config covers more addresses, ports or protocols than host.v1 allows.
         check: >-
-          ziti edge list service configs SERVICE; compare intercept.v1 with allowedAddresses, allowedPortRanges,
-          allowedProtocols
-      - cause: '`required but not provided`: the client dials by SDK or proxy mode, without an intercepted address'
-        check: forwardAddress / forwardPort in host.v1
+          run `ziti edge list service configs SERVICE` and compare intercept.v1 with `allowedAddresses`,
+          `allowedPortRanges` and `allowedProtocols`.
+        if: {not-text: [required but not provided]}
+      - cause: The client dials through an SDK or proxy mode, so there is no intercepted address to forward.
+        check: host.v1 sets `forwardAddress` or `forwardPort`.
+        if: {text: [required but not provided]}
     steps:
-      - do: >-
-          Find the two configurations of the service: intercept.v1 (what clients may ask for) and host.v1 (what the host
-          allows).
+      - do: Find the service's intercept.v1 and host.v1 configs.
         command: ziti edge list service configs {.service}
-      - do: Save the host.v1 one to a file.
-        command: ziti edge show config {.config|the name of the configuration} > {.file|a name for the file}.json
-      - do: Add the address, port or protocol to a copy of that file, and store the copy. Or take it out of intercept.v1.
-        command: ziti edge update config {.config|the name of the configuration} -f {.copy|the file of the copy}.json
-        machine: where you are logged in
+      - do: Back up the host.v1 config to a file.
+        command: ziti edge show config {.config|the config name} > {.file|a name for the file}.json
+      - do: >-
+          Add the destination to a copy of that file and apply the copy. If the destination should stay blocked,
+          remove it from intercept.v1 instead.
+        command: ziti edge update config {.config|the config name} -f {.copy|the backup file}.json
         danger: >-
-          This replaces the whole configuration, for every service that uses it. Keep FILE.json to go back. Everybody who
-          may dial the service can reach what you add.
+          this replaces the whole config for every service that uses it, so keep the backup. Every identity that can
+          dial the service gains access to what you add.
     beside: >-
-      With a tunneler as the host the text is in that tunneler's log, and here inside `failed to establish connection with
-      terminator address`. Circuit event from 2.0: ROUTER_ERR_PORT_NOT_ALLOWED for ports.
+      A hosting tunneler logs this error itself, and the router wraps it in `failed to establish connection with
+      terminator address`. In 2.0 and later, circuit events report `ROUTER_ERR_PORT_NOT_ALLOWED` for ports.
 
   - id: router-lacks-binding
-    title: The router does not have the binding that the terminator needs
+    title: Router cannot use the terminator's binding or address
     category: circuits
     severity: error
     program: router
@@ -264,35 +277,34 @@ signatures:
       - unable to create dialer for [c/%s] # router/handler_ctrl/route.go
     capture: [circuitId, binding, destination, serviceId, error]
     meaning: >-
-      The terminator asks for a kind of hosting (binding) that this router does not know or cannot set up, or its address
-      cannot be read.
+      The terminator's xgress binding is unknown or misconfigured on this router, or its address cannot be parsed.
+      Dials to this terminator fail.
     causes:
-      - cause: a terminator that was made by hand has a mistyped binding, or an address without `tcp:`
-        check: ziti fabric list terminators 'service.name="NAME"' (columns Binding, Address)
-      - cause: '`unable to create dialer`: no `edge:` section, or wrong options under `dialers:`'
-        check: the router's configuration
+      - cause: A static terminator has a mistyped binding or an address without the `tcp:` prefix.
+        check: review the Binding and Address columns of `ziti fabric list terminators 'service.name="NAME"'`.
+      - cause: The router's configuration has no `edge:` section or has invalid options under `dialers:`.
+        if: {text: [unable to create dialer]}
     steps:
-      - do: Look for the wrong terminator (columns Binding and Address).
-        command: ziti fabric list terminators 'service.id="{serviceId}"'
-      - do: Make a right one first.
-        command: ziti fabric create terminator {.service} {.router} tcp:{.host}:{.port}
-        machine: where you are logged in
-      - do: Then delete the wrong one by its own id.
-        command: ziti fabric delete terminator {.id|the ID of the terminator}
-        machine: where you are logged in
-        danger: >-
-          A deleted terminator does not come back by itself. Do not touch those with binding `edge` and `tunnel`: hosts
-          and routers manage them.
       - do: >-
-          If the text says `unable to create dialer`, correct the router's configuration instead: `edge:` must be there, and
-          the options under `dialers:` must be right. Then restart the router.
+          Add the `edge:` section or fix the `dialers:` options in the router's configuration, then restart the
+          router.
         command: sudo systemctl restart ziti-router
-        machine: the router's machine
-        danger: This cuts the connections that run over the router.
-    beside: 'Controller: `unhandled error code`, then the reason.'
+        machine: the router's host
+        danger: restarting drops all connections through this router.
+        if: {text: [unable to create dialer]}
+      - do: Find the terminator with the wrong Binding or Address.
+        command: ziti fabric list terminators 'service.id="{serviceId}"'
+      - do: Create a replacement terminator.
+        command: ziti fabric create terminator {.service} {.router} tcp:{.host}:{.port}
+      - do: Delete the incorrect terminator by ID.
+        command: ziti fabric delete terminator {.id|the ID of the terminator}
+        danger: >-
+          deletion is permanent. Do not delete `edge` or `tunnel` terminators, which hosting applications and routers
+          manage.
+    beside: The controller logs `unhandled error code`, followed by the reason.
 
   - id: route-over-lost-link
-    title: A connection was sent over a link that is gone
+    title: Circuit was routed over a link that no longer exists
     category: circuits
     severity: warning
     program: router
@@ -301,31 +313,31 @@ signatures:
       - invalid link destination %s # router/forwarder/forwarder.go
       - failed to notify of invalid link # router/forwarder/faulter.go
     capture: [circuitId, ctrlId, linkId, error]
-    normal: Single lines next to a broken link.
+    normal: Isolated occurrences are expected just after a link fails.
     harmless:
       - {lasts: 5m, same: [linkId]}
     meaning: >-
-      The controller sent a connection over a link that this router does not have any more. The router tells the
-      controllers, which remove the link and try another path.
+      The controller chose a link that this router has already closed. The router reports the fault, and the
+      controller removes the link and tries an alternate path.
     causes:
-      - cause: the link broke a moment before
-        check: 'router: `link closed` with that id'
-      - cause: controller and router disagree about their links
-        check: ziti fabric validate router-links 'name="ROUTER"'
+      - cause: The link had just failed.
+        check: the router logs `link closed` with the same link ID.
+      - cause: The controller's and the router's link tables are out of sync.
+        check: run `ziti fabric validate router-links 'name="ROUTER"'`.
     steps:
-      - do: 'Wait, if these are single lines: the controller drops the link and takes another path.'
-      - do: If they go on, see whether controller and router agree about the links.
+      - do: If the errors are occasional, wait for the controller to reroute.
+      - do: If they persist, validate the router's links against the controller.
         command: ziti fabric validate router-links 'name="{.router}"'
-      - do: If they still differ, restart the router.
+      - do: If differences remain, restart the router.
         command: sudo systemctl restart ziti-router
-        machine: the router's machine
-        danger: This cuts the connections that run over the router.
+        machine: the router's host
+        danger: restarting drops all connections through this router.
     beside: >-
-      Controller: `link fault`, `removing failed link`. Circuit event from 2.0: ROUTER_ERR_INVALID_LINK_DESTINATION. Known
-      defect: openziti/ziti#1580: no cause code of its own; fixed in 2.0.0
+      The controller logs `link fault` and `removing failed link`. In 2.0.0 and later, circuit events report
+      `ROUTER_ERR_INVALID_LINK_DESTINATION`; earlier versions have no specific cause code (openziti/ziti#1580).
 
   - id: router-route-queue-full
-    title: Too many connections wait to be opened at the router
+    title: Router's dial queue is full
     category: circuits
     severity: error
     program: router
@@ -335,30 +347,28 @@ signatures:
     capture: [circuitId, attempt, binding, destination, serviceId, error]
     harmless:
       - {lasts: 1m}
-    meaning: >-
-      More dials are waiting at the router than it can take, and it dropped one without an answer. The controller runs
-      into its timeout.
+    meaning: The router dropped a route request without responding, so the controller times out creating the circuit.
     causes:
-      - cause: servers behind the router do not answer, so that each dial keeps a worker busy
-        check: many `i/o timeout` in `failure while handling route update`
-      - cause: more dials a second than 128 workers and a queue of 1000 can take
-        check: ziti fabric inspect metrics ROUTERID (pool.route.handler.queue_size, .busy_workers)
+      - cause: Unresponsive backend servers are tying up the dial workers.
+        check: many `failure while handling route update` messages contain `i/o timeout`.
+      - cause: The dial rate exceeds the capacity of 128 workers and a queue of 1,000.
+        check: review `pool.route.handler.queue_size` and `.busy_workers` in `ziti fabric inspect metrics ROUTERID`.
     steps:
-      - do: 'Find the server that does not answer: its address is in front of `i/o timeout`.'
+      - do: Find the unresponsive backend server, whose address precedes `i/o timeout`.
         command: journalctl -u ziti-router -o cat --since '1 hour ago' | grep 'i/o timeout'
-        machine: the router's machine
-      - do: Repair that server. Then the queue empties by itself.
+        machine: the router's host
+      - do: Fix that server so that the queue can drain.
       - do: >-
-          If there are simply too many clients, raise `xgressDialWorkerCount` and `xgressDialQueueLength` under `forwarder:`,
-          and restart the router.
+          If the load is legitimate, raise `xgressDialWorkerCount` and `xgressDialQueueLength` under `forwarder:` and
+          restart the router.
         command: sudo systemctl restart ziti-router
-        machine: the router's machine
-        danger: This cuts the connections that run over the router.
-      - do: Or spread the hosts over more routers.
-    beside: 'Controller, 10 seconds later: `timeout creating routes`.'
+        machine: the router's host
+        danger: restarting drops all connections through this router.
+      - do: If the queue still fills, spread the hosted services across more routers.
+    beside: The controller logs `timeout creating routes` 10 seconds later.
 
   - id: router-route-answer-not-sent
-    title: The router could not report to the controller
+    title: Router could not send a route response to the controller
     category: circuits
     severity: warning
     program: router
@@ -367,17 +377,18 @@ signatures:
       - send response failed # router/handler_ctrl/route.go
       - send failure response failed # router/handler_ctrl/route.go
     capture: [circuitId, attempt, binding, destination, error]
-    normal: Once, while the controller restarts.
+    normal: One occurrence is expected while the controller restarts.
     harmless:
       - {lasts: 5m}
       - {stop: 30s}
-    meaning: The router did its part of a dial but could not tell the controller.
+    meaning: The router processed a route request, but the controller never received the result.
     causes:
-      - cause: the control channel broke or is overloaded
-        check: router's lines about the ctrl channel
+      - cause: The control channel is down or congested.
+        check: look for control channel errors in the router's log.
     steps:
-      - do: See whether the router can reach the controller. The address is under `ctrl:` in its configuration.
-        command: nc -vz {.controller|the host of the controller} {.port}
-        machine: the router's machine
-      - do: Repair the connection between router and controller.
-    beside: 'Controller: `timeout creating routes` with the same circuitId.'
+      - do: Check that the controller is reachable at the address under `ctrl:` in the router's configuration.
+        command: nc -vz {.controller|the controller's hostname} {.port}
+        machine: the router's host
+        stage: connect
+      - do: Restore connectivity between the router and the controller.
+    beside: The controller logs `timeout creating routes` with the same `circuitId`.

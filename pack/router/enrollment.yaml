@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: router-enrolment-token-refused
-    title: The enrolment token was not accepted
+    title: Router enrollment token could not be verified
     category: routers
     severity: critical
     program: router
@@ -12,44 +12,42 @@ signatures:
       - 'could not retrieve token URL certificate: %s' # sdk-golang ziti/enroll/enroll.go:129
     capture: [cause]
     meaning: >-
-      `ziti router enroll` could not accept the enrolment token, and ends before it changed anything. `cause` has the
-      reason. It also asks the controller named in the token for its certificate, so it also ends here if the controller
-      cannot be reached.
+      `ziti router enroll` exited without making changes; the `cause` field gives the reason. Verification uses the
+      controller's certificate, so it also fails when the controller is unreachable.
     causes:
-      - cause: the token has expired
-        check: '`token is expired`'
-      - cause: 'the controller''s web address in the token is not reachable from this host: down, firewall, DNS'
-        check: '`could not retrieve token URL certificate` with the reason'
+      - cause: The enrollment token has expired.
+        if: {text: [token is expired]}
+      - cause: The controller URL in the token is unreachable because of an outage, a firewall or DNS.
+        if: {text: [could not retrieve token URL certificate]}
       - cause: >-
-          the address in the token now leads to another server or a proxy that ends TLS itself, or the controller has a new
-          server key since the token was made
-        check: '`signature is invalid`'
-      - cause: 'the file is not the token: empty, cut at a line break, or an identity file'
-        check: '`token is malformed`; the file must have one line that begins with `ey`'
-      - cause: this host's clock is wrong
-        check: timedatectl
+          The URL now points to a different server or a TLS-terminating proxy, or the controller's server key changed
+          after the token was issued.
+        confirmed-by: [signature is invalid]
+      - cause: The file is empty, truncated or an identity file rather than a JWT.
+        check: the file should contain a single line starting with `ey`.
+        confirmed-by: [token is malformed]
+      - cause: The clock on the router's host is wrong.
+        check: run `timedatectl`.
     steps:
-      - do: See whether the controller named in the token can be reached from here.
+      - do: Check that the controller URL in the token is reachable.
         command: curl -k https://{.host}:{.port}/version
         machine: the router's host
-      - do: Check the clock.
+        stage: connect
+      - do: Check the system clock.
         command: timedatectl
         machine: the router's host
-      - do: 'Fix the connection, the clock or the file, and run the enrolment again: the token is still unused.'
+      - do: Fix the problem, then retry enrollment with the same token, which is still unused.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         machine: the router's host
         danger: >-
-          It overwrites the router's certificate files. Run it in the directory where the service runs, here that of the
-          Linux package. In another directory the new certificate may be written to a wrong place, and the token is used
-          up.
-      - do: If the token has expired, get a new one.
+          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
+          Linux package), or the certificate may be saved in the wrong place and the token spent.
+      - do: If the token has expired, issue a new one.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
-        machine: any machine where you are logged in
-        danger: >-
-          After that, every certificate that this router has is no longer valid: do not use it on a router that works.
+        danger: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
 
   - id: router-enrolment-no-ca
-    title: The network's certificates could not be fetched
+    title: Router enrollment could not fetch the root CAs
     category: routers
     severity: critical
     program: router
@@ -57,31 +55,32 @@ signatures:
     texts:
       - no valid root CAs were found # router/enroll/enroll.go
     meaning: >-
-      The controller answered, but the router could not get the list of CAs that it has to trust, and ends. Nothing was
-      changed, the token can be used again.
+      The controller responded, but the router did not receive a valid CA bundle. Nothing was changed, and the token
+      is still usable.
     causes:
-      - cause: the connection broke in between, or a proxy is between the router and the controller's web port
-        check: curl -k https://HOST:PORT/.well-known/est/cacerts (must give a long line of letters)
-      - cause: the web server certificate of the controller does not name the address in the token, or has expired
-        check: openssl s_client -connect HOST:PORT </dev/null | openssl x509 -noout -dates -ext subjectAltName
+      - cause: The connection dropped, or a proxy sits between the router and the controller's API port.
+        check: '`curl -k https://HOST:PORT/.well-known/est/cacerts` should return a long base64 string.'
+      - cause: The controller's API certificate has expired, or its SANs do not include the address in the token.
+        check: run `openssl s_client -connect HOST:PORT </dev/null | openssl x509 -noout -dates -ext subjectAltName`.
+        stage: tls
     steps:
-      - do: See whether the controller sends them. The answer must be one long text of letters.
+      - do: Check that the controller returns its CA bundle as a long base64 string.
         command: curl -k https://{.host}:{.port}/.well-known/est/cacerts
         machine: the router's host
-      - do: See whether the controller's web certificate is valid and names this address.
+      - do: Check the dates and SANs of the controller's API certificate.
         command: openssl s_client -connect {.host}:{.port} </dev/null | openssl x509 -noout -dates -ext subjectAltName
         machine: the router's host
-      - do: Fix the reason, and run the enrolment again with the same token.
+        stage: tls
+      - do: Fix the problem, then retry enrollment with the same token.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         machine: the router's host
         danger: >-
-          It overwrites the router's certificate files. Run it in the directory where the service runs, here that of the
-          Linux package. In another directory the new certificate may be written to a wrong place, and the token is used
-          up.
+          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
+          Linux package), or the certificate may be saved in the wrong place and the token spent.
 
   - id: router-enrolment-failed
     vague: true
-    title: The enrolment of the router failed
+    title: Router enrollment failed
     category: routers
     severity: critical
     program: router
@@ -97,41 +96,43 @@ signatures:
       - 'failed to generate server CSR: %s' # router/enroll/enroll.go
       - 'failed to generate client CSR: %s' # router/enroll/enroll.go
       - 'could not parse engine string: %s' # router/enroll/enroll.go
-    meaning: The enrolment of the router failed; the reason is in the round brackets.
+    meaning: The router did not obtain its certificates. The message includes the underlying error.
     causes:
-      - cause: the token was used before, or replaced by a newer one
+      - cause: The token has already been used or was replaced by a newer one.
         check: >-
-          HTTP status 400 or 404 with `INVALID_ENROLLMENT_TOKEN`; ziti edge list edge-routers 'name="ROUTER"' -j (isVerified
-          true: it is enrolled already)
-      - cause: the key file is there already and of another type than asked for
-        check: '`detected existing key`; it names the kind that was expected'
-      - cause: the controller cannot sign or store, for example a cluster without leader
-        check: HTTP status 500 or 503; the controller's log
-      - cause: the service's user may not write the key file or its directory
-        check: '`permission denied`'
+          the router is already enrolled if `ziti edge list edge-routers 'name="ROUTER"' -j` shows `isVerified` as
+          true.
+        confirmed-by: [INVALID_ENROLLMENT_TOKEN]
+      - cause: An existing private key does not match the requested key type.
+        if: {text: [detected existing key]}
+      - cause: The controller cannot sign or store the certificate, for example because the cluster has no leader.
+        check: read the controller's log.
+        confirmed-by: ['HTTP status [500', 'HTTP status [503']
+      - cause: The service account lacks write permission on the key file or its directory.
+        if: {text: [permission denied]}
     steps:
-      - do: See whether the router is already enrolled (`isVerified` is true). If it works, there is nothing to do.
+      - do: >-
+          Check whether the router is already enrolled (`isVerified` is true). If so and it works, no action is
+          needed.
         command: ziti edge list edge-routers 'name="{.router}"' -j
-        machine: any machine where you are logged in
-      - do: For `detected existing key … wrong type`, enrol again with `-a EC` if the key is an EC key, or `-a RSA`.
+      - do: Enroll again with `-a EC` or `-a RSA` to match the existing key.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt -a EC'
         machine: the router's host
         danger: >-
-          It overwrites the router's certificate files. Run it in the directory where the service runs, here that of the
-          Linux package. In another directory the new certificate may be written to a wrong place, and the token is used
-          up.
-      - do: For `wrong bit size` or `wrong curve type`, move the key file aside and enrol again. That makes a new key.
-        command: sudo mv -n {.keyfile} {.keyfile}.old
+          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
+          Linux package), or the certificate may be saved in the wrong place and the token spent.
+        if: {text: [detected existing key … wrong type]}
+      - do: Move the key file aside, then enroll again to generate a new key.
+        command: sudo mv -n {.keyfile|the key file} {.keyfile|the key file}.old
         machine: the router's host
-        danger: 'Keep the old file: until the router is enrolled, its old certificate works with this key only.'
-      - do: If the token was used or replaced, get a new one.
+        danger: do not delete the old key; the router's current certificate needs it until enrollment succeeds.
+        if: {text: [wrong bit size, wrong curve type]}
+      - do: If the token was already used or replaced, issue a new one.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
-        machine: any machine where you are logged in
-        danger: >-
-          After that, every certificate that this router has is no longer valid: do not use it on a router that works.
+        danger: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
 
   - id: router-enrolment-with-identity-token
-    title: The token is for an identity, not for a router
+    title: Router enrollment used an identity's token
     category: routers
     severity: critical
     program: router
@@ -141,34 +142,30 @@ signatures:
       - 'enrollment failed recieved HTTP status [%s]: %scsrPem must not be null or empty' # router/enroll/enroll.go, until 0.31.4
       - csrPem must not be null or empty # common/cert/cert.go
     meaning: >-
-      The router was enrolled with the token of an identity (a client). For such a token the controller expects an
-      identity's request, finds no certificate request in it, and refuses. Nothing was changed, the token is still unused.
+      The controller expected an identity enrollment request and rejected the router's request for having no CSR.
+      Nothing was changed, and the token is still unused.
     causes:
-      - cause: the file given with `--jwt` came from `ziti edge create identity`, not from `ziti edge create edge-router`
-        check: '`em` in the token: `erott` is for an edge router, `ott` for an identity'
+      - cause: The `--jwt` file came from `ziti edge create identity` instead of `ziti edge create edge-router`.
+        check: the token's `em` claim is `ott` instead of `erott`.
     steps:
-      - do: 'See for whom the token is: `erott` is an edge router, `ott` an identity.'
+      - do: "Check the token's enrollment method: `erott` is for edge routers and `ott` is for identities."
         command: cut -d. -f2 {.file|the token file without .jwt}.jwt | tr '_-' '/+' | base64 -d 2>/dev/null | grep -o '"em":"[a-z]*"'
         machine: the router's host
       - do: >-
-          Create an edge router, which gives the right token. If it is in the list already, get a new token with `ziti edge
-          re-enroll edge-router ROUTER -o FILE.jwt`.
+          Create an edge router to get a router token. If the router already exists, use `ziti edge re-enroll
+          edge-router ROUTER -o FILE.jwt`.
         command: ziti edge create edge-router {.router} -o {.file|a name for the token file}.jwt
-        machine: any machine where you are logged in
-        danger: >-
-          After `re-enroll` every certificate that this router has is no longer valid: do not use it on a router that
-          works.
-      - do: Enrol the router with it.
+        danger: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
+      - do: Enroll the router with the new token.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         machine: the router's host
         danger: >-
-          It overwrites the router's certificate files. Run it in the directory where the service runs, here that of the
-          Linux package. In another directory the new certificate may be written to a wrong place, and the token is used
-          up.
-    beside: The text is `cause` in the answer `COULD_NOT_PROCESS_CSR`, in the round brackets of `enrollment failure`.
+          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
+          Linux package), or the certificate may be saved in the wrong place and the token spent.
+    beside: This error is the `cause` of a `COULD_NOT_PROCESS_CSR` response, wrapped in `enrollment failure`.
 
   - id: router-enrolled-but-files-not-written
-    title: The router's new certificate could not be saved
+    title: Router enrolled but could not save its certificates
     category: routers
     severity: critical
     program: router
@@ -178,59 +175,58 @@ signatures:
       - 'unable to write server cert to [%s]: %s' # router/enroll/enroll.go
       - 'unable to write CA certs to [%s]: %s' # router/enroll/enroll.go
     meaning: >-
-      The controller has enrolled the router, but the router could not save its new certificate. The token is used up and
-      any older certificate is no longer valid, so the router cannot connect.
+      The controller completed the enrollment, which consumed the token and invalidated any previous certificate. The
+      router cannot connect until it is re-enrolled.
     causes:
-      - cause: the user that runs the command may not write these files
-        check: ls -l on the path in the text
-      - cause: the disk is full or read-only
-        check: df -h; mount
+      - cause: The user running the command lacks write permission on the certificate files.
+        check: run `ls -l` on the logged path.
+        confirmed-by: [permission denied]
+      - cause: The disk is full or read-only.
+        check: run `df -h` and `mount`.
+        confirmed-by: [no space left on device, read-only file system]
     steps:
-      - do: 'Make the place that the text names writable: check its rights and the disk.'
+      - do: Check disk space and permissions, and make the logged path writable.
         command: df -h; ls -ld /var/lib/ziti-router
         machine: the router's host
-      - do: Get a new token, which is valid for 3 hours. The old one is used up.
+      - do: Issue a new enrollment token, which is valid for 3 hours.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
-        machine: any machine where you are logged in
-        danger: After that, every certificate that this router has is no longer valid.
-      - do: Enrol the router again with it.
+        danger: re-enrolling invalidates all of this router's certificates.
+      - do: Enroll the router with the new token.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         machine: the router's host
         danger: >-
-          It overwrites the router's certificate files. Run it in the directory where the service runs, here that of the
-          Linux package. In another directory the new certificate may be written to a wrong place, and the token is used
-          up.
-      - do: Give new files to the service's user, and restart the router.
+          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
+          Linux package), or the certificate may be saved in the wrong place and the token spent.
+      - do: Restore ownership of the files to the service account and restart the router.
         command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
         machine: the router's host
-        danger: All connections over this router end; clients connect again.
-    beside: The text is in the round brackets of `enrollment failure`.
+        danger: restarting drops all connections through this router.
+    beside: This error is wrapped in `enrollment failure`.
 
   - id: router-enrolment-input-missing
-    title: The token file cannot be read
+    title: Router cannot read the enrollment JWT file
     category: routers
     severity: critical
     program: router
     attempt: enrol a router
     texts:
       - could not load JWT file from path [%s] # ziti/enroll/enroll_edge_router.go
-    meaning: The token file given with `--jwt` cannot be read. Nothing was changed.
+    meaning: The file passed with `--jwt` could not be opened, so enrollment did not start.
     causes:
-      - cause: wrong path, or no right to read it
-        check: ls -l on the path in the text
-      - cause: '`--jwt` was left out'
-        check: the brackets are empty
+      - cause: The path is wrong, or the user lacks permission to read the file.
+        check: run `ls -l` on the logged path.
+      - cause: The `--jwt` flag was omitted.
+        check: the logged path is empty.
     steps:
-      - do: Give the right path of the token file after `--jwt`.
+      - do: Enroll again, passing the correct path to `--jwt`.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         machine: the router's host
         danger: >-
-          It overwrites the router's certificate files. Run it in the directory where the service runs, here that of the
-          Linux package. In another directory the new certificate may be written to a wrong place, and the token is used
-          up.
+          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
+          Linux package), or the certificate may be saved in the wrong place and the token spent.
 
   - id: router-enrolment-side-notes
-    title: Notes of an enrolment that goes on
+    title: Non-fatal notice during router enrollment
     category: routers
     severity: info
     program: router
@@ -240,59 +236,66 @@ signatures:
       - 'failed to parse JWT for custom claims: %s' # router/enroll/enroll.go, from 1.8.0-pre1
       - failed to delete existing router data model save file # router/enroll/enroll.go, from 2.0.0-pre1
     meaning: >-
-      These are notes of an enrolment that goes on: existing certificate files will be replaced; the list of controllers
-      could not be read from the token (then `ctrl.endpoint` must be in the configuration); or the old copy of the
-      policies could not be deleted (the router replaces it when it is connected).
+      Enrollment continues, and overwrites any existing certificates. If the token's custom claims could not be
+      parsed, the configuration must set `ctrl.endpoint`. A leftover router data model file is replaced once the
+      router connects.
 
   - id: quickstart-waits-for-controller
-    title: The container waits for the controller
+    title: Quickstart router container is waiting for the controller
     category: routers
     severity: error
     program: router
     attempt: enrol a router
     texts:
       - waiting for https://%s # quickstart/docker/image/ziti-cli-functions.sh
-    normal: For a minute at the first start, with an address.
+    normal: This is expected for about a minute on first startup, provided that an address is shown.
     harmless:
       - {lasts: 5m}
     meaning: >-
-      The start script of the quickstart's container asks this address every few seconds until a controller answers;
-      before that the router is neither enrolled nor started. With no address after `https://`, the variable for it is
-      empty, and the script waits forever.
+      The entrypoint script polls the controller every few seconds and does not enroll or start the router until it
+      responds. If no address follows `https://`, the script waits indefinitely.
     causes:
       - cause: >-
-          no address: the variable with the controller's address is not set, because the file with the variables (`ziti.env`,
-          `.env`) is empty, missing or was not writable for the controller's container
-        check: ls -l and cat on that file
-      - cause: 'an address: the controller''s container does not run, or the name does not resolve in this container'
-        check: docker compose ps; docker compose logs
+          The controller address variable is unset because `ziti.env` or `.env` is empty, missing or not writable by
+          the controller's container.
+        check: no address follows `https://`; inspect the file with `ls -l` and `cat`.
+      - cause: The controller's container is not running, or its hostname does not resolve in the router's container.
+        check: run `docker compose ps` and `docker compose logs`.
     steps:
-      - do: See whether the file with the variables names the controller's address, and who owns it.
+      - do: Check the environment file's owner and whether it sets the controller's address.
         command: ls -l ziti.env .env; grep -i ADVERTISED ziti.env .env
-        machine: the host of the containers, beside the compose file
+        machine: the container host, in the Compose file's directory
       - do: >-
-          If it is empty, make it writable for the container's user, and start the controller's container again so that it
-          fills the file.
-        command: sudo chown {.uid} ziti.env
-        machine: >-
-          the host of the containers, beside the compose file; UID is 1000 in old images, 2171 in later ones (docker compose
-          run --rm SERVICE id -u)
-      - do: Then start the router's container again.
-        machine: the host of the containers
+          If the file is empty, make it writable by the container's user and restart the controller's container to
+          populate it. UID is 2171, or 1000 in older images; `docker compose run --rm SERVICE id -u` shows it.
+        command: sudo chown {.uid|the user ID} ziti.env
+        machine: the container host, in the Compose file's directory
+      - do: Restart the router's container.
+        machine: the container host
 
 diagnoses:
   - id: router-enrolment-unfinished
-    title: The router's new enrolment was begun and not finished
+    title: Router re-enrollment was started but not completed
     program: any
     kind: fault
     severity: error
-    summary: "{node} refuses the router {unknown.router}: it has no certificate for it, since a new enrolment was begun and not finished. {router} sees only that the connection is closed."
-    cause: "Somebody asked for a new enrolment token for the router. From then on its old certificate is no longer valid, and the token was not used yet."
+    summary: >-
+      {node} rejects router {unknown.router} because it has no certificate on record; {router} sees only a closed
+      connection.
+    cause: Issuing a new enrollment token invalidated the old certificate, and the token has not been used yet.
     remedy:
-      - {do: "See whether the token is still valid (enrollmentExpiresAt), and find out whether somebody is enrolling the router at the moment.", command: "ziti edge list edge-routers 'limit none' -j", machine: "where you are logged in"}
-      - {recipe: recipe-enrol-router, with: {router: "{unknown.router}"}}
-    confirm: [{command: "ziti edge list edge-routers 'limit none' -j", expect: "its isVerified is false"}]
-    rivals: [{cause: "The router was deleted", tell: "it would not be in the list"}]
+      - do: >-
+          Check whether the token is still valid (`enrollmentExpiresAt`) and whether another administrator is already
+          enrolling the router.
+        command: ziti edge list edge-routers 'limit none' -j
+      - recipe: recipe-enrol-router
+        with: {router: '{unknown.router}'}
+    confirm:
+      - command: ziti edge list edge-routers 'limit none' -j
+        expect: '`isVerified` is false for the router'
+    rivals:
+      - cause: The router was deleted.
+        tell: it is missing from the list of edge routers.
     hides: [router-unknown, router-reconnect-storm]
     shows: [router-enroll-incomplete, router-cannot-reach-controller, router-side-no-controller-at-start]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/routers"]

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: client-never-came-to-its-circuit
-    title: A client gave up before its connection was ready
+    title: Circuit was closed because the client never started it
     category: circuits
     severity: warning
     program: router
@@ -10,25 +10,26 @@ signatures:
     texts:
       - xgress circuit not started in time, closing # sdk-golang/xgress/xgress.go, from 1.6.0
     capture: [xgress]
-    normal: Single lines.
+    normal: Isolated occurrences are harmless.
     harmless:
       - {times: 10, in: 1h}
       - {lasts: 5m}
-    meaning: The hosting side of a connection was ready for 3 minutes and no first message of the client arrived.
+    meaning: The terminating side waited 3 minutes for the client's first message, then closed the circuit.
     causes:
-      - cause: the client gave up or died while the dial was under way; slow dials make this frequent
-        check: 'controller: `late` answers, `timeout creating routes`'
-      - cause: payload does not get through the links between the two routers
-        check: forwarding errors in the routers' logs
+      - cause: The client gave up or exited during the dial, which is common when dials are slow.
+        check: the controller logs `late` responses or `timeout creating routes`.
+      - cause: Payloads are being lost on the links between the routers.
+        check: look for forwarding errors in the routers' logs.
     steps:
-      - do: Wait, if these are single lines.
-      - do: 'If there are many, find out why connecting is slow: look for timeouts in the log of the controller.'
+      - do: Ignore occasional occurrences.
+      - do: If it happens often, check the controller's log for route timeouts.
         command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep 'timeout creating routes'
-        machine: the controller's machine
-    beside: '`xgress` has the form {c/CIRCUIT|@/ADDRESS}<Terminator>: the circuit id connects it with the other logs.'
+        machine: the controller's host
+    beside: >-
+      The `xgress` field, `{c/CIRCUIT|@/ADDRESS}<Terminator>`, contains the circuit ID to search for in other logs.
 
   - id: client-dial-failed-at-router
-    title: A client could not reach its service
+    title: Service dial failed at the initiating router
     category: circuits
     severity: error
     vague: true
@@ -37,29 +38,32 @@ signatures:
     texts:
       - {text: failed to dial fabric, weak: true} # router/xgress_edge/listener.go
     capture: [connId, identityId, token, service, ctrlId, src, error]
-    normal: Single lines while hosts restart.
+    normal: Occasional failures are expected while hosting applications restart.
     harmless:
       - {lasts: 5m, same: [service, token]}
     meaning: >-
-      A client connected to this router (fields connId, type) or the router's own tunneler (field service) dialled a
-      service, and the controller refused or could not do it. `error` is the reason, exactly as the client gets it.
+      The controller rejected or could not create a circuit for an SDK client or the router's built-in tunneler. The
+      client receives the reason shown in `error`.
     causes:
       - cause: >-
-          `timeout waiting for message reply`: the controller did not answer in time, or the router has lost it (30 s for
-          clients; for the router's tunneler `dialOptions.connectTimeoutSeconds` of intercept.v1, 5 s unless set)
-        check: controller's log at that time; dialOptions.connectTimeoutSeconds of 0 fails within a millisecond
+          The controller was slow or unreachable. The timeout is 30s for SDK clients; the built-in tunneler uses
+          `dialOptions.connectTimeoutSeconds` from intercept.v1, 5s by default.
+        check: read the controller's log at that time. A `connectTimeoutSeconds` of 0 fails immediately.
+        if: {text: [timeout waiting for message reply]}
     steps:
-      - do: Read the reason in `error` and act on that one. The client got the same words.
-      - do: 'If it is `timeout waiting for message reply`, look at the controller: it did not answer in time.'
+      - do: Check the controller's log to find out why it did not respond in time.
         command: journalctl -u ziti-controller --since '10 min ago'
-        machine: the controller's machine
+        machine: the controller's host
+        if: {text: [timeout waiting for message reply]}
+      - do: Troubleshoot the reason shown in the `error` field.
     beside: >-
-      Which client: `_context` ends in i{CLIENT/…} from 1.3 on, where CLIENT is the identity's id (Go) or
-      ziti-sdk-c[N]@HOSTNAME (C); from 2.0 identityId. Which service: only in the text (an id) or in the controller's line.
-      connId is the number in the C client's conn[CONTEXT.CONNID/…]. From 2.1.0 `error` begins with `code: N, message:`.
+      In 1.3 and later, `_context` ends in `i{CLIENT/…}`, where CLIENT is the identity ID (Go SDK) or
+      `ziti-sdk-c[N]@HOSTNAME` (C SDK); 2.0 adds `identityId`. `connId` matches `conn[CONTEXT.CONNID/…]` in the C
+      SDK's log. For SDK dials, the service ID appears only in the error or the controller's log. In 2.1.0 and later,
+      `error` starts with `code: N, message:`.
 
   - id: router-has-no-controller-for-dial
-    title: The router has no controller to ask
+    title: Router has no controller available to create a circuit
     category: circuits
     severity: error
     program: router
@@ -67,47 +71,47 @@ signatures:
     texts:
       - no controller available, cannot create circuit # router/xgress_edge/listener.go
     capture: [connId, identityId, token, service]
-    normal: For seconds after the router's start, and on 2.x while its only controller restarts.
+    normal: This is expected for a few seconds after the router starts and, in 2.x, while its only controller restarts.
     harmless:
       - {start: 1m}
       - {then: [router-reached-controller], within: 10m}
       - {lasts: 2m}
     meaning: >-
-      A client dials a service and this router has no controller to ask: since its start it has reached none, or not the
-      one where the client logged in.
+      The dial failed because the router has not connected to any controller since startup, or not to the one that
+      authenticated the client.
     causes:
       - cause: >-
-          the controller has been down or unreachable since the router's start; from 2.1 on also one that has been silent for
-          30 seconds
-        check: 'router: `unable to connect controller`; controller: ziti edge list edge-routers (column Online)'
-      - cause: the controller was restarted and the router did not recover (1.6.14 and before, after long uptime)
-        check: the router says that it is reconnected, the line goes on for every new client
-      - cause: 'cluster: logins of the old kind only work with the controller that made them, and that one is offline'
-        check: ctrlId of other lines
+          The controller has been unreachable since the router started or, in 2.1 and later, unresponsive for 30
+          seconds.
+        check: the router logs `unable to connect controller`, and `ziti edge list edge-routers` shows it as offline.
+      - cause: The router did not recover from a controller restart, as seen in 1.6.14 and earlier after long uptime.
+        check: the router logs a successful reconnect, but every new client still fails.
+      - cause: In an HA cluster, the controller that issued the client's legacy API session is offline.
+        check: compare `ctrlId` in nearby messages.
     steps:
-      - do: See whether the controller runs, and start it if not.
+      - do: Check that the controller is running, and start it if necessary.
         command: systemctl status ziti-controller
-        machine: the controller's machine
-      - do: See whether the controller shows the router as online (column Online).
+        machine: the controller's host
+      - do: Check the Online column for this router.
         command: ziti edge list edge-routers
-      - do: If it does, and the line goes on for new clients, restart the router.
+      - do: If the router is online but new clients still fail, restart it.
         command: sudo systemctl restart ziti-router
-        machine: the router's machine
-        danger: This cuts the connections that run over the router.
-      - do: 'Upgrade that router: up to 1.6.15 it can lose its controller permanently when the controller restarts.'
-        machine: the router's machine
+        machine: the router's host
+        danger: restarting drops all connections through this router.
+      - do: Upgrade the router; 1.6.15 and earlier can permanently lose a controller that restarts.
+        machine: the router's host
         danger: >-
-          The upgrade restarts the router and cuts the connections that run over it. Do not go to 2.x before all controllers
-          are 2.x.
-        versions: '<1.6.16'
+          upgrading restarts the router and drops its connections. Do not upgrade it to 2.x until all controllers run
+          2.x.
+        versions: <1.6.16
     beside: >-
-      Existing connections still work; only new ones fail. Up to 2.0 a controller that is lost later does not give this
-      line, but `failed to dial fabric` with `timeout waiting for message reply` after 30 seconds. Known defect:
-      openziti/ziti#3769, reported with 1.6.14; 1.6.16 and 2.0.0 keep the channel's id over a reconnect
-      (openziti/channel#242)
+      Existing circuits are unaffected. In 2.0 and earlier, losing a controller after startup instead causes `failed
+      to dial fabric` with `timeout waiting for message reply` after 30 seconds. The reconnect bug
+      (openziti/ziti#3769, reported in 1.6.14) is addressed in 1.6.16 and 2.0.0, which keep the channel ID across
+      reconnects (openziti/channel#242).
 
   - id: router-denied-access
-    title: The client may not use the service
+    title: Router denied access to a service
     category: circuits
     severity: error
     program: router
@@ -120,38 +124,42 @@ signatures:
       - identity not found by id # common/router_data_model.go
       - {text: service not found by id, file: common/router_data_model.go} # from 0.32.0-alpha-1
     capture: [connId, identityId, error]
-    normal: For seconds after the identity, the service or the policy was made.
+    normal: This is expected for a few seconds after the identity, service or policy is created.
     harmless:
       - {lasts: 5m, same: [identityId]}
     meaning: >-
-      From 2.0 the router itself checks whether a client (with a login of the new kind, OIDC) may dial or host a service,
-      and refused it.
+      In 2.0 and later, the router enforces service policies for OIDC clients itself. It denied this client's dial or
+      bind.
     causes:
-      - cause: '`no policies provide access`: no service policy of the right type joins identity and service'
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: '`policy … failed due to … posture check …`: a posture check is not met; the text names it'
-        check: ziti edge list posture-checks; see whether the client's MFA or process is up to date
-      - cause: '`identity not found by id`, `service not found by id`: the router''s copy of the model is behind or empty'
-        check: ziti fabric validate router-data-model 'name="ROUTER"'; router's lines about the data model
+      - cause: No service policy of the required type, Dial or Bind, links the identity to the service.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        if: {text: [no policies provide access]}
+      - cause: The client fails the posture check named in the message.
+        check: compare `ziti edge list posture-checks` with the client's MFA and process state.
+        if: {text: [policy … failed due to … posture check …]}
+      - cause: The router data model is stale or empty.
+        check: run `ziti fabric validate router-data-model 'name="ROUTER"'`.
+        if: {text: [identity not found by id, service not found by id]}
     steps:
-      - do: 'See whether the client may use the service: Dial must be Y, or Bind for a host.'
+      - do: 'Check that the identity has access: Dial must be Y for a client, and Bind for a host.'
         command: ziti edge policy-advisor identities {identityId} {.service} -q
-      - do: If it is N and should be Y, give it the policy.
+      - do: If the identity should have access but does not, create a service policy.
         command: ziti edge create service-policy {.policy} Dial --service-roles @{.service} --identity-roles @{identityId}
-        machine: where you are logged in
-      - do: If the text names a posture check, let the user fulfil it (MFA, program, operating system).
+      - do: Look up the posture check and have the user satisfy it (MFA, process or operating system).
         command: ziti edge list posture-checks
-      - do: If all that is right, the router's copy of the policies may be old. Compare it.
+        if: {text: [posture check]}
+      - do: If the policies are correct, validate the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"'
-      - do: Then give the router the controller's state. Connections that are allowed go on.
+      - do: If it differs from the controller's, resync the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
         versions: '>=1.3'
-        machine: where you are logged in
-        danger: Connections that the policies no longer allow end.
-    beside: 'The controller''s log has nothing: nobody asked it. Client: `failed to connect, reason=` with the same text.'
+        danger: connections that current policies do not allow will be closed.
+    beside: >-
+      The controller is not consulted and logs nothing. The client logs the same error after `failed to connect,
+      reason=`.
 
   - id: service-token-refused-by-router
-    title: The client's session for the service is outdated
+    title: Router rejected a client's service session token
     category: circuits
     severity: error
     program: router
@@ -162,39 +170,41 @@ signatures:
       - unable to get service token either by JWT parsing or id lookup # router/state/manager.go, from 1.7.0
       - no such service session token # router/xgress_edge/listener.go, from 1.7.0
     capture: [connId, identityId]
-    normal: Once for each client after an upgrade.
+    normal: One occurrence per client is expected after an upgrade.
     harmless:
       - {lasts: 5m, same: [identityId]}
-    meaning: From 2.0 the router checks the client's token for the service and cannot use it. The message itself is this text.
+    meaning: >-
+      In 2.0 and later, the router validates the service session token itself. This token was invalid or unknown, so
+      the request failed.
     causes:
-      - cause: the client renewed its login and went on with the old service token (ids do not match)
-        check: openziti/ziti-tunnel-sdk-c#1215
-      - cause: the token expired
-        check: text ends in `token is expired`
       - cause: >-
-          the client still has a session from before the controller's upgrade to 2.0 (`unable to get service token either by
-          …`)
-        check: 'restart the client: it works'
-      - cause: the router does not have the key that signed the token
-        check: text has `unable to find key` or `signature is invalid`
+          The client re-authenticated but kept a service session from its old API session
+          (openziti/ziti-tunnel-sdk-c#1215).
+        if: {text: [does not match service session]}
+      - cause: The service session token has expired.
+        confirmed-by: [token is expired]
+      - cause: The client still holds a session from before the controller was upgraded to 2.0.
+        check: restarting the client fixes it.
+        confirmed-by: [unable to get service token either by]
+      - cause: The router is missing the token's signing key.
+        confirmed-by: [unable to find key, signature is invalid]
     steps:
       - do: Restart the client.
-        machine: the client's machine
-        danger: Its open connections end.
-      - do: If it comes back, upgrade the client.
-        machine: the client's machine
-        danger: Its open connections end.
-      - do: If all clients of one router fail, its copy of the controller's keys may be old. Compare it.
+        machine: the client's host
+        danger: restarting drops the client's connections.
+      - do: If the error recurs, upgrade the client.
+        machine: the client's host
+        danger: upgrading restarts the client and drops its connections.
+      - do: If every client of one router fails, check its data model for stale signing keys.
         command: ziti fabric validate router-data-model 'name="{.router}"'
-      - do: Then give the router the controller's state.
+      - do: If it differs from the controller's, resync the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
         versions: '>=1.3'
-        machine: where you are logged in
-        danger: Connections that the policies no longer allow end.
-    beside: 'Client: `failed to connect, reason=` with the same text. Known defect: openziti/ziti-tunnel-sdk-c#1215'
+        danger: connections that current policies do not allow will be closed.
+    beside: The client logs the same error after `failed to connect, reason=`. See openziti/ziti-tunnel-sdk-c#1215.
 
   - id: connect-v2-refused-by-router
-    title: The client dials in a way that this router does not support
+    title: Router rejected a connect-v2 dial
     category: circuits
     severity: error
     program: router
@@ -204,19 +214,25 @@ signatures:
       - service header not set in ConnectV2 request # router/xgress_edge/listener.go, from 2.1.0-pre1
       - service not found by name # router/xgress_edge/listener.go, from 2.1.0-pre1
     capture: [connId, identityId, serviceName]
-    meaning: A client used the new kind of dial (connect-v2) and the router cannot serve it.
+    meaning: >-
+      A connect-v2 dial requires an OIDC API session and a service known to the router. This request did not meet
+      those requirements.
     causes:
-      - cause: the client logged in the old way
-        check: the client's SDK settings for OIDC
-      - cause: '`service not found by name`: a mistyped or brand-new service'
-        check: ziti edge list services 'name="NAME"'
+      - cause: The client uses a legacy API session.
+        check: review the OIDC settings of the client's SDK.
+        confirmed-by: [requires an OIDC API session]
+      - cause: The service name is mistyped, or the service was only just created.
+        check: run `ziti edge list services 'name="NAME"'`.
+        if: {text: [service not found by name]}
     steps:
-      - do: If the text says `service not found by name`, see whether the service exists and has exactly this name.
+      - do: Check that a service with exactly this name exists.
         command: ziti edge list services 'name="{serviceName}"'
-      - do: 'Otherwise change the client program''s settings: it must log in with OIDC, or dial in the old way.'
+        if: {text: [service not found by name]}
+      - do: Configure the client to authenticate with OIDC or to use the V1 dial path.
+        if: {not-text: [service not found by name]}
 
   - id: client-login-unknown-to-router
-    title: The router does not know the client's login
+    title: Router rejected a client with an unknown API session
     category: circuits
     severity: error
     program: router
@@ -227,36 +243,36 @@ signatures:
       - error accepting (%s) # router/xgress_edge/accept.go, until 2.0.3
       - 'no api session found for token [%s], fingerprint: [%s], subjects [%s]' # router/xgress_edge/connections.go
     capture: [error]
-    normal: A burst after a restart of the controller or the router.
+    normal: A burst is expected after the controller or router restarts.
     harmless:
       - {lasts: 5m, same: [error]}
     meaning: >-
-      A client tried to connect to this router and was refused: the router does not know its login. The text may quote the
-      login's token: a secret.
+      The router found no API session for the client's token and closed the connection. The message may contain the
+      token, so redact it before sharing.
     causes:
-      - cause: the login has expired or was removed; the client comes back with an old one
-        check: subjects in the text name the client; ziti edge list api-sessions shows logins of the old kind
-      - cause: 'the router does not know the logins yet: it has just started, or lost the controller'
-        check: router's lines about `sync` and the ctrl channel
-      - cause: 'in a cluster: the client logged in to a controller that this router is not connected to'
-        check: ziti fabric inspect connected-routers
+      - cause: The client is reusing an API session that expired or was deleted.
+        check: '`subjects` identifies the client, and `ziti edge list api-sessions` lists legacy API sessions.'
+      - cause: The router has not synced API sessions because it just started or lost its control channel.
+        check: look for `sync` and control channel messages in the router's log.
+      - cause: In an HA cluster, the client authenticated with a controller that this router is not connected to.
+        check: run `ziti fabric inspect connected-routers`.
     steps:
-      - do: 'Wait a minute: clients log in again by themselves.'
-      - do: If one client is still refused, restart it.
-        machine: the client's machine
-        danger: Its open connections end.
-      - do: If all are refused, first look at the router's connection to the controller (column Online).
+      - do: Wait a minute for clients to re-authenticate.
+      - do: If one client is still rejected, restart it.
+        machine: the client's host
+        danger: restarting drops the client's connections.
+      - do: If all clients are rejected, check the Online column for this router.
         command: ziti edge list edge-routers
-      - do: Only if that connection is good, restart the router.
+      - do: If the router is online and still rejects all clients, restart it.
         command: sudo systemctl restart ziti-router
-        machine: the router's machine
-        danger: This cuts the connections that run over the router.
+        machine: the router's host
+        danger: restarting drops all connections through this router.
     beside: >-
-      The C client writes `connect rejected:` with the same text. In 1.x `error accepting (…)` is also written for broken TLS
-      handshakes and, with `closed`, at shutdown.
+      C SDK clients log the same error after `connect rejected:`. In 1.x, `error accepting (…)` also appears for
+      failed TLS handshakes and, with `closed`, at shutdown.
 
   - id: client-certificate-not-of-its-login
-    title: The router refuses the certificate of a client's login
+    title: Router rejected the client certificate for an API session
     category: circuits
     severity: error
     program: router
@@ -265,30 +281,31 @@ signatures:
       - invalid client certificate for api session # router/xgress_edge/connections.go
     capture: [error]
     meaning: >-
-      The router knows the client's login, but cannot confirm that the client's certificate belongs to it, and refuses the
-      client.
+      The API session exists, but the router could not verify that the client's certificate belongs to it. The client
+      cannot connect.
     causes:
       - cause: >-
-          in a cluster, another controller issued the certificate, with an intermediate certificate or a CA that this router
-          leaves out of its check: a defect of releases before 2.0.4
-        check: it affects only clients that logged in to one of the controllers, or all whose CA is not the controllers' own
-      - cause: the client renewed or replaced its certificate after it had logged in
-        check: it is over when the client is restarted
-      - cause: the client has no certificate of its own, and the router is older than 1.5.1
-        check: clients that were enrolled with a token are accepted
+          In an HA cluster, a router older than 2.0.4 omits the CA or intermediate of the controller that issued the
+          certificate.
+        check: >-
+          only clients that authenticated with one controller fail, or all clients whose CA is not the controllers'
+          own.
+      - cause: The client renewed or replaced its certificate after authenticating.
+        check: restarting the client fixes it.
+      - cause: The client has no certificate of its own, and the router is older than 1.5.1.
+        check: clients enrolled with a token can connect.
     steps:
-      - do: See how many clients are affected, and which release the router has.
+      - do: Check the router's version and how many clients are affected.
         command: ziti edge list edge-routers -j
-        machine: where you are logged in
-      - do: If it is one, restart that client, so that it logs in again.
-        machine: the client's machine
-        danger: Its open connections end.
-      - do: If there are more, upgrade the routers, one after the other.
-        danger: All connections over a router end when it restarts.
-    beside: The C client writes `connect rejected:` with the same text.
+      - do: If only one client is affected, restart it so that it re-authenticates.
+        machine: the client's host
+        danger: restarting drops the client's connections.
+      - do: If several clients are affected, upgrade the routers one at a time.
+        danger: upgrading restarts each router and drops its connections.
+    beside: C SDK clients log the same error after `connect rejected:`.
 
   - id: client-certificate-expired-at-router
-    title: A client's certificate has expired
+    title: Router rejected an expired client certificate
     category: circuits
     severity: error
     program: router
@@ -297,22 +314,21 @@ signatures:
       - client certificate is expired and auth policy does not allow expired certs # router/xgress_edge/connections.go, from 2.0.0-pre12
       - API session certificate is expired # router/xgress_edge/connections.go, from 2.0.0-pre12
     capture: [error]
-    meaning: The client's certificate has expired, or is not valid yet, by the clock of this router.
+    meaning: According to the router's clock, the client's certificate has expired or is not yet valid.
     causes:
-      - cause: the client's certificate was not renewed in time
-        check: openssl x509 -noout -enddate -in CERTIFICATE
-      - cause: the router's clock is wrong
-        check: date -u
+      - cause: The client did not renew its certificate in time.
+        check: run `openssl x509 -noout -enddate -in CERTIFICATE`.
+      - cause: The router's clock is wrong.
+        check: run `date -u` on the router.
     steps:
-      - do: See whether the router's clock is right, and set it if not.
+      - do: Check the router's clock and correct it if necessary.
         command: date -u
-        machine: the router's machine
-      - do: If it is, make a new enrolment token, and enrol the device with it. Its identity and its policies stay.
+        machine: the router's host
+      - do: If the clock is correct, re-enroll the device with a new token. It keeps its identity and policies.
         command: ziti edge create enrollment ott {.identity} -d 1440 -o {.file|a name for the token file}.jwt
-        machine: where you are logged in
 
   - id: router-listener-dial-failed
-    title: A port of the router could not reach its service
+    title: Router listener could not dial its service
     category: circuits
     severity: error
     program: router
@@ -326,22 +342,23 @@ signatures:
     harmless:
       - {lasts: 5m}
     meaning: >-
-      Somebody connected to a port that the router's configuration maps to a service (listener of binding proxy,
-      proxy_udp, transport), and the router could not dial the service.
+      A client connected to a `proxy`, `proxy_udp` or `transport` listener, but the router could not create a circuit
+      to the configured service.
     causes:
-      - cause: the reason is in the brackets of `error creating circuit (…)`
-      - cause: '`ctrl not ready`: the router has no controller'
-        check: router's lines about the ctrl channel
-      - cause: the service's name in the listener's options is wrong
-        check: '`service:` of that listener'
+      - cause: Circuit creation failed for the reason shown in `error creating circuit (…)`.
+      - cause: The router is not connected to a controller.
+        check: look for control channel errors in the router's log.
+        if: {text: [ctrl not ready]}
+      - cause: The listener is configured with the wrong service name.
+        check: review the listener's `service:` option.
     steps:
-      - do: Read the reason in the brackets of `error creating circuit (…)` and act on it.
-      - do: See whether `service:` of that listener in the router's configuration names a service that exists.
+      - do: Troubleshoot the reason shown in `error creating circuit (…)`.
+      - do: Check that the service in the listener's `service:` option exists.
         command: ziti edge list services 'name="{.service}"'
-      - do: If it is wrong, correct it and restart the router.
+      - do: If the name is wrong, correct it and restart the router.
         command: sudo systemctl restart ziti-router
-        machine: the router's machine
-        danger: This cuts the connections that run over the router.
+        machine: the router's host
+        danger: restarting drops all connections through this router.
     beside: >-
-      `failure creating circuit` itself has no reason (its error is empty); the next line or the controller has it. The
-      controller writes `route attempt for circuit failed`, but no `responded with error`, for these dials.
+      `failure creating circuit` has an empty error; the reason is in the next line or the controller's log. For these
+      dials, the controller logs `route attempt for circuit failed` but not `responded with error`.

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: story-router-started
-    title: The router started
+    title: Router started
     category: routers
     severity: info
     program: router
@@ -15,11 +15,11 @@ signatures:
       - loading controller endpoints from [%s] # router/router.go
     capture: [version, routerId, configFile]
     meaning: >-
-      The router starts; `version` and `routerId` say which. Then one line for each open port: `xgress listener [edge]`
-      for clients, `Xlink listener` for links. It can serve clients once it is connected to a controller.
+      The router logs its `version` and `routerId`, then each listener: `xgress listener [edge]` for clients and
+      `Xlink listener` for links. It can serve clients once it connects to a controller.
 
   - id: story-link-ended
-    title: A link ended
+    title: Router link closed
     category: routers
     severity: info
     program: router
@@ -31,11 +31,11 @@ signatures:
       - duplicate link detected. closing current link (current link id is >= than new link id) # router/link/link_registry.go, from 0.32.0
     capture: [linkId, routerId, linkKey, currentLinkId, newLinkId]
     meaning: >-
-      A link has ended. Normal when a router stops, when two routers had dialled each other at the same time and one link
-      is enough, or when link groups changed. Otherwise there is an error line just before.
+      This is expected when a router stops, link groups change or two routers dial each other and drop the duplicate
+      link. Otherwise, a preceding error gives the reason.
 
   - id: story-router-stopped
-    title: The router was told to stop
+    title: Router is shutting down
     category: routers
     severity: info
     program: router
@@ -46,11 +46,11 @@ signatures:
       - shutdown complete # router/router.go, from 1.8.0-pre1
       - router decommissioned, shutting down # router/agent.go, from 0.31.3
     meaning: >-
-      The router was told to stop and does so in order: errors about closed connections after this line mean nothing.
-      `signal` says who asked: terminated is the service manager or `kill`, interrupt is Ctrl-C.
+      The router is stopping cleanly, so any closed-connection errors that follow are harmless. A `signal` of
+      `terminated` comes from systemd or `kill`, and `interrupt` from Ctrl-C.
 
   - id: story-controller-list-changed
-    title: The list of controllers or their leader changed
+    title: Router's controller list or cluster leader changed
     category: routers
     severity: info
     program: router
@@ -65,5 +65,5 @@ signatures:
       - removing old ctrl endpoint # router/env/ctrls.go, until 2.0.0-pre3
     capture: [ctrlId, endpoints, localVersion, remoteVersion, isLeader]
     meaning: >-
-      The router got a new list of controllers, or the cluster has another leader. `removing old ctrl` means that this
-      controller is no longer a member.
+      The router received updated controller endpoints or a new leader. `removing old ctrl` means that a controller
+      has left the cluster.

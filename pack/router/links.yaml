@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: link-address-told
-    title: The controller told the address of another router's links
+    title: Router received a link address update for a known link
     category: routers
     severity: info
     program: router
@@ -13,8 +13,8 @@ signatures:
       router: routerId
       ip: {field: address, regex: '^\w+:([0-9.]+|net-\d+\.ip-\d+):\d+$'} # also as zlog redacts it
     meaning: >-
-      The controller repeats the link address of the router in `routerId`. Up to 1.6.6 an address that differs from the
-      one known before is not used: this router keeps dialling the old one.
+      The controller resent the link listener address of the router in `routerId`. In 1.6.6 and earlier, the router
+      ignores a changed address and keeps dialing the old one.
     samples:
       match:
         - '{"address":"tls:192.0.2.40:6000","file":"github.com/openziti/ziti/router/link/link_events.go:123","func":"github.com/openziti/ziti/router/link.(*linkDestUpdate).ApplyListenerChanges","level":"info","linkKey":"default->tls:r9Kd->default","msg":"link already known","routerId":"r9Kd","time":"2026-11-22T20:02:53.424Z"}'
@@ -23,7 +23,7 @@ signatures:
 
   - id: link-dial-fails
     was: [router-side-link-failed]
-    title: Two routers cannot build a link
+    title: Router cannot establish a link
     category: routers
     severity: error
     program: router
@@ -41,56 +41,59 @@ signatures:
       dialled: {field: error, regex: 'dial tcp ([0-9.]+|net-\d+\.ip-\d+):'}
       address: {field: error, regex: 'dial tcp (\S+:\d+): '}
     normal: >-
-      While the other router restarts. Also permanently, if the two reach each other over a third router: then the path is
-      longer, and dials do not fail.
+      This is expected while the peer restarts. If the two routers can reach each other through a third, dials still
+      succeed over a longer path.
     harmless:
       - {works: 10m, lasts: 10m}
     meaning: >-
-      This router tried to build a link to another router and failed. `key` has the form DIALLER->tls:ROUTERID->LISTENER,
-      with the id of the other router in the middle; `iteration` counts the attempts. It tries again by itself, after 5
-      seconds at first and up to every 5 minutes, or up to every hour while the controller reports that router as offline.
+      The link dial to a peer router failed; `key` identifies the peer as DIALER->tls:ROUTERID->LISTENER. Retries,
+      counted in `iteration`, back off from 5 seconds to 5 minutes, or to 1 hour while the peer is offline.
     causes:
-      - cause: the other router is down or restarting
-        check: ziti fabric list routers (column Online)
-      - cause: >-
-          the address that the other router announces cannot be reached from here: private address, firewall, port not
-          forwarded
+      - cause: The peer router is down or restarting.
+        check: review the Online column of `ziti fabric list routers`.
+        stage: connect
+      - cause: The peer's advertised address is unreachable because it is private, firewalled or not port-forwarded.
         check: >-
-          `new potential link` has `address` for the same `linkKey`; ziti fabric list routers (column Listeners) shows the
-          announced address
+          find the address in the Listeners column of `ziti fabric list routers`, or in `new potential link` with the
+          same `linkKey`.
+        stage: connect
       - cause: >-
-          `EOF` or `connection reset by peer`: the other router closed the connection: the address leads to a wrong
-          router, or it could not verify this one
-        check: 'the other router''s log at that second: `router id mismatch`, `unable to verify`, `connection handler error`'
-      - cause: '`x509:` in `error`: this router does not accept the other one''s certificate'
-        check: openssl s_client -connect HOST:PORT -showcerts </dev/null
-      - cause: the two routers were never meant to have a link, but are in the same link group
-        check: '`groups` in `link.dialers` and `link.listeners` of both'
+          The peer closed the connection because the dial reached the wrong router or this router could not be
+          verified.
+        check: at the same time, the peer logs `router id mismatch`, `unable to verify` or `connection handler error`.
+        if: {text: [EOF, connection reset by peer]}
+      - cause: This router could not verify the peer's certificate.
+        check: inspect the chain with `openssl s_client -connect HOST:PORT -showcerts </dev/null`.
+        if: {text: [x509]}
+        stage: tls
+      - cause: The routers share a link group but are not meant to link.
+        check: compare `groups` under `link.dialers` and `link.listeners` on both routers.
     steps:
-      - do: See whether the other router is online, and which address it announces (column Listeners).
+      - do: Check that the peer router is online, and find its advertised address in the Listeners column.
         command: ziti fabric list routers
-        machine: any machine where you are logged in
-      - do: If it is online, see whether that address can be reached.
+      - do: Check that the advertised address is reachable.
         command: nc -vz {.host} {.port}
         machine: the router's host
-      - do: 'If not, open the port: firewall or port forwarding.'
+        stage: connect
+      - do: If it is unreachable, open or forward the link listener's port.
         machine: the other router's host
-      - do: If the address itself is wrong, correct `link.listeners.advertise` on the other router and restart that one.
+        stage: connect
+      - do: If the address is wrong, correct `link.listeners.advertise` on the peer and restart the peer.
         command: sudo systemctl restart ziti-router
         machine: the other router's host
         danger: >-
-          All connections over that router end. Up to 1.6.6 the routers that dial it must be restarted, too, or they keep
-          using the old address.
-      - do: If the two should not have a link, give them different `groups` in `link.dialers` and `link.listeners`.
+          restarting drops all connections through that router. In 1.6.6 and earlier, routers that dial it keep the
+          old address until they are restarted too.
+      - do: If the routers should not link, assign them different `groups` under `link.dialers` and `link.listeners`.
         machine: both routers' hosts
-        danger: A router that shares no group with any other one has no link at all.
+        danger: a router that shares no group with another router loses all of its links.
     beside: >-
-      It is over with `link registered` for the same id in `dest`. What each router sees: ziti fabric inspect links. Dials
-      that need this link fail with `can't route from A -> B`. Known defect: openziti/ziti#3199: up to 1.6.6 the other
-      routers keep dialling an old address until they are restarted
+      `link registered` with the same router ID in `dest` marks recovery, and `ziti fabric inspect links` shows each
+      router's view. Dials that need this link fail with `can't route from A -> B`. In 1.6.6 and earlier, routers dial
+      an old address until restarted (openziti/ziti#3199).
 
   - id: link-heartbeat-missing
-    title: The router at the other end of a link is silent
+    title: Router link heartbeat timed out
     category: routers
     severity: warning
     program: router
@@ -101,33 +104,31 @@ signatures:
       - error while closing router link connection # router/handler_link/bind.go
     capture: [channelId, error]
     normal: >-
-      Once, when the other router's machine is switched off or its network breaks. Up to some thirty lines for an old link
-      that was already replaced.
+      This is expected when the peer loses power or connectivity. A link that was already replaced can log it about 30
+      times.
     harmless:
       - {lasts: 2m}
     meaning: >-
-      The router at the other end of a link has not answered for 30 seconds. After a minute
-      (`link.heartbeats.closeUnresponsiveTimeout`) the link is closed. Until then its connections hang; afterwards the
-      controller moves them to another path, if there is one.
+      The peer router has not responded for 30 seconds, and the link closes after a minute
+      (`link.heartbeats.closeUnresponsiveTimeout`). Its circuits stall until then, and are rerouted if an alternate
+      path exists.
     causes:
-      - cause: the other router's machine or the network between is down or suspended
-        check: '`channelId` names the link; ziti fabric list links'
-      - cause: a firewall or NAT silently dropped the connection
-        check: always after the same time of little traffic
-      - cause: the link is so full that the heartbeats do not get through
-        check: both routers are up; ziti fabric inspect metrics (link.LINKID.queue_time)
+      - cause: The peer's host is down or suspended, or the network path has failed.
+        check: find the link from `channelId` in `ziti fabric list links`.
+      - cause: A firewall or NAT device silently dropped the connection.
+        check: the link always drops after the same idle period.
+      - cause: The link is too congested to deliver heartbeats.
+        check: both routers are up, and `link.LINKID.queue_time` is high in `ziti fabric inspect metrics`.
     steps:
-      - do: See which link it is and whether it is up. The routers build it again by themselves.
+      - do: Check whether the link is back up; routers re-establish links automatically.
         command: ziti fabric list links
-        machine: any machine where you are logged in
-      - do: Look at the other router and at the network between the two.
+      - do: Check the peer router and the network path to it.
         command: ziti fabric list routers
-        machine: any machine where you are logged in
-    beside: Then `link closed`, and `link registered` when it is back.
+    beside: '`link closed` follows, then `link registered` on recovery.'
 
   - id: link-broken-off
     was: [router-side-link-failed]
-    title: A link between two routers broke
+    title: Router link failed
     category: routers
     severity: warning
     program: router
@@ -136,27 +137,27 @@ signatures:
       - link error, closing # router/handler_link/error.go
       - {text: error while closing link, file: router/handler_link/error.go, level: error}
     capture: [linkId, routerId, error]
-    normal: Once for each restart of the other router.
+    normal: One occurrence is expected each time the peer router restarts.
     harmless:
       - {works: 10m, lasts: 10m}
     meaning: >-
-      A link broke while in use and is closed. The controller moves its connections to another path, if there is one; the
-      router that dialled the link builds it again at once.
+      An active link closed with an error. The controller reroutes its circuits if an alternate path exists, and the
+      dialing router redials immediately.
     causes:
-      - cause: the other router was stopped or restarted
-        check: '`EOF`; the log of the router in `routerId`'
-      - cause: the network between broke, or a firewall cut the connection
-        check: '`connection reset by peer` or `timed out`'
-      - cause: this router closed the link itself, and the reader noticed it
-        check: '`use of closed network connection`'
+      - cause: The peer router stopped or restarted.
+        check: read the log of the router in `routerId`.
+        confirmed-by: [EOF]
+      - cause: The network failed, or a firewall dropped the connection.
+        confirmed-by: [connection reset by peer, timed out]
+      - cause: This router closed the link itself.
+        if: {text: [use of closed network connection]}
     steps:
-      - do: See whether the link is back. If links break again and again, look at the network between the two routers.
+      - do: Check whether the link is back up. If it keeps flapping, investigate the network between the routers.
         command: ziti fabric list links
-        machine: any machine where you are logged in
-    beside: Then `link closed`.
+    beside: '`link closed` follows.'
 
   - id: link-dialled-to-wrong-router
-    title: A router reached this one instead of another
+    title: 'Link dial reached the wrong router: router ID mismatch'
     category: routers
     severity: warning
     program: router
@@ -165,36 +166,36 @@ signatures:
       - router id mismatch on incoming link dial, dropping link connection # router/xlink_transport/connect.go, from 1.7.0
       - 'received a link dial meant for a different router: ''%s'', closing connection' # router/xlink_transport/connect.go, from 1.7.0
     capture: [routerId, dialedRouterId]
-    normal: For minutes after addresses were moved.
+    normal: This is expected for a few minutes after addresses are reassigned.
     harmless:
       - {lasts: 10m}
     meaning: >-
-      Another router wanted a link to the router `dialedRouterId` but reached this one (`routerId`). The connection is
-      refused, and those two get no link.
+      A peer dialed the router in `dialedRouterId` but reached this one (`routerId`). The dial was rejected, so the
+      intended link is not established.
     causes:
-      - cause: both routers announce the same address, for example behind one public IP with one forwarded port
-        check: '`link.listeners.advertise` on both'
-      - cause: an address that belonged to the other router now belongs to this one
-        check: DNS and port forwarding
-      - cause: this router was enrolled again under another id, and the others still know the old one
-        check: ziti fabric list routers (the old one is offline)
+      - cause: Two routers advertise the same address, for example one public IP with a single forwarded port.
+        check: compare `link.listeners.advertise` on both routers.
+      - cause: The intended router's address now points to this router.
+        check: review DNS records and port forwarding.
+      - cause: This router was enrolled under a new ID, and its peers still dial the old ID.
+        check: '`ziti fabric list routers` shows the old router as offline.'
     steps:
-      - do: See which routers announce the same address (column Listeners).
+      - do: Look for duplicate addresses in the Listeners column.
         command: ziti fabric list routers
-        machine: any machine where you are logged in
-      - do: Give each router its own address or port in `link.listeners.advertise`, and restart the one that you changed.
+      - do: Set a unique address or port in `link.listeners.advertise`, then restart the router that you changed.
         command: sudo systemctl restart ziti-router
         machine: the changed router's host
-        danger: All connections over that router end.
-      - do: Delete the old entry of a router only if that router is really gone.
+        danger: restarting drops all connections through that router.
+      - do: If the old router has been decommissioned, delete it.
         command: ziti edge delete edge-router {.old-router-id}
-        machine: any machine where you are logged in
-        danger: 'It cannot be undone: a router that still runs is locked out, and services hosted on it are lost.'
-    beside: The dialling router writes `error dialing link` with `EOF`.
+        danger: >-
+          this cannot be undone. A router that is still running will be locked out, and the services that it hosts
+          will go down.
+    beside: The dialing router logs `error dialing link` with `EOF`.
 
   - id: link-not-accepted
     was: [router-side-link-failed]
-    title: A link from another router was not accepted
+    title: Router rejected an incoming link
     category: routers
     severity: warning
     program: router
@@ -211,33 +212,34 @@ signatures:
       - error closing partial split link # router/xlink_transport/listener.go, from 0.32.1
       - error closing link after accept error # router/xlink_transport/dialer.go
     capture: [error, linkId, routerId, routerVersion, connId]
-    normal: For some seconds while this router, the other one or the controller starts.
+    normal: This is expected for a few seconds while either router or the controller starts.
     harmless:
       - {works: 10m, lasts: 10m}
       - {lasts: 2m}
     meaning: >-
-      Another router wanted a link to this one, and it was not accepted. Before it accepts a link, a router asks a
-      controller whether the other one is genuine.
+      A peer router dialed this one, but link setup failed. The router must verify each dialing peer with a controller
+      before it accepts the link.
     causes:
-      - cause: '`no controller available`: this router has no controller at the moment'
-        check: '`unable to connect controller`'
-      - cause: '`unable to verify link`: the controller does not know that router, or not with this certificate'
-        check: 'controller: `router verification failed`'
-      - cause: '`unable to verify router … for link`: the controller did not answer within 10 seconds'
-        check: '`timeout` in `error`'
-      - cause: the listener was just closed or the other side had gone
-        check: '`link listener is closed`, `EOF`'
+      - cause: This router is not connected to any controller.
+        check: it also logs `unable to connect controller`.
+        if: {text: [no controller available]}
+      - cause: The controller does not recognize the dialing router or its certificate.
+        check: the controller logs `router verification failed`.
+        if: {text: [unable to verify link]}
+      - cause: The controller did not respond within 10 seconds.
+        if: {text: [unable to verify router … for link]}
+      - cause: The link listener had just closed, or the peer disconnected.
+        confirmed-by: [link listener is closed, EOF]
     steps:
-      - do: 'See whether the link is up by now: the other router dials again.'
+      - do: Check whether the link is up now; the peer redials automatically.
         command: ziti fabric list links
-        machine: any machine where you are logged in
-      - do: If not, see whether a controller refuses that router's certificate.
+      - do: If the link is still down, check whether a controller rejected the peer's certificate.
         command: journalctl -u ziti-controller | grep -E 'router verification failed|fingerprint mismatch' | tail
         machine: the controller's host
-    beside: The dialling router writes `error dialing link`, or sees the link end at once.
+    beside: The dialing router logs `error dialing link` or sees the link close immediately.
 
   - id: link-news-not-sent-by-router
-    title: A controller does not know all links of the router
+    title: Router failed to report its links after reconnecting
     category: routers
     severity: warning
     program: router
@@ -246,29 +248,26 @@ signatures:
       - gave up announcing link states after reconnect; this controller cannot route over or prune this router's links until it reconnects # router/link/link_registry.go, from 2.1.0-pre2
       - failed to send router links on reconnect # router/link/link_registry.go
     capture: [ctrlId, error]
-    normal: From 2.1 on `failed to send` alone, if `gave up` does not follow.
+    normal: In 2.1 and later, `failed to send` is harmless unless `gave up` follows.
     harmless:
       - {when: {msg: failed to send router links on reconnect}, without: [link-news-not-sent-by-router], within: 10m}
       - {lasts: 1m}
     meaning: >-
-      After a reconnect the router could not tell the controller `ctrlId` which links it has. That controller does not use
-      these links when it looks for a path, or still uses dead ones. `gave up` means that three attempts failed, and
-      nothing more is tried until the next reconnect. Up to 2.0 there is one attempt only, and `failed to send` means that
-      it is over.
+      The controller in `ctrlId` has a stale link table, so it may ignore working links or route over dead ones until
+      the next reconnect. The router tries once in 2.0 and earlier; later versions log `gave up` after three attempts.
     causes:
-      - cause: the control connection is overloaded or broke again at once
-        check: '`error`; `unable to connect controller` or `disconnected` nearby'
+      - cause: The control channel was congested or dropped again immediately.
+        check: look for `unable to connect controller` or `disconnected` nearby.
     steps:
-      - do: See whether links are missing.
+      - do: Check whether the controller is missing any of the router's links.
         command: ziti fabric validate router-links 'name="{.router}"'
-        machine: any machine where you are logged in
-      - do: If so, restart the router when few people work. It then reports all its links again.
+      - do: If links are missing, restart the router during a quiet period so that it reports them again.
         command: sudo systemctl restart ziti-router
         machine: the router's host
-        danger: All connections over this router end; clients connect again.
+        danger: restarting drops all connections through this router.
 
   - id: link-dial-queue-full
-    title: Too many links should be built at the same time
+    title: Router's link dial queue is full
     category: routers
     severity: warning
     program: router
@@ -276,25 +275,27 @@ signatures:
     texts:
       - unable to queue link dial, see pool error # router/link/link_registry.go
     capture: [key, linkId, iteration, error]
-    normal: For some minutes after a start in a large network.
+    normal: This is expected for a few minutes after startup in a large network.
     harmless:
       - {start: 10m}
       - {lasts: 5m}
-    meaning: Too many links are dialled at the same time, so this one has to wait. It is tried again later.
+    meaning: Too many link dials are in progress, so this one was deferred and will be retried.
     causes:
-      - cause: very many routers, and many of them slow or unreachable, so that the dials pile up
-        check: count `error dialing link`
+      - cause: Dials to many slow or unreachable routers are piling up.
+        check: count the `error dialing link` messages.
     steps:
-      - do: If it goes on, use link groups, so that fewer pairs of routers are dialled.
+      - do: If this persists, use link groups to reduce the number of links.
         machine: the routers' hosts
-        danger: Routers that share no group get no link.
-      - do: Or raise `forwarder.linkDialQueueLength` (1000) and `forwarder.linkDialWorkerCount` (32), and restart the router.
+        danger: routers that share no group lose their link.
+      - do: >-
+          If you need all of the links, raise `forwarder.linkDialQueueLength` (default 1000) and
+          `forwarder.linkDialWorkerCount` (default 32), then restart the router.
         command: sudo systemctl restart ziti-router
         machine: the router's host
-        danger: All connections over this router end; clients connect again.
+        danger: restarting drops all connections through this router.
 
   - id: link-bookkeeping
-    title: Loose ends of links that were closed or doubled
+    title: Cleanup of a closed or duplicate link
     category: routers
     severity: info
     program: router
@@ -315,12 +316,12 @@ signatures:
       - error closing xlink listener # router/link/subsystem.go, from 2.1.0-pre2
     capture: [linkId, linkKey, linkDest, ctrlId, error]
     meaning: >-
-      These are details around links that were closed, doubled or replaced, or a message about a link that did not reach a
-      controller at once. The router sends such messages again, and corrects the rest by itself.
+      The router hit a minor error while closing or replacing a link, or while reporting it to a controller. It
+      retries and recovers automatically.
 
   - id: link-measurement-and-messages
     was: [queue-time-check-skipped]
-    title: A link is very busy, or one message was unreadable
+    title: Link is congested or delivered a malformed message
     category: routers
     severity: info
     program: router
@@ -335,5 +336,5 @@ signatures:
       - Failed to unmarshal payload # router/metrics/peekhandler.go
     capture: [linkId, error]
     meaning: >-
-      A link is so busy that the router skips measuring its delay, or a single message on it could not be read and is left
-      out. Many `queue time` lines for one link mean that it is overloaded.
+      The router skipped a queue time measurement or dropped a message that it could not parse. Repeated `queue time`
+      messages for one link indicate congestion.

@@ -3,7 +3,7 @@ version: 1
 signatures:
   - id: control-channel-clogged
     was: [queue-time-check-skipped]
-    title: Messages wait long before they are sent
+    title: Control channel is congested
     category: circuits
     severity: info
     program: controller
@@ -14,21 +14,19 @@ signatures:
       - {text: unable to send queue time tracer, file: controller/handler_ctrl/bind.go, level: error}
       - {text: unable to send queue time tracer, file: controller/handler_peer_ctrl/bind.go, level: error}
     capture: [channelId, channelType, error]
-    normal: Single lines.
+    normal: Isolated occurrences are harmless.
     meaning: >-
-      Messages to a router (channelType router) or another controller (peer) wait so long that the controller skips
-      measuring how long.
+      The controller skipped a queue time measurement because messages to a router or peer controller (see
+      `channelType`) are backed up.
     causes:
-      - cause: slow network or overloaded partner
-        check: ziti fabric inspect metrics (ctrl.queue_time:ROUTERID)
+      - cause: The network is slow, or the peer is overloaded.
+        check: review `ctrl.queue_time:ROUTERID` in `ziti fabric inspect metrics`.
     steps:
-      - do: >-
-          If it goes on, look at the network to that router or controller and at its load. Otherwise the connection breaks
-          soon, and dials fail.
+      - do: If this persists, check the peer's load and the network path before the channel drops and dials fail.
         command: ziti fabric inspect metrics
 
   - id: router-without-controller-list
-    title: The router could not ask for the list of controllers
+    title: Router could not refresh cluster members or ignored a message
     category: circuits
     severity: info
     program: router
@@ -38,13 +36,13 @@ signatures:
       - got peer state change message for myself, ignoring # router/handler_ctrl/peer_state.go
       - unknown setting type, ignored # router/handler_ctrl/settings.go
     capture: [ctrlId, routerId, error]
-    normal: Always, as single lines.
+    normal: Isolated occurrences are harmless.
     meaning: >-
-      The router could not ask the leader for the list of controllers (it tries again after 30 seconds), or got a message
-      that is not for it.
+      A request to the leader for the member list failed and is retried after 30 seconds, or the router received a
+      message that does not apply to it.
 
   - id: link-news-not-passed-on
-    title: A router was not told that a link has gone
+    title: Controller could not forward a link fault to a router
     category: circuits
     severity: info
     program: controller
@@ -55,11 +53,11 @@ signatures:
       - link not for router # controller/network/network.go
       - unexpected subject (%s) # controller/handler_ctrl/fault.go
     capture: [linkId, routerId, faultDestRouterId, error]
-    normal: When a router disconnects.
-    meaning: The controller could not tell a router that a link is gone; the router finds out by itself.
+    normal: This is expected when a router disconnects.
+    meaning: The router was not notified of the failed link, but detects the failure itself.
 
   - id: link-fault-trouble-at-router
-    title: A link was gone before it was closed
+    title: Router could not act on a link fault or dial request
     category: circuits
     severity: info
     program: router
@@ -69,12 +67,12 @@ signatures:
       - unhandled fault subject # router/handler_ctrl/fault.go
       - invalid Xlink dialers configuration # router/handler_ctrl/dial.go, until 1.8.0-pre5
     capture: [linkId, subject, error]
-    normal: 'Nearly always: the link is already closed.'
+    normal: This is almost always harmless because the link is already closed.
     meaning: >-
-      The router was told that a link has gone and could not close its end, or (1.x) could not dial a link as it was told.
+      The router failed to close its end of a faulted link or, in 1.x, to dial a link that the controller requested.
 
   - id: client-connection-news-not-sent
-    title: The controller does not know yet who is connected
+    title: Router could not send connect events to a controller
     category: circuits
     severity: info
     program: router
@@ -84,13 +82,11 @@ signatures:
       - {text: failed to close channel, file: router/xgress_edge/listener.go, level: error} # from 2.0.0-pre1
       - could not close channel during api session removal # router/xgress_edge/connections.go
     capture: [ctrlId, error]
-    normal: When a controller restarts.
-    meaning: >-
-      The router could not tell a controller which clients are connected; it sends the whole list later. `ziti edge list
-      identities` may show a client as offline until then.
+    normal: This is expected when a controller restarts.
+    meaning: "`ziti edge list identities` may show connected clients as offline until the router's next full sync."
 
   - id: route-status-contradicts-itself
-    title: A router's answer makes no sense
+    title: Controller received an inconsistent route result
     category: circuits
     severity: info
     program: controller
@@ -102,13 +98,13 @@ signatures:
       - error generating create circuit response # controller/handler_edge_ctrl/create_circuit.go, from 0.32.2
       - error generating create circuit v3 response # controller/handler_edge_ctrl/create_circuit_v3.go, from 2.0.0-pre8
     capture: [routerId, circuitId, error]
-    meaning: A router's answer about a connection is incomplete or contradicts itself.
+    meaning: A router's response to a route request was incomplete or contradictory.
     causes:
-      - cause: releases that are far apart
-        check: ziti fabric list routers (column Version)
+      - cause: The router and controller versions are too far apart.
+        check: compare the Version column of `ziti fabric list routers` with the controller's version.
 
   - id: controller-cannot-read-message
-    title: The controller could not read a message
+    title: Controller could not unmarshal a message
     category: circuits
     severity: info
     program: controller
@@ -156,18 +152,16 @@ signatures:
       - failed to unmarshal request # controller/handler_mgmt/validate_circuits.go, from 1.1.8
       - {text: unexpected error (%s), file: common/pb/ctrl_pb/decoder.go, level: error}
     capture: [routerId, error]
-    meaning: >-
-      A router, another controller or the command line sent something that this controller cannot decode. The request is
-      dropped and its sender gets no answer.
+    meaning: The controller dropped a malformed request from a router, a peer controller or the CLI without responding.
     causes:
-      - cause: releases that are too far apart
-        check: ziti fabric list routers (column Version)
+      - cause: The sender and controller versions are too far apart.
+        check: compare the Version column of `ziti fabric list routers` with the controller's version.
     steps:
-      - do: A single line needs nothing. If it goes on, upgrade the older side (column Version).
+      - do: If the error recurs, compare versions and upgrade the older component.
         command: ziti fabric list routers
 
   - id: router-cannot-read-message
-    title: The router could not read a message
+    title: Router could not unmarshal a message
     category: circuits
     severity: info
     program: router
@@ -190,17 +184,17 @@ signatures:
       - error unmarshalling create tunnel terminator response # router/xgress_edge_tunnel/fabric.go, until 1.8.0-pre5
     capture: [connId, configId, identity, error]
     meaning: >-
-      A controller or a client sent something that this router cannot decode; the request is dropped. For `config data`
-      the router's own tunneler cannot use the configuration of one service.
+      The router dropped a malformed request from a controller or client. If the message mentions `config data`, the
+      built-in tunneler cannot use one service's config.
     causes:
-      - cause: releases that are too far apart
-        check: ziti fabric list routers (column Version)
+      - cause: The sender and router versions are too far apart.
+        check: compare the Version column of `ziti fabric list routers` with the controller's version.
     steps:
-      - do: If it goes on, upgrade the older side (column Version).
+      - do: If the error recurs, compare versions and upgrade the older component.
         command: ziti fabric list routers
 
   - id: controller-answer-not-sent
-    title: A router left before it got its answer
+    title: Controller could not send a response to a router
     category: circuits
     severity: info
     program: controller
@@ -223,13 +217,13 @@ signatures:
       - unexpected error marshalling response (%s) # controller/handler_ctrl/inspect.go
       - error marshalling unroute to router for circuit # controller/handler_ctrl/circuit_confirmation.go
     capture: [routerId, terminatorId, token, error]
-    normal: When a router disconnects.
+    normal: This is expected when a router disconnects.
     meaning: >-
-      The controller had done what a router asked (usually about terminators) and could not answer. The router asks again;
-      the second time there is nothing left to do.
+      The controller completed the request, usually a terminator operation, but the response was lost. The router can
+      safely retry.
 
   - id: destination-exists
-    title: A connection was set up twice
+    title: Circuit destination already exists on the router
     category: circuits
     severity: info
     program: router
@@ -237,11 +231,11 @@ signatures:
     texts:
       - destination exists for [%s] # router/handler_ctrl/route.go
     capture: [circuitId, attempt, binding, destination]
-    normal: Always.
-    meaning: A connection is set up again and its other end already exists; the router goes on.
+    normal: This is always harmless.
+    meaning: The router received a repeated route request for a circuit that is already connected, and continued.
 
   - id: idle-circuits-checked
-    title: The router asked whether an idle connection is still in use
+    title: Router is confirming an idle circuit with the controller
     category: circuits
     severity: info
     program: router
@@ -250,16 +244,16 @@ signatures:
       - circuit exceeds idle threshold # router/forwarder/scanner.go
       - sent confirmation for circuits # router/forwarder/scanner.go
     capture: [circuitId, ctrlId, idleTime, idleThreshold, circuitCount]
-    normal: Always.
+    normal: This is always harmless.
     meaning: >-
-      A connection was idle for a minute; the router asks the controller whether it still exists. Idle connections write
-      this once a minute, at warning level.
+      After a circuit has been idle for a minute, the router checks that it still exists. The warning repeats every
+      minute while the circuit is idle.
     beside: >-
-      Controller: `received circuit confirmation request` (info). The connection was dead only if `circuit unrouted`
-      follows.
+      The controller logs `received circuit confirmation request` at info level. The circuit was stale only if
+      `circuit unrouted` follows.
 
   - id: router-scanner-ended
-    title: The search for dead connections has ended
+    title: Router's idle circuit scanner or fault reporter stopped
     category: circuits
     severity: info
     program: router
@@ -268,14 +262,12 @@ signatures:
       - scanner disabled # router/forwarder/forwarder.go
       - {text: exited, file: router/forwarder/faulter.go, level: error}
       - {text: exited, file: router/forwarder/scanner.go, level: warning}
-    normal: At the router's shutdown; `exited` comes at error level there.
-    meaning: >-
-      The search for dead connections or the report of errors has ended, because the router stops, or because it is
-      disabled in its configuration.
+    normal: This is expected at shutdown, although `exited` is logged as an error.
+    meaning: The background task exited because the router is shutting down or the configuration disables it.
 
   - id: operator-hung-up
     was: [router-check-answer-lost]
-    title: Somebody ended a command before it was done
+    title: CLI disconnected before the response was sent
     category: circuits
     severity: info
     program: common
@@ -316,11 +308,11 @@ signatures:
       - could not unmarshal validate data state request # router/state/validate.go, from 1.3.0
       - failed to send validate router data model response # router/state/validate.go, from 1.3.0
     capture: [error]
-    normal: Always.
-    meaning: Somebody ran `ziti fabric validate …`, `inspect …` or `stream …` and ended it before the last answer was sent.
+    normal: This is always harmless.
+    meaning: A `ziti fabric validate`, `inspect` or `stream` command was interrupted before it finished.
 
   - id: router-news-to-client-not-sent
-    title: A client left before the news reached it
+    title: Router could not send an update to a client
     category: circuits
     severity: info
     program: router
@@ -343,7 +335,7 @@ signatures:
       - unable to send trace error response as destination for source not found # router/forwarder/forwarder.go
       - nil faulter, cannot accept forwarding fault report # router/forwarder/forwarder.go
     capture: [connId, circuitId, error]
-    normal: Always; a client that connects again gets everything.
+    normal: This is harmless; the client receives the full state when it reconnects.
     meaning: >-
-      The router had a message for a client (services, posture state, an answer to a renewed token or to a trace) and the
-      client had left.
+      The client disconnected before the router could send a service update, posture state, or token refresh or trace
+      response.

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: router-api-proxy-not-started
-    title: The router cannot open its port for API calls
+    title: Router cannot start its API proxy listener
     category: routers
     severity: critical
     program: router
@@ -12,27 +12,28 @@ signatures:
       - API server disrupted, attempting to restart # router/internal/apiproxy/proxy.go
     capture: [cause]
     meaning: >-
-      The router should forward calls of clients to the controller's API (`edge.apiProxy`), but could not open the port
-      for it, and ends.
+      The router could not bind the `edge.apiProxy` port, which forwards client requests to the controller's API, and
+      exited.
     causes:
-      - cause: another process has the port, or the address is not on this host
-        check: '`cause`; sudo ss -ltnp; ip addr'
+      - cause: The port is in use, or the bind address does not exist on this host.
+        check: run `sudo ss -ltnp` and `ip addr`.
+        confirmed-by: [address already in use, cannot assign requested address]
     steps:
-      - do: See which program uses the port.
+      - do: Find the process that is using the port.
         command: sudo ss -ltnp 'sport = :{.port}'
         machine: the router's host
-      - do: Free the port or correct `edge.apiProxy.listener`.
+      - do: Free the port, or correct `edge.apiProxy.listener`.
         machine: the router's host
-        danger: Before you stop another program, find out who needs it.
-      - do: If nobody uses it, remove `edge.apiProxy`.
+        danger: do not stop another process until you know what depends on it.
+      - do: If the proxy is not needed, remove `edge.apiProxy`.
         machine: the router's host
-        danger: Clients that reach the controller's API only over this router are cut off.
-      - do: Start the router, unless its service manager does so by itself.
+        danger: clients that can reach the controller's API only through this router will lose access.
+      - do: Start the router if systemd has not already restarted it.
         command: sudo systemctl start ziti-router
         machine: the router's host
 
   - id: router-inner-start-failed
-    title: An inner part of the router could not start
+    title: Router failed to initialize an internal component
     category: routers
     severity: critical
     program: router
@@ -45,21 +46,21 @@ signatures:
       - error registering state manager in framework # ziti/router/run.go, older releases
       - timeout waiting for start to be called on listener # router/xgress_edge_tunnel/factory_wrapper.go, older releases
     capture: [error]
-    meaning: An internal part of the router could not be set up, and the router ends.
+    meaning: A component such as the health checker could not be created, so the router exited.
     causes:
-      - cause: a value under `healthChecks` that makes no sense, such as an interval of 0
-        check: '`error`; grep -n -A10 healthChecks CONFIG'
+      - cause: A `healthChecks` setting is invalid, such as an interval of 0.
+        check: run `grep -n -A10 healthChecks CONFIG`.
     steps:
-      - do: Remove `healthChecks` from the configuration to get the defaults.
-        command: sudo grep -n -A10 healthChecks {.config|its configuration file}
+      - do: Remove the `healthChecks` section to use the defaults.
+        command: sudo grep -n -A10 healthChecks {.config|the configuration file}
         machine: the router's host
-      - do: Start the router, unless its service manager does so by itself.
+      - do: Start the router if systemd has not already restarted it.
         command: sudo systemctl start ziti-router
         machine: the router's host
-      - do: If the line stays, report it.
+      - do: If the error persists, report it as a bug.
 
   - id: router-proxy-setting-ignored
-    title: The router goes on without its proxy
+    title: Router ignored an invalid proxy configuration
     category: routers
     severity: error
     program: router
@@ -67,23 +68,23 @@ signatures:
     texts:
       - invalid proxy configuration, must be map # router/env/config.go
     meaning: >-
-      The section `proxy` cannot be read, and the router goes on without a proxy. If the network requires the proxy, the
-      router then reaches neither controllers nor other routers.
+      The router is running without a proxy. If the network requires one, the router cannot reach controllers or other
+      routers.
     causes:
-      - cause: '`proxy` is a plain address instead of a section with `type` and `address`'
-        check: grep -n -A4 '^proxy' CONFIG
+      - cause: The `proxy` setting is a plain address instead of a map with `type` and `address`.
+        check: run `grep -n -A4 '^proxy' CONFIG`.
     steps:
-      - do: Write `type` and `address` on lines of their own below `proxy:`.
-        command: sudo grep -n -A4 '^proxy' {.config|its configuration file}
+      - do: Nest `type` and `address` keys under `proxy:`.
+        command: sudo grep -n -A4 '^proxy' {.config|the configuration file}
         machine: the router's host
       - do: Restart the router.
         command: sudo systemctl restart ziti-router
         machine: the router's host
-        danger: All connections over this router end; clients connect again.
-    beside: '`unable to connect controller` follows if the proxy is needed.'
+        danger: restarting drops all connections through this router.
+    beside: If the proxy is required, `unable to connect controller` follows.
 
   - id: controller-could-not-connect-to-router
-    title: The router did not accept a controller's connection
+    title: Router rejected an inbound control channel
     category: routers
     severity: warning
     program: router
@@ -92,23 +93,23 @@ signatures:
       - {text: failure accepting ctrl channel %s with multi-underlay, file: router/accepter.go, level: error} # from 2.0.0-pre4
       - error generating ctrl listener hello headers # router/router.go, from 2.0.0-pre4
     capture: [error]
-    normal: Once after a broken connection.
+    normal: One occurrence is expected after a dropped connection.
     harmless:
       - {works: 10m}
       - {lasts: 2m}
-    meaning: A controller opened the connection to this router (`ctrl.listeners`, from 2.0), and the router did not accept it.
+    meaning: >-
+      A controller dialed this router's `ctrl.listeners` port (2.0 and later), but the connection was not accepted.
     causes:
-      - cause: the two are connected already, over a connection that the router opened
-        check: '`already connected on another channel`'
-      - cause: the controller is of a 1.x release
-        check: '`does not support JWT format legacy sessions`'
+      - cause: The router already has an outbound control channel to that controller.
+        if: {text: [already connected on another channel]}
+      - cause: The controller runs 1.x.
+        if: {text: [does not support JWT format legacy sessions]}
     steps:
-      - do: See whether the router is connected anyway. Then you need to do nothing.
+      - do: Check whether the router is connected; if so, no action is needed.
         command: ziti fabric inspect connected-routers
-        machine: any machine where you are logged in
 
   - id: router-greeting-not-sent
-    title: A controller was not told the router's addresses
+    title: Router's edge hello exchange with the controller failed
     category: routers
     severity: warning
     program: router
@@ -117,30 +118,30 @@ signatures:
       - could not send client hello # router/state/hello.go
       - could not unmarshal server hello # router/state/hello.go
     capture: [error]
-    normal: If the connection broke at that moment and `received server hello, replying` follows.
+    normal: This is harmless if the connection dropped and `received server hello, replying` follows.
     harmless:
       - {works: 2m}
       - {lasts: 1m}
     meaning: >-
-      After connecting, the router has to tell the controller at which addresses clients reach it. That message did not
-      arrive. The controller may then not offer this router to clients.
+      The controller did not receive the router's advertised edge addresses, so it may not offer this router to
+      clients.
     causes:
-      - cause: the connection broke again at once
-        check: '`unable to connect controller` or a new connection right after'
-      - cause: controller and router of very different releases
-        check: '`unmarshal`; ziti fabric list routers (column Version)'
+      - cause: The control channel dropped immediately after connecting.
+        check: '`unable to connect controller` or a reconnect follows.'
+      - cause: The controller and router versions are too far apart.
+        check: compare the Version column of `ziti fabric list routers` with the controller's version.
+        confirmed-by: [unmarshal]
     steps:
-      - do: See whether the router is connected again. Then you need to do nothing.
+      - do: Check whether the router has reconnected; if so, no action is needed.
         command: ziti fabric inspect connected-routers
-        machine: any machine where you are logged in
-      - do: If clients still do not get this router, restart it.
+      - do: If clients are still not offered this router, restart it.
         command: sudo systemctl restart ziti-router
         machine: the router's host
-        danger: All connections over this router end; clients connect again.
-    beside: Clients then find no edge router for their services.
+        danger: restarting drops all connections through this router.
+    beside: Affected clients report that no edge routers are available for their services.
 
   - id: router-sent-settings-not-applied
-    title: The router cannot apply settings from a controller
+    title: Router cannot apply a controller-managed config
     category: routers
     severity: warning
     program: router
@@ -150,32 +151,27 @@ signatures:
       - registry rejected RemoveController # router/state/router_config_subscriber.go, from 2.1.0-pre1
       - local config at unsupported version; nothing applied (likely a programming error in the YAML translator) # router/managedconfig/registry.go, from 2.1.0-pre1
     capture: [configType, baseType, version, supported, error]
-    meaning: >-
-      The controller sent this router a configuration that the router does not know how to apply. The router keeps its present
-      settings.
+    meaning: The router rejected a config sent by the controller and kept its current settings.
     causes:
-      - cause: the configuration is of a type that this release of the router does not have
-        check: configType; ziti edge list edge-routers 'name="ROUTER"' -j (configs)
+      - cause: This router version does not support the config type.
+        check: compare `configType` with `configs` in `ziti edge list edge-routers 'name="ROUTER"' -j`.
     steps:
-      - do: See which configurations the router has got (`configs`).
+      - do: List the `configs` assigned to the router.
         command: ziti edge list edge-routers 'name="{.router}"' -j
-        machine: any machine where you are logged in
-      - do: 'Remove the one of the type in `configType` from the router: name only those that should stay.'
-        command: ziti edge update edge-router {.router} --config {.config-to-keep}
+      - do: Remove the config of type `configType` by listing only the configs to keep.
+        command: ziti edge update edge-router {.router} --config {.config-to-keep|the config to keep}
         versions: '>=2.1'
-        machine: any machine where you are logged in
         danger: >-
-          It replaces the whole list. The vendor says that in 2.1 settings from the controller are not ready for
-          production.
-      - do: Or upgrade the router to a release that knows this type.
+          this replaces the whole list, so any config that you omit is removed. Controller-managed configs are not
+          production-ready in 2.1.
+      - do: If the config is needed, upgrade the router to a version that supports its type.
         machine: the router's host
-        danger: An upgrade restarts the router, and all connections over it end.
+        danger: upgrading restarts the router and drops its connections.
     beside: >-
-      Settings that were tried and failed are not in the router's log: the controller has an alert event `managed config
-      […]`.
+      Configs that are accepted but fail to apply appear only in the controller's `managed config […]` alert events.
 
   - id: router-settings-ignored
-    title: A setting of the router was ignored
+    title: Router ignored an invalid setting
     category: routers
     severity: info
     program: router
@@ -200,13 +196,12 @@ signatures:
       - connectEvents.maxQueuedEvents less than allowed minimum of %s # router/env/config.go, from 1.2.0
       - connectEvents.maxQueuedEvents greater than allowed maximum of %s # router/env/config.go, from 1.2.0
     meaning: >-
-      A setting of the router cannot be read or is out of range. The router goes on with the default or the nearest
-      allowed value. The text names the setting; the one that is about `fullSyncInterval` and a `positive integer` means
-      `maxQueuedEvents`.
-    beside: 'Known defect: openziti/ziti#2424: before 1.1.14 `invalid [healthChecks] stanza` comes with every valid section too'
+      The named setting is malformed or out of range, so the router uses the default or the nearest valid value. The
+      message about `fullSyncInterval` and a `positive integer` actually refers to `maxQueuedEvents`.
+    beside: Before 1.1.14, `invalid [healthChecks] stanza` is also logged for valid sections (openziti/ziti#2424).
 
   - id: router-health-port-name
-    title: The health check's address is not in the certificate
+    title: Router's web listener address is not in its certificate's SANs
     category: routers
     severity: info
     program: router
@@ -215,13 +210,13 @@ signatures:
       - 'unable to validate XWeb configuration. %s may be unstable: %s' # router/router.go, from 1.8.0-pre4
       - 'unable to validate XWeb configuration. Router may be unstable: %s' # router/router.go, from 1.4.1, until 1.8.0-pre3
     meaning: >-
-      The address of a port in the section `web` (usually the health checks) is not in the router's certificate. The port
-      works, but clients that verify the name will complain. Use an address that the certificate names.
-    beside: 'Known defect: openziti/ziti#2860: in 1.4.0 and 1.4.1 the health checks do not run then'
+      The `web` listener, usually for health checks, works but fails hostname verification. Use an address that the
+      certificate includes.
+    beside: In 1.4.0 and 1.4.1, this stops health checks from running (openziti/ziti#2860).
 
   - id: router-interfaces-not-reported
     was: [router-model-unsent, router-side-no-controller-yet]
-    title: The controller's list of network interfaces is old
+    title: Router could not report its network interfaces
     category: routers
     severity: info
     program: router
@@ -235,11 +230,11 @@ signatures:
       - failed to check version # router/env/ctrls.go, from 1.6.8
     capture: [interface, error]
     meaning: >-
-      The list of network interfaces that the controller shows for this router is out of date. The router tries again every
-      minute; connections do not depend on it.
+      The controller's interface list for this router is stale. The router retries every minute, and traffic is
+      unaffected.
 
   - id: router-metrics-not-sent
-    title: A controller did not get the router's metrics
+    title: Router could not send metrics to a controller
     category: routers
     severity: info
     program: router
@@ -249,11 +244,11 @@ signatures:
       - Failed to encode metrics message # router/ctrl_reporter.go
     capture: [ctrlId, error]
     meaning: >-
-      A controller did not get this router's metrics. Another controller gets them, or they are sent later. Many of these
-      lines for one controller mean that its connection is slow or dead.
+      The metrics go to another controller or are sent later. Repeated failures for one controller suggest a slow or
+      dead control channel.
 
   - id: router-login-upkeep
-    title: The router could not report which clients are active
+    title: Router could not send an API session heartbeat or validation
     category: routers
     severity: info
     program: router
@@ -270,12 +265,11 @@ signatures:
       - older syncId [%s], ignoring # router/state/apiSessionAdded.go
     capture: [identityId, connId, error]
     meaning: >-
-      The router could not tell a controller which clients are active, ask whether their permissions are still valid, or
-      end a login. It tries again the next time. If `heartbeats` goes on for half an hour, clients with logins of the old
-      kind may have to log in again.
+      A routine session heartbeat, validation or cleanup failed and will be retried. If heartbeats fail for 30
+      minutes, clients with legacy API sessions may have to re-authenticate.
 
   - id: alert-not-delivered
-    title: An alert did not reach the controllers
+    title: Router could not deliver an alert
     category: routers
     severity: info
     program: router
@@ -284,10 +278,10 @@ signatures:
       - dropped oldest alert from queue due to capacity limit # common/alert/reporter.go, from 1.7.0
       - failed to send alert batch after all retries # common/alert/reporter.go, from 1.7.0
       - failed to send alerts batch to controller # common/alert/reporter.go, from 1.7.0
-    meaning: The router could not send an alert to its controllers. The fields of the first text repeat the alert itself.
+    meaning: An alert did not reach the controllers. The fields of `dropped oldest alert` contain the alert itself.
 
   - id: router-news-to-controller-not-sent
-    title: A controller did not hear of changed link addresses
+    title: Router could not report its updated link listeners
     category: routers
     severity: info
     program: router
@@ -297,10 +291,10 @@ signatures:
       - failed to send UpdateLinkListeners to controller # router/router.go, from 2.1.0-pre2
       - unable to request service list update, no controllers connected # router/xgress_edge_tunnel/servicepoll.go, older releases
     capture: [ctrlId, error]
-    meaning: A controller was not told that this router's link addresses changed. It learns them at the next connect.
+    meaning: The controller will receive the new link addresses when the router next connects.
 
   - id: controller-connection-leftovers
-    title: A connection was gone before it could be closed
+    title: Router hit an error while closing a control channel
     category: routers
     severity: info
     program: router
@@ -314,11 +308,11 @@ signatures:
       - timed out draining managed-config reconcile pool during close # router/managedconfig/registry.go, from 2.1.0-pre1
       - timed out waiting for managed-config reconcile pool to become idle # router/managedconfig/registry.go, from 2.1.0-pre1
     capture: [ctrlId, displacedCh, error]
-    meaning: A connection that should be closed was already gone, or the router stopped without waiting for the last task.
+    meaning: The connection was already closed, or the router shut down without waiting for a pending task.
 
   - id: router-default-used
     was: [router-side-heartbeat-default, router-side-no-controller-yet]
-    title: The router uses the default of some settings
+    title: Router is using a default setting
     category: routers
     severity: info
     program: router
@@ -331,11 +325,11 @@ signatures:
       - this router is configured to use different hostnames for different edge listeners. If the controller is v0.26.3 or earlier this is not supported. Advertise %s will be used for all protocols # router/state/hello.go, from 0.32.0
     capture: [addr, error]
     meaning: >-
-      Normal at every start: the router listens on all interfaces (0.0.0.0 belongs to none), or an optional setting is not
-      set, and the default is used. `Invalid heartbeat interval [0]` means: not set.
+      These startup messages are expected when an optional setting is omitted or a listener binds 0.0.0.0. `Invalid
+      heartbeat interval [0]` means that no interval is set.
 
   - id: router-debug-commands
-    title: Somebody changed the router with `ziti agent router`
+    title: Router state was changed with `ziti agent router`
     category: routers
     severity: info
     program: router
@@ -354,11 +348,11 @@ signatures:
       - 'circuit unrouted: %s' # router/agent.go
     capture: [ctrlId, error]
     meaning: >-
-      Somebody on the router's host used a `ziti agent router` command: cut or restored the connection to a controller,
-      changed a route, or decommissioned the router. If something broke in that second, this is the reason.
+      A user on the router's host disconnected or reconnected a control channel, changed a route or decommissioned the
+      router. This explains any failure at the same moment.
 
   - id: controller-connection-lost
-    title: The connection to a controller was lost
+    title: Router lost its control channel
     category: routers
     severity: warning
     program: router
@@ -367,26 +361,26 @@ signatures:
       - {text: 'control channel closed, controller unregistered', level: info} # router/env/ctrls.go, from 2.1.0-pre2
       - {text: 'currently subscribed controller has changed, resubscribing', level: info} # router/state/manager.go, from 1.3.0
     capture: [ctrlId, ch, change]
-    normal: With every restart of a controller.
+    normal: This is expected whenever a controller restarts.
     harmless:
       - {when: {msg: currently subscribed controller has changed}}
       - {works: 10m, lasts: 10m}
     meaning: >-
-      The connection between this router and the controller `ctrlId` has ended, or changed. The router connects again by
-      itself. Without another controller, no new connections can be made over this router until then.
+      The connection to the controller in `ctrlId` closed or changed, and the router reconnects automatically. Until
+      then, it cannot carry new circuits unless another controller is connected.
     causes:
-      - cause: the controller was stopped or restarted, or closed the connection
-        check: 'the controller''s log at that second: `disconnected` with this router''s id'
-      - cause: the network between broke
-        check: the lines of `unable to connect controller` that follow
+      - cause: The controller stopped, restarted or closed the connection.
+        check: at the same time, the controller logs `disconnected` with this router's ID.
+      - cause: The network path to the controller failed.
+        check: '`unable to connect controller` errors follow.'
     steps:
-      - do: See whether the router is connected again. It reconnects by itself.
+      - do: Check whether the router has reconnected.
         command: journalctl -u ziti-router | grep -E 'successfully connected to controller|unable to connect controller' | tail -3
         machine: the router's host
-    beside: '`change` of the second text says what happened: Disconnected, Reconnected, Removed or Added.'
+    beside: In the `resubscribing` message, `change` is Disconnected, Reconnected, Removed or Added.
 
   - id: tunnel-geneve-not-started
-    title: The router takes no traffic from the load balancer
+    title: Router cannot open its Geneve listener
     category: routers
     severity: error
     program: router
@@ -396,34 +390,37 @@ signatures:
       - failed to open geneve interface - fd # router/xgress_geneve/listener_linux.go
     capture: [error]
     meaning: >-
-      The router should take traffic from a gateway load balancer (`binding: geneve`, UDP port 6081) but cannot. It runs
-      without that; everything that the load balancer sends here is lost until the router is restarted.
+      The `geneve` binding on UDP port 6081 did not start. The router keeps running, but all gateway load balancer
+      traffic is lost until the router is restarted.
     causes:
-      - cause: '`- udp`, `address already in use`: another program or the kernel''s own geneve interface has port 6081'
-        check: sudo ss -lunp 'sport = :6081'; ip -d link show type geneve
-      - cause: '`- fd`, `operation not permitted`: CAP_NET_RAW is missing'
-        check: systemctl show ziti-router -p AmbientCapabilities
+      - cause: Another process or a kernel Geneve interface is using port 6081.
+        check: run `sudo ss -lunp 'sport = :6081'` and `ip -d link show type geneve`.
+        if: {text: ['- udp', address already in use]}
+      - cause: The router is missing the CAP_NET_RAW capability.
+        check: run `systemctl show ziti-router -p AmbientCapabilities`.
+        if: {text: ['- fd', operation not permitted]}
     steps:
-      - do: See which program or interface uses UDP port 6081.
+      - do: Find the process or interface that is using UDP port 6081.
         command: sudo ss -lunp 'sport = :6081'; ip -d link show type geneve
         machine: the router's host
-      - do: If one has it, free the port.
+        if: {not-text: [operation not permitted]}
+      - do: If the port is in use, free it.
         machine: the router's host
-        danger: Before you stop another program, find out who needs it.
-      - do: >-
-          For `operation not permitted`, put `AmbientCapabilities=CAP_NET_RAW` under `[Service]`, in addition to the
-          rights that are there.
+        danger: do not stop another process until you know what depends on it.
+        if: {not-text: [operation not permitted]}
+      - do: Add `AmbientCapabilities=CAP_NET_RAW` under `[Service]`, keeping the existing capabilities.
         command: sudo systemctl edit ziti-router
         machine: the router's host
-      - do: 'If there is no such load balancer, remove the listener with `binding: geneve`.'
+        if: {text: [operation not permitted]}
+      - do: 'If you do not use a gateway load balancer, remove the `binding: geneve` listener.'
         machine: the router's host
       - do: Restart the router.
         command: sudo systemctl restart ziti-router
         machine: the router's host
-        danger: All connections over this router end; clients connect again.
+        danger: restarting drops all connections through this router.
 
   - id: tunnel-geneve-packet-lost
-    title: A packet from the load balancer was lost
+    title: Router dropped a Geneve packet
     category: routers
     severity: info
     program: router
@@ -435,6 +432,5 @@ signatures:
       - Packet is not an IP Packet # router/xgress_geneve/listener_linux.go
     capture: [error]
     meaning: >-
-      One packet from the gateway load balancer could not be read or forwarded to this host. Now and then it does not
-      matter. If it is every packet, something other than a gateway load balancer sends to UDP port 6081, or the host
-      refuses the packets (`error`).
+      A gateway load balancer packet could not be decoded or forwarded, which is harmless if occasional. If every
+      packet fails, something else is sending to UDP port 6081, or the host is rejecting the packets (see `error`).

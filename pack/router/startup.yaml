@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: router-identity-not-loaded
-    title: The router cannot load its own certificate or key
+    title: Router cannot load its identity certificate or key
     category: routers
     severity: critical
     program: router
@@ -14,51 +14,50 @@ signatures:
       - no key specified for identity cert # identity identity.go:674
     capture: [error]
     meaning: >-
-      The router cannot load its own certificate or key, which the section `identity` of its configuration names, and ends.
+      The configuration's `identity` section is missing or names a file that cannot be loaded, so the router exited.
     causes:
-      - cause: 'the router was not enrolled yet: the certificate files appear only then'
-        check: '`no such file or directory` with the name of a certificate; ls -l on the paths in `identity`'
-      - cause: the paths are relative, and the router was started from another directory
-        check: compare the path in `error` with `systemctl show ziti-router -p WorkingDirectory`
-      - cause: the service's user may not read the files, for example after an enrolment as root
-        check: '`permission denied`; ls -l'
-      - cause: a file is empty or cut, for example after a full disk
-        check: ls -l; head on the file
+      - cause: The router has not been enrolled, so its certificates do not exist yet.
+        check: run `ls -l` on the paths under `identity`.
+      - cause: The paths are relative, and the router started in a different directory.
+        check: compare the path in `error` with `systemctl show ziti-router -p WorkingDirectory`.
+      - cause: The service account cannot read the files, for example because enrollment ran as root.
+        check: run `ls -l` on the files.
+        if: {text: [permission denied]}
+      - cause: A file is empty or truncated, for example because the disk filled up.
+        check: inspect it with `ls -l`.
     steps:
-      - do: See which of its files exist and who owns them.
+      - do: Check that the identity files exist and who owns them.
         command: sudo ls -l /var/lib/ziti-router/
         machine: the router's host
-      - do: If they belong to another user, such as root, give them back to the service's user.
+      - do: If root or another user owns them, restore ownership to the service account.
         command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/
         machine: the router's host
-      - do: If the router was never enrolled, enrol it with its token.
+      - do: If the router has never been enrolled, enroll it.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         machine: the router's host
         danger: >-
-          It overwrites the router's certificate files. Run it in the directory where the service runs, here that of the
-          Linux package. In another directory the new certificate may be written to a wrong place, and the token is used
-          up.
+          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
+          Linux package), or the certificate may be saved in the wrong place and the token spent.
       - do: >-
-          If files are damaged or lost, restore the whole set that was last in use: `cert`, `server_cert`, `key` and `ca`.
+          If files are corrupt or missing, restore the most recent complete set of `cert`, `server_cert`, `key` and
+          `ca`.
         machine: the router's host
         danger: >-
-          An older set is refused if the router has renewed its certificate since. Keep a copy of the files that are there.
-      - do: Only if there is no such set, get a new token, and enrol the router with it as in step 3.
+          back up the existing files first. The controller rejects a set that predates the last certificate renewal.
+      - do: If there is no backup, issue a new token and use it with `ziti router enroll`.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
-        machine: any machine where you are logged in
         danger: >-
-          The router's present certificate is no longer valid at once. An open connection goes on. Once it breaks, the
-          router is locked out until it is enrolled with the new token, which is valid for 3 hours. Name, id and policies
-          stay.
-      - do: Start the router, unless its service manager does so by itself.
+          this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
+          out until you enroll it with the new token, valid for 3 hours.
+      - do: Start the router if systemd has not already restarted it.
         command: sudo systemctl start ziti-router
         machine: the router's host
     beside: >-
-      The text is in the `error` of `error loading ziti router config`. If a key does not belong to its certificate, there
-      is no line here: the router starts, and the controller refuses its connection.
+      This error is wrapped in `error loading ziti router config`. A key that does not match its certificate is not
+      detected here: the router starts, and the controller rejects it.
 
   - id: router-config-without-csr
-    title: The configuration lacks the names for the certificate
+    title: Router configuration has a missing or invalid csr section
     category: routers
     severity: critical
     program: router
@@ -76,34 +75,33 @@ signatures:
       - could not load [edge.csr] nor [csr] sections, see warnings # router/internal/edgerouter/config.go, until 1.1.20
     capture: [error]
     meaning: >-
-      The section that says what the router's certificates contain (`csr`, at the top or inside `edge`) is missing or has
-      a value that cannot be read, and the router ends. From 1.4 on every router needs it, also one without edge
-      functions.
+      The router exited because it could not load `csr` or `edge.csr`, which defines the contents of its certificates.
+      In 1.4 and later, non-edge routers need this section too.
     causes:
-      - cause: an old configuration of a transit router meets a newer release
-        check: grep -n csr CONFIG
-      - cause: wrong indentation puts `csr` under another section
-        check: compare with a fresh configuration
-      - cause: a DNS name is in the list `ip`, or an address with a port
-        check: the value at the end of the text
+      - cause: An old transit router configuration is being used with a newer version.
+        check: run `grep -n csr CONFIG`.
+      - cause: Incorrect indentation nests `csr` under another section.
+        check: compare the file with a newly generated configuration.
+      - cause: The `ip` list contains a DNS name or an address with a port.
+        check: the message ends with the invalid value.
     steps:
       - do: >-
-          Add `csr` with `sans`: the lists `dns` and `ip` with all names and addresses of the router. Or correct the value
-          that the text names.
-        command: 'sudo grep -n -A14 csr: {.config|its configuration file}'
+          Add a `csr.sans` section that lists all of the router's addresses under `dns` and `ip`, or fix the value
+          named in the message.
+        command: 'sudo grep -n -A14 csr: {.config|the configuration file}'
         machine: the router's host
-      - do: Compare with a fresh configuration of the same release. This command only prints one.
+      - do: Print a sample configuration for this version to compare with yours.
         command: ziti create config router edge --routerName {.router}
         machine: the router's host
-      - do: Start the router, unless its service manager does so by itself.
+      - do: Start the router if systemd has not already restarted it.
         command: sudo systemctl start ziti-router
         machine: the router's host
     beside: >-
-      The text is in the `error` of `error loading ziti router config`. A `csr` without `sans` has no such text: it ends
-      in only a nil pointer panic with `parseCsr` below it.
+      This error is wrapped in `error loading ziti router config`. A `csr` section without `sans` instead causes a nil
+      pointer panic in `parseCsr`.
 
   - id: router-edge-listener-config-invalid
-    title: The configuration has no usable port for clients
+    title: Router configuration has no valid edge listener
     category: routers
     severity: critical
     program: router
@@ -127,33 +125,31 @@ signatures:
       - '[listener] must provide [binding] (%s)' # router/env/config.go
     capture: [error]
     meaning: >-
-      The configuration has a section `edge`, but no usable listener for clients, and the router ends. The number in brackets
-      counts the entries of `listeners` from 0.
+      An `edge` section requires a valid edge listener, so the router exited. Any index in the message counts
+      `listeners` entries from 0.
     causes:
-      - cause: '`listeners` has no entry with `binding: edge`, `address` and `options.advertise`'
-        check: grep -n -A6 '^listeners' CONFIG
-      - cause: '`advertise` begins with `tls:`, or its port is no number: it must read NAME:PORT'
-        check: the `advertise` line
-      - cause: '`address` lacks its first part: it must read tls:0.0.0.0:PORT'
-        check: the `address` line
-      - cause: the router should serve no clients at all, but `edge` was left in
-        check: grep -n '^edge' CONFIG
+      - cause: 'No `listeners` entry has `binding: edge`, `address` and `options.advertise`.'
+        check: run `grep -n -A6 '^listeners' CONFIG`.
+      - cause: The `advertise` value is not HOST:PORT; it has a `tls:` prefix or a non-numeric port.
+      - cause: The `address` value is missing its protocol prefix, as in `tls:0.0.0.0:PORT`.
+      - cause: The router is not meant to serve clients, but still has an `edge` section.
+        check: run `grep -n '^edge' CONFIG`.
     steps:
-      - do: 'Complete the entry with `binding: edge` in `listeners`.'
-        command: sudo grep -n -A6 '^listeners' {.config|its configuration file}
+      - do: 'Add or correct the `binding: edge` entry under `listeners`.'
+        command: sudo grep -n -A6 '^listeners' {.config|the configuration file}
         machine: the router's host
-      - do: If the router should serve no clients, remove `edge`, and move the `csr` in it to the top level.
+      - do: If the router should not serve clients, move `edge.csr` to the top level and remove `edge`.
         machine: the router's host
-        danger: Without `csr` the router does not start. Before 1.5.4 the router's own tunneler needs `edge`, too.
-      - do: Start the router, unless its service manager does so by itself.
+        danger: the router will not start without `csr`. Before 1.5.4, its built-in tunneler also requires `edge`.
+      - do: Start the router if systemd has not already restarted it.
         command: sudo systemctl start ziti-router
         machine: the router's host
     beside: >-
-      The text is in the `error` of `error loading ziti router config`. An `advertise` without any port has no such text:
-      it ends in only a panic, `index out of range`, with `parseEdgeListenerOptions` below it.
+      This error is wrapped in `error loading ziti router config`. An `advertise` value with no port instead causes an
+      `index out of range` panic in `parseEdgeListenerOptions`.
 
   - id: router-controller-address-invalid
-    title: The controller's address cannot be read
+    title: Router configuration has an invalid ctrl endpoint or bind address
     category: routers
     severity: critical
     program: router
@@ -166,28 +162,31 @@ signatures:
       - cannot parse [ctrl/bind] (%s) # router/env/config.go
     capture: [error]
     meaning: >-
-      The controller's address in the section `ctrl` cannot be read, or `ctrl.bind` names a network interface that this host
-      does not have, and the router ends.
+      The router exited because it could not parse a controller endpoint or find the interface named in `ctrl.bind`.
     causes:
-      - cause: the address is not written as tls:NAME:PORT, for example with https:// or without port
-        check: grep -n -A4 '^ctrl' CONFIG
-      - cause: '`ctrl.bind` names an interface or address that is gone, or that is not up yet at boot'
-        check: ip addr
+      - cause: The endpoint is not in the form `tls:HOST:PORT`; for example, it uses `https://` or has no port.
+        check: run `grep -n -A4 '^ctrl' CONFIG`.
+        if: {not-text: [ctrl/bind]}
+      - cause: The interface or address in `ctrl.bind` does not exist or is not up yet at boot.
+        check: run `ip addr`.
+        if: {text: [ctrl/bind]}
     steps:
-      - do: 'Write the address as `endpoint: tls:NAME:PORT`, with the controller''s control port.'
-        command: sudo grep -n -A4 '^ctrl' {.config|its configuration file}
+      - do: "Set `endpoint: tls:HOST:PORT`, using the controller's control plane port."
+        command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
         machine: the router's host
-      - do: If the text names `ctrl/bind`, correct `ctrl.bind` or remove it. This lists the interfaces of the host.
+        if: {not-text: [ctrl/bind]}
+      - do: Set `ctrl.bind` to one of the host's interfaces, or remove it.
         command: ip addr
         machine: the router's host
-      - do: Start the router, unless its service manager does so by itself.
+        if: {text: [ctrl/bind]}
+      - do: Start the router if systemd has not already restarted it.
         command: sudo systemctl start ziti-router
         machine: the router's host
-    beside: The text is in the `error` of `error loading ziti router config`.
+    beside: This error is wrapped in `error loading ziti router config`.
 
   - id: router-link-config-invalid
     was: [router-side-start-failed]
-    title: The settings for links to other routers are wrong
+    title: Router configuration has an invalid link section
     category: routers
     severity: critical
     program: router
@@ -217,29 +216,26 @@ signatures:
       - error creating Xlink dialer (%s) # router/router.go, until 2.1.0-pre1
       - error creating Xlink listener (%s) # router/router.go, until 2.1.0-pre1
     capture: [error]
-    meaning: >-
-      The section `link`, which says how this router builds links to other routers, cannot be used, and the router ends.
+    meaning: The router exited because it could not load a link listener or dialer.
     causes:
-      - cause: 'an entry lacks `binding: transport` or, for a listener, `bind`'
-        check: grep -n -A12 '^link' CONFIG
-      - cause: an address is not written as tls:NAME:PORT
-        check: the address in the text
-      - cause: '`bind` of a dialling side names an interface or address that this host does not have'
-        check: '`no network interface found for`; ip addr'
-      - cause: a time without unit or a number out of range
-        check: the end of the text
+      - cause: 'An entry is missing `binding: transport`, or a listener is missing `bind`.'
+        check: run `grep -n -A12 '^link' CONFIG`.
+      - cause: An address is not in the form `tls:HOST:PORT`.
+      - cause: A dialer's `bind` names an interface or address that does not exist on this host.
+        check: run `ip addr`.
+        confirmed-by: [no network interface found for]
+      - cause: A duration has no unit, or a number is out of range.
     steps:
-      - do: Correct the entry that the text names. A router that only dials needs no `link.listeners`.
-        command: sudo grep -n -A12 '^link' {.config|its configuration file}
+      - do: Fix the entry named in the message. A router that only dials does not need `link.listeners`.
+        command: sudo grep -n -A12 '^link' {.config|the configuration file}
         machine: the router's host
-      - do: Start the router, unless its service manager does so by itself.
+      - do: Start the router if systemd has not already restarted it.
         command: sudo systemctl start ziti-router
         machine: the router's host
-    beside: >-
-      From 2.1 on the errors of the link section are in the `error` of `error starting`, before in the fatal lines above.
+    beside: In 2.1 and later, these errors are wrapped in `error starting`; earlier versions log them as fatal messages.
 
   - id: router-not-started
-    title: The router could not start
+    title: Router failed to start
     category: routers
     severity: critical
     program: router
@@ -256,25 +252,24 @@ signatures:
       - error loading ziti-router config # ziti-router/subcmd/run.go, older releases
       - {text: "startup error", file: ziti/run/run_router.go} # older releases
     capture: [error]
-    meaning: The router read its configuration but could not start, and ends. `error` names the reason.
+    meaning: The router exited during startup, after reading its configuration. The `error` field gives the reason.
     causes:
-      - cause: a port for links or for the control channel is taken, or its address is not on this host
-        check: '`apply local link config` or `error starting ctrl channel listener` in `error`'
-      - cause: a plugin named in `plugins` cannot be loaded; plugins must be built for this very release
-        check: '`plugin` in `error`'
-      - cause: the section `web` (health checks) cannot be used
-        check: '`web` or `bindPoint` in `error`'
+      - cause: A link or control channel listener's port is in use, or its address does not exist on this host.
+        confirmed-by: [apply local link config, error starting ctrl channel listener]
+      - cause: An entry in `plugins` failed to load. Plugins must be built for this exact router version.
+        if: {text: [plugin]}
+      - cause: The `web` section, used for health checks, is invalid.
+        confirmed-by: [web, bindPoint]
     steps:
-      - do: 'Correct what the end of the line names: a port, a plugin or the section `web`.'
+      - do: Fix the port, plugin or `web` setting named at the end of the message.
         machine: the router's host
-      - do: Start the router, unless its service manager does so by itself.
+      - do: Start the router if systemd has not already restarted it.
         command: sudo systemctl start ziti-router
         machine: the router's host
-    beside: After `starting ziti router`.
 
   - id: router-link-port-not-opened
     was: [router-side-start-failed]
-    title: The port for links to other routers cannot be opened
+    title: Router cannot start its link listener
     category: routers
     severity: critical
     program: router
@@ -284,40 +279,44 @@ signatures:
       - 'listener[%s]: listen: %s' # router/link/subsystem.go, from 2.1.0-pre2
       - error listening on Xlink (%s) # router/router.go, until 2.1.0-pre1
     capture: [error]
-    meaning: The router cannot open the port on which other routers build links to it, and ends.
+    meaning: The router could not listen for links from other routers, and exited.
     causes:
-      - cause: another process has the port, often a second router on the same host
-        check: sudo ss -ltnp
-      - cause: the address in `link.listeners.bind` is not on this host, or not yet at boot
-        check: ip addr
-      - cause: a port below 1024 without the right to use it
-        check: systemctl show ziti-router -p AmbientCapabilities
-      - cause: '`apply local link config` without `listen`: the entry itself cannot be used'
-        check: the rest of the text
+      - cause: Another process, often a second router, is using the port.
+        check: run `sudo ss -ltnp`.
+        confirmed-by: [address already in use]
+      - cause: The address in `link.listeners.bind` does not exist on this host or is not up yet at boot.
+        check: run `ip addr`.
+        confirmed-by: [cannot assign requested address]
+      - cause: The router lacks permission to bind a port below 1024.
+        check: run `systemctl show ziti-router -p AmbientCapabilities`.
+        if: {text: [permission denied]}
+      - cause: The link configuration itself is invalid.
+        if: {text: [apply local link config], not-text: [listen]}
     steps:
-      - do: See which program uses the port.
+      - do: Find the process that is using the port.
         command: sudo ss -ltnp 'sport = :{.port}'
         machine: the router's host
-      - do: >-
-          If it is another one, free the port, or give this router another one in `link.listeners`, in `bind` and in
-          `advertise`.
+        if: {not-text: [permission denied, cannot assign requested address]}
+      - do: If the port is in use, free it or change the port in both `bind` and `advertise` under `link.listeners`.
         machine: the router's host
-        danger: Before you stop another program, find out who needs it. A new port must be open in the firewall, too.
-      - do: 'If the address is not on this host, write `bind: tls:0.0.0.0:PORT`, which listens everywhere.'
+        danger: >-
+          do not stop another process until you know what depends on it. Open any new port in the firewall, or links
+          will fail.
+        if: {not-text: [permission denied, cannot assign requested address]}
+      - do: 'If the address does not exist on this host, listen on all interfaces with `bind: tls:0.0.0.0:PORT`.'
         machine: the router's host
-      - do: >-
-          If the port is below 1024 and the text says `permission denied`, allow it: put
-          `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
+      - do: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
         command: sudo systemctl edit ziti-router
         machine: the router's host
-      - do: Start the router, unless its service manager does so by itself.
+        if: {text: [permission denied]}
+      - do: Start the router if systemd has not already restarted it.
         command: sudo systemctl start ziti-router
         machine: the router's host
-    beside: From 2.1 on the text is in the `error` of `error starting`. The number in brackets counts the listeners from 0.
+    beside: In 2.1 and later, this error is wrapped in `error starting`. Listener indexes start at 0.
 
   - id: router-client-port-not-opened
     was: [router-side-start-failed]
-    title: The router cannot open one of its ports
+    title: Router cannot start an xgress listener
     category: routers
     severity: critical
     program: router
@@ -328,43 +327,47 @@ signatures:
       - error getting xgress factory [%s] (%s) # router/router.go
       - edge listener enabled but required configuration section [edge] is missing # router/xgress_edge/factory.go
     meaning: >-
-      An entry of `listeners` could not be started, and the router ends. Its binding is in the brackets: edge is the port
-      for clients, tunnel the router's own tunneler.
+      A `listeners` entry failed to start, so the router exited. The message names its binding: `edge` accepts
+      clients, and `tunnel` is the built-in tunneler.
     causes:
-      - cause: another process has the port
-        check: '`address already in use`; sudo ss -ltnp'
-      - cause: the address in `address` is not on this host
-        check: '`cannot assign requested address`; ip addr'
-      - cause: a port below 1024 without the right to use it, such as 443
-        check: '`permission denied`; systemctl show ziti-router -p AmbientCapabilities'
-      - cause: '`binding` is mistyped or unknown to this release'
-        check: '`xgress factory … not found`'
-      - cause: an option of the entry cannot be used, or the section `edge` is missing
-        check: the text in the round brackets
+      - cause: Another process is using the port.
+        check: run `sudo ss -ltnp`.
+        if: {text: [address already in use]}
+      - cause: The listener's `address` does not exist on this host.
+        check: run `ip addr`.
+        if: {text: [cannot assign requested address]}
+      - cause: The router lacks permission to bind a port below 1024, such as 443.
+        check: run `systemctl show ziti-router -p AmbientCapabilities`.
+        if: {text: [permission denied]}
+      - cause: The `binding` is mistyped or not supported by this version.
+        if: {text: [xgress factory … not found]}
+      - cause: A listener option is invalid, or the `edge` section is missing.
     steps:
-      - do: See which program uses the port.
+      - do: Find the process that is using the port.
         command: sudo ss -ltnp 'sport = :{.port}'
         machine: the router's host
-      - do: >-
-          If it is another one, free the port, or give this router another one in `listeners`, in `address` and in
-          `advertise`.
+        if: {text: [address already in use]}
+      - do: Free the port, or change it in both `address` and `advertise` under `listeners`.
         machine: the router's host
-        danger: Before you stop another program, find out who needs it. A new port must be open in the firewall, too.
-      - do: Otherwise correct the entry after the text in the round brackets.
-        command: sudo grep -n -A12 '^listeners' {.config|its configuration file}
-        machine: the router's host
-      - do: >-
-          If the port is below 1024 and the text says `permission denied`, allow it: put
-          `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
+        danger: >-
+          do not stop another process until you know what depends on it. Open any new port in the firewall, or clients
+          cannot connect.
+        if: {text: [address already in use]}
+      - do: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
         command: sudo systemctl edit ziti-router
         machine: the router's host
-      - do: Start the router, unless its service manager does so by itself.
+        if: {text: [permission denied]}
+      - do: Correct the `listeners` entry according to the error in parentheses.
+        command: sudo grep -n -A12 '^listeners' {.config|the configuration file}
+        machine: the router's host
+        if: {not-text: [address already in use]}
+      - do: Start the router if systemd has not already restarted it.
         command: sudo systemctl start ziti-router
         machine: the router's host
-    beside: 'When it works: `created xgress listener`.'
+    beside: On success, the router logs `created xgress listener`.
 
   - id: router-control-port-not-opened
-    title: The router cannot open its port for controllers
+    title: Router cannot start its control channel listener
     category: routers
     severity: critical
     program: router
@@ -379,32 +382,32 @@ signatures:
       - error parsing 'advertise' address in ctrl listener config (%s) # router/env/config.go, from 2.0.0-pre4
     capture: [error]
     meaning: >-
-      From 2.0 a router can let controllers connect to it (`ctrl.listeners`). That port could not be opened, or its entry
-      cannot be used, and the router ends.
+      A `ctrl.listeners` entry, which lets controllers dial the router in 2.0 and later, is invalid or its port could
+      not be bound. The router exited.
     causes:
-      - cause: another process has the port
-        check: sudo ss -ltnp
-      - cause: the address is not on this host, or not written as tls:ADDRESS:PORT
-        check: ip addr; grep -n -A8 '^ctrl' CONFIG
+      - cause: Another process is using the port.
+        check: run `sudo ss -ltnp`.
+        if: {text: [address already in use]}
+      - cause: The address does not exist on this host or is not in the form `tls:ADDRESS:PORT`.
+        check: compare `ip addr` with `grep -n -A8 '^ctrl' CONFIG`.
     steps:
-      - do: See which program uses the port.
+      - do: Find the process that is using the port.
         command: sudo ss -ltnp 'sport = :{.port}'
         machine: the router's host
-      - do: >-
-          Free the port, or correct the entry in `ctrl.listeners`. A router that connects to its controllers itself needs
-          none.
-        command: sudo grep -n -A8 '^ctrl' {.config|its configuration file}
+        if: {text: [address already in use]}
+      - do: Free the port or correct the `ctrl.listeners` entry. A router that dials its controllers does not need one.
+        command: sudo grep -n -A8 '^ctrl' {.config|the configuration file}
         machine: the router's host
         danger: >-
-          Before you stop another program, find out who needs it. Remove the entry only if the router can reach a controller
-          itself.
-      - do: Start the router, unless its service manager does so by itself.
+          do not stop another process until you know what depends on it. Do not remove the entry unless the router can
+          dial a controller.
+      - do: Start the router if systemd has not already restarted it.
         command: sudo systemctl start ziti-router
         machine: the router's host
 
   - id: router-address-not-in-certificate
     was: [router-side-start-failed]
-    title: The router's address is not in its certificate
+    title: Router's advertised address is not in its certificate's SANs
     category: routers
     severity: critical
     program: router
@@ -415,49 +418,46 @@ signatures:
       - 'invalid link.listeners.advertise: %s, error: %s' # router/env/config.go, from 1.4.0
       - 'invalid listeners.binding.advertise: %s, error: %s' # router/env/config.go, from 1.4.0
     meaning: >-
-      An address at which clients or other routers reach this router is not in its certificate, so nobody could verify it.
-      The router ends. The text lists the names that the certificate has.
+      The router exited because clients and other routers would fail hostname verification. The message lists the
+      names that the certificate is valid for.
     causes:
-      - cause: '`advertise` was changed after the enrolment, for example to a new host name or IP'
-        check: grep -n advertise CONFIG; openssl x509 -noout -ext subjectAltName -in SERVER_CERT
-      - cause: the name was missing in `csr.sans` at the enrolment
-        check: grep -n -A14 'csr:' CONFIG
-      - cause: an upgrade from before 1.4, which did not check this
-        check: the configuration did not change
+      - cause: The `advertise` address was changed after enrollment.
+        check: compare `grep -n advertise CONFIG` with `openssl x509 -noout -ext subjectAltName -in SERVER_CERT`.
+      - cause: The address was missing from `csr.sans` at enrollment.
+        check: run `grep -n -A14 'csr:' CONFIG`.
+      - cause: The router was upgraded from a version before 1.4, which did not validate the address.
+        check: the configuration has not changed.
     steps:
-      - do: Set `advertise` back to a name that the text lists, and start the router.
-        command: sudo grep -n advertise {.config|its configuration file}
+      - do: Set `advertise` to a name listed in the message, then start the router.
+        command: sudo grep -n advertise {.config|the configuration file}
         machine: the router's host
-        danger: The old name must still lead to this router, or nobody reaches it.
+        danger: that name must still resolve to this router, or the router will be unreachable.
       - do: >-
-          If you want the new name, add it to `csr.sans`, and restart the router with `--extend` at the end of its
-          command. The Linux package does that by itself.
+          To use the new name, add it to `csr.sans` and restart the router with `--extend`, which the Linux package
+          passes automatically. A controller must be reachable.
         command: sudo systemctl restart ziti-router
         machine: the router's host
-        danger: All connections over this router end; clients connect again. A controller must be reachable.
+        danger: restarting drops all connections through this router.
         versions: '>=1.5'
-      - do: Wait for the line `enrollment extension done`.
+      - do: Wait for the router to log `enrollment extension done`.
         command: journalctl -u ziti-router -n 50 -f
         machine: the router's host
         versions: '>=1.5'
-      - do: Then set the new `advertise`, and restart the router.
+      - do: Set `advertise` to the new name and restart the router.
         command: sudo systemctl restart ziti-router
         machine: the router's host
-        danger: All connections over this router end; clients connect again.
+        danger: restarting drops all connections through this router.
         versions: '>=1.5'
-      - do: In 1.4, where `--extend` does nothing, add the name to `csr.sans` and get a new token instead.
+      - do: Add the name to `csr.sans` and issue a new enrollment token, because `--extend` has no effect in 1.4.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
-        machine: any machine where you are logged in
         danger: >-
-          The router's present certificate is no longer valid at once. An open connection goes on. Once it breaks, the
-          router is locked out until it is enrolled with the new token, which is valid for 3 hours. Name, id and policies
-          stay.
+          this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
+          out until you enroll it with the new token, valid for 3 hours.
         versions: '>=1.4 <1.5'
-      - do: Enrol the router with that token, set the new `advertise`, and start it.
+      - do: Enroll the router with that token, then update `advertise` and start it.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
         machine: the router's host
         danger: >-
-          It overwrites the router's certificate files. Run it in the directory where the service runs, here that of the
-          Linux package. In another directory the new certificate may be written to a wrong place, and the token is used
-          up.
+          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
+          Linux package), or the certificate may be saved in the wrong place and the token spent.
         versions: '>=1.4 <1.5'

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: host-router-has-no-controller
-    title: 'Hosts cannot register: the router has no controller'
+    title: 'Router cannot create a terminator: no controller available'
     category: circuits
     severity: error
     program: router
@@ -11,32 +11,35 @@ signatures:
       - no controller available, cannot create terminator # router/xgress_edge/hosted.go
       - error establishing terminator # router/xgress_edge/hosted.go, from 0.32.2
     capture: [terminatorId, routerId, service, serviceSessionToken, state, error]
-    normal: For seconds after a restart of controller or router.
+    normal: This is expected for a few seconds after the controller or router restarts.
     harmless:
       - {start: 1m}
       - {then: [router-reached-controller], within: 10m}
       - {lasts: 2m}
     meaning: >-
-      A client (or the router's own tunneler) wants to host a service, and the router cannot register it: no controller
-      connection, or one that is too busy. It tries again by itself. The second text also has `channel too busy`.
+      The control channel is down or, with `channel too busy`, congested. The router retries automatically; until
+      then, the bind does not take effect.
     causes:
-      - cause: the router has lost the controller
-        check: router's lines about the ctrl channel; ziti edge list edge-routers (column Online)
-      - cause: thousands of hosts register at once after a restart
-        check: '`rate limiter hit, waiting for a slot to open` at info'
+      - cause: The router has lost its control channel.
+        check: >-
+          look for control channel errors in the router's log, and review the Online column of `ziti edge list
+          edge-routers`.
+      - cause: Thousands of applications are rebinding concurrently after a restart.
+        check: the router logs `rate limiter hit, waiting for a slot to open` at info level.
     steps:
-      - do: See whether the controller runs, and start it if not. Hosts then register by themselves.
+      - do: Check that the controller is running, and start it if necessary.
         command: systemctl status ziti-controller
-        machine: the controller's machine
-      - do: If it runs, see whether the router can reach it. The address is under `ctrl:` in the router's configuration.
-        command: nc -vz {.controller|the host of the controller} {.port}
-        machine: the router's machine
+        machine: the controller's host
+      - do: Check that the controller is reachable at the address under `ctrl:` in the router's configuration.
+        command: nc -vz {.controller|the controller's hostname} {.port}
+        machine: the router's host
+        stage: connect
     beside: >-
-      Until it succeeds, clients get `service … has no terminators`. Success is: `terminator established` at info with the
-      same terminatorId.
+      Dials fail with `service … has no terminators` until the router logs `terminator established` with the same
+      `terminatorId`.
 
   - id: router-tunneler-may-not-host
-    title: The router may not host the service
+    title: Controller rejected the router tunneler's terminator
     category: circuits
     severity: error
     program: router
@@ -44,37 +47,36 @@ signatures:
     texts:
       - controller rejected create terminator, will retry on the next scan (in 2-3 minutes) # router/xgress_edge_tunnel/hosted.go, from 2.1.0-pre2
     capture: [routerId, terminatorId, service, result, errorCode, error]
-    normal: Once, while policies are just being created.
+    normal: One occurrence is expected while policies are being created.
     harmless:
       - {lasts: 5m, same: [service]}
     meaning: >-
-      The router's own tunneler wants to host a service and the controller refuses; `error` has the reason. It tries again
-      every 2 to 3 minutes.
+      The router's built-in tunneler cannot host the service, for the reason in `error`. It retries every 2 to 3
+      minutes.
     causes:
       - cause: >-
-          the service may not use this router: no service edge router policy, or no edge router policy for the router's
-          identity
-        check: '`error` names the missing policy'
-      - cause: the Bind policy was taken away
-        check: '`error` is `invalid service`'
+          A service edge router policy for the service, or an edge router policy for the router's identity, is
+          missing.
+      - cause: The router's Bind policy was removed.
+        if: {text: [invalid service]}
     steps:
-      - do: 'Read `error`: it names the missing policy.'
-      - do: If the service may not use this router, allow it.
+      - do: Identify the missing policy from the `error` field.
+      - do: If the service is not allowed on this router, create a service edge router policy.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles @{service} --edge-router-roles @{.router}
-        machine: where you are logged in
-      - do: If the router's own identity may not use the router, allow that.
+        if: {not-text: [invalid service]}
+      - do: If the router's identity is not allowed on this router, create an edge router policy.
         command: ziti edge create edge-router-policy {.policy} --identity-roles @{.router} --edge-router-roles @{.router}
-        machine: where you are logged in
-      - do: If `error` is `invalid service`, give the router its Bind policy back, if it should host the service.
+        if: {not-text: [invalid service]}
+      - do: If the router should host the service, recreate its Bind policy.
         command: ziti edge create service-policy {.policy} Bind --service-roles @{service} --identity-roles @{.router}
-        machine: where you are logged in
-      - do: 'Wait 3 minutes: the router tries again by itself.'
+        if: {text: [invalid service]}
+      - do: Wait up to 3 minutes for the router to retry.
     beside: >-
-      Controller: `responded with error` with routerId and terminatorId. Before 2.1.0 the router wrote nothing at all here.
-      Known defect: openziti/ziti#4193, fixed in 2.1.0
+      The controller logs `responded with error` with the `routerId` and `terminatorId`. Before 2.1.0, the router
+      logged nothing (openziti/ziti#4193).
 
   - id: terminator-id-conflict
-    title: Two hosts register under the same id
+    title: Terminator ID conflicts with an existing terminator
     category: circuits
     severity: error
     program: controller
@@ -86,37 +88,35 @@ signatures:
       - selected terminator address conflicts with a terminator for a different identity # controller/handler_edge_ctrl/common.go
     capture: [routerId, terminatorId, serviceId, service, conflictingBinding, conflictingService, conflictingRouter, conflictingIdentity]
     meaning: >-
-      A host, or a router's own tunneler, wants to register with an id that belongs to another terminator. It is refused
-      and does not host.
+      The controller rejected a new terminator whose ID is already in use, so the application or router tunneler is
+      not hosting the service.
     causes:
-      - cause: a router was set up from a copy of another one's files (cloned machine or volume), with its cached data model
-        check: conflictingRouter names the other router; see whether it runs
-      - cause: a router was replaced by a new one on the same files and the old one still stands in the controller
-        check: 'ziti edge list edge-routers: see whether the router in conflictingRouter is one that nobody runs any more'
+      - cause: The router was cloned from another router's host or volume, including its cached data model.
+        check: the router in `conflictingRouter` is still running.
+      - cause: A replacement router reuses the files of an old router that still exists in the controller.
+        check: '`ziti edge list edge-routers` shows that the router in `conflictingRouter` is no longer in use.'
     steps:
-      - do: Find out whose id it is (column Router).
+      - do: Find the terminator's owner in the Router column.
         command: ziti fabric list terminators 'id="{terminatorId}"'
-      - do: If that router runs and hosts the service, the refused one is a copy. Stop the refused one.
+      - do: If the owner is running and hosting the service, stop the rejected router, which is a clone.
         command: sudo systemctl stop ziti-router
-        machine: the refused router's machine
-        danger: This cuts the connections that run over the router.
+        machine: the rejected router's host
+        danger: stopping the router drops all of its connections.
       - do: >-
-          Move the copy's saved policies aside, and start it: it fetches them again. The file is `db` under `edge:` in its
-          configuration, or else the configuration's path followed by .proto.gzip.
+          Move the clone's cached data model aside and start it. The file is `edge.db` in the configuration or, by
+          default, the configuration path plus `.proto.gzip`.
         command: sudo mv /var/lib/ziti-router/config.yml.proto.gzip /var/tmp/ && sudo systemctl start ziti-router
-        machine: the refused router's machine
+        machine: the rejected router's host
         danger: >-
-          Until it has reached the controller, the router has no policies and serves nobody. Do this while the controller
-          runs.
-      - do: Only if the owner is a router that is gone forever, delete the terminator.
+          do not do this while the controller is down; the router cannot serve clients until it downloads a new model.
+      - do: If the owner has been decommissioned, delete the terminator.
         command: ziti fabric delete terminator {terminatorId}
-        machine: where you are logged in
-        danger: If the owner still runs, clients lose this service.
-      - do: 'Then wait: the refused router tries again within minutes. A refused client has to be restarted.'
-    beside: Followed by `responded with error` with `selected id conflicts with terminator for different …`.
+        danger: if the owner is still running, clients will lose the service.
+      - do: Wait a few minutes for a rejected router to retry, or restart a rejected hosting application.
+    beside: '`responded with error` follows, with `selected id conflicts with terminator for different …`.'
 
   - id: terminator-request-for-foreign-one
-    title: A router tried to change a terminator that is not its own
+    title: Router tried to modify a terminator that it does not own
     category: circuits
     severity: warning
     program: controller
@@ -129,24 +129,28 @@ signatures:
       - router attempted to remove a terminator it does not own; rejected # controller/handler_ctrl/remove_terminator.go, from 1.6.20
       - router attempted to update a terminator it does not own; rejected # controller/handler_ctrl/update_terminator.go, from 1.6.20
     capture: [operation, terminatorId, terminator, sourceRouter, terminatorRouter, terminatorRouterId, routerId, rejected, sessionId, error]
-    normal: '`terminator not found`, when a host goes away.'
+    normal: '`terminator not found` is expected when a hosting application disconnects.'
     harmless:
       - {when: {text: terminator not found}}
       - {lasts: 5m}
-    meaning: A router asked to change or delete a terminator that does not exist or is another router's; the controller refused.
+    meaning: >-
+      The controller rejected an update or deletion because the terminator does not exist or belongs to another
+      router.
     causes:
-      - cause: '`terminator not found`: it was deleted already, both sides were cleaning up'
-      - cause: '`does not own`, `other routers`: a router with a copy of another one''s state, or a router that misbehaves'
-        check: which routerId, and how often
+      - cause: The terminator had already been deleted during concurrent cleanup.
+        if: {text: [terminator not found]}
+      - cause: The router has a copy of another router's state or is misbehaving.
+        check: note which `routerId` appears and how often.
+        if: {text: [does not own, other routers]}
     steps:
-      - do: 'For `terminator not found` do nothing: it was deleted already.'
-      - do: >-
-          For the others, find out which router that is, and whether a second machine runs with its files: no other router
-          should change its terminators.
-        command: ziti fabric list routers 'id="{.routerid}"'
+      - do: Take no action; the terminator has already been deleted.
+        if: {text: [terminator not found]}
+      - do: Identify the router and check whether its files were copied to or from another host.
+        command: ziti fabric list routers 'id="{.routerid|the router ID}"'
+        if: {not-text: [terminator not found]}
 
   - id: terminator-removal-failing
-    title: Terminators of hosts that have gone are not removed
+    title: Router cannot remove stale terminators
     category: circuits
     severity: warning
     program: router
@@ -159,30 +163,31 @@ signatures:
       - failed to remove terminator # router/xgress_edge/fabric.go, until 2.0.0-pre3
       - no controller available, unable to remove terminator # router/xgress_edge/fabric.go, until 2.0.0-pre3
     capture: [terminatorId, ctrlId, error]
-    normal: For minutes after many hosts restart.
+    normal: This is expected for a few minutes after many hosting applications restart.
     harmless:
       - {lasts: 10m}
       - {stop: 30s}
     meaning: >-
-      A host has gone and the router cannot tell the controller to remove its terminator; it keeps trying. Until then
-      clients are sent to a host that does not exist.
+      A hosting application disconnected, but the request to delete its terminator failed. Dials can be routed to the
+      dead terminator until a retry succeeds.
     causes:
-      - cause: no controller connection
-        check: '`error` is `no controller available`'
-      - cause: the controller is overloaded, or the cluster has no leader
-        check: '`error` has `too many` or `busy`; controller''s lines about elections'
+      - cause: The router is not connected to a controller.
+        confirmed-by: [no controller available]
+      - cause: The controller is overloaded, or the cluster has no leader.
+        check: look for leader elections in the controller's log.
+        confirmed-by: [too many, busy]
     steps:
-      - do: See whether the controller runs and answers.
+      - do: Check that the controller is running.
         command: systemctl status ziti-controller
-        machine: the controller's machine
-      - do: In a cluster, see whether there is a leader.
+        machine: the controller's host
+      - do: In an HA cluster, check that there is a leader.
         command: ziti agent cluster list
-        machine: a controller's machine
-      - do: Start the controller again, or restore the leader. The router goes on trying by itself.
-    beside: Clients' dials end with `host for terminator address … not found`.
+        machine: any controller's host
+      - do: Start the controller or restore quorum; the router retries automatically.
+    beside: Dials fail with `host for terminator address … not found`.
 
   - id: host-silent-after-registration
-    title: The router dropped a host that gave no answer
+    title: Router closed a terminator after its post-create inspect timed out
     category: circuits
     severity: error
     program: router
@@ -191,31 +196,31 @@ signatures:
       - 'post-create inspect: timed out waiting for response, closing terminator' # router/xgress_edge/hosted.go, from 2.0.0-pre4
     capture: [terminatorId, connId]
     meaning: >-
-      The router asked a hosting program whether it still hosts, got no answer in 10 minutes, and removes its terminator.
-      The program thinks that it still hosts; nobody reaches it.
+      The hosting application did not answer the router's inspect request within 10 minutes. It still believes that it
+      hosts the service, but receives no dials.
     causes:
-      - cause: the host is built on a Go SDK from 1.1.0 to 1.5.3, whose answer carries a wrong type
-        check: the same minute, some 10 to 12 minutes after each (re)start, for all hosts of that kind
-      - cause: the host hangs
-        check: its log
+      - cause: The application uses Go SDK 1.1.0 to 1.5.3, which replies with the wrong message type.
+        check: all such applications lose their terminators 10 to 12 minutes after each startup.
+      - cause: The hosting application is hung.
+        check: read its log.
     steps:
-      - do: Restart the hosting program. This helps for 10 minutes.
-        machine: the host's machine
-        danger: Its open connections end.
+      - do: Restart the hosting application to restore service for 10 minutes.
+        machine: the hosting tunneler's host
+        danger: restarting drops the application's connections.
       - do: Upgrade the router to 2.0.1 or later.
-        machine: the router's machine
-        danger: The upgrade restarts the router and cuts the connections that run over it.
+        machine: the router's host
+        danger: upgrading restarts the router and drops its connections.
         versions: '>=2.0.0 <2.0.1'
-      - do: Or upgrade the hosting program, if it is built on a Go SDK from 1.1.0 to 1.5.3.
-        machine: the host's machine
-        danger: Its open connections end.
+      - do: If the application uses Go SDK 1.1.0 to 1.5.3, upgrade it.
+        machine: the hosting tunneler's host
+        danger: upgrading restarts the application and drops its connections.
     beside: >-
-      Info lines: `post-create inspect: sent inspect request`, then `updated state` with reason `post-create inspect timed
-      out`. Later the dials fail with `service … has no terminators`. Known defect: openziti/ziti#4011 and #4031: fixed in
-      2.1.0 and 2.0.1
+      At info level, `post-create inspect: sent inspect request` precedes `updated state` with reason `post-create
+      inspect timed out`. Dials then fail with `service … has no terminators`. Fixed in 2.0.1 and 2.1.0
+      (openziti/ziti#4011, #4031).
 
   - id: host-lost-bind-access
-    title: A host may no longer offer the service
+    title: Hosting identity lost bind access to a service
     category: circuits
     severity: warning
     program: router
@@ -225,26 +230,24 @@ signatures:
       - {text: 'bind access to service lost, closing terminator', level: info} # router/xgress_edge/listener.go, from 2.0.1
       - {text: 'bind access lost on posture update, closing terminator', level: info} # router/state/manager.go, from 2.0.1
     capture: [serviceId, serviceName, terminatorId, identityId, connId, error]
-    normal: If somebody just removed the access.
-    meaning: >-
-      A host may no longer host the service; the router removed it and, from 2.0.1, cut the connections that ran over it.
+    normal: This is expected if an administrator just revoked the access.
+    meaning: The router closed the terminator and, in 2.0.1 and later, its active circuits.
     causes:
-      - cause: its Bind policy was changed or removed
-        check: ziti edge policy-advisor identities HOST SERVICE -q
-      - cause: a posture check of the policy is no longer met
-        check: '`error` names the check'
+      - cause: The Bind policy was changed or deleted.
+        check: run `ziti edge policy-advisor identities HOST SERVICE -q`.
+      - cause: The identity no longer passes one of the policy's posture checks.
+        confirmed-by: [on posture update, posture check]
     steps:
-      - do: 'See whether the host may host the service: Bind must be Y.'
+      - do: Check that Bind is Y for the hosting identity.
         command: ziti edge policy-advisor identities {identityId} {serviceId} -q
-      - do: If it is N and that was a mistake, give it the policy again.
+      - do: If access was removed by mistake, recreate the Bind policy.
         command: ziti edge create service-policy {.policy} Bind --service-roles @{serviceId} --identity-roles @{identityId}
-        machine: where you are logged in
-      - do: If `error` names a posture check, let the host fulfil it.
+      - do: If `error` names a posture check, look it up and bring the hosting device into compliance.
         command: ziti edge list posture-checks
-    beside: 'Host: its listener closes with `bind access lost`.'
+    beside: The hosting application's listener closes with `bind access lost`.
 
   - id: host-token-refused
-    title: The host's session for the service is outdated
+    title: 'Router rejected a bind: invalid service session token'
     category: circuits
     severity: error
     program: router
@@ -254,26 +257,26 @@ signatures:
       - rejecting bind, invalid session type. expected %s, got %s # router/xgress_edge/listener.go, from 1.7.0
       - could not find api session for channel, unable to process bind message # router/xgress_edge/hosted.go, from 0.32.0-alpha-1
     capture: [connId, routerId, error]
-    normal: Once for each host after an upgrade.
+    normal: One occurrence per hosting application is expected after an upgrade.
     harmless:
       - {lasts: 5m}
-    meaning: A client wants to host a service and the router cannot accept its token for it.
+    meaning: The router could not validate the hosting application's session, so it did not create a terminator.
     causes:
-      - cause: the token expired, or belongs to an older login
-        check: '`error`'
-      - cause: the host has a session from before the controller's upgrade to 2.0
-        check: 'restart the host: it works'
+      - cause: The token has expired or belongs to an earlier API session.
+        confirmed-by: [token is expired, does not match service session]
+      - cause: The application still holds a session from before the controller was upgraded to 2.0.
+        check: restarting the application fixes it.
     steps:
-      - do: Restart the hosting program.
-        machine: the host's machine
-        danger: Its open connections end.
-      - do: If it comes back, upgrade that program.
-        machine: the host's machine
-        danger: Its open connections end.
-    beside: 'Host: bind refused with the same text.'
+      - do: Restart the hosting application.
+        machine: the hosting tunneler's host
+        danger: restarting drops the application's connections.
+      - do: If the error recurs, upgrade the application.
+        machine: the hosting tunneler's host
+        danger: upgrading restarts the application and drops its connections.
+    beside: The hosting application's bind fails with the same error.
 
   - id: old-host-could-not-register
-    title: A host could not register its service
+    title: Router failed to create a legacy terminator
     category: circuits
     severity: error
     program: router
@@ -282,26 +285,26 @@ signatures:
       - edge channel closed while setting up terminator. cleaning up terminator now # router/xgress_edge/listener.go, until 1.8.0-pre5
       - error creating terminator # router/xgress_edge/listener.go, until 1.8.0-pre5
     capture: [connId, token, terminatorId, routerId, error]
-    normal: '`edge channel closed…`: the host has left.'
+    normal: '`edge channel closed` only means that the hosting application disconnected.'
     harmless:
       - {when: {msg: edge channel closed while setting up terminator}}
       - {lasts: 5m}
     meaning: >-
-      A host could not register its service and was told the reason in `error`. 1.x routers register this way only with very
-      old controllers, which lack the newer way.
+      The bind failed, and the hosting application received the reason in `error`. Routers on 1.x use this legacy
+      method only with very old controllers.
     causes:
-      - cause: the text in `error` is the controller's reason
-        check: 'controller: `responded with error` with operation create.terminator'
+      - cause: The controller rejected the request.
+        check: the controller logs `responded with error` for operation `create.terminator`.
     steps:
-      - do: 'Read the reason in `error`: it is the controller''s. Act on that one.'
-      - do: Upgrade the controller to the routers' release.
-        machine: the controller's machine
+      - do: Troubleshoot the controller's reason, shown in the `error` field.
+      - do: Upgrade the controller to match the routers' version.
+        machine: the controller's host
         danger: >-
-          Nobody can log in or open a connection while the controller restarts. Save its data first: ziti agent controller
-          snapshot-db FILE
+          back up the database first with `ziti agent controller snapshot-db FILE`. Clients cannot authenticate or
+          dial while the controller restarts.
 
   - id: old-router-tunneler-trouble
-    title: The router's own tunneler cannot log in or host
+    title: Router tunneler failed to authenticate or host a service
     category: circuits
     severity: error
     program: router
@@ -314,30 +317,32 @@ signatures:
       - error while removing tunnel terminator # router/xgress_edge_tunnel/fabric.go, until 1.8.0-pre5
       - failed to send service list request to controller # router/xgress_edge_tunnel/fabric.go, until 1.8.0-pre5
     capture: [service, routerId, terminatorId, ctrlId, error]
-    normal: While the controller restarts.
+    normal: This is expected while the controller restarts.
     harmless:
       - {then: [router-reached-controller], within: 10m}
       - {lasts: 5m}
       - {stop: 30s}
-    meaning: The router's own tunneler (the kind of 1.x) could not log in, or could not register a hosted service.
+    meaning: The 1.x built-in tunneler's request to the controller failed, so its services may be unavailable.
     causes:
-      - cause: the router may not be a tunneler, or its identity is gone
-        check: '`error`: `tunneling not enabled`'
-      - cause: policies do not let the service use this router
-        check: 'controller: `operation failed` with tunnel.create.terminator and `invalid edge router for session`'
-      - cause: no answer of the controller
-        check: controller's load; router's ctrl channel
+      - cause: Tunneling is not enabled for the router, or its identity was deleted.
+        confirmed-by: [tunneling not enabled]
+      - cause: No policy allows the service to use this router.
+        check: >-
+          the controller logs `operation failed` with `tunnel.create.terminator` and `invalid edge router for
+          session`.
+      - cause: The controller did not respond.
+        check: review the controller's load and the router's control channel.
+        confirmed-by: [timeout waiting for response]
     steps:
-      - do: Read the controller's reason in `error`, and act on that one. The router goes on trying, with growing pauses.
-      - do: >-
-          After `stopping attempts` the router has given up, usually after 15 minutes without success. Restart it once the
-          reason is fixed.
+      - do: Fix the problem shown in the `error` field; the router retries with backoff.
+      - do: Once the cause is fixed, restart the router. It has stopped retrying, usually after 15 minutes of failures.
         command: sudo systemctl restart ziti-router
-        machine: the router's machine
-        danger: This cuts the connections that run over the router.
+        machine: the router's host
+        danger: restarting drops all connections through this router.
+        if: {text: [stopping attempts]}
 
   - id: terminator-change-not-stored
-    title: A host's new cost or state was not saved
+    title: Router could not update a terminator's cost or health
     category: circuits
     severity: warning
     program: router
@@ -351,25 +356,23 @@ signatures:
       - health event send failed # router/xgress_edge_tunnel/fabric.go
     capture: [terminator, precedence, cost, checkPassed, routerId, error]
     normal: >-
-      `failed to update bind, no listener found`, if the record's `func` ends in processHealthEvent: always. Up to
-      2.1.0-pre2 it comes with each health report of a client that hosts, because the router looks for the wrong key; only
-      the controller's health counters miss the report. If `func` ends in processUpdateBind, a new cost or state was lost:
-      harmless only while the host leaves.
+      `failed to update bind, no listener found` is harmless when `func` ends in `processHealthEvent`: 2.1.0-pre2 and
+      earlier log it for every health report, and only the controller's health counters are affected. From
+      `processUpdateBind`, it is harmless only while the application is disconnecting.
     harmless:
       - {when: {msg: 'failed to update bind, no listener found', func: processHealthEvent}}
       - {lasts: 5m}
     meaning: >-
-      A host reported a new cost, precedence or health state, and it did not reach the controller. Dials still use the old
-      values.
+      A cost, precedence or health update from a hosting application did not reach the controller. Dials still use the
+      previous values.
     causes:
-      - cause: no controller connection, or it is too slow
-        check: '`error`, or `no controller available`'
-      - cause: the host is just going away
-        check: '`terminator removed from router set` (info) next to it'
+      - cause: The control channel is down or slow.
+        confirmed-by: [no controller available]
+      - cause: The hosting application is disconnecting.
+        check: the router logs `terminator removed from router set` nearby at info level.
     steps:
-      - do: See which cost and precedence the service has now.
+      - do: Check the current cost and precedence of the service's terminators.
         command: ziti edge list service terminators {.service}
-      - do: If they are old, start the controller again. The host's next change updates them.
+      - do: If they are stale, check that the controller is running; the application's next update corrects them.
         command: systemctl status ziti-controller
-        machine: the controller's machine
-    beside: ziti edge list service terminators NAME shows the present cost and precedence.
+        machine: the controller's host

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: client-identity-refused
-    title: The controller does not accept this identity
+    title: 'Client authentication failed: INVALID_AUTH'
     category: clients
     severity: error
     program: sdk-c
@@ -12,42 +12,42 @@ signatures:
       - failed to login to ctrl[%s] INVALID_AUTH[%s] %s # ziti-sdk-c/library/legacy_auth.c, from 1.1.0, until 1.11.1
       - 'auth error: The authentication request failed' # ziti-sdk-c/library/ziti.c, from 1.1.0
     capture: [controller]
-    normal: Once, when the login is renewed.
+    normal: One occurrence is expected during re-authentication.
     harmless:
       - {works: 10m}
-    meaning: >-
-      The client reached the controller and showed the certificate of its identity, and the controller refused it. On
-      purpose it never tells the client why.
+    meaning: The controller rejected the identity's certificate. By design, it reports the reason only in its own log.
     causes:
-      - cause: the identity was deleted or disabled
-        check: ziti edge list identities 'name="IDENTITY"' -j
+      - cause: The identity was deleted or disabled.
+        check: run `ziti edge list identities 'name="IDENTITY"' -j`.
       - cause: >-
-          the controller has another certificate on record: the identity was enrolled again elsewhere, this file is an old
-          copy, or the controller got the database of another day
-      - cause: the identity's certificate has expired, or its auth policy does not allow logins by certificate
-        check: the controller's log names the reason
+          The certificate differs from the one on record because the identity was re-enrolled, the identity file is
+          outdated or the controller's database was restored.
+      - cause: The certificate has expired, or the auth policy does not allow certificate authentication.
+        check: the controller's log gives the reason.
     steps:
-      - do: 'Read why the controller refused the login: its log of that second says it.'
+      - do: Find the reason in the controller's log at the time of the failure.
         command: journalctl -u ziti-controller --since '10 minutes ago'
-        machine: on the controller
-      - do: See whether the identity still exists and whether it is disabled.
+        machine: the controller
+      - do: Check that the identity exists and is enabled.
         command: ziti edge list identities 'name="{.identity}"' -j
-      - do: If it is disabled, and should not be, enable it. It then logs in by itself.
-      - do: If many identities are refused since the same moment, do not enrol them again. First find out whether the controller got an old database.
-      - do: Only if its certificate is no longer on record, make a new token; it is good for 30 minutes.
+      - do: If it was disabled by mistake, enable it; the client re-authenticates automatically.
+      - do: >-
+          If many identities failed at once, check whether the controller's database was rolled back before you
+          re-enroll any.
+      - do: If the certificate is no longer on record, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        machine: where you are logged in
-      - do: Enrol with that token under a new file name.
+      - do: Enroll with the new token, using a new identity file name.
         command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
-        machine: 'on the client, while its tunneler runs (Linux: with sudo)'
-        danger: 'Keep the old identity file until the new one works: it may hold the only private key.'
+        machine: the client, while the tunneler is running (with sudo on Linux)
+        danger: >-
+          do not delete the old identity file until the new one works; it may hold the only copy of the private key.
     beside: >-
-      Controller: `failed to find authenticator by fingerprint`, `identity is disabled`, `not allowed by auth policy`,
-      `failed to verify expiration period`.
+      The controller logs `failed to find authenticator by fingerprint`, `identity is disabled`, `not allowed by auth
+      policy` or `failed to verify expiration period`.
 
   - id: client-login-refused
     vague: true
-    title: The client cannot log in
+    title: Client failed to authenticate
     category: clients
     severity: error
     program: sdk-c
@@ -71,57 +71,63 @@ signatures:
       - no auth method configured # ziti-sdk-c/library/external_auth.c, older releases
     capture: [identity, ctx, controller]
     normal: >-
-      In a burst when a login is renewed, if `ziti_ctx[NAME] connected to controller` follows within seconds; `context is
-      disabled` for identities that are disabled.
+      A burst is expected during re-authentication if `ziti_ctx[NAME] connected to controller` follows within seconds.
+      `context is disabled` is expected for disabled identities.
     harmless:
       - {works: 10m}
       - {when: {text: context is disabled}}
-    meaning: The identity is not logged in, so its services cannot be reached until it is.
+    meaning: The identity has no API session, so none of its services are available.
     causes:
-      - cause: '`ziti controller is not available`: the network or the controller, not the identity'
-        check: curl -k https://HOST:PORT/edge/client/v1/version
-      - cause: '`not authorized`, or `failed to authenticate` once: the login ran out and is being renewed'
+      - cause: The controller is down or unreachable; the identity is not at fault.
+        check: run `curl -k https://HOST:PORT/edge/client/v1/version`.
+        if: {text: [ziti controller is not available]}
+      - cause: If the error appears only once, the API session expired and the client is re-authenticating.
+        if: {text: [not authorized, failed to authenticate, UNAUTHORIZED, INVALID_AUTH]}
       - cause: >-
-          `failed to authenticate` again and again: the identity was deleted or disabled, its certificate is not the one on
-          record (file restored from an old copy), or its auth policy forbids this login
-        check: ziti edge list identities 'name="IDENTITY"' -j
-      - cause: '`partially authenticated`: it waits for an MFA code or a browser login'
-        check: ziti-edge-tunnel tunnel_status
-      - cause: '`ziti context is disabled`: the identity is disabled on this machine'
-        check: ziti-edge-tunnel tunnel_status
-      - cause: '`configuration is invalid`: the identity file is damaged or its key cannot be read'
+          If the error repeats, the identity was deleted or disabled, its certificate is not the one on record, or its
+          auth policy forbids this method.
+        check: run `ziti edge list identities 'name="IDENTITY"' -j`.
+      - cause: The client is waiting for an MFA code or a browser login.
+        check: run `ziti-edge-tunnel tunnel_status`.
+        if: {text: [partially authenticated]}
+      - cause: The identity is disabled in the client.
+        check: run `ziti-edge-tunnel tunnel_status`.
+        if: {text: [ziti context is disabled]}
+      - cause: The identity file is corrupt, or its private key cannot be read.
+        if: {text: [configuration is invalid]}
     steps:
       - do: >-
-          See whether the identity waits for a code or a browser login, or is disabled (`on_off_identity -i FILE -o t`
-          enables it).
+          Check whether the identity needs MFA or a browser login, or is disabled locally (enable it with
+          `on_off_identity -i FILE -o t`).
         command: ziti-edge-tunnel tunnel_status
-        machine: 'on the client (Linux: with sudo)'
-      - do: See whether the controller answers. If not, repair that first; the client goes on trying.
+        machine: the client (with sudo on Linux)
+      - do: Check that the controller is reachable; the client retries automatically.
         command: curl -k https://{.host}:{.port}/edge/client/v1/version
-        machine: on the client
-      - do: 'Read why the controller refused the login: its log of that second says it.'
+        machine: the client
+        stage: connect
+      - do: Find the reason in the controller's log at the time of the failure.
         command: journalctl -u ziti-controller --since '10 minutes ago'
-        machine: on the controller
-      - do: See whether the identity still exists and whether it is disabled.
+        machine: the controller
+      - do: Check that the identity exists and is enabled.
         command: ziti edge list identities 'name="{.identity}"' -j
       - do: >-
-          Enable a disabled identity again (management API: `POST identities/ID/enable`); it needs no enrolment. Create a
-          deleted one again, with its roles.
-      - do: Only if its certificate is no longer on record, make a new token; it is good for 30 minutes.
+          Enable a disabled identity with `POST identities/ID/enable` on the management API, without re-enrolling.
+          Recreate a deleted identity with its role attributes.
+      - do: If the certificate is no longer on record, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        machine: where you are logged in
-      - do: Enrol with that token under a new file name.
+      - do: Enroll with the new token, using a new identity file name.
         command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
-        machine: 'on the client, while its tunneler runs (Linux: with sudo)'
-        danger: 'Keep the old identity file until the new one works: it may hold the only private key.'
+        machine: the client, while the tunneler is running (with sudo on Linux)
+        danger: >-
+          do not delete the old identity file until the new one works; it may hold the only copy of the private key.
     beside: >-
-      Controller: `failed to find authenticator by fingerprint`, `identity is disabled`, `not allowed by auth policy`,
-      `failed to verify expiration period`. The tunneler names the identity file, the SDK only ztx[N]; `ch[…] new channel
-      for ztx[N] identity[NAME]` connects them.
+      The controller logs `failed to find authenticator by fingerprint`, `identity is disabled`, `not allowed by auth
+      policy` or `failed to verify expiration period`. To map the SDK's `ztx[N]` to an identity, look for `new channel
+      for ztx[N] identity[NAME]`.
 
   - id: client-login-lost
     vague: true
-    title: The client has lost its login
+    title: Client's API session expired or could not be used
     category: clients
     severity: warning
     program: sdk-c
@@ -134,29 +140,31 @@ signatures:
       - 'failed to get current edge routers: code[%s] %s/%s' # ziti-sdk-c/library/ziti.c, from 0.36.5
       - 'failed to get api session: %s/%s' # ziti-sdk-c/library/ziti.c, from 1.11.7
     capture: [ctx, controller]
-    normal: A burst once a night or after sleep.
+    normal: A burst is expected about once a night or after sleep.
     harmless:
       - {works: 10m}
       - {lasts: 2m}
     meaning: >-
-      A regular question to the controller (services, routers, own identity) failed; with UNAUTHORIZED the login has ended and
-      the client logs in again.
+      A periodic request for services, edge routers or identity data failed. `UNAUTHORIZED` means that the API session
+      is no longer valid, and the client re-authenticates.
     causes:
-      - cause: the session expired while the machine slept or had no network
-      - cause: the controller was restarted or restored and forgot the session
-      - cause: an administrator removed the session or the identity
-        check: ziti edge list identities 'name="IDENTITY"'
-      - cause: '`CONTROLLER_UNAVAILABLE`: no answer at all'
+      - cause: The API session expired while the device was asleep or offline.
+      - cause: The controller lost the API session in a restart or restore.
+      - cause: An administrator deleted the API session or the identity.
+        check: run `ziti edge list identities 'name="IDENTITY"'`.
+      - cause: The controller did not respond.
+        if: {text: [CONTROLLER_UNAVAILABLE]}
     steps:
-      - do: Wait a minute. If `ziti_ctx[NAME] connected to controller` follows, nothing needs to be done.
-      - do: Otherwise see whether the controller answers.
+      - do: Wait a minute for `ziti_ctx[NAME] connected to controller`, which confirms recovery.
+      - do: If the client does not recover, check that the controller is reachable.
         command: curl -k https://{.host}:{.port}/edge/client/v1/version
-        machine: on the client
-      - do: If it does, see whether the identity still exists and whether it is disabled.
+        machine: the client
+        stage: connect
+      - do: Check that the identity exists and is enabled.
         command: ziti edge list identities 'name="{.identity}"' -j
 
   - id: client-stuck-without-login
-    title: The client does not log in again
+    title: Client has no API session
     category: clients
     severity: warning
     vague: true
@@ -165,39 +173,39 @@ signatures:
     texts:
       - no API session # ziti-sdk-c/library/ziti_ctrl.c, from 0.26.17
     capture: [controller]
-    normal: A few lines during a login.
+    normal: A few occurrences are expected during authentication.
     harmless:
       - {works: 5m}
       - {lasts: 1m}
     meaning: >-
-      The client asks the controller for something while it is not logged in. Once is normal; if it comes every few
-      seconds for long, the client cannot log in again.
+      The client tried to call the controller while unauthenticated. If this repeats every few seconds, the client is
+      failing to re-authenticate.
     causes:
-      - cause: the login is just being renewed
-      - cause: the login was refused or waits for a code or a browser
-        check: ziti-edge-tunnel tunnel_status
-      - cause: 'the renewal hangs after a network fault: a restart helps at once'
+      - cause: The client is in the middle of re-authenticating.
+      - cause: Authentication was rejected or is waiting for MFA or a browser login.
+        check: run `ziti-edge-tunnel tunnel_status`.
+      - cause: Re-authentication hung after a network failure and needs a restart.
     steps:
-      - do: See whether the identity waits for a code or a browser login.
+      - do: Check whether the identity is waiting for MFA or a browser login.
         command: ziti-edge-tunnel tunnel_status
-        machine: 'on the client (Linux: with sudo)'
-      - do: See whether the controller answers.
+        machine: the client (with sudo on Linux)
+      - do: Check that the controller is reachable.
         command: curl -k https://{.host}:{.port}/edge/client/v1/version
-        machine: on the client
-      - do: If it answers and the line still comes after minutes, restart the tunneler.
+        machine: the client
+      - do: If the controller responds but the error persists for minutes, restart the tunneler.
         command: sudo systemctl restart ziti-edge-tunnel
-        machine: on the client (Linux package)
-        danger: All connections through this tunneler are cut, those of its other identities too.
-      - do: Update the tunneler, so that it does not come back.
-        machine: on the client
-        danger: The new release runs only after a restart, which cuts all connections.
+        machine: the client (Linux package)
+        danger: restarting drops the connections of every identity on this tunneler.
+      - do: Upgrade the tunneler to prevent a recurrence.
+        machine: the client
+        danger: upgrading restarts the tunneler and drops its connections.
     beside: >-
-      `UNAUTHORIZED` and `no api session token set for ziti_controller` in the lines around it. Known defect:
-      openziti/ziti-sdk-c#990: with OIDC the client never recovered from a network failure, fixed in C SDK 1.15.0; stuck
-      requests fixed in 1.18.5 (#1117). The same with certificate login was still open at 1.18.1 (#1086).
+      Nearby lines show `UNAUTHORIZED` and `no api session token set for ziti_controller`. C SDK 1.15.0 fixed OIDC
+      recovery after network failures (openziti/ziti-sdk-c#990), and 1.18.5 fixed stuck requests (#1117). The
+      equivalent certificate authentication bug was still open in 1.18.1 (#1086).
 
   - id: client-login-renewal-failed
-    title: A login could not be renewed
+    title: Client could not refresh its API session or OIDC token
     category: clients
     severity: warning
     program: sdk-c
@@ -211,28 +219,27 @@ signatures:
       - 'failed to refresh API session: %s/%s, retry in %sms' # ziti-sdk-c/library/legacy_auth.c, from 1.1.0, until 1.11.1
       - canceling stale in-flight token refresh to force a new attempt # ziti-sdk-c/library/ext_oidc.c, from 1.18.5
     capture: [ctx, attempt]
-    normal: Single attempts after sleep.
+    normal: Occasional failures are expected after sleep.
     harmless:
       - {works: 10m}
       - {lasts: 5m}
-    meaning: >-
-      The login could not be renewed in time. The client tries again with growing pauses and starts a new login when the
-      old one ends.
+    meaning: The client retries with backoff, and re-authenticates if the session expires first.
     causes:
-      - cause: the controller, or for a browser login the identity provider, cannot be reached (negative code)
-      - cause: the refresh token has expired or was revoked (code 400 or 401)
+      - cause: The controller or identity provider is unreachable, which shows as a negative error code.
+      - cause: The refresh token expired or was revoked, which shows as HTTP 400 or 401.
     steps:
-      - do: See whether the controller answers, and with a browser login the identity provider too.
+      - do: Check that the controller is reachable, and the identity provider if one is used.
         command: curl -k https://{.host}:{.port}/edge/client/v1/version
-        machine: on the client
-      - do: With a browser login, log in again.
+        machine: the client
+        stage: connect
+      - do: If the identity uses an identity provider, log in again.
         command: ziti-edge-tunnel ext-jwt-login -i {.file|the full path of the identity file}
-        machine: 'on the client (Linux: with sudo)'
+        machine: the client (with sudo on Linux)
         versions: '>=1.2'
-    beside: 'Known defect: openziti/ziti-sdk-c#990, fixed in C SDK 1.15.0.'
+    beside: C SDK 1.15.0 fixes a related bug (openziti/ziti-sdk-c#990).
 
   - id: client-clock-wrong
-    title: The clocks of client and controller differ
+    title: Clock skew between the client and the controller
     category: clients
     severity: warning
     program: sdk-c
@@ -242,28 +249,29 @@ signatures:
       - session expired according to local clock # ziti-sdk-c/library/legacy_auth.c, from 1.11.2
       - api session is already expired according to local clock # ziti-sdk-c/library/legacy_auth.c, from 1.11.2
     capture: [seconds]
-    normal: '`session expired according to local clock` after a long sleep is simply true.'
+    normal: '`session expired according to local clock` is expected after a long sleep.'
     harmless:
       - {when: {msg: session expired according to local clock}}
       - {when: {msg: api session is already expired according to local clock}}
     meaning: >-
-      The machine's clock and the controller's differ. Logins seem to end too early or too late, and certificates may count as
-      not yet or no longer valid.
+      API sessions may appear to expire early or late, and valid certificates may be treated as expired or not yet
+      valid.
     causes:
-      - cause: no time service on the machine, or a clock that stopped during sleep
-        check: timedatectl
-      - cause: 'the controller''s clock is the wrong one: then every client says so'
+      - cause: The client has no time synchronization, or its clock stopped during sleep.
+        check: run `timedatectl`.
+      - cause: The controller's clock is wrong, in which case every client reports skew.
     steps:
-      - do: See which clock is wrong. If every client complains, it is the controller's.
+      - do: Compare the clocks. If every client reports skew, the controller's clock is wrong.
         command: timedatectl
-        machine: on the client and on the controller
-      - do: Let a time server set the wrong one.
+        machine: the client and on the controller
+      - do: Enable NTP time synchronization.
         command: sudo timedatectl set-ntp true
-        machine: on the machine with the wrong clock
-        danger: When a controller's clock jumps ahead, logins may end at once; the clients then log in again.
+        machine: the host with the wrong clock
+        danger: >-
+          moving a controller's clock forward can expire API sessions immediately, forcing clients to re-authenticate.
 
   - id: client-browser-login-needed
-    title: Somebody must log in through the browser
+    title: Identity requires an external OIDC login
     category: clients
     severity: warning
     program: edge-tunnel
@@ -272,21 +280,21 @@ signatures:
       - {text: 'ztx[%s/%s] ext auth event received', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 1.2.0
       - 'ztx[%s] ext auth: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 1.2.0
     capture: [identity]
-    normal: 'If `authorization successful` follows at once: the stored token was still valid.'
+    normal: >-
+      This is harmless if `authorization successful` follows immediately, meaning that a stored token was still valid.
     harmless:
       - {then: [client-logged-in-by-browser], within: 1h}
-    meaning: The identity needs a login with an identity provider in the browser; until somebody does that it has no services.
+    meaning: The identity has no services until the user logs in to the identity provider in a browser.
     causes:
-      - cause: first login, or the provider's token has ended and could not be renewed
+      - cause: This is the first login, or the provider's token expired and could not be refreshed.
     steps:
-      - do: >-
-          Log in from the desktop client, or open the address that this command gives.
+      - do: Log in from the desktop client, or open the URL that this command prints.
         command: ziti-edge-tunnel ext-jwt-login -i {.file|the full path of the identity file}
-        machine: 'on the client (Linux: with sudo)'
+        machine: the client (with sudo on Linux)
         versions: '>=1.2'
 
   - id: client-browser-login-failed
-    title: The login through the browser failed
+    title: External OIDC login failed
     category: clients
     severity: error
     program: sdk-c
@@ -300,34 +308,32 @@ signatures:
     capture: [identity, ctx, provider]
     harmless:
       - {then: [client-logged-in-by-browser], within: 10m}
-    meaning: The login through the browser was not completed; the identity stays without services.
+    meaning: The browser login did not complete, so the identity has no services.
     causes:
+      - cause: The user did not finish logging in, or the browser could not reach the client's local callback port.
+        if: {text: [redirect_uri was not called in time]}
       - cause: >-
-          `redirect_uri was not called in time`: nobody finished the login page, or the browser could not reach the client's
-          local port
+          The identity provider returned an error, such as a wrong client ID, an unauthorized user or an expired code;
+          see `unexpected OIDC response`.
       - cause: >-
-          the provider answered with an error: wrong client id, user not allowed, expired code; `unexpected OIDC response`
-          shows its answer
-      - cause: >-
-          the controller did not accept the token: no identity has this user's external id, or issuer and audience differ from
-          the signer
-        check: ziti edge list ext-jwt-signers
+          The controller rejected the token because no identity has the user's external ID, or the issuer or audience
+          does not match the signer.
+        check: run `ziti edge list ext-jwt-signers`.
     steps:
-      - do: Log in again, and finish the login page.
+      - do: Log in again and complete the flow in the browser.
         command: ziti-edge-tunnel ext-jwt-login -i {.file|the full path of the identity file}
-        machine: 'on the client (Linux: with sudo)'
+        machine: the client (with sudo on Linux)
         versions: '>=1.2'
-      - do: If the provider accepts the login, read why the controller refuses the token.
+      - do: If the identity provider accepts the login, find out why the controller rejects the token.
         command: journalctl -u ziti-controller --since '10 minutes ago'
-        machine: on the controller
+        machine: the controller
       - do: Compare the signer's issuer, audience and claims property with the token.
         command: ziti edge list ext-jwt-signers -j
-      - do: Compare the identity's external id with the user in the token.
+      - do: Compare the identity's external ID with the token's user claim.
         command: ziti edge list identities 'name="{.identity}"' -j
-    beside: The controller has the reason when it refuses the token.
 
   - id: client-signer-unusable
-    title: The identity provider is not set up correctly
+    title: External JWT signer is misconfigured for OIDC login
     category: clients
     severity: error
     program: sdk-c
@@ -360,28 +366,27 @@ signatures:
       - 'failed to configure OIDC[%s] client: %s' # ziti-sdk-c/library/external_auth.c
       - 'no compatible signer found for enroll_mode=%s' # ziti-sdk-c/library/ziti_enroll.c
     capture: [ctx, signer]
-    meaning: The controller offers an identity provider for the login that is not set up correctly there.
+    meaning: The client cannot start a login with the identity provider that the controller advertises.
     causes:
-      - cause: the signer on the controller lacks `externalAuthUrl` or `clientId`
-        check: ziti edge list ext-jwt-signers
-      - cause: the provider's address is wrong or cannot be reached from the client
-      - cause: the auth policy asks for a signer that was deleted
-        check: ziti edge list auth-policies
+      - cause: The signer has no `externalAuthUrl` or `clientId`.
+        check: run `ziti edge list ext-jwt-signers`.
+      - cause: The identity provider's URL is wrong or unreachable from the client.
+      - cause: The auth policy requires a signer that was deleted.
+        check: run `ziti edge list auth-policies`.
     steps:
-      - do: See whether the signer has an `externalAuthUrl` and a `clientId`.
+      - do: Check that the signer has both `externalAuthUrl` and `clientId`.
         command: ziti edge list ext-jwt-signers -j
-      - do: See whether the provider answers the client at that address.
+      - do: Check that the client can fetch the provider's OIDC discovery document.
         command: curl https://{.provider}/.well-known/openid-configuration
-        machine: on the client
-      - do: See whether the auth policy asks for a signer that no longer exists.
+        machine: the client
+      - do: Check whether the auth policy refers to a deleted signer.
         command: ziti edge list auth-policies
-      - do: Add what the signer does not have.
-        command: ziti edge update ext-jwt-signer {.signer|the name of the signer} --external-auth-url {.url|the URL} --client-id {.clientid}
-        machine: where you are logged in
-        danger: It changes the login of everybody who uses this signer.
+      - do: Set the missing values on the signer.
+        command: ziti edge update ext-jwt-signer {.signer|the signer name} --external-auth-url {.url|the URL} --client-id {.clientid|the client ID}
+        danger: this affects every user of the signer; a wrong value locks them out.
 
   - id: client-oidc-login-not-served
-    title: The controller announces a way to log in that does not work
+    title: Client cannot use the controller's OIDC endpoint
     category: clients
     severity: error
     program: sdk-c
@@ -391,23 +396,21 @@ signatures:
       - oidc[internal] unexpected response code[%s] body=%s # ziti-sdk-c/library/oidc.c, from 1.9.14
       - 'oidc[internal] invalid OIDC config: %s and %s are required' # ziti-sdk-c/library/oidc.c
     capture: [url, code]
-    normal: Once, while a controller restarts.
+    normal: One occurrence is expected while a controller restarts.
     harmless:
       - {works: 10m}
-    meaning: >-
-      The controller says that it has the OIDC login, but it does not work at the address in brackets. The identity cannot
-      log in.
+    meaning: The controller advertises OIDC, but discovery failed at the logged URL. The identity cannot authenticate.
     causes:
-      - cause: the client cannot reach that address, or a proxy in front of the controller does not pass `/oidc` on
-        check: curl -ski https://CONTROLLER/oidc/.well-known/openid-configuration | head -1 (must be 200)
-      - cause: 'the controller does not serve it under this name: see `oidc-name-not-served`'
-        check: the same command with another name of the controller
+      - cause: The URL is unreachable from the client, or a proxy does not forward `/oidc` to the controller.
+        check: '`curl -ski https://CONTROLLER/oidc/.well-known/openid-configuration | head -1` should return 200.'
+      - cause: The controller does not serve OIDC under this hostname; see `oidc-name-not-served`.
+        check: repeat the request with another of the controller's hostnames.
     steps:
-      - do: Ask the address in brackets by hand.
-        command: curl -ski https://{.controller|the host of the controller}/oidc/.well-known/openid-configuration | head -1
-        machine: on the client
+      - do: Request the OIDC discovery document, which should return 200.
+        command: curl -ski https://{.controller|the controller's hostname}/oidc/.well-known/openid-configuration | head -1
+        machine: the client
       - do: >-
-          Let proxy and firewall pass it, or correct the `address` of the listener with the API `edge-oidc` in the `web`
-          section, and restart the controllers one after the other.
-        machine: on the controller
-    beside: Before it `using OIDC authentication method`.
+          Allow `/oidc` through the proxy and firewall. If the `address` of the `edge-oidc` listener under `web` is
+          wrong, correct it and restart the controllers one at a time.
+        machine: the controller
+    beside: '`using OIDC authentication method` precedes this error.'

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: sdk-code-controller-unavailable
-    title: The controller does not answer
+    title: Controller is unavailable (ZITI_CONTROLLER_UNAVAILABLE)
     category: clients
     severity: warning
     vague: true
@@ -10,24 +10,24 @@ signatures:
     texts:
       - ziti controller is not available # ziti-sdk-c/library/errors.c, from 0.33.0
       - Ziti Controller is not available # ziti-sdk-c/includes/ziti/error_defs.h, until 0.32.8
-    normal: For a minute after a start or after sleep.
+    normal: This is expected for a minute after startup or sleep.
     harmless:
       - {then: [client-reached-controller], within: 10m}
       - {lasts: 2m}
-    meaning: 'ZITI_CONTROLLER_UNAVAILABLE: The controller gave no answer, or no useful one. Its number is -16.'
+    meaning: The client did not get a usable response from the controller (error -16).
     causes:
-      - cause: no network, controller down, wrong address, TLS failure; the line before says which
-      - cause: it answered with an error, as when it is overloaded or has no leader; the line before names it
+      - cause: The network or controller is down, the address is wrong or the TLS handshake failed.
+      - cause: The controller returned an error because it is overloaded or has no leader.
     steps:
-      - do: See whether the controller can be reached from here.
+      - do: Check that the controller is reachable.
         command: curl -k https://{.host}:{.port}/edge/client/v1/version
-        machine: on the client
-      - do: 'If not, read the line just before it: it says whether the name, the network or the certificate is the problem.'
+        machine: the client
+      - do: Read the preceding log line for the underlying DNS, network, TLS or API error.
         command: journalctl -u ziti-edge-tunnel -o cat -n 50
-        machine: on the client (Linux package)
+        machine: the client (Linux package)
 
   - id: sdk-code-gateway-unavailable
-    title: No edge router for this service
+    title: No edge router is available (ZITI_GATEWAY_UNAVAILABLE)
     category: clients
     severity: error
     vague: true
@@ -37,29 +37,28 @@ signatures:
       - Ziti Edge Router is not available # ziti-sdk-c/includes/ziti/error_defs.h, until 0.32.8
     harmless:
       - {then: [client-reached-router], within: 5m}
-    meaning: >-
-      ZITI_GATEWAY_UNAVAILABLE: No edge router may or can carry this service for this identity (NO_EDGE_ROUTERS_AVAILABLE).
-      Its number is -17.
+    meaning: The identity has no usable edge router for this service (NO_EDGE_ROUTERS_AVAILABLE, error -17).
     causes:
-      - cause: no online router is allowed by both policies
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: 'in lines of `ch[N]`: that router did not answer the hello, or is no longer on the client''s list'
-        check: ziti edge list edge-routers
+      - cause: No online router is allowed by both an edge router policy and a service edge router policy.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+      - cause: >-
+          If the line starts with `ch[N]`, that router did not answer the hello message or was removed from the
+          client's list.
+        check: run `ziti edge list edge-routers`.
     steps:
-      - do: See which routers this identity may use for the service, and whether one of them is online.
+      - do: Check whether the identity and the service have an online router in common.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        machine: wherever you are logged in as an administrator
-      - do: Start a router that both policies allow.
+      - do: If an allowed router is down and was not stopped on purpose, start it.
         command: sudo systemctl start ziti-router
-        machine: on the router's host
-        danger: First ask whether somebody stopped it on purpose.
-      - do: If none is allowed, add a router to the edge router policy of the identity or of the service.
+        machine: the router's host
+      - do: >-
+          If no router is allowed, add one to the identity's edge router policy or the service's service edge router
+          policy.
         command: ziti edge list edge-router-policies; ziti edge list service-edge-router-policies
-        machine: wherever you are logged in as an administrator
-        danger: A wider policy lets more clients use that router.
+        danger: widening a policy gives more clients access to that router.
 
   - id: sdk-code-service-unavailable
-    title: The identity may not use the service
+    title: Service is not available to the identity
     category: clients
     severity: error
     vague: true
@@ -68,28 +67,26 @@ signatures:
       - service not available # ziti-sdk-c/library/errors.c, from 0.33.0
       - Service not available # ziti-sdk-c/includes/ziti/error_defs.h, until 0.32.8
     meaning: >-
-      ZITI_SERVICE_UNAVAILABLE: The identity does not see the service, or has no permission for what it tried. Its number
-      is -18.
+      The identity cannot see the service or lacks permission to dial or bind it (ZITI_SERVICE_UNAVAILABLE, error
+      -18).
     causes:
-      - cause: no Dial (or, for a host, no Bind) policy, or the service was deleted or renamed
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: '`failed to connect after N retries` before it: the login or the session was refused again and again'
+      - cause: The identity has no Dial or Bind policy, or the service was deleted or renamed.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+      - cause: >-
+          The client's session was rejected repeatedly, as shown by a preceding `failed to connect after N retries`.
     steps:
-      - do: See whether the identity may dial or host the service.
+      - do: Check the identity's Dial and Bind permissions for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        machine: wherever you are logged in as an administrator
-      - do: See which roles the policies of the service name.
+      - do: Find the identity roles that the service's policies use.
         command: ziti edge list service-policies
-        machine: wherever you are logged in as an administrator
-      - do: If the identity should have access, give it such a role, together with the roles that it has.
+      - do: If the identity should have access, add a matching role attribute to its existing ones.
         command: ziti edge update identity {.identity} -a {.old-role},{.new-role}
-        machine: wherever you are logged in as an administrator
         danger: >-
-          The list replaces all roles of the identity: if you leave one out, the identity loses the access that it gave.
-          `ziti edge list identities` shows the old ones. First see what else the new role allows.
+          this replaces all role attributes, so omitting one revokes its access; `ziti edge list identities` shows the
+          current list. Check what else the new attribute grants.
 
   - id: sdk-code-eof
-    title: The other side has sent everything
+    title: Peer closed the connection (ZITI_EOF)
     category: clients
     severity: info
     vague: true
@@ -97,10 +94,10 @@ signatures:
     texts:
       - {text: end of data, file: ziti-sdk-c/library/errors.c} # from 0.33.0
       - Connection closed # ziti-sdk-c/includes/ziti/error_defs.h, until 0.32.8
-    meaning: 'ZITI_EOF: The other side has sent everything: an ordinary end. Its number is -19.'
+    meaning: The peer finished sending data and closed the connection normally (error -19).
 
   - id: sdk-code-timeout
-    title: Nobody answered in time
+    title: Client operation timed out (ZITI_TIMEOUT)
     category: clients
     severity: error
     vague: true
@@ -108,26 +105,25 @@ signatures:
     texts:
       - operation did not complete in time # ziti-sdk-c/library/errors.c, from 0.33.0
       - Operation did not complete in time # ziti-sdk-c/includes/ziti/error_defs.h, until 0.32.8
-    normal: Once after the machine slept or changed its network, if the next attempt works.
+    normal: One timeout after sleep or a network change is harmless if the next attempt succeeds.
     harmless:
       - {lasts: 5m}
-    meaning: 'ZITI_TIMEOUT: Nobody answered within the time allowed. Its number is -20.'
+    meaning: The client received no response before its deadline (error -20).
     causes:
-      - cause: no edge router was connected
-      - cause: the host or the server behind it is slow
+      - cause: The client was not connected to any edge router.
+      - cause: The hosting application or its backend server is slow.
     steps:
-      - do: 'Read the line just before it: it says whether a router was missing or the other side did not answer.'
+      - do: Read the preceding log line to find out what timed out.
         command: journalctl -u ziti-edge-tunnel -o cat -n 50
-        machine: on the client (Linux package)
-      - do: If no router was connected, see whether one is online.
+        machine: the client (Linux package)
+      - do: If the client had no edge router, check that one is online.
         command: ziti edge list edge-routers
-        machine: wherever you are logged in as an administrator
-      - do: If one was, see whether the host and the server behind it are overloaded.
+      - do: If a router was connected, check the load on the hosting application and its backend server.
         command: uptime
-        machine: on the service's host
+        machine: the hosting tunneler's host
 
   - id: sdk-code-connabort
-    title: The connection to the edge router broke
+    title: Client lost its edge router connection (ZITI_CONNABORT)
     category: clients
     severity: warning
     vague: true
@@ -135,123 +131,117 @@ signatures:
     texts:
       - connection to edge router terminated # ziti-sdk-c/library/errors.c, from 0.33.0
       - Connection to edge router terminated # ziti-sdk-c/includes/ziti/error_defs.h, until 0.32.8
-    normal: After sleep and planned restarts.
+    normal: This is expected after sleep or a planned restart.
     harmless:
       - {then: [client-reached-router], within: 10m}
       - {lasts: 2m}
-    meaning: 'ZITI_CONNABORT: The connection to the edge router broke. Its number is -21.'
+    meaning: The connection to the edge router closed unexpectedly (error -21).
     causes:
-      - cause: router restarted, network changed, or the TLS handshake failed
+      - cause: The router restarted, the network changed or the TLS handshake failed.
     steps:
-      - do: 'Wait some seconds: if the client is connected again, nothing needs to be done.'
-      - do: If it is not, see whether the router is online.
+      - do: Wait a few seconds for the client to reconnect.
+      - do: If it does not reconnect, check that the router is online.
         command: ziti edge list edge-routers
-        machine: wherever you are logged in as an administrator
 
   - id: sdk-code-invalid-state
-    title: The identity was not logged in at that moment
+    title: Client is in an invalid state (ZITI_INVALID_STATE)
     category: clients
     severity: error
     vague: true
     program: sdk-c
     texts:
       - {text: invalid state, file: ziti-sdk-c/library/errors.c}
-    normal: During a start or the renewal of the login.
+    normal: This is expected during startup or re-authentication.
     harmless:
       - {then: [client-reached-controller], within: 5m}
       - {lasts: 2m}
-    meaning: >-
-      ZITI_INVALID_STATE: The identity was not logged in at that moment, or a connection was used after its end. Its number is
-      -22.
+    meaning: The identity was not authenticated at the time, or the application used a closed connection (error -22).
     causes:
-      - cause: the login was lost or is not done yet
-      - cause: '`INVALID_CONTROLLER_RESPONSE` before it: something other than the controller answered, such as a proxy'
-        check: curl -k https://HOST:PORT/edge/client/v1/version
-      - cause: a defect in the application
+      - cause: The API session was lost, or authentication has not finished.
+      - cause: >-
+          A proxy or another server answered for the controller, as shown by a preceding
+          `INVALID_CONTROLLER_RESPONSE`.
+        check: run `curl -k https://HOST:PORT/edge/client/v1/version`.
+      - cause: The application has a bug.
     steps:
-      - do: See whether the identity is logged in, or waits for a code or a browser login.
+      - do: Check whether the identity is authenticated or is waiting for MFA or a browser login.
         command: ziti-edge-tunnel tunnel_status
-        machine: 'on the client (Linux: with sudo)'
-      - do: If it is not logged in, read the lines about the login just before it.
+        machine: the client (with sudo on Linux)
+      - do: If it is not authenticated, read the preceding authentication messages.
         command: journalctl -u ziti-edge-tunnel -o cat -n 50
-        machine: on the client (Linux package)
+        machine: the client (Linux package)
 
   - id: sdk-code-crypto-fail
-    title: Client and host cannot agree on encryption
+    title: End-to-end encryption failed (ZITI_CRYPTO_FAIL)
     category: clients
     severity: error
     vague: true
     program: sdk-c
     texts:
       - {text: crypto failure, file: ziti-sdk-c/library/errors.c}
-    meaning: 'ZITI_CRYPTO_FAIL: End-to-end encryption failed between client and host. Its number is -23.'
+    meaning: The client and the hosting application could not establish an encrypted connection (error -23).
     causes:
-      - cause: different modes, or one end sends no key
+      - cause: They use different encryption modes, or one of them sent no key.
     steps:
-      - do: 'Read the line just before it: it says whether the methods differ or the key is missing.'
+      - do: Read the preceding log line to tell a method mismatch from a missing key.
         command: journalctl -u ziti-edge-tunnel -o cat -n 50
-        machine: on the client (Linux package)
-      - do: See whether the service requires encryption.
+        machine: the client (Linux package)
+      - do: Check whether the service requires encryption.
         command: ziti edge list services 'name="{.service}"'
-        machine: wherever you are logged in as an administrator
-      - do: Bring client and host to the same release and the same encryption mode.
-        machine: on the client and the host
-        danger: An update restarts the program and cuts its connections.
+      - do: Use the same version and encryption mode on the client and the hosting application.
+        machine: the client and the hosting tunneler
+        danger: upgrading restarts the application and drops its connections.
 
   - id: sdk-code-conn-closed
-    title: The connection to the service was refused
+    title: Connection to the service was closed (ZITI_CONN_CLOSED)
     category: clients
     severity: error
     vague: true
     program: sdk-c
     texts:
       - connection is closed # ziti-sdk-c/library/errors.c
-    normal: 'For connections that were already in use: an ordinary end.'
+    normal: For an established connection, this is a normal close.
     harmless:
       - {lasts: 5m}
-    meaning: 'ZITI_CONN_CLOSED: The dial was refused by the router or the hosting side. Its number is -24.'
+    meaning: The edge router or the hosting application rejected the dial (error -24).
     causes:
-      - cause: the reason is in the line before, after `reason=`
+      - cause: The dial failed for the reason given after `reason=` in the preceding line.
     steps:
-      - do: Read the line just before it, after `reason=`, and act on that reason.
+      - do: Troubleshoot the error after `reason=` in the preceding log line.
         command: journalctl -u ziti-edge-tunnel -o cat -n 50
-        machine: on the client (Linux package)
+        machine: the client (Linux package)
 
   - id: sdk-code-alloc-failed
-    title: The client is out of memory
+    title: Client is out of memory (ZITI_ALLOC_FAILED)
     category: clients
     severity: error
     vague: true
     program: sdk-c
     texts:
       - memory allocation failed # ziti-sdk-c/library/errors.c, from 1.3.2
-    meaning: >-
-      ZITI_ALLOC_FAILED: The program got no memory for a connection or a message; that connection is closed. Its number is
-      -38.
+    meaning: A memory allocation failed, and the affected connection was closed (error -38).
     causes:
-      - cause: the machine or container is out of memory
-        check: free -m
+      - cause: The host or container has run out of memory.
+        check: run `free -m`.
     steps:
-      - do: See how much memory is free, and which program uses it.
+      - do: Check free memory and the largest processes.
         command: free -m; ps aux --sort=-rss | head
-        machine: on the client
-      - do: Give the machine or container more memory, or end programs that use it and are not needed.
-        machine: on the client
+        machine: the client
+      - do: Add memory to the host or container, or stop unneeded processes.
+        machine: the client
 
   - id: sdk-code-not-supported
-    title: The edge router does not accept reports about the device
+    title: Edge router does not support posture data (ZITI_NOT_SUPPORTED)
     category: clients
     severity: info
     vague: true
     program: sdk-c
     texts:
       - Operation is not supported # ziti-sdk-c/library/errors.c, from 1.18.1
-    meaning: >-
-      ZITI_NOT_SUPPORTED: The edge router is too old to accept posture data. The client sends it to the controller
-      instead. Its number is -43.
+    meaning: The router is too old to accept posture data, so the client sends it to the controller instead (error -43).
 
   - id: sdk-code-wtf
-    title: The controller refused, and the client hides why
+    title: Client received an unmapped controller error (ZITI_WTF)
     category: clients
     severity: warning
     vague: true
@@ -261,14 +251,14 @@ signatures:
     harmless:
       - {lasts: 1m}
     meaning: >-
-      ZITI_WTF: The controller answered with a code that the SDK does not know: usually an ordinary refusal, not a defect.
-      Its number is -111.
+      The SDK reports any error code that it does not recognize as `WTF: programming error` (error -111). This is
+      usually an ordinary rejection rather than a bug.
     causes:
       - cause: >-
-          `unmapped error code: CODE` before it: go by that code, for instance ENROLLMENT_EXPIRED: the enrolment token is too
-          old
-      - cause: 'without such a line: a defect in the program'
+          The controller rejected the request with the code in the preceding `unmapped error code` message, such as
+          ENROLLMENT_EXPIRED.
+      - cause: If no such message precedes it, the client has a bug.
     steps:
-      - do: Read the line `unmapped error code` just before it, and act on that code.
+      - do: Troubleshoot the code in the preceding `unmapped error code` message.
         command: journalctl -u ziti-edge-tunnel -o cat -n 50
-        machine: on the client (Linux package)
+        machine: the client (Linux package)

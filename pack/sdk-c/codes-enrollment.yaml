@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: sdk-code-config-not-found
-    title: The identity file is missing or cannot be read
+    title: Identity file not found (ZITI_CONFIG_NOT_FOUND)
     category: clients
     severity: error
     vague: true
@@ -10,44 +10,44 @@ signatures:
     texts:
       - configuration not found # ziti-sdk-c/library/errors.c, from 0.33.0
       - Configuration not found # ziti-sdk-c/includes/ziti/error_defs.h, until 0.32.8
-    meaning: 'ZITI_CONFIG_NOT_FOUND: The identity file was not found or cannot be read. Its number is -1.'
+    meaning: The client could not find or read the identity file (error -1).
     causes:
-      - cause: the path is wrong, the file was moved or deleted, or the user may not read it
-        check: ls -l FILE
+      - cause: The path is wrong, the file was moved or deleted, or the user lacks permission to read it.
+        check: run `ls -l FILE`.
     steps:
-      - do: See whether the file exists, and who owns it.
+      - do: Check that the file exists and who owns it.
         command: sudo ls -l {.file|the full path of the identity file}
-        machine: on the client
-      - do: If it is somewhere else, or the user of the client may not read it, correct the path or the rights.
-        machine: on the client
-      - do: 'If it is gone, look for a backup, also `FILE.bak`: the file held the only private key.'
-        machine: on the client
-      - do: Only if there is no backup, make a new token. It is valid for 30 minutes.
+        machine: the client
+      - do: If the file was moved or is unreadable, correct the path or its permissions.
+        machine: the client
+      - do: If it was deleted, restore it from a backup such as `FILE.bak`; the private key is stored nowhere else.
+        machine: the client
+      - do: If there is no backup, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        machine: wherever you are logged in as an administrator
-      - do: Enrol with that token under a new file name.
+      - do: Enroll with the new token, using a new identity file name.
         command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
-        machine: 'on the client, while its tunneler runs (Linux: with sudo)'
-        danger: 'Keep the old identity file until the new one works: it may hold the only private key.'
+        machine: the client, while the tunneler is running (with sudo on Linux)
+        danger: >-
+          do not delete the old identity file until the new one works; it may hold the only copy of the private key.
 
   - id: sdk-code-jwt-not-found
-    title: The enrolment token was not found
+    title: Enrollment token not found (ZITI_JWT_NOT_FOUND)
     category: clients
     severity: error
     vague: true
     program: sdk-c
     texts:
       - {text: JWT not found, file: ziti-sdk-c/library/errors.c} # until 1.1.5
-    meaning: 'ZITI_JWT_NOT_FOUND: The enrolment token was not found. Its number is -2.'
+    meaning: The client could not find the JWT file (error -2).
     causes:
-      - cause: the path is wrong
+      - cause: The path is wrong.
     steps:
-      - do: Correct the path of the token file.
+      - do: Correct the path to the JWT file.
         command: ls -l {.file|the full path of the token file}
-        machine: on the client
+        machine: the client
 
   - id: sdk-code-jwt-invalid
-    title: The enrolment token is not accepted
+    title: Enrollment token is invalid (ZITI_JWT_INVALID)
     category: clients
     severity: error
     vague: true
@@ -55,51 +55,48 @@ signatures:
     texts:
       - JWT not accepted by controller # ziti-sdk-c/library/errors.c
     meaning: >-
-      ZITI_JWT_INVALID: The enrolment token is not valid: the controller refused it (INVALID_ENROLLMENT_TOKEN), or the
-      client could not read it. Its number is -3.
+      The controller rejected the token with INVALID_ENROLLMENT_TOKEN, or the client could not parse it (error -3).
     causes:
-      - cause: it was used before, or the identity was deleted or got a new token
-        check: ziti edge list enrollments
-      - cause: '`jwt input lacks a dot` before it: the file is no token, or was cut short'
+      - cause: The token was already used or replaced, or the identity was deleted.
+        check: run `ziti edge list enrollments`.
+      - cause: The file is truncated or not a JWT, as shown by a preceding `jwt input lacks a dot`.
     steps:
-      - do: 'See whether an earlier try worked after all: if its identity file exists, use that.'
+      - do: Look for an identity file from an earlier attempt, and use it if it exists.
         command: sudo ls -l /opt/openziti/etc/identities
-        machine: on the client (Linux package)
-      - do: See whether an unused token is left, and whether the identity still exists.
+        machine: the client (Linux package)
+      - do: Check that the identity exists and whether it has a pending enrollment.
         command: ziti edge list enrollments; ziti edge list identities 'name="{.identity}"'
-        machine: wherever you are logged in as an administrator
-      - do: If the new token below is refused with ENROLLMENT_EXISTS, delete the unused one first.
-        command: ziti edge delete enrollment {.id|the ID of the enrolment}
-        machine: wherever you are logged in as an administrator
+      - do: If a pending enrollment blocks a new token with ENROLLMENT_EXISTS, delete it.
+        command: ziti edge delete enrollment {.id|the enrollment ID}
         danger: >-
-          A deleted token is no longer valid: delete only the one of this identity, and only if nobody is about to use it.
-      - do: Make a new token for the identity. It is valid for 30 minutes.
+          this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
+      - do: Issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        machine: wherever you are logged in as an administrator
-      - do: Enrol with that token under a new file name.
+      - do: Enroll with the new token, using a new identity file name.
         command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
-        machine: 'on the client, while its tunneler runs (Linux: with sudo)'
-        danger: 'Keep the old identity file until the new one works: it may hold the only private key.'
+        machine: the client, while the tunneler is running (with sudo on Linux)
+        danger: >-
+          do not delete the old identity file until the new one works; it may hold the only copy of the private key.
 
   - id: sdk-code-jwt-invalid-format
-    title: This is no enrolment token
+    title: Enrollment token is malformed (ZITI_JWT_INVALID_FORMAT)
     category: clients
     severity: error
     vague: true
     program: sdk-c
     texts:
       - JWT has invalid format # ziti-sdk-c/library/errors.c, until 1.1.5
-    meaning: 'ZITI_JWT_INVALID_FORMAT: What was given is no enrolment token. Its number is -4.'
+    meaning: The supplied value is not a valid JWT (error -4).
     causes:
-      - cause: the file was cut short, or is another file
+      - cause: The file is truncated or is not the token file.
     steps:
-      - do: 'Give the whole token file: one line with two dots in it.'
+      - do: 'Check that the file holds the complete JWT: one line containing two dots.'
         command: cat {.file|the full path of the token file}
-        machine: on the client
-        danger: 'Show it to nobody: anyone who has the token can enrol in your place.'
+        machine: the client
+        danger: do not share the output; anyone with the token can enroll as this identity.
 
   - id: sdk-code-pkcs7-asn1-parsing-failed
-    title: The controller's certificates cannot be read
+    title: Client cannot parse the controller's CA bundle
     category: clients
     severity: error
     vague: true
@@ -107,17 +104,16 @@ signatures:
     texts:
       - PKCS7/ASN.1 parsing failed # ziti-sdk-c/library/errors.c
     meaning: >-
-      ZITI_PKCS7_ASN1_PARSING_FAILED: The certificates that the controller sent at the enrolment could not be read. Its number
-      is -5.
+      The certificates returned during enrollment are not valid PKCS #7 (ZITI_PKCS7_ASN1_PARSING_FAILED, error -5).
     causes:
-      - cause: another server answered instead of the controller
+      - cause: A different server responded at the controller's address.
     steps:
-      - do: 'See what answers at the controller''s address: a long text without brackets is right, a web page is not.'
+      - do: Check that the controller returns a long base64 string rather than a web page.
         command: curl -k https://{.host}:{.port}/.well-known/est/cacerts
-        machine: on the client
+        machine: the client
 
   - id: sdk-code-jwt-verification-failed
-    title: The token could not be checked
+    title: Enrollment JWT verification failed
     category: clients
     severity: error
     vague: true
@@ -125,44 +121,44 @@ signatures:
     texts:
       - JWT verification failed # ziti-sdk-c/library/errors.c, until 1.1.5
     meaning: >-
-      ZITI_JWT_VERIFICATION_FAILED: The client could not get the network's certificates from the controller at an
-      enrolment, for whatever reason; this says nothing about the token itself. Its number is -7.
+      The client could not fetch the network's CA bundle from the controller (ZITI_JWT_VERIFICATION_FAILED, error -7).
+      The token itself may still be valid.
     causes:
-      - cause: the controller cannot be reached
-      - cause: 'another server answered than the one that signed the token: `failed to verify JWT signature` before it'
-        check: openssl s_client -connect HOST:PORT -showcerts
+      - cause: The controller is unreachable.
+      - cause: The responding server did not sign the token, as shown by a preceding `failed to verify JWT signature`.
+        check: run `openssl s_client -connect HOST:PORT -showcerts`.
     steps:
-      - do: 'Read the line just before it: it says what failed.'
+      - do: Read the preceding log line for the underlying error.
         command: journalctl -u ziti-edge-tunnel -o cat -n 50
-        machine: on the client (Linux package)
-      - do: See who answers at the controller's address.
+        machine: the client (Linux package)
+      - do: Check which certificate is served at the controller's address.
         command: openssl s_client -connect {.host}:{.port} -showcerts </dev/null
-        machine: on the client
-      - do: 'Try the enrolment again with the same token when the controller can be reached: it is valid until it expires.'
-        machine: on the client
+        machine: the client
+      - do: Once the controller is reachable, retry with the same token before it expires.
+        machine: the client
 
   - id: sdk-code-enrollment-method-unsupported
-    title: This token is not for a client
+    title: Unsupported enrollment method
     category: clients
     severity: error
     vague: true
     program: sdk-c
     texts:
       - unsupported enrollment method # ziti-sdk-c/library/errors.c, from 1.2.0, until 1.5.7
-    meaning: 'ZITI_ENROLLMENT_METHOD_UNSUPPORTED: The client does not know this kind of enrolment. Its number is -8.'
+    meaning: The client cannot enroll with this type of token (ZITI_ENROLLMENT_METHOD_UNSUPPORTED, error -8).
     causes:
-      - cause: the token is for a router, or for a password login
+      - cause: The token is for a router or for password authentication.
     steps:
-      - do: 'Use a token of an identity. Make one: it is valid for 30 minutes.'
+      - do: Issue a one-time enrollment token for the identity, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        machine: wherever you are logged in as an administrator
-      - do: Enrol with that token.
+      - do: Enroll with the new token.
         command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
-        machine: 'on the client, while its tunneler runs (Linux: with sudo)'
-        danger: 'Keep the old identity file until the new one works: it may hold the only private key.'
+        machine: the client, while the tunneler is running (with sudo on Linux)
+        danger: >-
+          do not delete the old identity file until the new one works; it may hold the only copy of the private key.
 
   - id: sdk-code-enrollment-certificate-required
-    title: This token needs a certificate of your own
+    title: Enrollment requires a client certificate
     category: clients
     severity: error
     vague: true
@@ -170,71 +166,70 @@ signatures:
     texts:
       - enrollment method requires certificate # ziti-sdk-c/library/errors.c
     meaning: >-
-      ZITI_ENROLLMENT_CERTIFICATE_REQUIRED: This token needs a certificate of your own, from the CA that the controller knows.
-      Its number is -9.
+      This token must be used with a certificate from a registered third-party CA
+      (ZITI_ENROLLMENT_CERTIFICATE_REQUIRED, error -9).
     causes:
-      - cause: '`--cert` is missing'
+      - cause: The `--cert` flag was omitted.
     steps:
-      - do: Enrol again with your own key and certificate, and a new file name after `-i`.
+      - do: Enroll again with your key, your certificate and a new file name for `-i`.
         command: ziti-edge-tunnel enroll -j {.token|the token file without .jwt}.jwt -i {.new|a name for the identity file}.json -k {.key|the key file without .pem}.pem -c {.cert|the certificate file without .pem}.pem
-        machine: on the client
+        machine: the client
 
   - id: sdk-code-key-generation-failed
-    title: No private key could be made
+    title: Client could not generate a private key
     category: clients
     severity: error
     vague: true
     program: sdk-c
     texts:
       - error generating private key # ziti-sdk-c/library/errors.c
-    meaning: 'ZITI_KEY_GENERATION_FAILED: No private key could be made. Its number is -10.'
+    meaning: Key generation failed (ZITI_KEY_GENERATION_FAILED, error -10).
     causes:
-      - cause: the key store or security module refused
+      - cause: The keychain or hardware security module rejected the request.
     steps:
-      - do: 'Read the lines of `tlsuv` just before it: they say why the key store or security module refused.'
+      - do: Read the preceding `tlsuv` messages for the reason.
         command: journalctl -u ziti-edge-tunnel -o cat -n 50
-        machine: on the client (Linux package)
+        machine: the client (Linux package)
 
   - id: sdk-code-key-load-failed
-    title: The private key cannot be read
+    title: Client cannot load its private key (ZITI_KEY_LOAD_FAILED)
     category: clients
     severity: error
     vague: true
     program: sdk-c
     texts:
       - error loading TLS key # ziti-sdk-c/library/errors.c
-    meaning: >-
-      ZITI_KEY_LOAD_FAILED: The private key that was given for an enrolment or a login could not be read. Its number is -11.
+    meaning: The key needed for enrollment or authentication could not be read (error -11).
     causes:
-      - cause: the key file is not readable, or is no key
-        check: ls -l FILE
-      - cause: the key is in a security module or key store that does not answer, or in another machine's
+      - cause: The file is unreadable or does not contain a key.
+        check: run `ls -l FILE`.
+      - cause: The key is in a keychain or hardware security module that is unavailable or belongs to another host.
     steps:
-      - do: See whether the file exists, whether the user of the client can read it, and whether it is a key.
+      - do: Check that the file exists, is readable by the client and contains a key.
         command: sudo ls -l {.file|the full path of the key file}; sudo head -1 {.file|the full path of the key file}
-        machine: on the client
-      - do: Correct the path, the rights or the PIN of the security module.
-        machine: on the client
-        danger: 'Do not delete the key: nobody can make it again. Too many wrong PINs can lock a security module.'
+        machine: the client
+      - do: Correct the path, the permissions or the security module's PIN.
+        machine: the client
+        danger: do not delete the key; it cannot be recreated. Too many wrong PINs can lock a security module.
 
   - id: sdk-code-csr-generation-failed
-    title: No certificate request could be made
+    title: Client could not generate a CSR
     category: clients
     severity: error
     vague: true
     program: sdk-c
     texts:
       - error generating a CSR # ziti-sdk-c/library/errors.c
-    meaning: 'ZITI_CSR_GENERATION_FAILED: No certificate request could be made. Its number is -12.'
+    meaning: Creating the certificate signing request failed (ZITI_CSR_GENERATION_FAILED, error -12).
     causes:
-      - cause: the key cannot be used for signing
+      - cause: The private key cannot be used for signing.
     steps:
-      - do: 'Read the lines of `tlsuv` just before it: they say why the key cannot sign.'
+      - do: Read the preceding `tlsuv` messages for the reason.
         command: journalctl -u ziti-edge-tunnel -o cat -n 50
-        machine: on the client (Linux package)
+        machine: the client (Linux package)
 
   - id: sdk-code-invalid-config
-    title: The identity file cannot be used
+    title: Identity file is invalid (ZITI_INVALID_CONFIG)
     category: clients
     severity: error
     vague: true
@@ -242,26 +237,26 @@ signatures:
     texts:
       - configuration is invalid # ziti-sdk-c/library/errors.c, from 0.33.0
       - Configuration is invalid # ziti-sdk-c/includes/ziti/error_defs.h, until 0.32.8
-    meaning: 'ZITI_INVALID_CONFIG: The identity file cannot be used. Its number is -13.'
+    meaning: The client cannot load this identity (error -13).
     causes:
-      - cause: it is damaged or empty, or names no controller
-      - cause: its key cannot be loaded, for instance from another machine's key store
+      - cause: The file is empty, corrupt or missing the controller URL.
+      - cause: The private key cannot be loaded, for example because it is in another host's keychain.
     steps:
-      - do: Copy the file away before anything else.
+      - do: Back up the identity file.
         command: sudo cp -pn {.file|the full path of the identity file} {.file|the full path of the identity file}.damaged
-        machine: on the client
-        danger: 'Do not delete it: it may hold the only private key.'
-      - do: Put a newer copy in its place; the tunneler keeps one next to it.
+        machine: the client
+        danger: do not delete the file; it may hold the only copy of the private key.
+      - do: Restore the `.bak` copy that the tunneler keeps next to the file.
         command: sudo test -s {.file|the full path of the identity file}.bak && sudo systemctl stop ziti-edge-tunnel && sudo cp -p {.file|the full path of the identity file}.bak {.file|the full path of the identity file}; sudo systemctl start ziti-edge-tunnel
-        machine: on the client (Linux package)
+        machine: the client (Linux package)
         danger: >-
-          All connections through this tunneler are cut, those of its other identities too. A copy from before the last
-          renewal of the certificate is refused at login.
+          this restarts the tunneler and drops every identity's connections. A copy that predates the last certificate
+          renewal will fail to authenticate.
         versions: '>=1.5'
-      - do: If there is no good copy, make a new token. It is valid for 30 minutes.
+      - do: If there is no usable copy, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        machine: wherever you are logged in as an administrator
-      - do: Enrol with that token under a new file name.
+      - do: Enroll with the new token, using a new identity file name.
         command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
-        machine: 'on the client, while its tunneler runs (Linux: with sudo)'
-        danger: 'Keep the old identity file until the new one works: it may hold the only private key.'
+        machine: the client, while the tunneler is running (with sudo on Linux)
+        danger: >-
+          do not delete the old identity file until the new one works; it may hold the only copy of the private key.

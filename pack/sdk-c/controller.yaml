@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: client-controller-tls-failed
-    title: No TLS connection between client and controller
+    title: Client's TLS handshake with the controller failed
     category: clients
     severity: warning
     vague: true
@@ -15,37 +15,42 @@ signatures:
       - 'CONTROLLER_UNAVAILABLE[%s] software caused connection abort' # ziti-sdk-c/library/ziti.c
       - 'failed to get controller version: %s/software caused connection abort' # ziti-sdk-c/library/ziti.c, from 1.1.0
     capture: [controller, path]
-    normal: For a minute or two after a start, a resume from sleep or a change of network.
+    normal: This is expected for a minute or two after startup, sleep or a network change.
     harmless:
       - {works: 10m}
       - {lasts: 5m}
     meaning: >-
-      Something answers at the controller's address, but the TLS handshake with it failed: usually this machine does not
-      trust the certificate. Until that is fixed the client cannot log in or enrol.
+      The controller's port is reachable, but the handshake was aborted, usually because the client does not trust the
+      certificate. The client cannot authenticate or enroll.
     causes:
-      - cause: >-
-          the controller's certificate is not trusted here: with an enrolment by address (URL) the machine's own list of CAs
-          decides
-        check: openssl s_client -connect HOST:PORT -showcerts </dev/null
-      - cause: the certificate has expired, or this machine's clock is wrong
-        check: date -u
-      - cause: a proxy, a load balancer or virus protection answers with its own certificate, or closes the connection
-        check: the issuer in what openssl prints
+      - cause: The client does not trust the controller's CA. Enrollment by URL relies on the system trust store.
+        check: run `openssl s_client -connect HOST:PORT -showcerts </dev/null`.
+        stage: tls
+      - cause: The certificate has expired, or the client's clock is wrong.
+        check: compare the certificate's dates with `date -u`.
+        stage: tls
+      - cause: A proxy, load balancer or antivirus product intercepts TLS or closes the connection.
+        check: look at the issuer in the openssl output.
+        stage: tls
     steps:
-      - do: 'Read the line of `tlsuv` just before, if there is one: it names the reason.'
-      - do: See which certificate comes from the controller's address, who issued it, and until when it is valid.
+      - do: Look for a preceding `tlsuv` message, which gives the reason.
+      - do: Check the issuer and dates of the certificate served at the controller's address.
         command: openssl s_client -connect {.host}:{.port} -showcerts </dev/null
-        machine: on the client
-      - do: >-
-          For an enrolment by address, put the network's CA into the machine's list of trusted CAs, or enrol with a token
-          (a .jwt file), which brings the CA along.
-        machine: on the client
-        danger: Only a CA that you got from the administrator of the network. This machine trusts everything that it signs.
-      - do: If the certificate has expired, renew it on the controller.
-    beside: The controller's log has a TLS handshake error of the same second, such as `remote error` with `unknown certificate`.
+        machine: the client
+        stage: tls
+      - do: If you are enrolling by URL, add the network's CA to the system trust store, or enroll with a JWT instead.
+        machine: the client
+        danger: >-
+          install only a CA that you received from the network administrator; the host will trust everything that it
+          signs.
+        stage: tls
+      - do: If the controller's certificate has expired, renew it.
+        stage: tls
+    beside: >-
+      At the same time, the controller logs a TLS handshake error, such as `remote error` with `unknown certificate`.
 
   - id: client-controller-unreachable
-    title: The client gets no answer from the controller
+    title: Client cannot reach the controller
     category: clients
     severity: warning
     program: sdk-c
@@ -61,36 +66,46 @@ signatures:
       - 'failed to get list of HA controllers: %s' # ziti-sdk-c/library/ziti_ctrl.c
       - failed to list HA controllers %s/%s # ziti-sdk-c/library/ziti.c
     capture: [controller, path]
-    normal: For a minute or two after a start, a resume from sleep or a change of network.
+    normal: This is expected for a minute or two after startup, sleep or a network change.
     harmless:
       - {works: 10m}
       - {then: [client-reached-router], within: 1m} # the network is back
       - {lasts: 5m}
     meaning: >-
-      A call to the controller got no answer. At a start nothing works until it does; later, open connections go on, but new
-      services, sessions and logins wait.
+      An API request received no response. Existing connections keep working, but authentication, new sessions and
+      service updates must wait; at startup, no services are available.
     causes:
       - cause: >-
-          `software caused connection abort` (-103, on Windows -4079): the TLS handshake failed; the line of `tlsuv` just
-          before says why: certificate expired, unknown authority, wrong name
-      - cause: '`unknown node or service` (-3008): the controller''s name does not resolve'
-      - cause: '`connection refused`, `connection timed out`: controller down, wrong port or a firewall'
-      - cause: '`Unknown system error -10013` (Windows): a local firewall or another VPN client forbids the socket'
+          The TLS handshake failed because of an expired certificate, an unknown CA or a hostname mismatch; the
+          preceding `tlsuv` message shows which.
+        if: {text: [software caused connection abort]}
+        stage: tls
+      - cause: The controller's hostname does not resolve.
+        if: {text: [unknown node or service]}
+        stage: dns
+      - cause: The controller is down, the port is wrong or a firewall blocks it.
+        if: {text: [connection refused, connection timed out]}
+        stage: connect
+      - cause: On Windows, a local firewall or another VPN client is blocking the socket.
+        if: {text: [Unknown system error -10013]}
+        stage: connect
     steps:
-      - do: Try the controller's address from that machine.
+      - do: Test the controller's API.
         command: curl -k https://{.host}:{.port}/edge/client/v1/version
-        machine: on the client
-      - do: 'If there is a line of `tlsuv` just before, act on that one: it has the reason.'
-      - do: Otherwise check the name, the port, firewalls and proxies.
+        machine: the client
+      - do: Look for a preceding `tlsuv` message, which gives the reason.
+      - do: Test the controller's hostname and port, and review any firewalls and proxies.
         command: nc -vz {.host} {.port}
-        machine: on the client
-      - do: See whether the controller runs.
+        machine: the client
+        stage: connect
+      - do: Check that the controller is running.
         command: systemctl status ziti-controller
-        machine: on the controller
-    beside: The controller's log has nothing, or a TLS handshake error of the same second.
+        machine: the controller
+        stage: connect
+    beside: The controller logs either nothing or a TLS handshake error at the same time.
 
   - id: client-no-controller-online
-    title: No controller answers the client
+    title: Client has no controllers online
     category: clients
     severity: error
     program: sdk-c
@@ -100,35 +115,38 @@ signatures:
       - no valid controllers found # ziti-sdk-c/library/ziti.c, from 1.1.0
       - no ziti controller endpoints # ziti-sdk-c/library/ziti_ctrl.c, from 1.1.0
     capture: [controller]
-    normal: 'If calls succeed again within a minute or two: with a single controller this line follows each failed call.'
+    normal: >-
+      This is harmless if requests succeed within a minute or two. With a single controller, it follows every failed
+      request.
     harmless:
       - {works: 10m}
       - {lasts: 5m}
-    meaning: None of the controllers that the client knows answers, so it can neither log in nor renew anything.
+    meaning: None of the known controllers responded, so the client cannot authenticate or refresh its sessions.
     causes:
-      - cause: 'the client''s own network is down: every identity of the machine complains'
-        check: curl -k https://HOST:PORT/edge/client/v1/version
-      - cause: the controllers are down, or the one it knows has moved
-      - cause: '`no ziti controller endpoints`: the identity file names no controller'
+      - cause: The client's network is down, in which case all of its identities are affected.
+        check: run `curl -k https://HOST:PORT/edge/client/v1/version`.
+      - cause: The controllers are down or have moved to a new address.
+      - cause: The identity file lists no controllers.
+        if: {text: [no ziti controller endpoints]}
     steps:
-      - do: See whether a controller can be reached from that machine.
+      - do: Check that a controller is reachable.
         command: curl -k https://{.host}:{.port}/edge/client/v1/version
-        machine: on the client
-      - do: Repair the network, or start the controller. The client goes on trying by itself.
+        machine: the client
+      - do: Restore the network or start the controller; the client retries automatically.
         command: sudo systemctl start ziti-controller
-        machine: on the controller
-      - do: If the controller has moved, let its old name lead to the new address.
-      - do: Only if that is impossible, stop the tunneler.
+        machine: the controller
+      - do: If the controller has moved, point its old DNS name at the new address.
+      - do: If you cannot keep the old name, stop the tunneler to edit the identity file.
         command: sudo systemctl stop ziti-edge-tunnel
-        machine: on the client (Linux package)
-        danger: All connections through this tunneler are cut, those of its other identities too.
-      - do: Copy the identity file, correct host and port in its `ztAPI` and `ztAPIs`, and start the tunneler again.
+        machine: the client (Linux package)
+        danger: stopping the tunneler drops the connections of all of its identities.
+      - do: Back up the identity file, update the host and port in `ztAPI` and `ztAPIs`, then start the tunneler.
         command: sudo cp -pn {.file|the full path of the identity file} {.file|the full path of the identity file}.old
-        machine: on the client (Linux package)
-        danger: 'Keep the copy: the file holds the only private key.'
+        machine: the client (Linux package)
+        danger: keep the backup; the file holds the only copy of the private key.
 
   - id: client-tls-handshake-failed
-    title: No TLS connection to a controller or router
+    title: Client's TLS handshake with a controller or router failed
     category: clients
     severity: warning
     program: sdk-c
@@ -156,28 +174,32 @@ signatures:
       - {works: 10m}
       - {lasts: 2m}
     meaning: >-
-      No TLS connection to a controller or an edge router could be made. This line has the real reason; the lines after it
-      say only that a connection was aborted.
+      The client could not establish a TLS connection. This message gives the root cause; later ones report only an
+      aborted connection.
     causes:
-      - cause: >-
-          `certificate verify failed`, all clients say it: the server's certificate has expired, or comes from a CA that
-          clients do not know
-        check: openssl s_client -connect HOST:PORT -showcerts
-      - cause: 'only clients behind one network say it: a proxy or virus scanner there replaces certificates'
-        check: openssl s_client -connect HOST:PORT -showcerts
-      - cause: 'only clients that were off for long say it: the network''s CA was replaced meanwhile'
+      - cause: If all clients fail, the server's certificate has expired or was issued by an untrusted CA.
+        check: run `openssl s_client -connect HOST:PORT -showcerts`.
+        stage: tls
+      - cause: If only clients on one network fail, a proxy or antivirus product is intercepting TLS.
+        check: run `openssl s_client -connect HOST:PORT -showcerts` from that network.
+        stage: tls
+      - cause: If only clients that were offline for a long time fail, they missed a CA rotation.
+        stage: tls
     steps:
-      - do: See who issued the server's certificate and until when it is valid.
+      - do: Check the issuer and dates of the server's certificate.
         command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates
-        machine: on the client
-      - do: If it has expired or the network did not issue it, correct the server's certificate.
-        machine: on the controller or router that the line names
-      - do: If it comes from a proxy or a virus scanner, exempt the address from inspection.
-      - do: Do not enrol clients again for this. That helps only clients that were off while the network's CA was replaced.
-    beside: The other end writes its own handshake error in the same second.
+        machine: the client
+        stage: tls
+      - do: If it has expired or was not issued by the network's CA, replace it.
+        machine: the controller or router named in the message
+        stage: tls
+      - do: If a proxy or antivirus product issued it, exempt the address from TLS inspection.
+        stage: tls
+      - do: Re-enroll a client only if it was offline during a CA rotation.
+    beside: The server logs a matching handshake error at the same time.
 
   - id: client-controller-error-answer
-    title: The controller refused a request
+    title: Controller rejected a client API request
     category: clients
     severity: info
     program: sdk-c
@@ -185,10 +207,10 @@ signatures:
     texts:
       - API request[%s] failed code[%s] message[%s] # ziti-sdk-c/library/ziti_ctrl.c, from 1.3.3
     capture: [controller, path, code]
-    meaning: The controller refused a call; path and code say which and why. The next line says what it meant for the client.
+    meaning: The message gives the request path and error code. The next line shows the effect on the client.
 
   - id: client-unknown-error-code
-    title: The controller refused with an error code that the client does not know
+    title: Client received an unmapped error code from the controller
     category: clients
     severity: warning
     vague: true
@@ -200,52 +222,58 @@ signatures:
     harmless:
       - {lasts: 1m}
     meaning: >-
-      The controller answered with a code that the SDK does not know. The lines after it call this `WTF: programming
-      error`, which hides an ordinary refusal.
+      The controller rejected a request with a code that the SDK does not recognize. Later messages misleadingly
+      report it as `WTF: programming error`.
     causes:
-      - cause: >-
-          `COULD_NOT_PROCESS_CSR`, `MISSING_OR_INVALID_CSR`: the controller could not read or sign the request for a certificate; its
-          signing certificate may have expired
-      - cause: '`INVALID_ENROLLMENT_ALREADY_ENROLLED`: the enrolment token was used already'
-      - cause: >-
-          `ENROLLMENT_CA_NOT_VALID`, `ENROLLMENT_NO_VALID_CAS`: the CA behind the token was removed, or is not enabled for
-          enrolment
-      - cause: '`INVALID_ENROLL_METHOD`: token and command are for different kinds of enrolment'
-      - cause: >-
-          `INVALID_AUTH_METHOD`: this controller does not know the login method, usually because it is older than the
-          client
-      - cause: '`ENROLLMENT_EXISTS`: there is an enrolment token for this identity already'
-      - cause: '`METHOD_NOT_ALLOWED`, `COULD_NOT_PARSE_BODY`: a proxy or another release is between client and controller'
-      - cause: 'INVALID_FIELD when a service is dialled or hosted: the identity has no such permission any more'
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: '`ENROLLMENT_EXPIRED`: the enrolment token is too old'
-        check: ziti edge list enrollments
-      - cause: '`RATE_LIMITED`, `SERVER_TOO_MANY_REQUESTS`, `TIMEOUT`: the controller is overloaded'
-      - cause: '`CLUSTER_NO_LEADER`: the controllers have no leader'
-        check: 'ziti agent cluster list # on a controller''s machine'
-      - cause: 'UNHANDLED: an error inside the controller; its log has it'
+      - cause: The controller could not parse or sign the CSR; its signing certificate may have expired.
+        if: {text: [COULD_NOT_PROCESS_CSR, MISSING_OR_INVALID_CSR]}
+      - cause: The enrollment token has already been used.
+        if: {text: [INVALID_ENROLLMENT_ALREADY_ENROLLED]}
+      - cause: The token's CA was deleted or is not enabled for enrollment.
+        if: {text: [ENROLLMENT_CA_NOT_VALID, ENROLLMENT_NO_VALID_CAS]}
+      - cause: The token and the command use different enrollment methods.
+        if: {text: [INVALID_ENROLL_METHOD]}
+      - cause: The controller does not support the authentication method, usually because it is older than the client.
+        if: {text: [INVALID_AUTH_METHOD]}
+      - cause: The identity already has a pending enrollment.
+        if: {text: [ENROLLMENT_EXISTS]}
+      - cause: A proxy altered the request, or the client and controller versions are incompatible.
+        if: {text: [METHOD_NOT_ALLOWED, COULD_NOT_PARSE_BODY]}
+      - cause: The identity no longer has permission to dial or bind the service.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        if: {text: [INVALID_FIELD]}
+      - cause: The enrollment token has expired.
+        check: run `ziti edge list enrollments`.
+        if: {text: [ENROLLMENT_EXPIRED]}
+      - cause: The controller is overloaded.
+        if: {text: [RATE_LIMITED, SERVER_TOO_MANY_REQUESTS, TIMEOUT]}
+      - cause: The cluster has no leader.
+        check: run `ziti agent cluster list` on a controller.
+        if: {text: [CLUSTER_NO_LEADER]}
+      - cause: The controller hit an internal error, which its log describes.
+        if: {text: [UNHANDLED]}
     steps:
-      - do: 'Look at the code in the line: the causes say what each one means.'
-      - do: For INVALID_FIELD see what the identity may do with the service.
+      - do: Check the identity's permissions for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-      - do: For ENROLLMENT_EXPIRED find the old token and delete it.
-        command: ziti edge delete enrollment {.id|the ID of the enrolment}
-        machine: where you are logged in
+        if: {text: [INVALID_FIELD]}
+      - do: Delete the expired enrollment, using its ID from `ziti edge list enrollments`.
+        command: ziti edge delete enrollment {.id|the enrollment ID}
         danger: >-
-          A deleted token is no longer valid. Delete only one of this identity that nobody is about to use. `ziti edge
-          list enrollments` shows its ID.
-      - do: Then make a new one. It is valid for 30 minutes.
+          this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
+        if: {text: [ENROLLMENT_EXPIRED]}
+      - do: Issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        machine: where you are logged in
-      - do: For CLUSTER_NO_LEADER see which controllers are missing.
+        if: {text: [ENROLLMENT_EXPIRED]}
+      - do: Find out which controllers are disconnected.
         command: ziti agent cluster list
-        machine: on one of the controllers
-      - do: For the others read the controller's log.
+        machine: one of the controllers
+        if: {text: [CLUSTER_NO_LEADER]}
+      - do: Read the controller's log for details.
         command: journalctl -u ziti-controller --since '10 minutes ago'
-        machine: on the controller
+        machine: the controller
 
   - id: client-strange-controller-answer
-    title: Another server answers at the controller's address
+    title: Client received an unexpected response from the controller's address
     category: clients
     severity: warning
     program: sdk-c
@@ -265,23 +293,25 @@ signatures:
     harmless:
       - {works: 10m}
       - {lasts: 5m}
-    meaning: The answer from the controller's address is not that of a controller.
+    meaning: The response is not valid controller API output, so the request failed.
     causes:
-      - cause: a proxy, load balancer or captive portal answers instead
-        check: curl -k https://HOST:PORT/edge/client/v1/version
-      - cause: the address or port in the identity file belongs to another service
-      - cause: the client is much older than the controller
+      - cause: A proxy, load balancer or captive portal responded instead of the controller.
+        check: run `curl -k https://HOST:PORT/edge/client/v1/version`.
+      - cause: The address or port in the identity file belongs to a different service.
+      - cause: The client is much older than the controller.
     steps:
-      - do: 'See what answers there: a controller sends its version.'
+      - do: Check that the address returns the controller's version.
         command: curl -k https://{.host}:{.port}/edge/client/v1/version
-        machine: on the client
-      - do: Make the address lead to the controller, without a web proxy or login page in between.
-      - do: 'If a controller does answer, update the client: it may be too old.'
-        machine: on the client
-        danger: An update restarts the tunneler and cuts its connections.
+        machine: the client
+      - do: >-
+          If another server responds, route the address directly to the controller, without a web proxy or captive
+          portal.
+      - do: If the controller responds correctly, upgrade the client.
+        machine: the client
+        danger: upgrading restarts the tunneler and drops its connections.
 
   - id: client-controller-address-changed
-    title: The client now uses another controller address
+    title: Client switched controller endpoints
     category: clients
     severity: info
     program: sdk-c
@@ -292,5 +322,5 @@ signatures:
       - attempting to switch endpoint # ziti-sdk-c/library/ziti_ctrl.c, from 1.1.0
     capture: [controller]
     meaning: >-
-      The client now talks to another controller, or to the same one under the new address that it announced; the identity
-      file is updated.
+      The client moved to another controller, or to a new address that its controller advertised, and updated its
+      identity file.

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: client-dial-failed
-    title: A connection to a service failed
+    title: Tunneler failed to dial a service
     category: clients
     severity: error
     vague: true
@@ -13,38 +13,42 @@ signatures:
       - 'failed to establish ziti connection: %s(%s)' # ziti-sdk-c/library/zitilib.c, older releases
       - ziti_dial failed # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c
     capture: [reason]
-    normal: For some seconds after the machine slept or changed its network, if later dials of the same service succeed.
+    normal: This is expected for a few seconds after sleep or a network change, provided that later dials succeed.
     harmless:
       - {then: [client-reached-router], within: 5m}
       - {lasts: 5m}
     meaning: >-
-      An intercepted connection did not reach its service. The line gives only the last error code; the C SDK's line just
-      before it names the service and the reason.
+      An intercepted connection could not reach its service. This message has only the error code; the preceding C SDK
+      message names the service and the reason.
     causes:
+      - cause: The router or hosting application rejected the dial; see the preceding `failed to connect, reason=`.
+        if: {text: [connection is closed]}
+      - cause: No edge router was connected, or the hosting application did not respond.
+        if: {text: [operation did not complete in time]}
       - cause: >-
-          `connection is closed` (-24): the router or the hosting side refused; the reason is before it after `failed to
-          connect, reason=`
-      - cause: '`operation did not complete in time` (-20): no edge router was connected, or the other side did not answer'
-      - cause: >-
-          `service not available` (-18): no Dial permission, or the service is gone; before it `not authorized to Dial` or `is
-          not available for`
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: '`invalid state` (-22): the identity was not logged in at that moment'
-      - cause: '`ziti edge router is not available` (-17): no online router may carry this service for this identity'
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: '`failed posture check` (-25): the device does not meet a posture check of the policy'
-      - cause: '`crypto failure` (-23): the two ends could not agree on encryption'
-      - cause: >-
-          `WTF: programming error` (-111): the controller answered with a code that the SDK does not know; before it `unmapped
-          error code`
+          The identity has no Dial permission, or the service was deleted; see the preceding `not authorized to Dial`
+          or `is not available for`.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        if: {text: [service not available]}
+      - cause: The identity was not authenticated at the time.
+        if: {text: [invalid state]}
+      - cause: The identity and the service have no online edge router in common.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        if: {text: [ziti edge router is not available]}
+      - cause: The device fails one of the policy's posture checks.
+        if: {text: [failed posture check]}
+      - cause: End-to-end encryption could not be negotiated.
+        if: {text: [crypto failure]}
+      - cause: The controller returned a code that the SDK does not recognize; see the preceding `unmapped error code`.
+        if: {text: ['WTF: programming error']}
     steps:
-      - do: 'Read the line just before this one: it names the service and the reason. Act on that line.'
+      - do: Find the service and the reason in the preceding log lines.
         command: journalctl -u ziti-edge-tunnel -o cat | grep -B 3 'ziti dial failed'
-        machine: on the client (Linux package)
-    beside: The application sees its connection refused. A successful dial writes nothing at INFO.
+        machine: the client (Linux package)
+    beside: The application sees a refused connection. Successful dials are not logged at INFO level.
 
   - id: client-dial-no-terminators
-    title: Nobody hosts the service
+    title: 'Dial failed: service has no terminators'
     category: clients
     severity: error
     program: sdk-c
@@ -53,44 +57,45 @@ signatures:
       - failed to connect, reason=service %s has no terminators # ziti-sdk-c/library/connect.c
       - failed to connect, reason=service %s has no terminators for instanceId %s # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, marker, service, serviceId]
-    normal: For seconds after the host or its router restarts.
+    normal: This is expected for a few seconds after the hosting application or its router restarts.
     harmless:
       - {lasts: 5m, same: [service, serviceId]}
-    meaning: Nobody hosts the service at the moment, or nobody under the name that was asked for.
+    meaning: No identity is currently hosting the service, or none is bound under the requested instance ID.
     causes:
-      - cause: the hosting tunneler or application is not running, not logged in or not connected to a router
-        check: ziti edge list terminators 'service.name="SERVICE"'
-      - cause: the hosting identity has no Bind policy, or no host config
-        check: ziti edge policy-advisor services SERVICE -q
+      - cause: The hosting tunneler or application is stopped, unauthenticated or not connected to a router.
+        check: run `ziti edge list terminators 'service.name="SERVICE"'`.
+      - cause: The hosting identity has no Bind policy, or the service has no host config.
+        check: run `ziti edge policy-advisor services SERVICE -q`.
       - cause: >-
-          `for instanceId X`: the intercept config's `dialOptions.identity` names a host that does not offer the service under
-          that name; an empty name means that all hosts bind with one
-        check: ziti edge list terminators 'service.name="SERVICE"'
+          No terminator matches the intercept config's `dialOptions.identity`. An empty instance ID means that every
+          host binds with a name but the client requested none.
+        check: run `ziti edge list terminators 'service.name="SERVICE"'`.
+        if: {text: [for instanceId]}
     steps:
-      - do: See whether anybody hosts the service now, and under which name.
+      - do: List the service's terminators and their identities.
         command: ziti edge list terminators 'service.name="{service}"'
-      - do: If nobody does, start the program that hosts it.
+      - do: If there are none, start the hosting tunneler or application.
         command: sudo systemctl start ziti-edge-tunnel
-        machine: on the host of the service, if ziti-edge-tunnel hosts it
-      - do: If it runs, see whether its identity may host the service (Bind).
+        machine: the hosting tunneler's host, if it is ziti-edge-tunnel
+      - do: If it is already running, check that its identity has Bind permission.
         command: ziti edge policy-advisor services {service} -q
-      - do: If it may not, but should, give it a Bind policy.
+      - do: If the identity should host the service but lacks permission, create a Bind policy.
         command: ziti edge create service-policy {.policy} Bind --identity-roles '@{.host}' --service-roles '@{service}'
-        machine: where you are logged in
-        danger: Anyone who has this identity can then answer everybody who uses the service. Name only the right one.
-      - do: See whether the service has a host config; without one a tunneler does not host it.
+        danger: grant Bind only to the intended identity; whoever holds it can receive the service's traffic.
+      - do: Check that the service has a host config, which tunnelers require.
         command: ziti edge list service configs {service} -j
       - do: >-
-          If the line ends in `for instanceId …`, make `dialOptions.identity` in the intercept config and `listenOptions`
-          (`bindUsingEdgeIdentity`, `identity`) in the host config agree.
-        danger: Both configs apply to all clients and hosts of the service.
+          Make `dialOptions.identity` in the intercept config match `listenOptions.identity` or
+          `bindUsingEdgeIdentity` in the host config.
+        danger: these configs apply to every client and host of the service, so a mistake breaks it for all of them.
+        if: {text: [for instanceId]}
     beside: >-
-      The controller writes `responded with error` with this text as its error and the routerId; on the host look for
-      `unable to host service` or `failed to get session for service`. Go SDK and `ziti tunnel` have it in the error of
-      `tunnel failed` as `dial failed: service … has no terminators`.
+      The controller logs the same error in `responded with error`, with the `routerId`. On the hosting tunneler, look
+      for `unable to host service` or `failed to get session for service`. The Go SDK and `ziti tunnel` wrap it in
+      `tunnel failed`.
 
   - id: client-dial-host-offline
-    title: The routers that lead to the host are offline
+    title: 'Dial failed: service has no online terminators'
     category: clients
     severity: error
     program: sdk-c
@@ -98,28 +103,26 @@ signatures:
     texts:
       - failed to connect, reason=service %s has no online terminators for instanceId %s # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, marker, service, serviceId]
-    normal: For seconds while a router or the controller restarts.
+    normal: This is expected for a few seconds while a router or the controller restarts.
     harmless:
       - {lasts: 5m, same: [service, serviceId]}
-    meaning: The service is hosted, but every router that leads to a host is disconnected from the controller.
+    meaning: The service has terminators, but all of their routers are disconnected from the controller.
     causes:
-      - cause: the hosting router is down or has lost the controller
-        check: ziti edge list edge-routers
+      - cause: The terminating router is down or has lost its control channel.
+        check: run `ziti edge list edge-routers`.
     steps:
-      - do: See which routers lead to a host of the service.
+      - do: Find the routers that terminate the service.
         command: ziti edge list terminators 'service.name="{service}"'
-      - do: See which of them are offline.
+      - do: Check which of those routers are offline.
         command: ziti edge list edge-routers
-      - do: Start that router, or repair its connection to the controller.
+      - do: Start the router, or restore its connection to the controller.
         command: sudo systemctl start ziti-router
-        machine: on that router's machine
-      - do: To be safe next time, let the host reach a second router.
-    beside: >-
-      `ziti edge list terminators 'service.name="SERVICE"'` names the routers; the controller's log has their disconnect just
-      before.
+        machine: that router's host
+      - do: Give the hosting identity access to a second router for redundancy.
+    beside: The controller logs the routers' disconnects shortly before.
 
   - id: client-dial-circuit-failed
-    title: The connection failed on the host's side
+    title: 'Dial failed: exceeded maximum retries creating circuit'
     category: clients
     severity: error
     program: sdk-c
@@ -127,37 +130,39 @@ signatures:
     texts:
       - failed to connect, reason=exceeded maximum [%s] retries creating circuit [c/%s] (%s) # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, marker, service, circuitId, routerId]
-    normal: Once, in the seconds after a host left.
+    normal: One occurrence is expected just after a hosting application disconnects.
     harmless:
       - {lasts: 5m, same: [service]}
     meaning: >-
-      The controller found a host and a path, but the last step failed each time it was tried. The brackets at the end say
-      what the hosting side answered.
+      The controller found a terminator and a path, but every attempt to create the circuit failed. The final error
+      appears in parentheses.
     causes:
-      - cause: >-
-          `rejected by application`: the hosting tunneler could not reach the server behind the service, or its host config
-          does not allow the address; the host's log of the same second says which
-      - cause: '`connection refused` or `i/o timeout` with an address: a router that hosts the service cannot reach the server'
-      - cause: '`timeout creating routes`: a router on the path did not answer in time'
-      - cause: '`host for terminator address … not found`: the host has just gone, the controller did not know yet'
-        check: ziti edge list terminators 'service.name="SERVICE"'
+      - cause: The hosting tunneler could not reach the backend server, or its host config does not allow the address.
+        if: {text: [rejected by application]}
+      - cause: A router that hosts the service cannot reach the backend server.
+        if: {text: [connection refused, i/o timeout]}
+      - cause: A router on the path did not respond in time.
+        if: {text: [timeout creating routes]}
+      - cause: The hosting application had just disconnected, leaving a stale terminator.
+        check: run `ziti edge list terminators 'service.name="SERVICE"'`.
+        if: {text: [host for terminator address … not found]}
     steps:
-      - do: 'Read what the host wrote in the same second: it says what it could not reach.'
+      - do: Find the failed connection in the hosting tunneler's log.
         command: journalctl -u ziti-edge-tunnel -o cat | grep hosted_service
-        machine: on the host of the service (ziti-edge-tunnel)
-      - do: See which address the host is told to connect to.
+        machine: the hosting tunneler's host (ziti-edge-tunnel)
+      - do: Look up the backend address in the service's host config.
         command: ziti edge list service configs {service} -j
-      - do: Try that address and port from the host.
+      - do: Test that address and port.
         command: nc -vz {.address} {.port}
-        machine: on the host of the service
-      - do: Start the server there, or correct the address in the host config.
-        danger: The host config applies to every host of the service.
+        machine: the hosting tunneler's host
+      - do: Start the backend server, or correct its address in the host config.
+        danger: the host config applies to every host of the service, so a mistake breaks all of them.
     beside: >-
-      [c/…] and [s/…] are the circuitId in the controller's and the routers' records, [r/…] the routerId; the host's log has
-      `connect to … failed` at that moment, with the service's name and the caller's identity.
+      `[c/…]` and `[s/…]` hold the `circuitId`, and `[r/…]` the `routerId`, used in controller and router logs. The
+      hosting tunneler logs `connect to … failed` with the service name and the client's identity.
 
   - id: client-dial-controller-slow
-    title: The router got no answer from a controller
+    title: 'Dial failed: edge router got no response from a controller'
     category: clients
     severity: error
     program: sdk-c
@@ -166,34 +171,34 @@ signatures:
       - 'failed to connect, reason=timeout waiting for message reply: %s' # ziti-sdk-c/library/connect.c
       - failed to connect, reason=no controller available, cannot create circuit # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, marker, service]
-    normal: Once or twice around a controller's restart.
+    normal: One or two failures are expected while a controller restarts.
     harmless:
       - {lasts: 5m}
     meaning: >-
-      The edge router took the dial, but got no answer from a controller, so no circuit was made. The client's own network and
-      policies are fine.
+      The router accepted the dial but could not get a circuit created. The client's network and policies are not at
+      fault.
     causes:
-      - cause: the controller is overloaded, restarting or without a leader
-        check: 'ziti agent cluster list # on a controller''s machine'
-      - cause: the router has lost its controller
-        check: ziti edge list edge-routers
+      - cause: The controller is overloaded or restarting, or the cluster has no leader.
+        check: run `ziti agent cluster list` on a controller.
+      - cause: The router has lost its control channel.
+        check: run `ziti edge list edge-routers`.
     steps:
-      - do: See whether the controller runs.
+      - do: Check that the controller is running.
         command: systemctl status ziti-controller
-        machine: on the controller
-      - do: If there are several controllers, see whether they have a leader.
+        machine: the controller
+      - do: In an HA cluster, check that there is a leader.
         command: ziti agent cluster list
-        machine: on one of the controllers
-      - do: See whether the router is connected to a controller.
+        machine: one of the controllers
+      - do: Check that the router is online.
         command: ziti edge list edge-routers
-      - do: 'Leave routers and clients running until then: open connections go on.'
+      - do: Leave routers and clients running during the outage so that existing connections survive.
     beside: >-
-      The router writes `failed to dial fabric` or `no controller available, cannot create circuit` with the same connId.
-      It waits for 30 seconds and the client for 10, so a lost controller usually shows as `failed to establish connection
-      to service[…] in 10s` instead.
+      The router logs `failed to dial fabric` or `no controller available, cannot create circuit` with the same
+      `connId`. Because the router waits 30 seconds and the client only 10, the client usually logs `failed to
+      establish connection to service[…] in 10s` instead.
 
   - id: client-dial-access-denied
-    title: The router denies the device access
+    title: Dial denied by service policy or posture check
     category: clients
     severity: error
     program: sdk-c
@@ -202,32 +207,34 @@ signatures:
       - failed to connect, reason=no policies provide access # ziti-sdk-c/library/connect.c
       - 'failed to connect, reason=%s policies failed: %s' # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, marker, service, policy]
-    normal: 'For seconds after a policy was created: routers get it a little later than clients.'
+    normal: This is expected for a few seconds after a policy is created, because routers receive it later than clients.
     harmless:
       - {lasts: 5m, same: [service]}
     meaning: >-
-      The router refuses the dial: no service policy lets this identity dial the service, or the policies allow it but the
-      device does not pass their posture checks.
+      The edge router rejected the dial because the identity has no Dial policy for the service, or the device fails
+      that policy's posture checks.
     causes:
-      - cause: '`no policies provide access`: the Dial policy was removed, or the router has not received it yet'
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: '`N policies failed`: a posture check (MFA, process, OS, domain, MAC) is not met'
-        check: ziti edge list posture-checks
+      - cause: The Dial policy was deleted or has not reached the router yet.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        if: {text: [no policies provide access]}
+      - cause: The device fails an MFA, process, OS, domain or MAC posture check.
+        check: run `ziti edge list posture-checks`.
+        if: {text: [policies failed]}
     steps:
-      - do: See whether the identity may use the service (Dial).
+      - do: Check that the identity has Dial permission for the service.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-      - do: If the line says `policies failed`, see what the posture checks require, and fulfil them on the device.
+      - do: Review the posture checks and bring the device into compliance.
         command: ziti edge list posture-checks
-      - do: If no Dial policy is left, and the identity should have access, create one.
+        if: {text: [policies failed]}
+      - do: If the identity should have access but has no Dial policy, create one.
         command: ziti edge create service-policy {.policy} Dial --identity-roles '@{.identity}' --service-roles '@{service}'
-        machine: where you are logged in
-        danger: This gives the identity access to the service. First ask whether it should have access.
+        danger: this grants access immediately, so confirm first that the identity is meant to have it.
     beside: >-
-      The router writes `access denied` with connId and identityId. Only with OIDC logins; otherwise the controller refuses
-      the session and the client writes `failed to get 'Dial' session`.
+      The router logs `access denied` with the `connId` and `identityId`. This applies only to OIDC API sessions; with
+      legacy ones, the client logs `failed to get 'Dial' session`.
 
   - id: client-dial-session-invalid
-    title: The session for the service has ended
+    title: 'Dial failed: invalid service session'
     category: clients
     severity: warning
     program: sdk-c
@@ -237,31 +244,31 @@ signatures:
       - session for service[%s] became invalid # ziti-sdk-c/library/connect.c
       - failed to connect after %s retries # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, marker, service]
-    normal: Once after a policy change.
+    normal: One occurrence is expected after a policy change.
     harmless:
       - {lasts: 2m, same: [service]}
     meaning: >-
-      The session that the client had stored for the service is no longer valid: it was removed with a policy change, a
-      posture change or a login that ended.
+      The client's cached session for the service was revoked by a policy change, a posture change or the end of its
+      API session.
     causes:
-      - cause: policies or posture of the identity changed while the client had the session
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: the identity's login expired, for instance after sleep
+      - cause: The identity's policies or posture changed.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+      - cause: The API session expired, for example during sleep.
     steps:
-      - do: Try the connection again.
-      - do: If it fails again, see whether the identity may still use the service.
+      - do: Retry the connection.
+      - do: If it fails again, check that the identity still has access to the service.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-      - do: If it may, switch the identity off and on.
+      - do: If it has access, turn the identity off and on.
         command: ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o f && ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o t
-        machine: 'on the client (Linux: with sudo)'
-        danger: All connections of this identity are cut. If it uses MFA or a browser login, somebody must log in again.
-      - do: In another program with this SDK, restart the program.
-        machine: on the client
-        danger: Its connections are cut.
-    beside: The controller writes `responded with error` with error `invalid session`.
+        machine: the client (with sudo on Linux)
+        danger: this drops all of the identity's connections, and the user must repeat any MFA or browser login.
+      - do: If the client is an SDK application rather than a tunneler, restart it.
+        machine: the client
+        danger: restarting drops the application's connections.
+    beside: The controller logs `responded with error` with `invalid session`.
 
   - id: client-dial-no-edge-router
-    title: The client reaches no router for this service
+    title: 'Dial timed out: no suitable edge router'
     vague: true
     category: clients
     severity: error
@@ -273,37 +280,35 @@ signatures:
       - 'bind timeout: no suitable edge router' # ziti-sdk-c/library/connect.c, older releases
       - channel did not connect in time # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, service]
-    normal: In the first seconds after a start or a resume from sleep.
+    normal: This is expected for a few seconds after startup or sleep.
     harmless:
       - {start: 1m}
       - {then: [client-reached-router], within: 5m}
       - {lasts: 5m}
-    meaning: The dial gave up because the client was not connected to any of the edge routers that may carry this service.
+    meaning: The client was not connected to any edge router that is allowed to carry this service.
     causes:
-      - cause: 'the routers cannot be reached from here: before it `failed to connect to ER[…]`'
-      - cause: the identity or the service may use only routers that are offline
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: the router was added or replaced a moment ago and the client has the old list
+      - cause: The routers are unreachable from the client, as shown by a preceding `failed to connect to ER[…]`.
+      - cause: Every router allowed for the identity and the service is offline.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+      - cause: A router was just added or replaced, and the client's list is stale.
     steps:
-      - do: See whether identity and service share a router that is online.
+      - do: Check that the identity and the service have an online router in common.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-      - do: If they do, look up that router's address.
+      - do: If they do, look up that router's advertised address.
         command: ziti edge list edge-routers 'name="{.router}"' -j
-      - do: Try it from the client; if it fails, correct name, port or firewall.
+      - do: Test that address, and fix DNS or the firewall if it is unreachable.
         command: nc -vz {.host} {.port}
-        machine: on the client
-      - do: If they have none in common, let the identity use a router that is online.
+        machine: the client
+      - do: If they have no router in common, allow the identity to use an online router.
         command: ziti edge create edge-router-policy {.policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
-        machine: where you are logged in
-      - do: Let the service use the same router.
+      - do: Allow the service to use the same router.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles '@{service}' --edge-router-roles '@{.router}'
-        machine: where you are logged in
     beside: >-
-      `ziti dial failed: operation did not complete in time` follows. The routers' logs have nothing: the client never
+      `ziti dial failed: operation did not complete in time` follows. The routers log nothing because the client never
       reached them.
 
   - id: client-dial-no-answer
-    title: The service did not answer in time
+    title: Dial timed out waiting for the service
     category: clients
     severity: error
     program: sdk-c
@@ -315,29 +320,29 @@ signatures:
     harmless:
       - {lasts: 5m, same: [service]}
     meaning: >-
-      The edge router got the dial, but no answer came within the time allowed (10 seconds, or `connectTimeoutSeconds` of
-      the intercept config).
+      The client sent the dial to an edge router but got no reply within 10 seconds, or the intercept config's
+      `connectTimeoutSeconds`.
     causes:
-      - cause: the host or the server behind it is slow to answer
-        check: ziti edge list terminators 'service.name="SERVICE"'
-      - cause: the controller is slow to make circuits
-      - cause: 'the router has lost its controller: 20 seconds later comes `could not find waiter for reply_to`'
-        check: 'router: `failed to dial fabric` with `timeout waiting for message reply`'
-      - cause: 'the connection to the edge router is stuck: look for `no read/write traffic` on the same ch[N]'
+      - cause: The hosting application or its backend server is slow.
+        check: identify it with `ziti edge list terminators 'service.name="SERVICE"'`.
+      - cause: The controller is slow to create circuits.
+      - cause: The router has lost its control channel; `could not find waiter for reply_to` follows 20 seconds later.
+        check: the router logs `failed to dial fabric` with `timeout waiting for message reply`.
+      - cause: The connection to the edge router has stalled, as shown by `no read/write traffic` on the same `ch[N]`.
     steps:
-      - do: Look for the same marker in the host's log.
+      - do: Search the hosting tunneler's log for this connection's marker.
         command: journalctl -u ziti-edge-tunnel -o cat | grep -F -e '{marker}'
-        machine: on the host of the service (ziti-edge-tunnel)
-      - do: 'If it is not there, look at the controller: it may be slow.'
+        machine: the hosting tunneler's host (ziti-edge-tunnel)
+      - do: If the dial never arrived there, check the controller.
         command: systemctl status ziti-controller
-        machine: on the controller
-      - do: Only if the answer does come, but late, raise `connectTimeoutSeconds` in the intercept config.
+        machine: the controller
+      - do: If replies arrive but are late, raise `connectTimeoutSeconds` in the intercept config.
     beside: >-
-      ch[N] is the router of the last line `ch[N] (ROUTER) new channel`; in the router's records the connId is the middle
-      number of `conn[Z.N/…]`.
+      `ch[N] (ROUTER) new channel` maps the channel number to a router. The router's `connId` is the N in
+      `conn[Z.N/…]`.
 
   - id: client-dial-not-logged-in
-    title: The client was not logged in
+    title: 'Dial failed: client is not authenticated'
     category: clients
     severity: error
     program: sdk-c
@@ -345,24 +350,24 @@ signatures:
     texts:
       - ziti context is not authenticated, cannot connect to service[%s] # ziti-sdk-c/library/connect.c, from 0.23.0
     capture: [ctx, connId, service]
-    normal: During a start, a resume from sleep or the renewal of the login.
+    normal: This is expected during startup, after sleep or while re-authenticating.
     harmless:
       - {then: [client-reached-controller], within: 5m}
       - {lasts: 2m}
-    meaning: The identity was not logged in to the controller when it dialled.
+    meaning: The identity had no API session when it dialed the service.
     causes:
-      - cause: 'the login was lost: controller unreachable, session expired; the lines before say which'
-      - cause: the identity waits for an MFA code or a browser login
-        check: ziti-edge-tunnel tunnel_status
+      - cause: The API session expired, or the controller is unreachable.
+      - cause: The identity is waiting for an MFA code or a browser login.
+        check: run `ziti-edge-tunnel tunnel_status`.
     steps:
-      - do: See whether the identity waits for a code or for a login in the browser.
+      - do: Check whether the identity is waiting for MFA or a browser login.
         command: ziti-edge-tunnel tunnel_status
-        machine: 'on the client (Linux: with sudo)'
-      - do: 'If not, read the lines before: they say why the login was lost. The service itself is not the problem.'
+        machine: the client (with sudo on Linux)
+      - do: If it is not, read the preceding log lines to find out why authentication failed.
     beside: '`ziti dial failed: invalid state` follows.'
 
   - id: client-dial-not-permitted
-    title: The identity may not use the service
+    title: Identity is not authorized to dial the service
     category: clients
     severity: error
     program: sdk-c
@@ -371,24 +376,23 @@ signatures:
       - not authorized to Dial # ziti-sdk-c/library/connect.c, from 0.30.5
       - service[%s] is not available for ztx[%s] # ziti-sdk-c/library/connect.c, from 0.33.0
     capture: [ctx, connId, service, identity]
-    meaning: 'The identity may not dial this service: it sees it only to host it, or does not see it at all.'
+    meaning: The identity has only Bind permission for the service, or cannot see it at all.
     causes:
-      - cause: no Dial policy joins this identity and this service
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: the service was deleted or renamed
-        check: ziti edge list services 'name="SERVICE"'
-      - cause: a posture check takes the service away
+      - cause: No Dial policy links the identity to the service.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+      - cause: The service was deleted or renamed.
+        check: run `ziti edge list services 'name="SERVICE"'`.
+      - cause: A failed posture check is blocking access.
     steps:
-      - do: See what is missing.
+      - do: Check the identity's permissions for the service.
         command: ziti edge policy-advisor identities {identity} {service} -q
-      - do: If the identity should have access, add it or the service to a Dial policy.
+      - do: If the identity should have access, create a Dial policy.
         command: ziti edge create service-policy {.policy} Dial --identity-roles '@{identity}' --service-roles '@{service}'
-        machine: where you are logged in
-        danger: This gives the identity access to the service. First ask whether it should have access.
-    beside: The controller has nothing at INFO; nobody asked the routers.
+        danger: this grants access immediately, so confirm first that the identity is meant to have it.
+    beside: The dial never reaches a router, and the controller logs nothing at INFO level.
 
   - id: client-session-refused
-    title: The controller refuses access to the service
+    title: Client could not get a session for the service
     category: clients
     severity: error
     vague: true
@@ -398,34 +402,42 @@ signatures:
       - 'failed to get ''%s'' session for service[%s]: %s(%s)' # ziti-sdk-c/library/connect.c, from 0.30.1
       - 'failed to load service[%s]: %s/%s' # ziti-sdk-c/library/connect.c, from 0.33.0
     capture: [ctx, connId, service, code]
-    normal: UNAUTHORIZED once, when the login is renewed.
+    normal: A single UNAUTHORIZED is expected during re-authentication.
     harmless:
       - {when: {text: UNAUTHORIZED}, then: [client-reached-controller], within: 5m}
       - {lasts: 5m, same: [service]}
-    meaning: The controller refused the session that the client needs before it can dial. The code says why.
+    meaning: >-
+      The client needs a service session before it can dial, and its request to the controller failed with the logged
+      error code.
     causes:
-      - cause: '`NO_EDGE_ROUTERS_AVAILABLE`: no online edge router is allowed for both the identity and the service'
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: '`INVALID_POSTURE`: the device does not meet a posture check of the policies'
-        check: ziti edge list posture-checks
-      - cause: 'UNAUTHORIZED: the login has expired; this dial fails, and the client logs in again shortly after'
-      - cause: 'NOT_FOUND or INVALID_FIELD: the service is gone, or no longer in a Dial policy'
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: '`CONTROLLER_UNAVAILABLE`: the controller did not answer'
+      - cause: The identity and the service have no online edge router in common.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
+      - cause: The device fails one of the policy's posture checks.
+        check: run `ziti edge list posture-checks`.
+        if: {text: [INVALID_POSTURE]}
+      - cause: The API session expired, and the client will re-authenticate shortly.
+        if: {text: [UNAUTHORIZED]}
+      - cause: The service was deleted or removed from the Dial policy.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        if: {text: [NOT_FOUND, INVALID_FIELD]}
+      - cause: The controller did not respond.
+        if: {text: [CONTROLLER_UNAVAILABLE]}
     steps:
-      - do: 'Look at the code in the line. After UNAUTHORIZED just try again: the client then logs in by itself.'
-      - do: For the other codes see what is missing.
+      - do: Retry the connection; the client re-authenticates automatically.
+        if: {text: [UNAUTHORIZED]}
+      - do: Check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-      - do: For NO_EDGE_ROUTERS_AVAILABLE let the identity use a router that is online.
+      - do: Allow the identity to use an online router.
         command: ziti edge create edge-router-policy {.policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
-        machine: where you are logged in
-      - do: Let the service use the same router.
+        if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
+      - do: Allow the service to use the same router.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles '@{service}' --edge-router-roles '@{.router}'
-        machine: where you are logged in
-    beside: '`API request[/sessions] failed code[…]` comes just before (C SDK 1.3.3 and later).'
+        if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
+    beside: In C SDK 1.3.3 and later, `API request[/sessions] failed code[…]` precedes this error.
 
   - id: client-dial-no-routers-for-service
-    title: No router may carry the service
+    title: No edge routers are available for the service
     category: clients
     severity: error
     program: sdk-c
@@ -433,24 +445,22 @@ signatures:
     texts:
       - no edge routers available for service[%s] session[%s] # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, service, sessionId]
-    meaning: The controller allowed the dial but named no edge router that could carry it.
+    meaning: The controller authorized the dial but returned no edge routers to carry it.
     causes:
-      - cause: all routers that the policies allow are offline
-        check: ziti edge list edge-routers
-      - cause: the edge router policy or the service edge router policy lost its last router
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
+      - cause: Every router that the policies allow is offline.
+        check: run `ziti edge list edge-routers`.
+      - cause: The edge router policy or service edge router policy no longer matches any router.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
     steps:
-      - do: See which routers identity and service share.
+      - do: Check whether the identity and the service have a router in common.
         command: ziti edge policy-advisor identities {.identity} {service} -q
-      - do: See which routers are online.
+      - do: Check which routers are online.
         command: ziti edge list edge-routers
-      - do: Start a router that both may use.
+      - do: If a common router is down, start it.
         command: sudo systemctl start ziti-router
-        machine: on that router's machine
-      - do: If there is none, let the identity use a router that is online.
+        machine: that router's host
+      - do: If there is no common router, allow the identity to use an online one.
         command: ziti edge create edge-router-policy {.policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
-        machine: where you are logged in
-      - do: Let the service use the same router.
+      - do: Allow the service to use the same router.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles '@{service}' --edge-router-roles '@{.router}'
-        machine: where you are logged in
     beside: '`ziti dial failed: ziti edge router is not available` follows.'

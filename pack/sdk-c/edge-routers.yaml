@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: client-edge-router-unreachable
-    title: The client cannot reach a router
+    title: Client cannot connect to an edge router
     category: clients
     severity: warning
     program: sdk-c
@@ -17,32 +17,37 @@ signatures:
       - failed to connect [%s/%s] # ziti-sdk-c/library/channel.c, older releases
       - ziti context is not authenticated, delaying re-connect # ziti-sdk-c/library/channel.c, older releases
     capture: [router, channel]
-    normal: For routers that are for other sites; pauses between tries grow to 160 seconds.
+    normal: This is expected for routers that serve other sites. Retries back off to 160 seconds.
     harmless:
       - {works: 10m}
-    meaning: The client cannot reach this edge router. If there are others, they carry the traffic.
+    meaning: The connection to this router failed. Traffic uses other edge routers if any are available.
     causes:
-      - cause: the router is down or its edge port is closed
-        check: ziti edge list edge-routers
-      - cause: the address that the router advertises does not resolve or does not lead there from this machine
-        check: ziti edge list edge-routers 'name="ROUTER"' -j
-      - cause: 'the TLS handshake failed: the line of `tlsuv` before it says why'
-      - cause: another VPN or firewall on the machine
+      - cause: The router is down, or its edge port is blocked.
+        check: run `ziti edge list edge-routers`.
+        stage: connect
+      - cause: The router's advertised address does not resolve or is unreachable from the client.
+        check: run `ziti edge list edge-routers 'name="ROUTER"' -j`.
+        stage: connect
+      - cause: The TLS handshake failed; the preceding `tlsuv` message gives the reason.
+        stage: tls
+      - cause: A local firewall or another VPN client is blocking the connection.
+        stage: connect
     steps:
-      - do: See whether the router is online and which address it gives to clients.
+      - do: Check that the router is online, and find its advertised address.
         command: ziti edge list edge-routers 'name="{router}"' -j
-      - do: Do nothing if that address is meant for other sites only.
-      - do: Try that address and port from the client; if it fails, correct name, port or firewall.
+      - do: Test the address, and fix DNS or the firewall if it is unreachable.
         command: nc -vz {.host} {.port}
-        machine: on the client
-      - do: If the address itself is wrong, correct `advertise` in the router's config and restart the router.
+        machine: the client
+        stage: connect
+      - do: Ignore the error if that address is meant only for other sites.
+      - do: If the address is wrong, correct `advertise` in the router's configuration and restart the router.
         command: sudo systemctl restart ziti-router
-        machine: on that router's machine
-        danger: All connections over this router are cut.
-    beside: A router that was deleted stays in the list until the next refresh.
+        machine: that router's host
+        danger: restarting drops all connections through this router.
+    beside: A deleted router stays in the client's list until the next refresh.
 
   - id: client-tls-connection-broke
-    title: A connection of the client broke
+    title: Client's TLS connection dropped
     category: clients
     severity: warning
     program: sdk-c
@@ -50,15 +55,15 @@ signatures:
     texts:
       - 'TLS read %s(%s)' # tlsuv/src/tls_link.c
       - 'openssl read[%s]: %s/%s' # tlsuv/src/openssl/engine.c
-    normal: After sleep, a change of network, a planned restart.
+    normal: This is expected after sleep, a network change or a planned restart.
     harmless:
       - {works: 10m}
     meaning: >-
-      A connection to a controller or an edge router stood, and then ended. This line has the reason; the lines after it say which connection
-      it was.
+      An established connection to a controller or edge router closed. This message gives the reason, and the
+      following ones identify the connection.
 
   - id: client-edge-router-lost
-    title: The client lost its connection to a router
+    title: Client disconnected from an edge router
     category: clients
     severity: warning
     vague: true
@@ -70,23 +75,22 @@ signatures:
       - write failed [%s/%s] # ziti-sdk-c/library/channel.c
       - {text: 'ztx[%s] router %s disconnected', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
     capture: [router, channel, identity]
-    normal: After sleep, a change of network, a planned restart.
+    normal: This is expected after sleep, a network change or a planned restart.
     harmless:
       - {works: 10m, times: 20, in: 1h}
-    meaning: The connection to an edge router broke, and with it every connection to a service that ran over it.
+    meaning: All service connections that used this router were dropped.
     causes:
-      - cause: 'the router was restarted or stopped: other clients lose it in the same second'
-      - cause: 'the client''s network changed or went away: it loses all routers at once'
-      - cause: the router closed it, for instance because the login had ended
+      - cause: If other clients disconnected at the same time, the router stopped or restarted.
+      - cause: If the client lost all routers at once, its network changed or went down.
+      - cause: The router closed the connection, for example because the API session expired.
     steps:
-      - do: Wait some seconds. If `connected. EdgeRouter version` follows, nothing needs to be done.
-      - do: If the same router is lost again and again, look at its log and at the network to it.
+      - do: Wait a few seconds for `connected. EdgeRouter version`, which confirms recovery.
+      - do: If the same router keeps disconnecting, check its log and the network path to it.
         command: journalctl -u ziti-router --since '1 hour ago'
-        machine: on that router's machine
-    beside: '`connected. EdgeRouter version` ends it.'
+        machine: that router's host
 
   - id: client-edge-router-hung-up
-    title: A router ended the connection before it answered
+    title: Edge router connection closed before the hello response
     category: clients
     severity: warning
     vague: true
@@ -95,23 +99,23 @@ signatures:
     texts:
       - failed to receive Hello response due to %s(%s) # ziti-sdk-c/library/channel.c
     capture: [router, channel]
-    normal: After sleep, a change of network, a restart of the router.
+    normal: This is expected after sleep, a network change or a router restart.
     harmless:
       - {works: 10m}
-    meaning: The client reached an edge router, and the connection ended before the router had accepted the login.
+    meaning: The client reached the router, but the connection closed before the router accepted its API session.
     causes:
-      - cause: the router was being restarted, or the client's network changed
-      - cause: the router refused the login
-        check: its log at that time
-      - cause: a load balancer or firewall in front of the router lets TLS through and nothing more
+      - cause: The router was restarting, or the client's network changed.
+      - cause: The router rejected the API session.
+        check: read the router's log at that time.
+      - cause: A load balancer or firewall allows the TLS handshake but blocks the traffic that follows.
     steps:
-      - do: Wait some seconds. If `connected. EdgeRouter version` follows, nothing needs to be done.
-      - do: If it goes on, read what the router says at that time.
+      - do: Wait a few seconds for `connected. EdgeRouter version`, which confirms recovery.
+      - do: If the error persists, read the router's log.
         command: journalctl -u ziti-router --since '1 hour ago'
-        machine: on that router's machine
+        machine: that router's host
 
   - id: client-edge-router-refuses
-    title: The router does not accept the client's login
+    title: Edge router rejected the client's API session
     category: clients
     severity: error
     program: sdk-c
@@ -121,31 +125,31 @@ signatures:
       - 'failed to update token: %s' # ziti-sdk-c/library/channel.c, from 1.1.0
       - api session invalidated, while connecting # ziti-sdk-c/library/channel.c, from 0.26.5
     capture: [router, channel]
-    normal: Once, in the second after a login or a controller's restart.
+    normal: One occurrence is expected just after authentication or a controller restart.
     harmless:
       - {works: 10m}
-    meaning: The edge router does not accept this client's login, so no service works over it.
+    meaning: The client cannot use any service through this router.
     causes:
-      - cause: 'the router does not know the login yet: it is behind the controller or has lost it'
-        check: ziti edge list edge-routers
-      - cause: the login has ended
-      - cause: the client's certificate does not belong to the login, or has expired
+      - cause: The router has not synced the API session because it is lagging or has lost its control channel.
+        check: run `ziti edge list edge-routers`.
+      - cause: The API session has expired.
+      - cause: The client's certificate has expired or does not match the API session.
     steps:
-      - do: See whether only this router refuses, and whether it is online.
+      - do: Check that the router is online and whether other routers accept the client.
         command: ziti edge list edge-routers 'name="{router}"'
-      - do: If only this one does, look at its connection to the controllers.
+      - do: If only this router rejects it, look for control channel errors in the router's log.
         command: journalctl -u ziti-router --since '1 hour ago'
-        machine: on that router's machine
-      - do: If all do, let the identity log in again.
+        machine: that router's host
+      - do: If every router rejects it, turn the identity off and on to re-authenticate.
         command: ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o f && ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o t
-        machine: 'on the client (Linux: with sudo)'
-        danger: All connections of this identity are cut. If it uses MFA or a browser login, somebody must log in again.
+        machine: the client (with sudo on Linux)
+        danger: this drops all of the identity's connections, and the user must repeat any MFA or browser login.
     beside: >-
-      The usual sign is no error at all: `connected. EdgeRouter version` and `channel disconnected` within the same second,
-      again and again. The router writes `no api session found for token` or `invalid client certificate for api session`.
+      Often the client logs no error, only repeated `connected. EdgeRouter version` and `channel disconnected` in the
+      same second. The router logs `no api session found for token` or `invalid client certificate for api session`.
 
   - id: client-edge-router-silent
-    title: A router stopped answering the client
+    title: Edge router stopped responding to the client
     category: clients
     severity: warning
     program: sdk-c
@@ -153,23 +157,23 @@ signatures:
     texts:
       - no read/write traffic on channel since before latency probe was sent, closing channel # ziti-sdk-c/library/channel.c, from 0.31.1
     capture: [channel]
-    normal: Once after sleep.
+    normal: One occurrence is expected after sleep.
     harmless:
       - {works: 10m, times: 20, in: 1h}
-    meaning: The edge router stopped answering although the connection looked open; the client closes it and connects again.
+    meaning: A latency probe went unanswered, so the client closed the connection and is reconnecting.
     causes:
-      - cause: a firewall or NAT dropped the idle connection
-      - cause: the machine slept or changed networks
-      - cause: 'the router is overloaded or hangs: then other clients say the same'
+      - cause: A firewall or NAT device dropped the idle connection.
+      - cause: The device slept or changed networks.
+      - cause: If other clients report the same error, the router is overloaded or hung.
     steps:
-      - do: 'Wait: the client connects again by itself.'
-      - do: If it repeats at fixed intervals, raise the idle timeout of the firewall in between.
-      - do: If other clients say the same, look at the router.
+      - do: Wait for the client to reconnect.
+      - do: If this recurs at regular intervals, raise the idle timeout on the firewall.
+      - do: If other clients are affected, read the router's log.
         command: journalctl -u ziti-router --since '1 hour ago'
-        machine: on that router's machine
+        machine: that router's host
 
   - id: client-slow-uplink
-    title: The line from the client to the router is slow
+    title: Client's writes to an edge router are delayed
     category: clients
     severity: warning
     program: sdk-c
@@ -177,23 +181,23 @@ signatures:
     texts:
       - write delay = %s q=%s qs=%s # ziti-sdk-c/library/channel.c, from 0.31.1
     capture: [channel]
-    normal: A single line in a large transfer.
+    normal: An isolated occurrence is expected during a large transfer.
     harmless:
       - {times: 5, in: 1h}
       - {lasts: 5m}
-    meaning: Data waited more than a second before it could be sent to the edge router.
+    meaning: Outgoing data was queued for more than a second.
     causes:
-      - cause: the network to the router is full or loses packets
-      - cause: the machine is too busy to send
+      - cause: The network path to the router is congested or losing packets.
+      - cause: The client's host is overloaded.
     steps:
-      - do: Measure the network to the router.
+      - do: Measure latency and packet loss to the router.
         command: ping -c 20 {.host}
-        machine: on the client
-      - do: 'Look for large transfers of other programs: they are the usual reason.'
-        machine: on the client
+        machine: the client
+      - do: Look for large transfers by other applications, which are the usual cause.
+        machine: the client
 
   - id: client-waits-for-login-before-routers
-    title: The client waits for its login before it connects
+    title: Client is delaying router connections until it authenticates
     category: clients
     severity: info
     program: sdk-c
@@ -202,21 +206,23 @@ signatures:
       - ztx[%s] is not fully authenticated (auth_state[%s]), delaying re-connect # ziti-sdk-c/library/channel.c, from 1.1.0
       - ziti context is not fully authenticated # ziti-sdk-c/library/channel.c, from 0.26.5, until 1.6.3
     capture: [ctx, channel]
-    meaning: The client connects to edge routers only after it has logged in. The login is the problem, not the routers.
+    meaning: >-
+      Edge router connections require a fully authenticated API session. If this persists, troubleshoot authentication
+      rather than the routers.
 
   - id: client-login-begins
-    title: The client begins to log in
+    title: Client is starting authentication
     category: clients
     severity: info
     program: sdk-c
     attempt: log in
     texts:
       - starting to re-auth with ctlr[%s] # ziti-sdk-c/library/ziti.c, until 0.34
-    normal: At every start, and whenever a login has run out.
-    meaning: Older clients write it as a warning. What comes of it stands in the next lines.
+    normal: This is expected at startup and whenever the API session expires.
+    meaning: Older clients log this as a warning. The following lines show the result.
 
   - id: client-edge-router-removed
-    title: The client may no longer use a router
+    title: Edge router was removed from the client's list
     category: clients
     severity: info
     program: sdk-c
@@ -226,5 +232,5 @@ signatures:
       - ztx[%s] router %s removed # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
       - no edge routers found # ziti-sdk-c/library/ziti.c
     capture: [router, identity]
-    meaning: The identity may no longer use this edge router, or it was deleted.
-    beside: If it was the last one, dials end with `no suitable edge router`.
+    meaning: The router was deleted, or policies no longer allow the identity to use it.
+    beside: If no routers remain, dials fail with `no suitable edge router`.

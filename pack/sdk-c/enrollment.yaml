@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: enroll-token-signature-wrong
-    title: Another server answers for the controller
+    title: 'Enrollment failed: JWT signature does not match the server'
     category: clients
     severity: error
     program: sdk-c
@@ -10,35 +10,36 @@ signatures:
     texts:
       - failed to verify JWT signature # ziti-sdk-c/library/ziti_enroll.c
     meaning: >-
-      The server that answered at the controller's address is not the one that signed the token, so the client refuses to
-      enrol. The token is still unused.
+      The server at the controller's address did not sign the enrollment token, so the client stopped. The token is
+      still unused.
     causes:
-      - cause: another server between the two answers with its own certificate (proxy, virus scanner, load balancer)
-        check: openssl s_client -connect HOST:PORT -showcerts
-      - cause: the controller's server certificate was replaced after the token was made
-        check: ziti edge list enrollments
-      - cause: another member of a controller cluster answered an old client
+      - cause: A proxy, antivirus product or load balancer is presenting its own certificate.
+        check: run `openssl s_client -connect HOST:PORT -showcerts`.
+      - cause: The controller's server certificate was replaced after the token was issued.
+        check: run `ziti edge list enrollments`.
+      - cause: An old client reached a different member of an HA cluster.
     steps:
-      - do: See whose certificate is shown at the controller's address.
+      - do: Check which certificate is served at the controller's address.
         command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates
-        machine: on the client
-      - do: If it is that of a proxy or a virus scanner, exempt the address and use the same token.
-      - do: If the controller's certificate was changed after the token was made, delete the old token.
-        command: ziti edge delete enrollment {.id|the ID of the enrolment}
-        machine: where you are logged in
+        machine: the client
+      - do: >-
+          If a proxy or antivirus product issued it, exempt the address from TLS inspection and retry with the same
+          token.
+      - do: >-
+          If the controller's certificate changed, delete the old enrollment, using its ID from `ziti edge list
+          enrollments`.
+        command: ziti edge delete enrollment {.id|the enrollment ID}
         danger: >-
-          A deleted token is no longer valid. Delete only one of this identity that nobody is about to use. `ziti edge
-          list enrollments` shows its ID.
-      - do: Make a new one. It is valid for 30 minutes.
+          this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
+      - do: Issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        machine: where you are logged in
-      - do: If there are several controllers and the client's C SDK is older than 1.3.5, update the client.
-        machine: on the client
-        danger: An update restarts the tunneler and cuts its connections.
-    beside: '`failed to fetch CA bundle` and code -103 or -4079 follow and mean the same.'
+      - do: In an HA cluster, upgrade any client whose C SDK is older than 1.3.5.
+        machine: the client
+        danger: upgrading restarts the tunneler and drops its connections.
+    beside: '`failed to fetch CA bundle` and error -103 or -4079 follow from the same cause.'
 
   - id: enroll-controller-unreachable
-    title: The controller could not be reached for enrolment
+    title: Client cannot reach the controller to enroll
     category: clients
     severity: error
     program: sdk-c
@@ -47,21 +48,20 @@ signatures:
       - failed to fetch CA bundle # ziti-sdk-c/library/ziti_enroll.c, from 1.2.0
       - 'enrollment failed: CONTROLLER_UNAVAILABLE(%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
     capture: [reason]
-    meaning: >-
-      The client could not get the network's certificates from the controller; the enrolment did not begin and the token
-      is still valid.
+    meaning: The client could not download the CA bundle, so enrollment did not start. The token is still valid.
     causes:
-      - cause: 'the address in the token cannot be reached from here: name, port, firewall, proxy'
-        check: curl -k https://HOST:PORT/edge/client/v1/version
-      - cause: 'after `failed to verify JWT signature`: another server answered'
+      - cause: The controller URL in the token is unreachable because of DNS, a firewall or a proxy.
+        check: run `curl -k https://HOST:PORT/edge/client/v1/version`.
+        stage: connect
+      - cause: A different server responded, as shown by a preceding `failed to verify JWT signature`.
     steps:
-      - do: Try the controller's address from that machine. The token has the address.
+      - do: Test the controller URL from the token.
         command: curl -k https://{.host}:{.port}/edge/client/v1/version
-        machine: on the client
-      - do: 'Correct name, port, firewall or proxy, and use the same token again: it is still valid.'
+        machine: the client
+      - do: Restore connectivity, then retry with the same token.
 
   - id: enroll-refused
-    title: The enrolment was refused
+    title: Client enrollment failed
     category: clients
     severity: error
     vague: true
@@ -71,40 +71,41 @@ signatures:
       - 'failed to enroll with controller: %s' # ziti-sdk-c/library/ziti_enroll.c
       - 'enrollment failed: %s(%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
     capture: [controller, code]
-    meaning: The enrolment failed; code and reason are in the line.
+    meaning: The client did not receive an identity. The message gives the error code and reason.
     causes:
-      - cause: >-
-          `INVALID_ENROLLMENT_TOKEN`, `JWT not accepted by controller`: the token was used before, or the identity was deleted
-          or given a new token
-        check: ziti edge list enrollments
-      - cause: '`ENROLLMENT_EXPIRED`, `WTF: programming error`: the token is too old'
-        check: ziti edge list enrollments
-      - cause: '`CERT_IN_USE`: this key and certificate belong to another identity already'
-        check: ziti edge list authenticators
-      - cause: '`CERT_FAILED_VALIDATION`: the certificate is from no CA that the controller knows, or the CA is not verified'
-        check: ziti edge list cas
+      - cause: The token was already used or replaced, or the identity was deleted.
+        check: run `ziti edge list enrollments`.
+        if: {text: [INVALID_ENROLLMENT_TOKEN, JWT not accepted by controller]}
+      - cause: The enrollment token has expired.
+        check: run `ziti edge list enrollments`.
+        if: {text: [ENROLLMENT_EXPIRED, 'WTF: programming error']}
+      - cause: Another identity already uses this key and certificate.
+        check: run `ziti edge list authenticators`.
+        if: {text: [CERT_IN_USE]}
+      - cause: The certificate's CA is not registered with the controller or is not verified.
+        check: run `ziti edge list cas`.
+        if: {text: [CERT_FAILED_VALIDATION]}
     steps:
-      - do: >-
-          With `INVALID_ENROLLMENT_TOKEN` or `not accepted`, look for an identity file of an earlier try, and use that: it
-          used up the token.
+      - do: Look for an identity file from an earlier attempt that consumed the token, and use it.
         command: sudo ls -l /opt/openziti/etc/identities
-        machine: on the client (Linux package)
-      - do: See whether the token still exists and until when it is valid.
-        command: ziti edge list enrollments
-      - do: 'If it has expired or is lost, delete it: an identity can have only one.'
-        command: ziti edge delete enrollment {.id|the ID of the enrolment}
-        machine: where you are logged in
-        danger: A deleted token is no longer valid. Delete only one of this identity that nobody is about to use.
-      - do: Make a new one. It is valid for 30 minutes.
-        command: ziti edge create enrollment ott {.identity} -o new.jwt
-        machine: where you are logged in
-      - do: With `CERT_FAILED_VALIDATION`, see whether the controller knows the certificate's CA and whether it is verified.
+        machine: the client (Linux package)
+        if: {text: [INVALID_ENROLLMENT_TOKEN, not accepted]}
+      - do: Check that the certificate's CA is registered and verified.
         command: ziti edge list cas
-    beside: The controller has the refusal in the same second.
+        if: {text: [CERT_FAILED_VALIDATION]}
+      - do: Check that the enrollment exists and has not expired.
+        command: ziti edge list enrollments
+      - do: If the token has expired or is lost, delete the enrollment; an identity can have only one.
+        command: ziti edge delete enrollment {.id|the enrollment ID}
+        danger: >-
+          this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
+      - do: Issue a new enrollment token, valid for 30 minutes.
+        command: ziti edge create enrollment ott {.identity} -o new.jwt
+    beside: The controller logs the rejection at the same time.
 
   - id: enroll-input-unusable
     vague: true
-    title: The enrolment got the wrong input
+    title: 'Enrollment failed: invalid token, key or option'
     category: clients
     severity: error
     program: sdk-c
@@ -113,24 +114,29 @@ signatures:
       - jwt input lacks a dot # ziti-sdk-c/library/ziti_enroll.c, from 0.26.13
       - key is required # ziti-sdk-c/library/ziti_enroll.c, from 1.2.0
       - controller %s does not support enrollToCert/enrollToToken (requires v2.0+) # ziti-sdk-c/library/external_auth.c, from 1.14.2
-    meaning: The enrolment got a wrong token, file or option.
+    meaning: The client cannot enroll with the input that it was given.
     causes:
-      - cause: '`lacks a dot`: the file is not an enrolment token, or was cut short'
-      - cause: '`key is required`: the token belongs to a third-party CA and needs your own key and certificate'
-      - cause: '`requires v2.0+`: enrolment by login or URL needs a controller 2.0'
+      - cause: The file is truncated or is not an enrollment JWT.
+        if: {text: [lacks a dot]}
+      - cause: The token is for a third-party CA and requires your own key and certificate.
+        if: {text: [key is required]}
+      - cause: Enrollment by URL or identity provider requires controller 2.0 or later.
+        if: {text: [requires v2.0+]}
     steps:
-      - do: Give the whole token file.
+      - do: Enroll again with the complete JWT file.
         command: ziti-edge-tunnel enroll -j {.token|the token file without .jwt}.jwt -i {.new|a name for the identity file}.json
-        machine: on the client
-      - do: If the token is of a third-party CA, add your own key and certificate.
+        machine: the client
+        if: {text: [lacks a dot]}
+      - do: Enroll again with your key and third-party CA certificate.
         command: ziti-edge-tunnel enroll -j {.token|the token file without .jwt}.jwt -i {.new|a name for the identity file}.json -k {.key|the key file without .pem}.pem -c {.cert|the certificate file without .pem}.pem
-        machine: on the client
-      - do: 'For `requires v2.0+`, enrol with a token: this controller is too old for a login or an address.'
+        machine: the client
+        if: {text: [key is required]}
+      - do: Issue a one-time token and enroll with it instead.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        machine: where you are logged in
+        if: {text: [requires v2.0+]}
 
   - id: client-enrolment-trouble
-    title: The client could not enrol
+    title: Client could not complete enrollment
     category: clients
     severity: error
     program: sdk-c
@@ -170,16 +176,17 @@ signatures:
       - 'failed to bootstrap from %s: %s' # ziti-sdk-c/library/ziti_enroll.c
       - 'failed to load enrolled certificate' # ziti-sdk-c/library/external_auth.c
     meaning: >-
-      This machine should get an identity of the network and did not. The text says where it failed: the input, the key,
-      the identity provider or the controller.
+      The device did not receive an identity. The message shows whether the input, the key, the identity provider or
+      the controller was at fault.
     causes:
-      - cause: neither a token nor a controller's address was given, or the token is damaged
-        check: the token is one long line with two dots
-      - cause: the controller has no identity provider that may enrol devices
-        check: ziti edge list ext-jwt-signers
-      - cause: the key could not be made or read
-        check: the line before names the key store or the file
+      - cause: No token or controller URL was provided, or the token is malformed.
+        check: the token should be one long line containing two dots.
+      - cause: No external JWT signer is enabled for enrollment.
+        check: run `ziti edge list ext-jwt-signers`.
+        confirmed-by: [no signer with enrollToCertEnabled found]
+      - cause: The private key could not be generated or loaded.
+        check: the preceding line names the keychain or file.
+        confirmed-by: [failed to provide private key]
     steps:
-      - do: Read the lines before and after this one, which say more, and try again with a new token.
+      - do: Fix the problem described in the surrounding log lines, then retry with a new token.
         command: ziti edge create enrollment ott {.identity} -d 1440 -o {.file|a name for the token file}.jwt
-        machine: where you are logged in

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: client-login-impossible
-    title: The client has nothing to log in with
+    title: Client has no credentials to authenticate with
     category: clients
     severity: error
     program: sdk-c
@@ -11,17 +11,16 @@ signatures:
       - no primary x509 or JWT credentials available for authentication # ziti-sdk-c/library/legacy_auth.c
       - 'external JWT[%s] is expired: skipped' # ziti-sdk-c/library/ziti.c
       - token callback is not set # ziti-sdk-c/library/oidc.c
-    meaning: >-
-      The identity has no certificate, and no token of a login provider that still counts. Nothing works until somebody logs in.
+    meaning: The identity has neither a certificate nor a valid external JWT. It has no services until the user logs in.
     causes:
-      - cause: the login in the browser was never finished, or its token has expired
-      - cause: an identity that was added by the controller's address alone, which always needs a login in the browser
+      - cause: The browser login was never completed, or its token has expired.
+      - cause: The identity was added by controller URL, so it always requires a browser login.
     steps:
-      - do: Log in again in the browser. Desktop clients have a button for it beside the identity.
-        machine: on the client
+      - do: Log in through the browser; desktop clients have a button next to the identity.
+        machine: the client
 
   - id: client-login-provider-refused
-    title: The client does not take this login provider
+    title: Client rejected the selected identity provider
     category: clients
     severity: error
     program: sdk-c
@@ -30,22 +29,22 @@ signatures:
       - {text: invalid provider, file: ziti_tunnel_ctrl.c} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
       - OIDC is already configured # ziti-sdk-c/library/ziti.c, until 1.2
     meaning: >-
-      Somebody wanted to log in through a provider. The controller offers none of that name, or the client still holds on to an earlier
-      try, for instance one with settings that have been corrected since.
+      The controller offers no provider with that name, or the client has cached OIDC settings from an earlier
+      attempt.
     causes:
-      - cause: the settings of the provider were changed after the first try
-        check: '`OIDC is already configured` before it'
-      - cause: the name of the provider is wrong
-        check: ziti edge list ext-jwt-signers
+      - cause: The provider's settings changed after the first login attempt.
+        check: '`OIDC is already configured` precedes `invalid provider`.'
+        confirmed-by: [OIDC is already configured]
+      - cause: The provider name is wrong.
+        check: run `ziti edge list ext-jwt-signers`.
     steps:
-      - do: Switch the identity off and on, and log in again.
-        machine: on the client
-      - do: If it does not help, compare the name of the provider with the list.
+      - do: Turn the identity off and on, then log in again.
+        machine: the client
+      - do: If that fails, compare the provider name with the external JWT signers.
         command: ziti edge list ext-jwt-signers
-        machine: any machine where you are logged in
 
   - id: client-identity-not-saved
-    title: The client cannot save its identity file
+    title: Client cannot save its identity file
     category: clients
     severity: error
     program: sdk-c
@@ -57,21 +56,21 @@ signatures:
       - identity configuration is not writable, not subscribing to config events # ziti-sdk-c/programs/ziti-prox-c/proxy.c
     capture: [error]
     meaning: >-
-      The client has a new certificate or a new list of controllers, and cannot write it into its file. It goes on until it is restarted.
-      Then it has the old file, and a certificate that may have expired.
+      A renewed certificate or updated controller list is held only in memory. After a restart, the client reverts to
+      the old file, whose certificate may have expired.
     causes:
-      - cause: the file or its directory is mounted read-only, as with secrets in Kubernetes
-      - cause: the file belongs to another user
-        check: ls -l on the file
-      - cause: the disk is full
-        check: df -h
+      - cause: The file or directory is mounted read-only, as Kubernetes secrets are.
+      - cause: Another user owns the file.
+        check: run `ls -l` on the file.
+      - cause: The disk is full.
+        check: run `df -h`.
     steps:
-      - do: See whose file it is, and whether the program's user may write it.
+      - do: Check the file's owner, permissions and free disk space.
         command: ls -l {.path|the identity file}; df -h {.path|the identity file}
-        machine: on the client
+        machine: the client
 
   - id: client-key-in-hardware-not-found
-    title: The hardware key of the identity cannot be used
+    title: Client cannot use its hardware-backed private key
     category: clients
     severity: error
     program: sdk-c
@@ -82,20 +81,20 @@ signatures:
       - did not find suitable key generation mechanism # tlsuv/src/p11.c
       - 'failed to sign: %s' # tlsuv/src/win32_keychain.c
     capture: [error]
-    meaning: The identity's private key is in a token, a TPM or the system's key store, and the program does not find it there or cannot sign with it.
+    meaning: The key is missing from the hardware token, TPM or keychain, or cannot be used for signing.
     causes:
-      - cause: the token is not plugged in, or another one is
-      - cause: the key was removed, or the system was installed anew
-      - cause: 'the TPM does not support this kind of key: some take no signatures of TLS 1.3'
+      - cause: The hardware token is unplugged, or a different one is inserted.
+      - cause: The key was deleted, or the operating system was reinstalled.
+      - cause: The TPM does not support the key type; some cannot create TLS 1.3 signatures.
     steps:
-      - do: See whether the token is plugged in, and whether the key is listed.
-        machine: on the client
-      - do: If the key is gone, enrol this device again with a new token.
-        machine: on the client
-        danger: The old identity file does not work any more after that. Keep it until the new one works.
+      - do: Check that the hardware token is connected and contains the key.
+        machine: the client
+      - do: If the key is lost, re-enroll the device with a new enrollment token.
+        machine: the client
+        danger: re-enrolling invalidates the old identity file. Keep it until the new one works.
 
   - id: client-address-of-no-service
-    title: No service has the address that the program asked for
+    title: No service matches the dialed address
     category: clients
     severity: error
     program: sdk-c
@@ -103,18 +102,17 @@ signatures:
     texts:
       - no service for address[tcp:%s:%s] # ziti-sdk-c/library/ziti_src.c
       - no service found for HTTP CONNECT to %s # ziti-sdk-c/programs/ziti-prox-c/http_proxy.c
-    meaning: The program connects by address. None of the services that its identity may use has this name and port in its intercept.v1 settings.
+    meaning: None of the identity's services has this hostname and port in its intercept.v1 config.
     causes:
-      - cause: no Dial policy joins the identity and the service
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: the service's intercept.v1 settings have another name or port
+      - cause: No Dial policy links the identity to the service.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+      - cause: The service's intercept.v1 config has a different hostname or port.
     steps:
-      - do: 'See whether this identity may use the service (`Dial: Y`).'
+      - do: 'Check that the identity has `Dial: Y` for the service.'
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        machine: any machine where you are logged in
 
   - id: tunneler-diverter-missing
-    title: The tunneler ended, for its packet filter is missing
+    title: 'Tunneler exited: diverter binary or interface not found'
     category: clients
     severity: critical
     program: edge-tunnel
@@ -122,18 +120,16 @@ signatures:
     texts:
       - Diverter binary not found # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/linux/diverter.c
       - No valid diverter interfaces found # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/linux/diverter.c
-    meaning: >-
-      The tunneler was started with `--diverter`, which needs the program zfw on this machine and the name of a network interface. One of
-      them is missing, and the tunneler ends.
+    meaning: The `--diverter` option requires zfw to be installed and a valid network interface name.
     steps:
-      - do: See whether zfw is installed, and which interfaces there are.
+      - do: Check that zfw is installed, and list the interfaces.
         command: ls /opt/openziti/bin/zfw; ip -br link
-        machine: on the client
-      - do: Install zfw or correct the interface; or start the tunneler without `--diverter`.
-        machine: on the client
+        machine: the client
+      - do: Install zfw or correct the interface name. If you do not need the diverter, remove `--diverter`.
+        machine: the client
 
   - id: tunneler-upstream-dns-not-opened
-    title: The tunneler cannot pass name questions on
+    title: Tunneler cannot forward DNS queries upstream
     category: clients
     severity: warning
     program: edge-tunnel
@@ -141,46 +137,48 @@ signatures:
     texts:
       - 'failed to bind upstream socket to IPv4 address: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c
     capture: [error]
-    meaning: The tunneler cannot open a socket to the upstream name server. Names of services are found; other names that are asked through the tunneler are not.
+    meaning: >-
+      The upstream DNS socket could not be bound. Service names still resolve, but other queries sent to the tunneler
+      fail.
     steps:
-      - do: Read the reason at the end of the line. Restart the tunneler when it is gone.
+      - do: Fix the error at the end of the message, then restart the tunneler.
         command: sudo systemctl restart ziti-edge-tunnel
-        machine: on the client
-        danger: All connections over the tunneler break.
+        machine: the client
+        danger: restarting drops all connections through the tunneler.
 
   - id: posture-data-not-at-router
-    title: The router knows nothing about the client's device
+    title: Router has no posture data for the client
     category: clients
     severity: error
     attempt: dial a service
     texts:
       - posture state was nil, no posture data has been sent # router/posture/errors.go
     capture: [identityId, serviceId]
-    normal: For seconds after the client has connected to the router.
+    normal: This is expected for a few seconds after the client connects to the router.
     harmless:
       - {lasts: 1m}
     meaning: >-
-      A policy of the service has a posture check. From 2.0 on routers do these checks, and this one never got what the client says about
-      its device. So it refuses, whatever the device is like. The check itself need not be wrong.
+      In 2.0 and later, routers evaluate posture checks themselves. This router never received the client's posture
+      data, so it denies access even if the device complies.
     causes:
-      - cause: the client is of a release that does not send it to routers, or sent it before it reached this router
-        check: ziti-edge-tunnel version
-      - cause: the router was restarted after the client had sent it, and MFA is asked for
-        check: 'known defect: openziti/ziti#4375'
+      - cause: The client version does not send posture data to routers, or sent it before connecting to this one.
+        check: run `ziti-edge-tunnel version`.
+      - cause: >-
+          The policy requires MFA, and the router restarted after the client sent its posture data
+          (openziti/ziti#4375).
     steps:
-      - do: Restart the client, so that it sends everything again.
+      - do: Restart the client so that it resends its posture data.
         command: sudo systemctl restart ziti-edge-tunnel
-        machine: on the client (Linux package)
-        danger: All connections through this tunneler are cut.
-      - do: If that does not help, upgrade the client, then the router.
-      - do: Until then, take the posture check off the service's policy, if your rules allow that.
+        machine: the client (Linux package)
+        danger: restarting drops all connections through the tunneler.
+      - do: If the error persists, upgrade the client and then the router.
+      - do: If your security policy allows it, temporarily remove the posture check from the service policy.
         command: ziti edge list service-policies
-        machine: any machine where you are logged in
-        danger: Devices that do not pass the check get in.
+        danger: this admits devices that would fail the check.
     references: [https://github.com/openziti/ziti-sdk-c/issues/1147]
 
   - id: posture-check-not-passed
-    title: The device does not pass a posture check
+    title: Device failed a posture check
     category: clients
     severity: error
     attempt: dial a service
@@ -188,26 +186,30 @@ signatures:
       - 'posture check %s failed due to error(s): %s' # router/posture/errors.go, from 2.0
     capture: [identityId, serviceId]
     meaning: >-
-      A policy would let the identity use the service, but it asks something of the device, and what the device said does
-      not pass. The words at the end say what.
+      A policy grants the identity access, but the device's reported posture does not satisfy it. The message ends
+      with the failed requirement.
     causes:
-      - cause: '`MFA`: the code of the authenticator app was never entered, or must be entered again'
-      - cause: '`process`: the program that the check asks for does not run there, or not from that path'
-      - cause: '`hash` or `signer`: the program was updated, and the check still has the old file'
-      - cause: '`none of the given values`: the network card, domain or system is not on the list'
-      - cause: '`state did not match`: the release of the operating system is not one that the check allows'
+      - cause: The user has not entered an MFA code or must enter a new one.
+        if: {text: [MFA]}
+      - cause: The required process is not running, or runs from a different path.
+        if: {text: [process]}
+      - cause: The required executable was updated, so its hash or signer no longer matches.
+        if: {text: [hash, signer]}
+      - cause: The device's MAC address, domain or operating system is not on the allowed list.
+        if: {text: [none of the given values]}
+      - cause: The operating system version is not allowed.
+        if: {text: [state did not match]}
     steps:
-      - do: See what the check asks for; the line has its name.
+      - do: Look up the requirements of the posture check named in the message.
         command: ziti edge list posture-checks
-        machine: any machine where you are logged in
-      - do: 'With `MFA`: enter the code in the client.'
-        machine: on the client
-      - do: If the device is what it should be, add what it says (`given`) to the check.
-        machine: any machine where you are logged in
-        danger: All devices that say the same get in.
+      - do: Enter an MFA code in the client.
+        machine: the client
+        if: {text: [MFA]}
+      - do: If the device should be allowed, add its reported value (`given`) to the posture check.
+        danger: this admits every device that reports the same value.
 
   - id: client-second-factor-not-asked
-    title: The client gave a code that no login had asked for
+    title: MFA code was submitted with no authentication in progress
     category: clients
     severity: warning
     program: sdk-c
@@ -217,20 +219,19 @@ signatures:
     harmless:
       - {works: 5m}
     meaning: >-
-      Somebody entered a code of the authenticator app, and the client had no login that waits for one. With a posture check of type MFA the
-      code then never reaches the router, and the service stays closed.
+      The client discarded the code. If an MFA posture check needed it, the router never receives it and the service
+      stays blocked.
     causes:
-      - cause: the login had run out, or was complete, when the code was entered
-      - cause: the client asks for a code because of a posture check, and its release cannot hand it on
-        check: 'known defect: openziti/ziti-sdk-c#1087'
+      - cause: Authentication had already completed or timed out when the code was entered.
+      - cause: This client version cannot forward a code requested by a posture check (openziti/ziti-sdk-c#1087).
     steps:
-      - do: Switch the identity off and on, and enter the next code when it asks for one.
-        machine: on the client
-      - do: If it asks again and again, upgrade the client.
-        machine: on the client
+      - do: Turn the identity off and on, and enter a code when prompted.
+        machine: the client
+      - do: If the prompt keeps returning, upgrade the client.
+        machine: the client
 
   - id: client-address-malformed
-    title: An address that the client was given is none
+    title: Client cannot parse a hostname or URL
     category: clients
     severity: error
     program: sdk-c
@@ -239,15 +240,14 @@ signatures:
       - 'URL[%s] is invalid' # ziti-sdk-c/library/ziti_enroll.c
       - 'failed to parse controller URL(%s)' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
       - 'invalid hostname[%s]' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c
-    meaning: The client cannot read the address in brackets, and leaves it out or gives up.
+    meaning: The client skipped the malformed address or aborted the operation that needed it.
     causes:
-      - cause: it is misspelt in the identity file, the command, or the `intercept.v1` configuration of a service
-        check: the text in brackets
+      - cause: The address is mistyped in the identity file, the command or a service's `intercept.v1` config.
     steps:
-      - do: Correct the address where it stands. The controller's is `https://HOST:PORT`.
+      - do: Correct the logged address at its source. A controller URL has the form `https://HOST:PORT`.
 
   - id: client-join-by-address-failed
-    title: The client could not join by the controller's address
+    title: Enrollment by controller URL failed
     category: clients
     severity: error
     program: edge-tunnel
@@ -258,19 +258,20 @@ signatures:
       - 'failed to run context: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - 'authentication failed: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - 'cannot enroll: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
-    meaning: The client was given a controller's address instead of an enrolment file, and got no identity there.
+    meaning: The client was given a URL instead of an enrollment token, and could not obtain an identity from it.
     causes:
-      - cause: '`failed to fetch`: nothing answers at this address, or the machine does not trust its certificate'
-        check: curl https://HOST:PORT/edge/client/v1/version
-      - cause: the login in the browser was refused, or never finished
+      - cause: The URL is unreachable, or the host does not trust its certificate.
+        check: run `curl https://HOST:PORT/edge/client/v1/version`.
+        if: {text: [failed to fetch]}
+      - cause: The browser login was rejected or not completed.
     steps:
-      - do: See whether the machine reaches and trusts the controller.
+      - do: Check that the host can reach the controller and trusts its certificate.
         command: curl https://{.host}:{.port}/edge/client/v1/version
-        machine: on the client
-      - do: Join with an enrolment file instead, which needs no trusted certificate.
+        machine: the client
+      - do: If the certificate is not trusted, enroll with a JWT instead.
 
   - id: client-login-window-trouble
-    title: The client cannot take the answer of the login page
+    title: Client did not receive the OIDC callback
     category: clients
     severity: error
     program: sdk-c
@@ -281,17 +282,17 @@ signatures:
       - 'failed to write HTTP resp: %s' # ziti-sdk-c/library/ext_oidc.c
     harmless:
       - {works: 10m}
-    meaning: After the login the browser hands its result to the client, at port 20314 of the same machine. That did not arrive.
+    meaning: The browser could not deliver the login result to the client on local port 20314.
     causes:
-      - cause: another program has port 20314, or a filter on the machine closes it
-        check: ss -ltnp | grep 20314
-      - cause: the login was done in the browser of another machine
+      - cause: Another process is using port 20314, or a local firewall blocks it.
+        check: run `ss -ltnp | grep 20314`.
+      - cause: The user logged in with a browser on a different host.
     steps:
-      - do: Log in again, in a browser on the same machine.
-        machine: on the client
+      - do: Log in again with a browser on the same host as the client.
+        machine: the client
 
   - id: client-application-socket-trouble
-    title: An application with the C SDK did not get its connection
+    title: C SDK application could not connect to a service
     category: clients
     severity: warning
     program: sdk-c
@@ -304,18 +305,19 @@ signatures:
       - 'ziti handle[%s] not found' # ziti-sdk-c/library/zitilib/zl_connect.c
     harmless:
       - {lasts: 2m}
-    meaning: An application, such as one in Python or Node.js, wanted a service, and the SDK in it could not connect the two.
+    meaning: The SDK embedded in an application, such as a Python or Node.js one, could not set up the connection.
     causes:
-      - cause: '`no service[`: its identity may not dial a service of that name, or there is none'
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: '`ziti handle[`: the identity was not loaded, or was closed already'
+      - cause: The service does not exist, or the identity is not allowed to dial it.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        if: {text: ['no service[']}
+      - cause: The identity was never loaded or has been closed.
+        if: {text: ['ziti handle[']}
     steps:
-      - do: See whether the identity may dial the service.
+      - do: Check that the identity has Dial permission for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        machine: any machine where you are logged in
 
   - id: client-application-hung-up
-    title: The application at the client ended a connection
+    title: Local application closed its connection
     category: clients
     severity: info
     program: sdk-c
@@ -324,21 +326,21 @@ signatures:
       - {text: 'shutdown failed: %s/%s', file: conn_bridge.c} # ziti-sdk-c/library/conn_bridge.c
       - 'failed to start reading handle: %s/%s' # ziti-sdk-c/library/conn_bridge.c
       - 'cannot bridge unconnected socket: %s/%s' # ziti-sdk-c/library/conn_bridge.c
-    normal: Whenever a program closes a connection before all has arrived, as browsers do.
-    meaning: The program that used the connection was gone when the SDK wanted to hand it data.
+    normal: This is expected when an application, such as a browser, closes a connection mid-transfer.
+    meaning: The application had already disconnected when the SDK tried to deliver data.
 
   - id: router-without-posture-updates
-    title: The router takes no reports about devices
+    title: Edge router does not support posture updates
     category: clients
     severity: info
     program: sdk-c
     texts:
       - edge router does not support posture updates # ziti-sdk-c/library/channel.c
-    normal: With routers before 2.0. The controller checks devices then.
-    meaning: The client reports the state of its device to the controller instead.
+    normal: This is expected with routers older than 2.0, where the controller evaluates posture checks.
+    meaning: The client sends its posture data to the controller instead.
 
   - id: client-layer-two-interface
-    title: The tunneler cannot use this interface for whole Ethernet frames
+    title: Tunneler cannot open the interface for layer 2 tunneling
     category: clients
     severity: error
     program: edge-tunnel
@@ -348,28 +350,28 @@ signatures:
       - 'pcap: pcap_open_live failed: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/pcap.c
       - 'pcap: could not read hwaddr for ''%s''' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/pcap.c
       - l2 tunneling is not supported on this operating system # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
-    meaning: The tunneler was asked to carry whole Ethernet frames (layer 2) over an interface of this machine, and cannot open it.
+    meaning: The tunneler cannot capture Ethernet frames on the requested interface.
     causes:
-      - cause: there is no interface of this name
-        check: ip -br link
-      - cause: the tunneler may not read the interface; it needs root, or the right CAP_NET_RAW
+      - cause: The interface does not exist.
+        check: run `ip -br link`.
+      - cause: The tunneler is not running as root and does not have CAP_NET_RAW.
     steps:
-      - do: See which interfaces there are.
+      - do: List the network interfaces.
         command: ip -br link
-        machine: on the client (Linux)
+        machine: the client (Linux)
 
   - id: crash-on-small-processor
-    title: The program crashes on 32-bit processors
+    title: 'Panic on a 32-bit system: unaligned 64-bit atomic operation'
     category: clients
     severity: critical
     texts:
       - unaligned 64-bit atomic operation # go, runtime/internal/atomic/unaligned.go
     meaning: >-
-      This release does something that 32-bit processors, such as those of older Raspberry Pis, cannot do. It works on 64-bit ones, and
-      nothing in its configuration is wrong.
+      This version has a bug that affects only 32-bit systems, such as older Raspberry Pis. The configuration is not
+      at fault.
     steps:
-      - do: See whether the processor could run a 64-bit system.
+      - do: Check whether the CPU supports a 64-bit operating system.
         command: uname -m; grep -m1 -i 'model name' /proc/cpuinfo
-        machine: on that machine
-      - do: Install a 64-bit system and the arm64 build, or go back to the release before.
-        machine: on that machine
+        machine: that host
+      - do: Install a 64-bit operating system and the arm64 build, or return to the previous version.
+        machine: that host

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: identity-not-loaded
-    title: An identity file could not be used
+    title: Tunneler failed to load an identity
     category: clients
     severity: error
     program: edge-tunnel
@@ -14,43 +14,44 @@ signatures:
       - keychain is not supported and config appears to be copied from a system that supports it # ziti-sdk-c/library/utils.c, from 1.6.5
       - identity was in config, but file no longer exists. identifier=%s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/instance.c, from 1.3.2
     capture: [identity, ctx]
-    normal: '`file no longer exists` after an identity was removed on purpose.'
-    meaning: An identity file could not be used; its services are missing on this machine. Other identities are not affected.
+    normal: '`file no longer exists` is expected after you remove an identity.'
+    meaning: This identity's services are unavailable. Other identities are not affected.
     causes:
-      - cause: the file is not readable for the service's user, or was deleted
-        check: sudo ls -l /opt/openziti/etc/identities
-      - cause: the file is damaged, empty or not an identity file
-      - cause: key and certificate in it do not belong together
-      - cause: '`keychain`: the key is in the key store of another machine or user; the file was copied'
+      - cause: The identity file was deleted or is not readable by the service account.
+        check: run `sudo ls -l /opt/openziti/etc/identities`.
+      - cause: The file is corrupt, empty or not an identity file.
+      - cause: The private key does not match the certificate.
+      - cause: The file was copied from another host or user, whose keychain holds the private key.
+        if: {text: [keychain]}
     steps:
-      - do: See whether the file exists, who owns it, and whether it is empty.
+      - do: Check the identity file's owner, permissions and size.
         command: sudo ls -l /opt/openziti/etc/identities
-        machine: on the client (Linux package)
-      - do: If owner or rights are wrong, correct them.
+        machine: the client (Linux package)
+      - do: If the owner or permissions are wrong, correct them.
         command: sudo chown ziti:ziti {.file|the full path of the identity file} && sudo chmod 0660 {.file|the full path of the identity file}
-        machine: on the client (Linux package)
-        danger: 'Never delete the file: it may hold the only private key.'
-      - do: Restart the tunneler, so that it reads the file again.
+        machine: the client (Linux package)
+        danger: do not delete the file; it may hold the only copy of the private key.
+      - do: Restart the tunneler to reload the file.
         command: sudo systemctl restart ziti-edge-tunnel
-        machine: on the client (Linux package)
-        danger: All connections through this tunneler are cut, those of its other identities too.
-      - do: If the file is damaged, put the copy from before its last change in its place.
+        machine: the client (Linux package)
+        danger: restarting drops the connections of every identity on this tunneler.
+      - do: If the file is corrupt, restore its `.bak` copy.
         command: sudo test -s {.file|the full path of the identity file}.bak && sudo systemctl stop ziti-edge-tunnel && sudo cp -pn {.file|the full path of the identity file} {.file|the full path of the identity file}.damaged && sudo cp -p {.file|the full path of the identity file}.bak {.file|the full path of the identity file}; sudo systemctl start ziti-edge-tunnel
-        machine: on the client (Linux package)
+        machine: the client (Linux package)
         danger: >-
-          All connections through this tunneler are cut, those of its other identities too. A copy from before the last
-          renewal of the certificate is refused at login.
+          this restarts the tunneler and drops every identity's connections. A copy that predates the last certificate
+          renewal will fail to authenticate.
         versions: '>=1.5'
-      - do: If nothing helps, make a new token. It is valid for 30 minutes.
+      - do: If the file cannot be recovered, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        machine: where you are logged in
-      - do: Enrol with that token under a new file name.
+      - do: Enroll with the new token, using a new identity file name.
         command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
-        machine: 'on the client, while its tunneler runs (Linux: with sudo)'
-        danger: 'Keep the old identity file until the new one works: it may hold the only private key.'
+        machine: the client, while the tunneler is running (with sudo on Linux)
+        danger: >-
+          do not delete the old identity file until the new one works; it may hold the only copy of the private key.
 
   - id: client-certificate-not-renewed
-    title: The client's certificate could not be renewed
+    title: Client failed to renew its certificate
     category: clients
     severity: warning
     program: sdk-c
@@ -72,40 +73,40 @@ signatures:
       - invalid CA bundle reference[] # ziti-sdk-c/library/ziti.c
       - not requesting session cert, auth_state is %s # ziti-sdk-c/library/session_certs.c
     capture: [ctx]
-    normal: Once, if a later login writes `successfully verified extended cert`.
+    normal: One failure is harmless if `successfully verified extended cert` appears after a later authentication.
     harmless:
       - {works: 24h}
     meaning: >-
-      The identity's certificate should be renewed (30 days before its end) or the controller asked for a new one, and the
-      renewal failed. The old certificate still works.
+      Renewal starts 30 days before expiry or at the controller's request, and this attempt failed. The current
+      certificate still works.
     causes:
-      - cause: the controller refused or did not answer; the next login tries again
-      - cause: '`not handling ZitiConfigEvent`: the application must take the new certificate and save it'
+      - cause: The controller rejected the request or did not respond. The client retries when it next authenticates.
+      - cause: The application does not handle `ZitiConfigEvent`, so it cannot save a new certificate.
+        if: {text: [not handling ZitiConfigEvent]}
     steps:
-      - do: 'Read why the controller refused: its log of that second says it.'
+      - do: Find the reason in the controller's log at the time of the failure.
         command: journalctl -u ziti-controller --since '10 minutes ago'
-        machine: on the controller
-      - do: See whether the identity's auth policy accepts expired certificates (`Allowed Expired`), as the default one does.
-        command: ziti edge list auth-policies
+        machine: the controller
       - do: >-
-          Only while the certificate is still valid, let the client try the renewal again: disable the identity and enable
-          it again.
+          Check whether the identity's auth policy allows expired certificates (`Allowed Expired`), as the default
+          policy does.
+        command: ziti edge list auth-policies
+      - do: If the certificate is still valid, turn the identity off and on to retry the renewal.
         command: ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o f && ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o t
-        machine: 'on the client (Linux: with sudo)'
+        machine: the client (with sudo on Linux)
         danger: >-
-          All connections of this identity are cut. If it uses MFA or a browser login, somebody must log in again. With an
-          expired certificate it may not be able to log in again.
-      - do: Only if the certificate has expired and the login is refused, make a new token. It is valid for 30 minutes.
+          this drops all of the identity's connections, and the user must repeat any MFA or browser login. With an
+          expired certificate, the identity may be locked out.
+      - do: If the certificate has expired and authentication fails, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        machine: where you are logged in
-      - do: Enrol with that token under a new file name.
+      - do: Enroll with the new token, using a new identity file name.
         command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
-        machine: 'on the client, while its tunneler runs (Linux: with sudo)'
-        danger: 'Keep the old identity file until the new one works: it may hold the only private key.'
-    beside: '`ziti edge list auth-policies` shows `Allowed Expired`.'
+        machine: the client, while the tunneler is running (with sudo on Linux)
+        danger: >-
+          do not delete the old identity file until the new one works; it may hold the only copy of the private key.
 
   - id: identity-file-not-saved
-    title: A changed identity file could not be saved
+    title: Tunneler could not save an updated identity file
     category: clients
     severity: error
     program: edge-tunnel
@@ -116,47 +117,47 @@ signatures:
       - failed to write config file # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
     capture: [identity, file]
     meaning: >-
-      A changed identity file could not be saved. If the change was a renewed certificate, the controller now accepts only
-      the new one, and that exists only in the running process: after a restart the identity cannot log in. `failed to
-      write config file` and `identity config file` come from an enrolment that could not be saved: its token is used up.
+      If the certificate was just renewed, the only valid copy is in memory, and a restart will lock the identity out.
+      If `failed to write` appears, an enrollment could not be saved and its token is spent.
     causes:
-      - cause: directory or file is not writable for the service's user
-        check: ls -ld /opt/openziti/etc/identities
-      - cause: a container with a read-only volume
-      - cause: the disk is full
-        check: df -h
+      - cause: The service account lacks write permission on the file or its directory.
+        check: run `ls -ld /opt/openziti/etc/identities`.
+      - cause: The container's volume is read-only.
+      - cause: The disk is full.
+        check: run `df -h`.
     steps:
-      - do: Do not restart the tunneler yet. See whether directory and files can be written and whether the disk is full.
+      - do: Check permissions and free disk space. Do not restart the tunneler yet.
         command: sudo ls -la /opt/openziti/etc/identities; df -h /opt/openziti/etc/identities
-        machine: on the client (Linux package)
-      - do: Free space if the disk is full, and give directory and files back to the tunneler's user.
+        machine: the client (Linux package)
+      - do: Free disk space if needed, and restore the tunneler's ownership of the identity files.
         command: sudo sh -c 'cd /opt/openziti/etc/identities && chown root:ziti . && chmod 0770 . && chown ziti:ziti *.json && chmod 0660 *.json'
-        machine: on the client (Linux package)
-      - do: If `successfully verified extended cert` comes shortly before, find the ID of the identity's certificate.
+        machine: the client (Linux package)
+      - do: If `successfully verified extended cert` precedes the error, find the ID of the identity's authenticator.
         command: ziti edge list authenticators
-      - do: Ask for one more renewal.
+      - do: Request another certificate renewal.
         command: ziti edge update authenticator cert {.id|the ID of the authenticator} --request-extend
-        machine: where you are logged in
         versions: '>=1.6.1'
-      - do: Let the identity log in again, which renews and saves it.
+      - do: Turn the identity off and on so that it renews and saves the certificate.
         command: ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o f && ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o t
-        machine: 'on the client (Linux: with sudo)'
+        machine: the client (with sudo on Linux)
         danger: >-
-          All connections of this identity are cut. If it uses MFA or a browser login, somebody must log in again. Do not
-          restart the tunneler instead: the only valid certificate is in its memory.
-      - do: Restart only after `updated config file` is in the log.
+          do not restart the tunneler instead; the only valid certificate is in its memory. Toggling drops the
+          identity's connections, and the user must repeat any MFA or browser login.
+      - do: Confirm that the log shows `updated config file` before any restart.
         command: journalctl -u ziti-edge-tunnel -o cat | grep 'updated config file'
-        machine: on the client (Linux package)
+        machine: the client (Linux package)
       - do: >-
-          If it was restarted already and the login is refused, or if an enrolment could not be stored, make a new token and
-          enrol under a new file name.
+          If a restart has already locked the identity out, or an enrollment was not saved, issue a new token and
+          enroll under a new file name.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        machine: where you are logged in
-        danger: 'Keep the old identity file until the new one works: it may hold the only private key.'
-    beside: 'The start scripts warn: `not writable so it cannot be renewed`, `renewals and updates will NOT be preserved`.'
+        danger: >-
+          do not delete the old identity file until the new one works; it may hold the only copy of the private key.
+    beside: >-
+      The startup scripts warn about this with `not writable so it cannot be renewed` or `renewals and updates will
+      NOT be preserved`.
 
   - id: client-session-certificate-failed
-    title: The client got no certificate for the routers
+    title: Client could not obtain an API session certificate
     category: clients
     severity: warning
     program: sdk-c
@@ -170,22 +171,22 @@ signatures:
     harmless:
       - {works: 10m}
     meaning: >-
-      An identity that logs in without its own certificate did not get a short-lived one for the edge routers; it is
-      logged in, but reaches no service.
+      An identity without its own certificate needs a short-lived one to connect to edge routers. The client is
+      authenticated but cannot reach any service.
     causes:
-      - cause: the controller did not answer or refused
+      - cause: The controller rejected the request or did not respond.
     steps:
-      - do: 'Read why the controller refused: its log of that second says it.'
+      - do: Find the reason in the controller's log at the time of the failure.
         command: journalctl -u ziti-controller --since '10 minutes ago'
-        machine: on the controller
-      - do: Let the identity log in again, which asks again.
+        machine: the controller
+      - do: Turn the identity off and on to request a new certificate.
         command: ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o f && ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o t
-        machine: 'on the client (Linux: with sudo)'
-        danger: All connections of this identity are cut. If it uses MFA or a browser login, somebody must log in again.
-    beside: '`is not fully authenticated (auth_state[…]), delaying re-connect` for the routers follows.'
+        machine: the client (with sudo on Linux)
+        danger: this drops all of the identity's connections, and the user must repeat any MFA or browser login.
+    beside: '`is not fully authenticated (auth_state[…]), delaying re-connect` follows for each router.'
 
   - id: tunneler-identity-cannot-be-renewed
-    title: The identity file cannot be updated
+    title: Identity file is not writable or not persistent
     category: clients
     severity: warning
     program: edge-tunnel
@@ -196,35 +197,34 @@ signatures:
       - 'WARN: %s is not a mounted volume; identity renewals and updates will NOT be preserved across container restarts' # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh, from 1.6.0
       - 'WARN: %s is not writable; identity renewals and updates will NOT be preserved across container restarts' # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh, from 1.6.0
     capture: [file]
-    normal: In a container that should exist only for hours.
+    normal: This is harmless in a short-lived container.
     meaning: >-
-      Everything works now, but the identity cannot be saved. From 1.5 on the tunneler renews its certificate 30 days
-      before the end; the controller then accepts only the new one, and after the next restart the identity is locked out.
-      Without a volume the identity is lost with the container.
+      In 1.5 and later, the tunneler renews its certificate 30 days before expiry. If it cannot save the new one, the
+      next restart locks the identity out. Without a volume, removing the container also destroys the identity.
     causes:
-      - cause: directory or file is not writable for the service's user
-        check: sudo ls -la /opt/openziti/etc/identities
-      - cause: a container without a volume, or with a read-only one
-        check: docker inspect CONTAINER
+      - cause: The service account lacks write permission on the file or its directory.
+        check: run `sudo ls -la /opt/openziti/etc/identities`.
+      - cause: The container has no volume or a read-only one.
+        check: run `docker inspect CONTAINER`.
     steps:
-      - do: See who owns directory and files.
+      - do: Check who owns the identity directory and files.
         command: sudo ls -la /opt/openziti/etc/identities
-        machine: on the client (Linux package)
-      - do: Give them to the tunneler's user.
+        machine: the client (Linux package)
+      - do: Restore the tunneler's ownership of the directory and files.
         command: sudo sh -c 'cd /opt/openziti/etc/identities && chown root:ziti . && chmod 0770 . && chown ziti:ziti *.json && chmod 0660 *.json'
-        machine: on the client (Linux package)
-      - do: In a container, copy the identity out before anything else.
+        machine: the client (Linux package)
+      - do: If the tunneler runs in a container, copy the identity out of it first.
         command: docker cp {.container}:/ziti-edge-tunnel .
-        machine: on the container's machine
-        danger: 'Do not remove or replace the container before that: its identity may be the only one.'
-      - do: Put the copy into a volume that can be written, and start a container with it, besides its other options.
+        machine: the container host
+        danger: do not remove or replace the container until this is done; it may hold the only copy of the identity.
+      - do: Put the copy in a writable volume, and start a new container with that volume and your existing options.
         command: docker run -v {.volume}:/ziti-edge-tunnel {.image}
-        machine: on the container's machine
-        danger: The connections of the old container are cut.
-    beside: '`failed to update config file` is the moment when it becomes urgent.'
+        machine: the container host
+        danger: replacing the container drops its connections.
+    beside: The problem is urgent once the tunneler logs `failed to update config file`.
 
   - id: client-signer-skipped
-    title: An identity provider is not meant for people
+    title: Client skipped an external JWT signer
     category: clients
     severity: info
     program: sdk-c
@@ -233,11 +233,11 @@ signatures:
       - 'ext signer[%s] cannot be used: provider_url and client_id are required' # ziti-sdk-c/library/ziti.c, from 1.3.3
     capture: [ctx, signer]
     meaning: >-
-      The controller has a signer that is not set up for logins of people. Normal for signers that only programs use. If
-      people should log in with it, it lacks `externalAuthUrl` or `clientId`.
+      The signer has no `externalAuthUrl` or `clientId`, so it cannot be used for browser login. This is expected for
+      signers used only by applications.
 
   - id: client-key-trouble
-    title: The client cannot use its private key
+    title: Client cannot use its private key
     category: clients
     severity: error
     program: sdk-c
@@ -281,18 +281,17 @@ signatures:
       - 'failed to init pkcs#11 token driver[%s] slot[%s]: %s' # tlsuv/src/openssl/keys.c
       - 'failed to load pkcs#11 key id[%s] label[%s]: %s' # tlsuv/src/openssl/keys.c
     meaning: >-
-      The key of an identity could not be found, read or used: in a file, in the system's key store (keychain), or on a
-      security module (PKCS#11). Without it this identity cannot log in.
+      The key could not be loaded from its file, keychain or PKCS#11 security module, so the identity cannot
+      authenticate.
     causes:
-      - cause: the program runs under another user than the one who enrolled, and does not see that key store
-        check: whoami, for the service and for the one who enrolled
-      - cause: the security module is locked, missing or has another slot
-        check: pkcs11-tool --list-slots
-      - cause: the key was deleted
-        check: the identity worked on this machine before
+      - cause: The client runs as a different user from the one who enrolled it, and cannot access that user's keychain.
+        check: compare the service account with the enrolling user.
+      - cause: The security module is locked, missing or in a different slot.
+        check: run `pkcs11-tool --list-slots`.
+      - cause: The key was deleted.
+        check: the identity previously worked on this host.
     steps:
-      - do: See under which user the program runs, and whether that user can read the key.
-        machine: on the client
-      - do: If the key is gone, enrol the device again, with a new token.
+      - do: Check that the user running the client can access the key.
+        machine: the client
+      - do: If the key is lost, re-enroll the device with a new token.
         command: ziti edge create enrollment ott {.identity} -d 1440 -o {.file|a name for the token file}.jwt
-        machine: where you are logged in

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: client-mfa-not-set-up
-    title: MFA cannot be set up without a login
+    title: Client's MFA enrollment request failed
     category: clients
     severity: error
     program: sdk-c
@@ -18,28 +18,26 @@ signatures:
       - 'error during create recovery codes MFA call: %s' # ziti-sdk-c/library/auth_queries.c
     capture: [ctx]
     meaning: >-
-      Somebody wants to set up MFA for this identity, but the client is not logged in. If the auth policy requires a code
-      for the login, the two wait for each other.
+      The client could not set up MFA because it is not authenticated. If the auth policy itself requires MFA, neither
+      step can complete.
     causes:
-      - cause: the policy requires an MFA code, and this identity has none yet
-        check: ziti edge list auth-policies
-      - cause: the login has just ended for another reason
-        check: other lines of the client at this time
+      - cause: The auth policy requires MFA, but the identity has not enrolled yet.
+        check: run `ziti edge list auth-policies`.
+      - cause: The API session had just ended for another reason.
+        check: read the client's other messages at that time.
     steps:
-      - do: See whether the identity's policy requires an MFA code (`requireTotp`).
+      - do: Check whether the identity's auth policy sets `requireTotp`.
         command: ziti edge list auth-policies -j
-        machine: where you are logged in
-      - do: If it does, give the identity a policy without it, let the person set up the code, and give it the strict policy back.
+      - do: If it does, assign a policy without MFA, have the user enroll in MFA, then restore the original policy.
         command: ziti edge update identity {.identity} --auth-policy {.policy}
-        machine: where you are logged in
-        danger: Until then a certificate or password is enough for this identity.
-      - do: 'Or update the client: newer ones set MFA up during the login.'
-        machine: on the client
-        danger: The update restarts the client and cuts its connections.
-    beside: The controller refuses nothing here; nobody asked it.
+        danger: until you restore the policy, a certificate or password alone authenticates this identity.
+      - do: If you prefer to keep the policy, upgrade the client; newer versions enroll in MFA during authentication.
+        machine: the client
+        danger: upgrading restarts the client and drops its connections.
+    beside: The request never reaches the controller, so it logs nothing.
 
   - id: client-mfa-code-needed
-    title: The identity waits for an MFA code
+    title: Identity is waiting for an MFA code
     category: clients
     severity: warning
     program: edge-tunnel
@@ -51,30 +49,32 @@ signatures:
       - {text: 'ztx[%s] partially authenticated', level: info} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 1.18.4
     capture: [identity]
     normal: >-
-      Expected after every start where MFA is in use; on a machine without a user the identity has an auth policy that was
-      made for people.
+      This is expected at every startup when MFA is enabled. On an unattended host, it means that the identity has an
+      auth policy meant for people.
     harmless:
       - {works: 1h}
     meaning: >-
-      The identity is half logged in and waits for an MFA code, or has to set up MFA first; until then it has no services.
+      The API session is only partially authenticated. The identity has no services until the user submits a code or
+      enrolls in MFA.
     causes:
-      - cause: the auth policy requires a code at each login
-      - cause: '`enroll event`: MFA is required but was never set up'
+      - cause: The auth policy requires a TOTP code at every authentication.
+      - cause: MFA is required, but the identity has not enrolled.
+        if: {text: [enroll event]}
     steps:
-      - do: Give the code in the desktop client or here.
+      - do: Submit a code in the desktop client or with the CLI.
         command: ziti-edge-tunnel submit_mfa -i {.file|the full path of the identity file} -c {.code}
-        machine: 'on the client (Linux: with sudo)'
-      - do: If MFA was never set up, begin here and add the secret to an authenticator app.
+        machine: the client (with sudo on Linux)
+      - do: If the identity has not enrolled in MFA, start enrollment and add the secret to an authenticator app.
         command: ziti-edge-tunnel enable_mfa -i {.file|the full path of the identity file}
-        machine: 'on the client (Linux: with sudo)'
-      - do: Finish with the first code from the app.
+        machine: the client (with sudo on Linux)
+      - do: Verify the enrollment with the app's first code.
         command: ziti-edge-tunnel verify_mfa -i {.file|the full path of the identity file} -c {.code}
-        machine: 'on the client (Linux: with sudo)'
-      - do: On a machine without a user, give the identity an auth policy that requires no code.
-        danger: Anyone who copies the identity file can then log in without a code.
+        machine: the client (with sudo on Linux)
+      - do: If the host is unattended, assign an auth policy that does not require MFA.
+        danger: anyone who copies the identity file can then authenticate without a code.
 
   - id: client-mfa-code-refused
-    title: An MFA code was not accepted
+    title: MFA code verification failed
     category: clients
     severity: warning
     program: sdk-c
@@ -110,17 +110,15 @@ signatures:
     harmless:
       - {works: 10m}
       - {lasts: 5m}
-    meaning: An MFA code was not accepted, or MFA could not be set up.
+    meaning: The client could not verify a TOTP code or complete MFA enrollment.
     causes:
-      - cause: a mistyped or old code, or the phone's clock is wrong
-      - cause: MFA was removed or set up again on the controller
-      - cause: 'a negative code: the controller did not answer'
+      - cause: The code was mistyped or has expired, or the authenticator device's clock is wrong.
+      - cause: The identity's MFA enrollment was removed or reset on the controller.
+      - cause: If the error code is negative, the controller did not respond.
     steps:
       - do: Try the next code, then a recovery code.
         command: ziti-edge-tunnel submit_mfa -i {.file|the full path of the identity file} -c {.code}
-        machine: 'on the client (Linux: with sudo)'
-      - do: If codes fail again and again, correct the phone's clock.
-      - do: >-
-          If both the app and the recovery codes are lost, let an administrator remove the identity's MFA in the console
-          (`Reset MFA`).
-        danger: 'Make sure who asks: without MFA the device alone is enough to log in. The user must then set it up again.'
+        machine: the client (with sudo on Linux)
+      - do: If codes keep failing, correct the authenticator device's clock.
+      - do: If both the app and the recovery codes are lost, ask an administrator to use `Reset MFA` in the console.
+        danger: verify who is asking first. Until the user enrolls again, the device alone is enough to authenticate.

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: go-login-fails
-    title: An identity cannot log in
+    title: Go SDK client failed to authenticate
     category: tunnel
     severity: error
     program: sdk
@@ -20,54 +20,52 @@ signatures:
       - failure to post auth %s # sdk-golang/ziti/edge/api/client.go, older releases
       - session create failure not recoverable, not retrying # sdk-golang/ziti/ziti.go, older releases
     capture: [error]
-    normal: A few times while controllers restart, and after the machine slept.
+    normal: A few failures are expected while controllers restart or after sleep.
     harmless:
       - {works: 10m}
       - {lasts: 10m}
     meaning: >-
-      The identity cannot log in to the controller. Without a login it gets no services and makes no new connections.
-      Before the program logs in again it closes its connections to the edge routers, so the connections over them have
-      ended too. It tries again by itself; `ziti tunnel` every 30 seconds until the first success.
+      The identity has no API session, so it has no services, and its edge router connections were closed. The client
+      retries automatically; `ziti tunnel` does so every 30 seconds until its first success.
     causes:
-      - cause: the controller cannot be reached or its certificate is not trusted
-        check: curl -k https://CONTROLLER/edge/client/v1/version
-      - cause: >-
-          `INVALID_AUTH`, 401: the identity was deleted, disabled or enrolled again elsewhere, or its certificate has
-          expired
+      - cause: The controller is unreachable, or its certificate is not trusted.
+        check: run `curl -k https://CONTROLLER/edge/client/v1/version`.
+      - cause: The identity was deleted, disabled or re-enrolled elsewhere, or its certificate has expired.
         check: >-
-          ziti edge list identities 'name="IDENTITY"' -j; openssl x509 -noout -enddate on the certificate in the identity file
-      - cause: '503 or `controller unavailable`: the cluster has no leader, or the controller limits logins'
-        check: ziti agent cluster list on a controller
-      - cause: the clock of this host is wrong
-        check: timedatectl
+          run `ziti edge list identities 'name="IDENTITY"' -j`, and `openssl x509 -noout -enddate` on the identity's
+          certificate.
+        confirmed-by: [INVALID_AUTH, 401]
+      - cause: The cluster has no leader, or the controller is rate limiting authentication.
+        check: run `ziti agent cluster list` on a controller.
+        confirmed-by: [503, controller unavailable]
+      - cause: The client's clock is wrong.
+        check: run `timedatectl`.
     steps:
-      - do: 'See whether the controller answers. If not, fix that: the program then logs in by itself.'
-        command: curl -k https://{.controller|the host of the controller}/edge/client/v1/version
-        machine: the program's host
-      - do: >-
-          See whether the identity exists and is not `disabled`. If it is disabled, enable it on the controller. Nothing
-          else is needed.
+      - do: Check that the controller is reachable.
+        command: curl -k https://{.controller|the controller's hostname}/edge/client/v1/version
+        machine: the affected host
+        stage: connect
+      - do: Check that the identity exists, and enable it if it is `disabled`.
         command: ziti edge list identities 'name="{.identity}"' -j
-        machine: any machine where you are logged in
-      - do: See when its certificate expires.
+      - do: Check the certificate's expiry date.
         command: jq -r .id.cert {.identity}.json | sed 's/^pem://' | openssl x509 -noout -enddate
-        machine: the program's host
+        machine: the affected host
       - do: >-
-          Only if this identity is refused while others log in, and its certificate has expired or is no longer on record:
-          make a new enrolment token. It is valid for 30 minutes.
+          If only this identity fails and its certificate has expired or is no longer on record, issue a new
+          enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o {.identity}.jwt
-        machine: any machine where you are logged in
-        danger: The first one who uses this file gets the identity. Send it in a safe way.
-      - do: Enrol to a new file name, and start the program with it.
+        danger: anyone with this token can enroll as the identity, so transfer it securely.
+      - do: Enroll to a new identity file and start the client with it.
         command: ziti edge enroll --jwt {.identity}.jwt --out {.identity}-new.json
-        machine: the program's host
-        danger: 'Keep the old file until the new one works: it holds the only copy of its key.'
+        machine: the affected host
+        danger: >-
+          do not delete the old identity file until the new one works; it may hold the only copy of the private key.
     beside: >-
-      The controller's log has the refused login with the identity's name or the fingerprint of its certificate. `ziti tunnel`
-      names the identity's file in `loading identity:` before.
+      The controller logs the failure with the identity's name or certificate fingerprint. `ziti tunnel` names the
+      file in a preceding `loading identity:` message.
 
   - id: go-oidc-login-not-served
-    title: The controller announces a way to log in that does not work
+    title: Go SDK client cannot start OIDC authentication
     category: tunnel
     severity: error
     program: sdk
@@ -77,30 +75,33 @@ signatures:
       - 'authentication request start failed with status %s, either a misconfigured request was sent or the expected redirect URL (%s) is not allowed: %s' # sdk-golang/edge-apis/clients_shared.go, from 1.3.0
     capture: [error]
     meaning: >-
-      The controller says that it has the OIDC login, but refuses it at this address. `status 404`: the login does not
-      exist at this address.
+      The controller advertises OIDC but rejected the authorization request. Status 404 means that OIDC is not served
+      at this address.
     causes:
-      - cause: '404: the API `edge-oidc` is bound to another listener in the controller''s `web` section'
-        check: curl -ski https://CONTROLLER/oidc/.well-known/openid-configuration | head -1 (must be 200)
-      - cause: '404: a proxy in front of the controller does not pass `/oidc` on'
-        check: the same command on the controller's host
-      - cause: 'another status: `redirectURIs` of `edge-oidc` do not hold the URL in the text'
-        check: the `web` section of the controller's configuration
+      - cause: The `edge-oidc` API is bound to a different listener in the controller's `web` section.
+        check: '`curl -ski https://CONTROLLER/oidc/.well-known/openid-configuration | head -1` should return 200.'
+        if: {text: [404]}
+      - cause: A proxy in front of the controller does not forward `/oidc`.
+        check: the discovery URL returns 200 when requested directly on the controller's host.
+        if: {text: [404]}
+      - cause: The logged redirect URL is missing from the `redirectURIs` of `edge-oidc`.
+        check: review the controller's `web` section.
+        if: {not-text: [404]}
     steps:
-      - do: See whether OIDC logins work at the address.
-        command: curl -ski https://{.controller|the host of the controller}/oidc/.well-known/openid-configuration | head -1
-        machine: the program's host
+      - do: Request the OIDC discovery document, which should return 200.
+        command: curl -ski https://{.controller|the controller's hostname}/oidc/.well-known/openid-configuration | head -1
+        machine: the affected host
       - do: >-
-          If not, add `- binding: edge-oidc` to the `apis` of that listener in the `web` section, and restart the controllers
-          one after the other.
+          If that fails, add `- binding: edge-oidc` to the listener's `apis` under `web`, and restart the controllers
+          one at a time.
         machine: the controller's host
     beside: >-
-      The text is in the `error` of `failed to authenticate`, and on the terminal after `ziti login`. Known defect:
-      openziti/ziti#4185: the controller adds `edge-oidc` by itself only if no listener has it; reported with 2.0.0, open
-      in August 2026
+      This error is wrapped in `failed to authenticate` and is also printed by `ziti login`. The controller adds
+      `edge-oidc` automatically only if no listener has it (openziti/ziti#4185, reported in 2.0.0 and open as of
+      August 2026).
 
   - id: go-news-not-fetched
-    title: The program gets no news from the controller
+    title: Go SDK client failed to refresh services or sessions
     category: tunnel
     severity: warning
     program: sdk
@@ -121,31 +122,32 @@ signatures:
       - failed to unmarshal PostureStateChange # sdk-golang/ziti/subscription.go, from 2.0.0-pre3
       - failed to load controller information, trying again in 5s # sdk-golang/edge-apis/client_edge_client.go, from 1.4.0
     capture: [error]
-    normal: For a minute or two after sleep or a controller's restart.
+    normal: This is expected for a minute or two after sleep or a controller restart.
     harmless:
       - {lasts: 10m}
     meaning: >-
-      The program could not get changes from the controller (services, edge routers, a renewed login) or from a router.
-      Open connections go on while the login lasts; new services and changed policies arrive later. It tries again by
-      itself.
+      Service and policy changes are delayed until a retry succeeds. Existing connections keep working while the API
+      session is valid.
     causes:
-      - cause: the controller restarts, has no leader or cannot be reached
-        check: the controller's log at that time
-      - cause: the machine slept, and the login ended meanwhile
-        check: a gap in the times of the lines before
-      - cause: '`failed to refresh session for …`: the service was deleted or the permission taken away'
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
+      - cause: The controller is restarting or unreachable, or the cluster has no leader.
+        check: read the controller's log at that time.
+      - cause: The API session expired while the host was asleep.
+        check: the preceding timestamps show a gap.
+      - cause: The service was deleted, or access to it was revoked.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        if: {text: [failed to refresh session for …]}
     steps:
-      - do: If it does not end within minutes, see whether the controller answers.
-        command: curl -k https://{.controller|the host of the controller}/edge/client/v1/version
-        machine: the program's host
-      - do: If it answers and the lines go on, restart the program.
-        machine: the program's host
-        danger: Connections through this program end and must be made again.
-    beside: 'Known defect: openziti/sdk-golang#394 describes a login that did not come back after the machine slept.'
+      - do: If the errors last more than a few minutes, check that the controller is reachable.
+        command: curl -k https://{.controller|the controller's hostname}/edge/client/v1/version
+        machine: the affected host
+        stage: connect
+      - do: If the controller responds and the errors persist, restart the application.
+        machine: the affected host
+        danger: restarting drops the application's connections.
+    beside: openziti/sdk-golang#394 describes a failure to re-authenticate after sleep.
 
   - id: go-login-not-renewed
-    title: The program could not renew its login
+    title: Go SDK client could not refresh its API session
     category: tunnel
     severity: warning
     program: sdk
@@ -163,12 +165,11 @@ signatures:
       - 'could not re-authenticate, session lost' # tunnel, until 0.15
     capture: [error]
     meaning: >-
-      The program could not renew its login and tries again, at first after seconds, later every few minutes. That is
-      normal while no controller can be reached. `error type *oidc.Error` is different: the login has ended, and trying
-      again does not help (openziti/sdk-golang#777).
+      The client retries with a backoff from seconds to minutes, which is expected while no controller is reachable.
+      With `error type *oidc.Error`, the session has ended and retries cannot succeed (openziti/sdk-golang#777).
 
   - id: go-router-has-old-login
-    title: An edge router did not take the renewed login
+    title: Client could not update its API session token on an edge router
     category: tunnel
     severity: warning
     program: sdk
@@ -178,27 +179,24 @@ signatures:
       - errors during api session token update on all connected edge routers # sdk-golang/ziti/ziti.go, from 1.2.6
       - 'failed to update token on ER %s: %s' # sdk-golang/ziti/ziti.go, from 1.2.6
     capture: [error]
-    normal: Once, when a router was just stopped.
+    normal: One occurrence is expected when a router has just stopped.
     harmless:
       - {lasts: 2m}
     meaning: >-
-      The login was renewed, but the edge routers named in `error` did not confirm the new one within 10 seconds. If a
-      router keeps the old one, it closes the connection when that runs out, with everything that runs over it; the
-      program then connects again.
+      The routers named in `error` did not acknowledge the refreshed token within 10 seconds. A router that keeps the
+      old token drops the client's connections when it expires, and the client then reconnects.
     causes:
-      - cause: the router is overloaded, or the connection to it is dead and not yet noticed
-        check: '`latency timeout` next to it'
-      - cause: the router does not accept the new login, for example because it does not know the controller's signing key yet
-        check: the router's log at that time
+      - cause: The router is overloaded, or the connection to it is dead.
+        check: look for `latency timeout` nearby.
+      - cause: The router rejected the new token, for example because it does not have the controller's signing key yet.
+        check: read the router's log at that time.
     steps:
-      - do: >-
-          If connections break at regular intervals, look into the log of the router named in `error`. A single line needs
-          nothing.
+      - do: If connections drop at regular intervals, read the log of the router named in `error`.
         command: sudo journalctl -u ziti-router --since '1 hour ago'
         machine: the router's host
 
   - id: go-edge-router-silent
-    title: An edge router stopped answering
+    title: Edge router latency probe timed out
     category: tunnel
     severity: warning
     program: sdk
@@ -206,52 +204,53 @@ signatures:
     texts:
       - latency timeout after [%s] # sdk-golang/ziti/ziti.go
       - no read traffic on channel since before latency probe was sent, closing channel # sdk-golang/ziti/ziti.go
-    normal: After sleep or a change of network.
+    normal: This is expected after sleep or a network change.
     harmless:
       - {times: 3, in: 1h}
       - {lasts: 2m}
     meaning: >-
-      An edge router did not answer the regular test. With the second line the program closed the connection: all
-      connections over it break and must be dialled again.
+      The router did not answer the client's probe. If `closing channel` follows, all connections through that router
+      were dropped and must be redialed.
     causes:
-      - cause: 'the network was interrupted: change of network, NAT that dropped the idle connection, VPN'
-        check: other programs on this host lost connections too
-      - cause: the machine slept
-        check: a gap in the times
-      - cause: the router hangs or is overloaded
-        check: other clients of this router say the same
+      - cause: A network change, NAT timeout or VPN interrupted the connection.
+        check: other applications on this host also lost connections.
+      - cause: The host was asleep.
+        check: the timestamps show a gap.
+      - cause: The router is hung or overloaded.
+        check: its other clients log the same error.
     steps:
-      - do: If it happens again although the network is stable, see whether the router's host is overloaded.
+      - do: If this recurs on a stable network, check the router's load.
         command: uptime
         machine: the router's host
-      - do: Then look for firewalls between the two that close idle connections.
+      - do: Look for a firewall on the path that drops idle connections.
 
   - id: go-login-over
-    title: The program's login has ended
+    title: Client's API session is no longer valid
     category: tunnel
     severity: warning
     program: sdk
     attempt: dial a service
     texts:
       - 'UNAUTHORIZED: The request could not be completed. The session is not authorized or the credentials are invalid' # edge-api/rest_util, foundation/errorz/messages.go
-    normal: Once, when the login is renewed.
+    normal: One occurrence is expected during re-authentication.
     harmless:
       - {lasts: 1m}
-    meaning: The controller does not accept the program's login any more. The program logs in again by itself.
+    meaning: The controller returned UNAUTHORIZED, and the client will re-authenticate automatically.
     causes:
-      - cause: the device slept, or had no network, for longer than the login lasts
-        check: a gap in the times of its log
-      - cause: the program has a Go SDK below 1.2.0, which does not log in again after such a gap if it uses OIDC
-        check: the same line every few seconds
+      - cause: The API session expired while the device was asleep or offline.
+        check: the log's timestamps show a gap.
+      - cause: >-
+          The application uses OIDC with a Go SDK older than 1.2.0, which fails to re-authenticate after such a gap.
+        check: the error repeats every few seconds.
     steps:
-      - do: If the line goes on for more than a minute, restart the program.
-        machine: the program's host
-        danger: The restart ends the connections that run through this program.
-      - do: If the program has a Go SDK below 1.2.0, build it with a newer one.
-    beside: 'Known defect: openziti/sdk-golang#757, fixed in Go SDK 1.2.0'
+      - do: If the error persists for more than a minute, restart the application.
+        machine: the affected host
+        danger: restarting drops the application's connections.
+      - do: If the application uses a Go SDK older than 1.2.0, rebuild it with a newer one.
+    beside: Go SDK 1.2.0 fixes the re-authentication bug (openziti/sdk-golang#757).
 
   - id: go-session-not-given
-    title: The controller gave no access to a service
+    title: Go SDK client could not create a service session
     category: tunnel
     severity: warning
     program: sdk
@@ -259,31 +258,33 @@ signatures:
     texts:
       - failure creating %s session to service %s # sdk-golang/ziti/ziti.go, from 0.20.7
     capture: [errorType, error]
-    normal: Once, if no failed dial follows.
+    normal: One occurrence is harmless if no failed dial follows.
     harmless:
       - {without: [tunnel-dial-failed], within: 1m}
       - {lasts: 1m}
-    meaning: >-
-      The controller gave no session for the service: `Dial` to reach it, `Bind` to host it. The SDK tries again for a while
-      before the dial or the hosting fails.
+    meaning: The request for a Dial or Bind session failed. The SDK retries for a while before failing the dial or bind.
     causes:
-      - cause: '404, `NOT_FOUND`: no Dial or Bind policy (any more), or the service was made again'
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: '401: the login had ended; it is renewed'
-      - cause: '`NO_EDGE_ROUTERS_AVAILABLE`: the policies leave no online edge router'
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: '`INVALID_POSTURE`: the device does not meet the posture checks'
-        check: ziti edge list posture-checks
-      - cause: 'no answer: the controller is down or cannot be reached from here'
-        check: curl -k https://CONTROLLER/edge/client/v1/version
+      - cause: The identity has no Dial or Bind policy for the service, or the service was recreated.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        confirmed-by: [404, NOT_FOUND]
+      - cause: The API session expired, and the client is re-authenticating.
+        if: {text: [401, UNAUTHORIZED]}
+      - cause: The identity and the service have no online edge router in common.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
+      - cause: The device fails a posture check.
+        check: run `ziti edge list posture-checks`.
+        if: {text: [INVALID_POSTURE]}
+      - cause: The controller is down or unreachable.
+        check: run `curl -k https://CONTROLLER/edge/client/v1/version`.
+        stage: connect
     steps:
-      - do: 'If a failed connection follows, read `error`: its code tells the causes apart.'
-      - do: See whether this identity may use the service, and over which routers.
+      - do: Check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        machine: any machine where you are logged in
+      - do: If a dial then fails, identify the cause from the code in `error`.
 
   - id: no-edge-router-for-identity
-    title: No edge router that is online may carry this service
+    title: No online edge router is assigned to the identity and service
     category: tunnel
     severity: error
     program: sdk
@@ -291,40 +292,36 @@ signatures:
     texts:
       - No edge routers are assigned and online to handle the requested connection # controller/apierror/messages.go
     meaning: >-
-      The identity may use the service, but no edge router is allowed for both of them and connected to the controller, so
-      there is no way in.
+      The identity has access to the service, but cannot dial it without an online router that both are allowed to
+      use.
     causes:
-      - cause: the routers that the policies allow are off or cut off
-        check: ziti edge list edge-routers (column Online)
-      - cause: no edge router policy names this identity, or no service edge router policy names the service
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
+      - cause: The allowed routers are down or disconnected from the controller.
+        check: review the Online column of `ziti edge list edge-routers`.
+      - cause: The identity has no edge router policy, or the service has no service edge router policy.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
     steps:
-      - do: See which routers this identity may use for the service, and whether one of them is online.
+      - do: Check whether the identity and the service have an online router in common.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        machine: any machine where you are logged in
-      - do: Start a router that both policies allow.
+      - do: If an allowed router is down and was not stopped on purpose, start it.
         command: sudo systemctl start ziti-router
-        machine: on the router's host
-        danger: First ask whether somebody stopped it on purpose.
-      - do: If none is allowed, add one to the policy that lacks it.
+        machine: the router's host
+      - do: If no router is allowed, add one to whichever policy is missing it.
         command: ziti edge list edge-router-policies; ziti edge list service-edge-router-policies
-        machine: any machine where you are logged in
-        danger: A wider policy lets more clients use that router.
+        danger: widening a policy gives more clients access to that router.
 
   - id: posture-refuses-session
-    title: The device does not pass a posture check
+    title: 'Controller denied a session: posture data is missing or invalid'
     category: tunnel
     severity: warning
     program: sdk
     attempt: dial a service
     texts:
       - Posture response data is missing or wrong # controller/apierror/messages.go
-    meaning: A policy of the service asks something of the device, and the controller has no answer, or one that does not pass.
+    meaning: The service policy has a posture check that the device has not answered or does not pass.
     causes:
-      - cause: the device really lacks what is asked for, such as a running process or a newer system
-        check: ziti edge list posture-checks
-      - cause: the program cannot answer such questions
+      - cause: The device does not meet a requirement, such as a running process or a minimum OS version.
+        check: run `ziti edge list posture-checks`.
+      - cause: The application does not support posture responses.
     steps:
-      - do: See which checks the service's policies ask for.
+      - do: List the posture checks that the service's policies require.
         command: ziti edge list posture-checks; ziti edge list service-policies
-        machine: any machine where you are logged in

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: go-service-not-found
-    title: This identity does not know the service
+    title: Service not found for this identity
     category: tunnel
     severity: error
     program: sdk
@@ -13,36 +13,35 @@ signatures:
       - service '%s' not found in ziti network # sdk-golang/ziti/ziti.go, from 0.21.2
       - service %s not found # sdk-golang/ziti/ziti.go, from 1.2.8
     capture: [error]
-    normal: For up to 5 minutes after the permission was given. `ziti tunnel proxy` has to be restarted.
+    normal: >-
+      This is expected for up to 5 minutes after access is granted. `ziti tunnel proxy` must be restarted to see new
+      services.
     harmless:
       - {lasts: 5m}
-    meaning: 'The identity does not have this service in its list: for it, the service does not exist.'
+    meaning: The service is not in the identity's service list, so the identity cannot dial or bind it.
     causes:
-      - cause: no Dial policy (or Bind policy, for a host) joins this identity and the service
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: the name is mistyped; capitals count
-        check: ziti edge list services 'name="SERVICE"'
+      - cause: No Dial or Bind policy links the identity to the service.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+      - cause: The service name is mistyped; names are case-sensitive.
+        check: run `ziti edge list services 'name="SERVICE"'`.
       - cause: >-
-          the permission is new, and the program has not asked for changes yet: `ziti tunnel` asks every 15 seconds (with
-          `proxy` only at its start), most applications every 5 minutes
-        check: it works after a restart of the program
+          The client has not refreshed its services since access was granted. `ziti tunnel` polls every 15 seconds (in
+          proxy mode, only at startup), and most applications every 5 minutes.
+        check: restarting the client fixes it.
     steps:
-      - do: 'See whether this identity may use the service: `Dial: Y` to reach it, `Bind: Y` to host it.'
+      - do: 'Check that the identity has `Dial: Y` to use the service, or `Bind: Y` to host it.'
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        machine: any machine where you are logged in
-      - do: See whether the service exists under exactly this name.
+      - do: Check that a service with exactly this name exists.
         command: ziti edge list services 'name="{.service}"'
-        machine: any machine where you are logged in
-      - do: If it should use the service, give it a policy; `Bind` instead of `Dial` for a host.
+      - do: If the identity should have access, create a policy, using `Bind` instead of `Dial` for hosting.
         command: ziti edge create service-policy {.name|a name for the policy} Dial --identity-roles @{.identity} --service-roles @{.service}
-        machine: any machine where you are logged in
-        danger: The identity has access at once.
+        danger: this grants access immediately, so confirm first that the identity is meant to have it.
     beside: >-
-      The text is in the `error` of `tunnel failed` or of the application's own line, usually after `unable to dial
+      This error is wrapped in `tunnel failed` or the application's own message, usually after `unable to dial
       service`.
 
   - id: go-address-without-service
-    title: No service of this identity has the address
+    title: Dialed address is not intercepted by any service
     category: tunnel
     severity: error
     program: sdk
@@ -54,26 +53,24 @@ signatures:
     harmless:
       - {lasts: 1m}
     meaning: >-
-      The application dials by address. None of the services that its identities may use is intercepted at this protocol, name
-      and port.
+      None of the application's identities has a service whose intercept config matches this protocol, hostname and
+      port.
     causes:
-      - cause: no Dial policy joins the identity and the service
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: the service has no intercept.v1 config, or another address, port or protocol in it
-        check: ziti edge list service configs SERVICE -j
+      - cause: No Dial policy links the identity to the service.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+      - cause: The service's intercept.v1 config is missing or has a different address, port or protocol.
+        check: run `ziti edge list service configs SERVICE -j`.
     steps:
-      - do: 'See whether this identity may use the service (`Dial: Y`).'
+      - do: 'Check that the identity has `Dial: Y` for the service.'
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        machine: any machine where you are logged in
-      - do: Compare the address in the line with the service's intercept config.
+      - do: Compare the logged address with the service's intercept config.
         command: ziti edge list service configs {.service} -j
-        machine: any machine where you are logged in
     beside: >-
-      An application with a fallback dialer writes nothing: it connects to the address over the ordinary network
+      An application with a fallback dialer logs nothing and connects outside OpenZiti instead
       (openziti/sdk-golang#489).
 
   - id: go-router-refused-dial
-    title: An edge router refused the connection
+    title: Edge router rejected a dial or bind
     category: tunnel
     severity: error
     program: sdk
@@ -83,34 +80,36 @@ signatures:
       - posture check failed for service # sdk-golang/ziti/edge/conn_error.go, from 2.0.0-pre4
       - session invalid for service # sdk-golang/ziti/edge/conn_error.go, from 2.0.0-pre4
     capture: [error]
-    normal: '`session invalid` once, after a restart of controller or router.'
+    normal: One `session invalid` is expected after a controller or router restart.
     harmless:
       - {lasts: 1m}
-    meaning: >-
-      The edge router named in the text refused the dial (or the hosting). `access denied`: no policy. `posture check
-      failed`: there is a policy, but this device does not pass its posture checks; the text lists the ids of the failed
-      checks. `session invalid`: the login or session was not accepted.
+    meaning: The router denied the request because of a missing policy, a failed posture check or an invalid session.
     causes:
-      - cause: the policy was removed a moment ago
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: the device lacks a process, a domain, an operating system version or a fresh MFA code
-        check: ziti edge list posture-checks 'id="ID"'
-      - cause: the login ended or was revoked; the program gets a new one at the next try
-        check: it works seconds later
+      - cause: The service policy was just removed.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        if: {text: [access denied]}
+      - cause: The device fails a process, domain, OS version or MFA posture check.
+        check: run `ziti edge list posture-checks 'id="ID"'` with an ID from the message.
+        if: {text: [posture check failed]}
+      - cause: The API session expired or was revoked.
+        check: a retry succeeds a few seconds later.
+        if: {text: [session invalid]}
     steps:
-      - do: 'Read the text. With `session invalid`, try again: the program logs in again by itself.'
-      - do: With `access denied`, see whether this identity may use the service.
+      - do: Retry; the client re-authenticates automatically.
+        if: {text: [session invalid]}
+      - do: Check that the identity has access to the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        machine: any machine where you are logged in
-      - do: With `posture check failed`, see what the check requires. The text has its id.
+        if: {text: [access denied]}
+      - do: Look up the failed posture check by the ID in the message.
         command: ziti edge list posture-checks 'id="{.id}"'
-        machine: any machine where you are logged in
-      - do: 'Fulfil it on the device: start the program, update the system or enter a new MFA code.'
-        machine: the device of the user
-    beside: The router named in the text writes the same refusal with `connId`.
+        if: {text: [posture check failed]}
+      - do: Meet the requirement, for example by starting the process, updating the OS or entering an MFA code.
+        machine: the user's device
+        if: {text: [posture check failed]}
+    beside: The router logs the same rejection with the `connId`.
 
   - id: go-no-edge-router
-    title: No edge router could be reached
+    title: Go SDK client has no edge router for the service
     category: tunnel
     severity: error
     program: sdk
@@ -123,38 +122,39 @@ signatures:
       - unable to list edge routers for service '%s' (%s) # sdk-golang/ziti/ziti.go, from 2.0.0-pre1
       - failed to parse url[%s] # sdk-golang/ziti/ziti.go
     capture: [router, error]
-    normal: Once, right after the start of the program.
+    normal: One occurrence is expected just after startup.
     harmless:
       - {start: 1m}
       - {lasts: 2m}
     meaning: >-
-      The program has no connection to an edge router that it may use for this service. `available`: the policies leave
-      none, or none is online. `connected in time`: there are some, but no connection was ready before the dial's time ran
-      out (5 seconds unless set otherwise).
+      The dial failed because no allowed edge router is online, or none connected before the dial timeout, 5 seconds
+      by default.
     causes:
-      - cause: '`available`: identity and service have no online edge router in common'
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: '`connected in time`: a firewall, a wrong advertised address of the router, a proxy'
-        check: nc -vz ROUTER_ADDRESS PORT (the address is in `ziti edge list edge-routers -j`)
-      - cause: the router's certificate is not accepted, or the router refuses this login
-        check: lines with the key `router` shortly before
+      - cause: The identity and the service have no online edge router in common.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        if: {text: [available]}
+      - cause: A firewall, a proxy or a wrong advertised address prevents the connection.
+        check: run `nc -vz ROUTER_ADDRESS PORT` with an address from `ziti edge list edge-routers -j`.
+        if: {text: [connected in time]}
+        stage: connect
+      - cause: The client does not trust the router's certificate, or the router rejects its API session.
+        check: read the preceding errors that have a `router` field.
     steps:
-      - do: See whether this identity and the service have an edge router in common that is online.
+      - do: Check that the identity and the service have an online edge router in common.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        machine: any machine where you are logged in
-      - do: 'See the addresses of the routers: `hostname` and `supportedProtocols`.'
+      - do: Find the routers' addresses in `hostname` and `supportedProtocols`.
         command: ziti edge list edge-routers 'limit none' -j
-        machine: any machine where you are logged in
-      - do: Test such an address from this host.
+      - do: Test one of those addresses.
         command: nc -vz {.router-address} {.port}
-        machine: the program's host
-      - do: Start a router that both may use, or make its address reachable from this host.
+        machine: the affected host
+        stage: connect
+      - do: Start an allowed router, or make its address reachable from the client.
     beside: >-
-      The reason for each router is in its own error line: the whole message is the reason (`dial tcp …`), and the key
-      `router` has the router's name.
+      Each router's connection error, such as `dial tcp …`, is logged separately, with the router's name in the
+      `router` field.
 
   - id: sdk-edge-router-unreachable
-    title: The program cannot reach an edge router
+    title: Go SDK client cannot connect to an edge router
     category: tunnel
     severity: error
     program: sdk
@@ -166,22 +166,26 @@ signatures:
       - {works: 5m}
       - {lasts: 2m, same: [router]}
     meaning: >-
-      The program is logged in to the controller, but has no connection to this edge router. Without any router it can
-      neither use nor host a service: a share or service seems to exist, and nobody can use it.
+      The client is authenticated, but its connection to this router failed. With no router connected, it cannot dial
+      or host, even though its services or zrok shares appear to exist.
     causes:
-      - cause: the router's port is not open to this machine, or not published by its container
-        check: nc -vz HOST PORT
-      - cause: the router advertises an address that does not lead there from here
-        check: ziti edge list edge-routers -j
+      - cause: The router's port is firewalled or not published by its container.
+        check: run `nc -vz HOST PORT`.
+        stage: connect
+      - cause: The router advertises an address that is unreachable from the client.
+        check: run `ziti edge list edge-routers -j`.
+        stage: connect
     steps:
-      - do: See whether the address in the line can be reached from this machine.
+      - do: Check that the logged address is reachable.
         command: nc -vz {.host} {.port}
-        machine: where the program runs
-      - do: If not, open that port in the firewalls, and publish it if the router runs in a container.
-        machine: on the router's host
-      - do: If the address is wrong, correct `advertise` of the edge listener in the router's configuration, and restart the router.
-        machine: on the router's host
-        danger: The restart cuts off the connections that run through this router.
+        machine: the affected host
+        stage: connect
+      - do: If it is unreachable, open the port in the firewall and publish it from the router's container, if any.
+        machine: the router's host
+        stage: connect
+      - do: If the address is wrong, correct the edge listener's `advertise` value and restart the router.
+        machine: the router's host
+        danger: restarting drops all connections through this router.
     samples:
       match:
         - '[  15.794]   ERROR sdk-golang/ziti.(*ContextImpl).connectEdgeRouter: {router=[edge1]} dial tcp 198.51.100.7:3022: i/o timeout'
@@ -190,7 +194,7 @@ signatures:
         - '{"file":"github.com/openziti/sdk-golang@v1.1.0/ziti/ziti.go:1500","func":"github.com/openziti/sdk-golang/ziti.(*ContextImpl).connectEdgeRouter","level":"error","msg":"failed to parse url[x]","time":"2026-11-22T03:00:04.000Z"}'
 
   - id: sdk-controllers-not-listed
-    title: The controller did not give its list of controllers
+    title: Client could not list the cluster's controllers
     category: tunnel
     severity: warning
     program: sdk
@@ -200,13 +204,12 @@ signatures:
     harmless:
       - {works: 5m}
     meaning: >-
-      The program could not read the list of controllers and uses those of its identity file. In a network with one
-      controller this alone does no harm. With `401` the controller did not accept the login for it: if nothing else works
-      either, that is the problem.
+      The client falls back to the controllers in its identity file, which is harmless with a single controller. If it
+      gets a `401` and other requests fail too, the problem is authentication.
     steps:
-      - do: 'See whether the program goes on: if it does, nothing needs to be done.'
-        machine: where the program runs
+      - do: Check whether the application works; if so, no action is needed.
+        machine: the affected host
       - do: >-
-          If not, and it began to fail after an update, go back to the release before it, or bring controller and program
-          to releases of the same time.
-        machine: where the program runs
+          If the failures began after an upgrade, roll it back or run controller and client versions from the same
+          period.
+        machine: the affected host

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: go-host-lost-permission
-    title: A host stopped offering a service
+    title: Application stopped hosting a service
     category: tunnel
     severity: error
     program: sdk
@@ -14,37 +14,37 @@ signatures:
       - {text: 'router indicated unfixable hosting error, closing listener', level: info} # sdk-golang/ziti/ziti.go, from 1.4.0
       - closing listener for service # tunnel/provider.go
     capture: [service, error]
-    normal: '`closing listener for service` alone, when the program stops or the service was changed.'
+    normal: '`closing listener for service` alone is expected at shutdown or after a service change.'
     harmless:
       - {when: {msg: closing listener for service, error: listener is closed}}
     meaning: >-
-      The host stopped hosting the service permanently. An application does not start again by itself; `ziti tunnel` does
-      when the service comes back into its list.
+      The SDK closed the service's listener. An application does not rebind automatically; `ziti tunnel` rebinds when
+      the service returns to its list.
     causes:
-      - cause: the Bind permission was removed, or the service was deleted
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: a router said that trying again is useless
-        check: '`router reported hosting error` before it has the reason'
-      - cause: 'the program stops, or the service was changed: then only `closing listener for service` comes'
-        check: '`stopping tunnel for unavailable service` next to it'
+      - cause: Bind permission was revoked, or the service was deleted.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        confirmed-by: [service access denied, service access lost, does not have permission to bind]
+      - cause: A router reported a non-retriable hosting error.
+        check: the preceding `router reported hosting error` gives the reason.
+        confirmed-by: [unfixable hosting error]
+      - cause: The application is shutting down, or the service was changed.
+        check: look for `stopping tunnel for unavailable service` nearby.
+        if: {text: [closing listener for service]}
     steps:
-      - do: 'See whether the identity may still host the service: `Bind: Y`.'
+      - do: 'Check that the identity still has `Bind: Y`.'
         command: ziti edge policy-advisor identities {.identity} '{service}' -q
-        machine: any machine where you are logged in
-      - do: If the permission was removed by mistake, give it back.
+      - do: If Bind permission was removed by mistake, restore it.
         command: ziti edge create service-policy {.name|a name for the policy} Bind --identity-roles @{.identity} --service-roles '@{service}'
-        machine: any machine where you are logged in
-        danger: The identity can then receive the service's traffic at once. First make sure that it should.
-      - do: See whether the host hosts it again.
+        danger: the identity can then receive the service's traffic immediately, so confirm first that it should.
+      - do: Check that the service has a terminator again.
         command: ziti edge list service terminators '{service}'
-        machine: any machine where you are logged in
-      - do: If not, restart the application.
-        machine: the program's host
-        danger: Connections through this program end and must be made again.
-    beside: Clients get `has no terminators` if no other host is left.
+      - do: If it has none, restart the application.
+        machine: the affected host
+        danger: restarting drops the application's connections.
+    beside: If no other identity hosts the service, dials fail with `has no terminators`.
 
   - id: go-host-offer-trouble
-    title: Offering a service over one router failed
+    title: Service bind failed on one edge router
     category: tunnel
     severity: warning
     program: sdk
@@ -63,31 +63,30 @@ signatures:
       - listener was not established in time, closing # sdk-golang/ziti/edge/network/listener.go, from 1.5.2
       - {text: router indicated need to restart hosting, level: info} # sdk-golang/ziti/ziti.go, from 1.4.0
     capture: [service, serviceName, router, routerName, connId, errorCode, retryHint, error]
-    normal: For a minute around restarts.
+    normal: This is expected for about a minute during restarts.
     harmless:
       - {lasts: 5m}
     meaning: >-
-      One attempt to host the service over one edge router failed. The SDK goes on with this and other routers; if another
-      router already has the service, clients notice nothing.
+      The SDK keeps retrying on this and other routers. Clients are unaffected if the service has a terminator on
+      another router.
     causes:
-      - cause: the router or controller restarts, or is overloaded
-        check: ziti edge list edge-routers (column Online)
-      - cause: the login or session had ended; new ones are fetched
-      - cause: '`NO_EDGE_ROUTERS_AVAILABLE`: the policies leave no online edge router'
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: the Bind permission was removed; then a line about lost access follows
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
+      - cause: The router or controller is restarting or overloaded.
+        check: review the Online column of `ziti edge list edge-routers`.
+      - cause: The API session or service session expired and is being replaced.
+      - cause: The identity and the service have no online edge router in common.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
+      - cause: Bind permission was revoked, in which case a lost-access message follows.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
     steps:
-      - do: After a minute, see whether the service has its host.
+      - do: Wait a minute, then check that the service has a terminator.
         command: ziti edge list service terminators {.service}
-        machine: any machine where you are logged in
-      - do: If not, read `error`, and see whether the identity may host the service and over which routers.
+      - do: If it has none, check the identity's Bind permission and routers.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        machine: any machine where you are logged in
-    beside: The router's lines have the same `connId`.
+    beside: The router logs the same `connId`.
 
   - id: go-host-crashed-without-identity
-    title: A program crashed while it began to host a service
+    title: Application panicked while binding a service with its identity
     category: tunnel
     severity: critical
     program: sdk
@@ -95,23 +94,22 @@ signatures:
     texts:
       - could not get identity during run # sdk-golang/ziti/ziti.go
     meaning: >-
-      The program ended with a panic while it began to host a service with its own name (`bindUsingEdgeIdentity` or
-      `identity`).
+      The SDK could not get the identity needed for `bindUsingEdgeIdentity` or `identity`, and the process exited.
     causes:
       - cause: >-
-          a program that logs in without a certificate (password, token) must fetch one from the controller for this, and the
-          controller did not give it at that moment
-        check: errors about the controller in the lines before
+          The application authenticates with a password or token, and could not obtain the required certificate from
+          the controller.
+        check: look for controller errors in the preceding lines.
     steps:
-      - do: See whether the controller answers.
-        command: curl -k https://{.controller|the host of the controller}/edge/client/v1/version
-        machine: the program's host
-      - do: Start the program again once it does.
-        machine: the program's host
-      - do: If it always ends like this, host the service without its own name, or log in with an enrolled identity file.
+      - do: Check that the controller is reachable.
+        command: curl -k https://{.controller|the controller's hostname}/edge/client/v1/version
+        machine: the affected host
+      - do: Restart the application once the controller responds.
+        machine: the affected host
+      - do: If the panic recurs, bind without a terminator identity or use an enrolled identity file.
 
   - id: go-host-name-unsigned
-    title: A host's own name was not signed
+    title: Application could not sign its terminator identity
     category: tunnel
     severity: info
     program: sdk
@@ -119,17 +117,15 @@ signatures:
     texts:
       - failed to sign identity # sdk-golang/ziti/ziti.go
     capture: [service, error]
-    meaning: >-
-      The host hosts the service with its own name but could not sign that name with its private key. It hosts the service
-      without the signature.
+    meaning: Signing with the private key failed, so the service is hosted without the signature.
     causes:
-      - cause: the key is neither RSA nor ECDSA, or is in a hardware module
-        check: '`key` in the identity file'
+      - cause: The key is neither RSA nor ECDSA, or is stored in a hardware module.
+        check: look at `key` in the identity file.
     steps:
-      - do: Only if the router refuses the host, use an identity with an RSA or elliptic curve key in a file.
+      - do: If the router rejects the bind, use an identity with a file-based RSA or ECDSA key.
 
   - id: go-host-refused-dial
-    title: A host turned a connection away
+    title: Hosting application rejected an incoming dial
     category: tunnel
     severity: warning
     program: sdk
@@ -144,29 +140,28 @@ signatures:
       - Failed to establish connection # sdk-golang/ziti/edge/network/conn_legacy.go
       - no listener for conn id [%s] # sdk-golang/ziti/edge/msg_mux.go, from 2.0.0-pre4
     capture: [connId, parentConnId, circuitId, marker, error]
-    normal: For a minute after a restart or a change of permissions.
+    normal: This is expected for a minute after a restart or a permission change.
     harmless:
       - {lasts: 5m}
     meaning: >-
-      A dial reached this host, and the host refused it; the client gets the same text. `invalid token` and `no listener`
-      mean that the dial was for a terminator that the host has replaced or ended since.
+      The client receives the same error. `invalid token` and `no listener` mean that the dial used a terminator that
+      the application has since replaced or closed.
     causes:
-      - cause: the controller still has a terminator of a host that has gone
-        check: ziti edge list service terminators SERVICE
-      - cause: '`Failed to establish connection`: the server behind the service did not accept'
-        check: '`dial failed` next to it'
+      - cause: The controller still has a stale terminator.
+        check: run `ziti edge list service terminators SERVICE`.
+      - cause: The backend server did not accept the connection.
+        check: look for `dial failed` nearby.
+        if: {text: [Failed to establish connection]}
     steps:
-      - do: If the lines go on, see which terminators the controller has. Single lines need nothing.
+      - do: If the errors persist, list the service's terminators.
         command: ziti edge list service terminators {.service}
-        machine: any machine where you are logged in
-      - do: >-
-          If `invalid token` goes on for more than a few minutes, restart the host: its old terminators end with its
-          connections to the routers, and it makes new ones.
-        machine: the program's host
-        danger: Connections through this program end and must be made again.
+      - do: If the error lasts more than a few minutes, restart the hosting application to replace its terminators.
+        machine: the affected host
+        danger: restarting drops the application's connections.
+        if: {text: [invalid token]}
 
   - id: go-not-end-to-end-encrypted
-    title: A connection is not encrypted from end to end
+    title: Connection is not end-to-end encrypted
     category: tunnel
     severity: warning
     program: sdk
@@ -177,27 +172,23 @@ signatures:
       - unable to setup encryption for service[%s] %s # sdk-golang/ziti/edge/network/factory.go, from 2.0.0-pre1
     capture: [connId, serviceId, circuitId, marker, error]
     meaning: >-
-      The service asks for end-to-end encryption, but this connection has none: the other side sent no key. It still
-      works; TLS protects the data between the routers, but the routers themselves can read it.
+      The service requires end-to-end encryption, but the peer sent no key. The connection still works and TLS
+      protects it in transit, but routers can read the data.
     causes:
-      - cause: >-
-          the other side is old, or is no SDK program at all: a terminator made by hand that leads from a router straight to
-          the server
-        check: 'ziti edge list service terminators SERVICE (column Binding: `transport` means a router''s own)'
-      - cause: '`unable to setup encryption`: this host could not make a key'
-        check: the `error` in the text
+      - cause: The peer uses an old SDK, or is a static terminator that connects a router directly to the server.
+        check: '`ziti edge list service terminators SERVICE` shows `transport` in the Binding column.'
+      - cause: The hosting application could not generate a key.
+        if: {text: [unable to setup encryption]}
     steps:
-      - do: See who hosts the service. `transport` in the column Binding means a router itself.
+      - do: List the service's terminators. A `transport` binding means that a router terminates the connection.
         command: ziti edge list service terminators {.service}
-        machine: any machine where you are logged in
-      - do: Host the service with a tunneler or an SDK program instead.
-      - do: Or switch the requirement off, if the routers may read the data.
+      - do: Host the service with a tunneler or an SDK application instead.
+      - do: If routers are allowed to read the data, turn off the encryption requirement.
         command: ziti edge update service {.service} --encryption OFF
-        machine: any machine where you are logged in
-        danger: The data of all clients of this service can then be read inside the routers.
+        danger: routers can then read the traffic of all of this service's clients.
 
   - id: go-encryption-failed
-    title: 'A connection broke: its encryption failed'
+    title: End-to-end encryption failed on a connection
     category: tunnel
     severity: warning
     program: sdk
@@ -208,20 +199,22 @@ signatures:
       - crypto failed on msg of size=%s, headers=%s err=(%s) # sdk-golang/ziti/edge/network/conn.go, until 1.9.0
       - failed to write crypto header # sdk-golang/ziti/edge/network/conn_legacy.go
     capture: [connId, circuitId, marker, error]
-    normal: Single lines when programs are stopped while they connect.
+    normal: Isolated occurrences are expected when an application stops while connecting.
     harmless:
       - {when: {error: connection closed}}
       - {lasts: 1m}
     meaning: >-
-      Client and host could not agree on encryption, or a piece of data could not be decrypted. This one connection is
-      interrupted.
+      Key exchange or decryption failed between the client and the hosting application. Only this connection was
+      dropped.
     causes:
-      - cause: data was lost or changed its order on the way
-        check: the routers' lines with this circuitId
-      - cause: the other side closed the connection while it was being made
-        check: '`EOF` or `closed` in the error'
+      - cause: Data was lost or reordered on the path.
+        check: search the routers' logs for this `circuitId`.
+      - cause: The peer closed the connection during setup.
+        confirmed-by: [EOF, closed]
     steps:
-      - do: Connect again.
-      - do: If it repeats with one service, compare the releases of client, host and routers, and look for a known defect.
+      - do: Retry the connection.
+      - do: >-
+          If one service keeps failing, compare the client, hosting application and router versions, and search for a
+          known bug.
         command: ziti version
-        machine: client, host and routers
+        machine: the client, the hosting tunneler and the routers

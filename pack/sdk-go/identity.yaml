@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: go-enrolment-failed
-    title: The enrolment failed
+    title: Identity enrollment failed
     category: clients
     severity: error
     vague: true
@@ -11,17 +11,16 @@ signatures:
       - 'enroll error: %s - code: %s - message: %s' # sdk-golang/ziti/enroll/enroll.go
       - 'enroll error: %s: %s' # sdk-golang/ziti/enroll/enroll.go
       - 'unable to enroll after fetching server certs: %s' # sdk-golang/ziti/enroll/enroll.go
-    meaning: The controller answered, and gave no identity. Its answer stands behind the words.
+    meaning: The controller responded with the logged error instead of issuing an identity.
     causes:
-      - cause: the enrolment file was used already, or has expired
-        check: ziti edge list enrollments
+      - cause: The enrollment token has expired or was already used.
+        check: run `ziti edge list enrollments`.
     steps:
-      - do: Make a new enrolment file, and enrol with it.
+      - do: Issue a new enrollment token and enroll with it.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        machine: where you are logged in
 
   - id: go-enrolment-file-unusable
-    title: This enrolment file cannot be used
+    title: Enrollment token or key cannot be used
     category: clients
     severity: error
     attempt: enrol a device
@@ -29,19 +28,20 @@ signatures:
       - 'could not validate token, issuer [%s] is not a valid url' # sdk-golang/ziti/enroll/enroll.go
       - enrollment method '%s' is not supported # sdk-golang/ziti/enroll/enroll.go
       - 'specified key is a directory (%s)' # sdk-golang/ziti/enroll/enroll.go
-    meaning: The program did not get so far as to ask the controller.
+    meaning: Enrollment stopped before the controller was contacted.
     causes:
-      - cause: '`is not supported`: the file is of a kind that this program does not know; it may be older than the controller'
-        check: ziti version
-      - cause: '`is not a valid url`: the controller has a wrong address in `edge.api.address`'
-        check: the address in the text
+      - cause: The client does not support this enrollment method and may be older than the controller.
+        check: run `ziti version`.
+        if: {text: [is not supported]}
+      - cause: The controller's `edge.api.address` is invalid.
+        if: {text: [is not a valid url]}
     steps:
-      - do: Read what the file is for.
+      - do: Decode the token to check its issuer and enrollment method.
         command: cut -d. -f2 {.token|the .jwt file} | tr '_-' '/+' | base64 -d 2>/dev/null
-        machine: where the file is
+        machine: the host that has the file
 
   - id: go-identity-file-missing
-    title: The application does not find its identity
+    title: Application cannot find or parse its identity file
     category: clients
     severity: error
     program: sdk
@@ -49,14 +49,14 @@ signatures:
     texts:
       - 'config file (%s) is not found' # sdk-golang/ziti/config.go
       - could not parse ZtAPI from configuration as URI # sdk-golang/ziti/contexts.go
-    meaning: The application needs an identity file, as enrolment writes it, and there is none at this path, or it is damaged.
+    meaning: The configured path does not contain a valid, enrolled identity file.
     steps:
-      - do: See what is there.
-        command: ls -l {.path|the path in the text}
-        machine: where the application runs
+      - do: Check that the file exists and is not empty.
+        command: ls -l {.path|the path in the message}
+        machine: the application's host
 
   - id: go-login-failed
-    title: The application could not log in
+    title: Application could not establish an API session
     category: clients
     severity: error
     vague: true
@@ -73,14 +73,14 @@ signatures:
     capture: [error]
     harmless:
       - {works: 5m}
-    meaning: The controller did not accept the identity, or was not reached. The words behind it say why.
+    meaning: The controller rejected the identity or was unreachable. The message includes the underlying error.
     steps:
-      - do: Act on the reason behind the words. If there is none, look at the controller's log of that moment.
+      - do: If the message gives no reason, read the controller's log at that time.
         command: sudo journalctl -u ziti-controller --since '10 minutes ago'
-        machine: on the controller's host
+        machine: the controller's host
 
   - id: go-second-factor-missing
-    title: The application gave no code for the second login step
+    title: Application did not provide a valid TOTP code
     category: clients
     severity: error
     program: sdk
@@ -92,17 +92,16 @@ signatures:
       - 'unexpected response code %s from TOTP verification' # sdk-golang/edge-apis/clients_shared.go
       - 'totp enrollment start failed' # sdk-golang/edge-apis/clients_shared.go
       - 'totp enrollment verification failed' # sdk-golang/edge-apis/clients_shared.go
-    meaning: The login policy of this identity asks for a code of an authenticator app, and none came, or a wrong one.
+    meaning: The identity's auth policy requires MFA, but the code was missing or wrong.
     causes:
-      - cause: the application runs without a person who could enter a code
-      - cause: the application has no handler for codes (`AddZitiMfaHandler`)
+      - cause: The application runs unattended, with no user to enter a code.
+      - cause: The application has no MFA handler (`AddZitiMfaHandler`).
     steps:
-      - do: Give an application that runs alone an identity whose login policy asks for no second factor.
+      - do: If the application runs unattended, give it an identity whose auth policy does not require MFA.
         command: ziti edge list auth-policies
-        machine: any machine where you are logged in
 
   - id: go-posture-sending-stopped
-    title: The state of this device is no longer reported
+    title: Posture reporting crashed in the Go SDK
     category: tunnel
     severity: error
     program: sdk
@@ -110,20 +109,19 @@ signatures:
     texts:
       - 'error during posture response streaming: %s' # sdk-golang/ziti/edge/posture/cache.go
     meaning: >-
-      The part of the program that reports the state of the device (processes, domain, MFA) has crashed and does not start
-      again. Its last report gets old; services with posture checks are refused sooner or later, while the program seems
-      healthy.
+      Posture reporting does not restart automatically. The application appears healthy, but will eventually lose
+      access to services that have posture checks.
     causes:
-      - cause: a defect in the SDK; the text has its words
+      - cause: The SDK has a bug.
     steps:
-      - do: Restart the program.
-        machine: the program's host
-        danger: Connections through this program end and must be made again.
-      - do: 'If it happens again, report it to OpenZiti with this line: https://github.com/openziti/sdk-golang/issues'
+      - do: Restart the application.
+        machine: the affected host
+        danger: restarting drops the application's connections.
+      - do: If the error recurs, report it with this message at https://github.com/openziti/sdk-golang/issues.
     beside: Later dials fail with `posture check failed` or `access denied`.
 
   - id: go-posture-not-sent
-    title: The state of this device could not be reported
+    title: Client could not send posture responses
     category: tunnel
     severity: warning
     program: sdk
@@ -136,23 +134,25 @@ signatures:
       - 'error requesting totp token: %s' # sdk-golang/ziti/edge/posture/cache.go, from 1.2.9
       - error while creating totp token after authenticate # sdk-golang/ziti/ziti.go, from 1.2.9
     capture: [error]
-    normal: Single lines around restarts.
+    normal: Isolated occurrences are expected during restarts.
     harmless:
       - {lasts: 5m}
     meaning: >-
-      The state of the device could not be reported to the controller or to a router. Until it is, services with posture
-      checks may be refused there. The program tries again every 10 seconds.
+      Services with posture checks may be denied until the controller or router receives the data. The client retries
+      every 10 seconds.
     causes:
-      - cause: the controller or router was not reachable at that moment
-        check: errors about the connection next to it
-      - cause: '`totp token`: the MFA code was wrong or too old, or nobody entered one'
-        check: the application's MFA dialogue
+      - cause: The controller or router was temporarily unreachable.
+        check: look for connection errors nearby.
+      - cause: The MFA code was wrong, expired or never entered.
+        check: look at the application's MFA prompt.
+        if: {text: [totp token]}
     steps:
-      - do: With `totp token`, enter a new MFA code in the application. Everything else is sent again every 10 seconds.
-        machine: the device of the user
+      - do: Enter a new MFA code in the application.
+        machine: the user's device
+        if: {text: [totp token]}
 
   - id: go-posture-process-unreadable
-    title: A program that must run cannot be checked
+    title: Process posture check cannot inspect the executable
     category: tunnel
     severity: warning
     program: sdk
@@ -162,25 +162,25 @@ signatures:
       - 'could not read process signatures: %s' # sdk-golang/ziti/edge/posture/process_notjs.go
       - total processes found was zero, this is unexpected # sdk-golang/ziti/edge/posture/process_notjs.go
     meaning: >-
-      A posture check requires a certain running process. The process runs, but its file or signature cannot be read, so
-      its hash or signer cannot be proven, and a check that asks for them fails.
+      The client could not read the required process's executable or signature, so checks on its hash or signer fail.
     causes:
-      - cause: the user of this program may not read that file
-        check: ls -l FILE
-      - cause: signatures can be read on Windows only
-        check: the check asks for signer fingerprints on another system
-      - cause: '`total processes found was zero`: the program sees no processes at all, as in a container or with /proc hidden'
-        check: ps aux as the same user
+      - cause: The client's user lacks permission to read the executable.
+        check: run `ls -l FILE`.
+      - cause: The check requires a signature, which can be read only on Windows.
+        check: the posture check lists signer fingerprints for another operating system.
+      - cause: The client cannot see any processes because it runs in a container or /proc is hidden.
+        check: run `ps aux` as the same user.
+        if: {text: [total processes found was zero]}
     steps:
-      - do: See whether this program's user may read the file.
+      - do: Check that the client's user can read the executable.
         command: ls -l {.file}
-        machine: the program's host
-      - do: Let the user read it, or let the posture check require only that the process runs.
-        machine: the program's host
-        danger: Without hash or signer, any program with this path passes the check.
+        machine: the affected host
+      - do: Grant read access, or remove the hash and signer requirements from the posture check.
+        machine: the affected host
+        danger: without a hash or signer, any executable at that path passes the check.
 
   - id: go-mfa-nobody-asked
-    title: Nobody can be asked for the second login code
+    title: Application cannot prompt for an MFA code
     category: tunnel
     severity: error
     program: sdk
@@ -191,30 +191,27 @@ signatures:
       - error starting wake listener for posture # sdk-golang/ziti/edge/posture/cache.go, from 1.2.9
       - error starting unlock listener for posture # sdk-golang/ziti/edge/posture/cache.go, from 1.2.9
     capture: [error]
-    normal: The `wake` and `unlock` lines, where no posture check asks for MFA after them.
+    normal: The `wake` and `unlock` errors are harmless unless a posture check requires MFA on wake or unlock.
     harmless:
       - {when: {msg: listener for posture}}
     meaning: >-
-      The controller requires an MFA code, but this program cannot ask anybody for it (or its dialogue failed); the
-      identity gets no services. `wake` and `unlock` lines only mean that a new code is not asked for after sleep or
-      unlocking.
+      The controller requires MFA, but the application's TOTP handler is missing or failed, so the identity has no
+      services. The `wake` and `unlock` errors only mean that those events will not trigger a new prompt.
     causes:
-      - cause: a program without a user works with the identity of a person
-        check: ziti edge list identities 'name="IDENTITY"'
-      - cause: the auth policy that requires MFA from people was given to a program's identity
-        check: ziti edge list auth-policies
+      - cause: An unattended application is using a person's identity.
+        check: run `ziti edge list identities 'name="IDENTITY"'`.
+      - cause: The application's identity has an auth policy that requires MFA.
+        check: run `ziti edge list auth-policies`.
     steps:
-      - do: See which auth policy the identity has.
+      - do: Check the identity's auth policy.
         command: ziti edge list identities 'name="{.identity}"'
-        machine: any machine where you are logged in
-      - do: Give the program its own identity, with an auth policy made for programs (login by certificate).
+      - do: Create a separate identity for the application, with a certificate-only auth policy.
         command: ziti edge create identity {.name|a name for the identity} --auth-policy {.policy} -o {.name|a name for the identity}.jwt
-        machine: any machine where you are logged in
-        danger: 'Do not remove MFA from the policy that people use: they could then all log in without it.'
-      - do: Or let the application ask for the code.
+        danger: do not remove MFA from the policy that people use; all of them could then authenticate without it.
+      - do: If the application is interactive, add an MFA prompt to it.
 
   - id: go-config-unreadable
-    title: The settings of a service have a wrong form
+    title: Client cannot parse a service config
     category: tunnel
     severity: warning
     program: sdk
@@ -224,25 +221,22 @@ signatures:
       - failed to parse config data for service %s type %s # sdk-golang/ziti/subscription.go, from 2.0.0-pre3
     capture: [error]
     meaning: >-
-      A configuration of the service does not have the expected form. The service exists, but programs that dial by
-      address instead of by name do not find it, and a tunneler does not intercept or host it.
+      Tunnelers cannot intercept or host the service, and applications cannot dial it by address. Dialing by name
+      still works.
     causes:
-      - cause: a value of the wrong kind in the configuration named in the text
-        check: ziti edge list service configs SERVICE -j
+      - cause: The config named in the message has a value of the wrong type.
+        check: run `ziti edge list service configs SERVICE -j`.
     steps:
-      - do: See the configuration that the text names.
+      - do: Inspect the config named in the message.
         command: ziti edge list service configs {.service} -j
-        machine: any machine where you are logged in
-      - do: Save the configuration that is wrong to a file.
-        command: ziti edge show config {.config|the name of the configuration} > config.json
-        machine: any machine where you are logged in
-      - do: Correct the file and write it back. Programs read the change by themselves.
-        command: ziti edge update config {.config|the name of the configuration} -f config.json
-        machine: any machine where you are logged in
-        danger: The file replaces the whole configuration, for every service that uses it. Keep a copy of the old one.
+      - do: Export the invalid config to a file.
+        command: ziti edge show config {.config|the config name} > config.json
+      - do: Correct the file and apply it; clients pick up the change automatically.
+        command: ziti edge update config {.config|the config name} -f config.json
+        danger: this replaces the whole config for every service that uses it, so keep a copy of the original.
 
   - id: go-identity-file-unusable
-    title: An identity file cannot be used
+    title: Go SDK client cannot load an identity file
     category: tunnel
     severity: critical
     program: sdk
@@ -255,38 +249,37 @@ signatures:
       - 'failed to scan directory %s: %s' # ziti/tunnel/root.go
     capture: [error]
     meaning: >-
-      An identity file cannot be used. `ziti tunnel` ends, with all its other identities; an application that takes its files
-      from an environment variable goes on without this one.
+      `ziti tunnel` exits, taking all of its other identities offline. An application that loads identities from an
+      environment variable skips this one.
     causes:
-      - cause: the path is wrong, or the user may not read the file or the key it names
-        check: ls -l FILE as the program's user
-      - cause: the file is cut off or empty, or another kind of JSON file is in the same directory
-        check: head -c 200 FILE (it begins with `{` and has `ztAPI` and `id`)
+      - cause: The path is wrong, or the user lacks permission to read the file or its key.
+        check: run `ls -l FILE` as the application's user.
+      - cause: The file is empty or truncated, or the directory contains an unrelated JSON file.
+        check: '`head -c 200 FILE` should start with `{` and show `ztAPI` and `id`.'
     steps:
-      - do: See whether the file exists and the program's user may read it, and the key file that it may name.
+      - do: Check that the application's user can read the file and any key file that it references.
         command: ls -l {.file|the identity file}
-        machine: the program's host
-      - do: 'See whether it is complete: it begins with `{` and has `ztAPI` and `id`.'
+        machine: the affected host
+      - do: Check that the file starts with `{` and contains `ztAPI` and `id`.
         command: head -c 200 {.file|the identity file}
-        machine: the program's host
-        danger: It may hold a private key. Do not paste it anywhere.
-      - do: 'If one file of a directory is damaged, move it away and start again: the other identities work at once.'
+        machine: the affected host
+        danger: do not share the output; it may contain a private key.
+      - do: If one file in an identity directory is corrupt, move it out and restart so that the other identities load.
         command: sudo mv {.file|the identity file} {.other-folder|another directory}/
-        machine: the program's host
-        danger: 'Do not delete it: it may hold the only private key.'
-      - do: Put a good copy of the file back.
-        machine: the program's host
-      - do: If there is none, make a new enrolment token.
+        machine: the affected host
+        danger: do not delete the file; it may hold the only copy of the private key.
+      - do: Restore the file from a backup.
+        machine: the affected host
+      - do: If there is no backup, issue a new enrollment token.
         command: ziti edge create enrollment ott {.identity} -o {.identity}.jwt
-        machine: any machine where you are logged in
-        danger: The first one who uses this file gets the identity. Send it in a safe way.
-      - do: Enrol to a new file name, and start the program with it.
+        danger: anyone with this token can enroll as the identity, so transfer it securely.
+      - do: Enroll to a new identity file and start the application with it.
         command: ziti edge enroll --jwt {.identity}.jwt --out {.identity}-new.json
-        machine: the program's host
-    beside: '`ziti tunnel` names the files in `loading identity:` before.'
+        machine: the affected host
+    beside: '`ziti tunnel` names each file in a preceding `loading identity:` message.'
 
   - id: go-enrol-trouble
-    title: Setting up an identity did not go as expected
+    title: Go SDK reported a problem during enrollment
     category: tunnel
     severity: warning
     program: sdk
@@ -303,25 +296,24 @@ signatures:
       - unable to retrieve certificates from server at %s. %s # sdk-golang/ziti/enroll/enroll.go, older releases
     capture: [url, error]
     meaning: >-
-      Something about the enrolment was not as expected. `could not parse issuer as URL` ends it with a panic: the token names
-      no usable controller address. After the other lines the enrolment goes on, and its last line says whether it succeeded.
+      `could not parse issuer as URL` is fatal and means that the token has no valid controller URL. After the other
+      messages, enrollment continues and logs its result last.
     causes:
-      - cause: the token was cut or changed when it was copied
-        check: its length; it has two dots
-      - cause: a proxy or another server answered instead of the controller
-        check: curl -k https://CONTROLLER/edge/client/v1/version
+      - cause: The token was truncated or altered when it was copied.
+        check: it should be one long line containing two dots.
+      - cause: A proxy or another server responded instead of the controller.
+        check: run `curl -k https://CONTROLLER/edge/client/v1/version`.
     steps:
-      - do: 'Read the last line of the enrolment: it says whether it succeeded. If so, there is nothing to do.'
-      - do: 'If it failed, see whether the enrolment still exists: then you can use the token again.'
+      - do: Check the last line of the enrollment output; if it reports success, no action is needed.
+      - do: If enrollment failed, check whether it is still pending, which means that the token can be reused.
         command: ziti edge list enrollments 'limit none'
-        machine: any machine where you are logged in
-      - do: Use the token file as it was written, not a copied text.
+      - do: Enroll with the original token file rather than pasted text.
         command: ziti edge enroll --jwt {.file|the token file without .jwt}.jwt --out {.identity}.json
-        machine: the program's host
-        danger: 'Choose a new name for the identity file: an old one of the same name is overwritten, with its key.'
+        machine: the affected host
+        danger: use a new output file name; an existing identity file and its private key would be overwritten.
 
   - id: go-listener-of-wrong-kind
-    title: An application ended by a defect of its own
+    title: 'Application exited: unexpected SDK event argument'
     category: tunnel
     severity: critical
     program: sdk
@@ -333,18 +325,18 @@ signatures:
       - could not convert args[0] to string was %s # sdk-golang/ziti/ziti.go, from 1.5.3
       - expected args[1] was nil, unexpected # sdk-golang/ziti/ziti.go, from 1.5.3
     meaning: >-
-      The application ended itself: an event of the SDK had another content than its listener expects. This is a defect in
-      the application or the SDK, not in the network.
+      An event's arguments did not match the types that its listener expects. This is a bug in the application or the
+      SDK, not a network problem.
     causes:
-      - cause: the application sends events of the SDK's names itself, or mixes two releases of the SDK
-        check: go.mod of the application
+      - cause: The application emits its own events under SDK event names, or mixes two SDK versions.
+        check: review the application's `go.mod`.
     steps:
       - do: Restart the application.
-        machine: the program's host
-      - do: Report it to its authors with this line.
+        machine: the affected host
+      - do: Report this message to the application's developers.
 
   - id: go-router-connection-noise
-    title: Ordinary changes of connections and logins
+    title: Routine Go SDK connection or session event
     category: tunnel
     severity: info
     program: sdk
@@ -352,12 +344,10 @@ signatures:
       - connection to %s already established, closing duplicate connection # sdk-golang/ziti/ziti.go, from 0.20.131
       - previous apiSession refreshed # sdk-golang/ziti/ziti.go
       - slowing dials, waiting %s # sdk-golang/ziti/edge/channel.go, from 1.2.2, until 1.8.1
-    meaning: >-
-      Two connections to a router were opened at once and one was closed, a login was renewed, or the SDK waits a moment
-      before it dials a router again.
+    meaning: The SDK closed a duplicate router connection, refreshed its API session or delayed a router dial.
 
   - id: go-internal-messages
-    title: A message went astray as a connection ended
+    title: Go SDK hit an internal error
     category: tunnel
     severity: info
     program: sdk
@@ -433,5 +423,5 @@ signatures:
       - failed to unmarshal xgress acknowledgement # router/xgress_edge/listener.go
       - 'unexpected error while retransmitting payload from [%s]' # sdk-golang/xgress
     meaning: >-
-      A message could not be sent or read because its connection was being closed, or it is a check that should never
-      fail. Look at it only if connections break at the same time.
+      A message was lost while its connection was closing, or an internal check failed. Investigate only if
+      connections drop at the same time.

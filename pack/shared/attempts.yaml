@@ -7,74 +7,74 @@ attempts:
   - {attempt: start a controller, cannot: cannot start, works: [edge-initialized]}
   - {attempt: start a router, cannot: cannot start, works: [router-reached-controller]}
   - {attempt: start a tunneler, cannot: cannot start, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
-  - {attempt: run a router, cannot: cannot keep running, works: [router-reached-controller]}
-  - {attempt: run a tunneler, cannot: cannot keep running, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
+  - {attempt: run a router, cannot: failed while running, works: [router-reached-controller]}
+  - {attempt: run a tunneler, cannot: failed while running, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
   - {attempt: run a router's tunneler, cannot: cannot run its built-in tunneler, works: [host-registered]}
-  - {attempt: stop a program, cannot: cannot stop cleanly}
-  - {attempt: keep a program running, cannot: does not keep running, works: [container-started, service-started, start-controller, router-side-started], needs: [keep a program running, start a controller, start a router, start a tunneler, read the configuration, load certificates, load an identity, open a port, enrol a router, open or upgrade the database]}
-  - {attempt: set up a new controller, cannot: cannot be set up, works: [edge-initialized, bootstrap-complete]}
+  - {attempt: stop a program, cannot: cannot shut down cleanly}
+  - {attempt: keep a program running, cannot: cannot stay running, works: [container-started, service-started, start-controller, router-side-started], needs: [keep a program running, start a controller, start a router, start a tunneler, read the configuration, load certificates, load an identity, open a port, enrol a router, open or upgrade the database]}
+  - {attempt: set up a new controller, cannot: cannot be initialized, works: [edge-initialized, bootstrap-complete]}
   - {attempt: run a quickstart, cannot: cannot run the quickstart}
-  - {attempt: read the configuration, cannot: cannot read its configuration, works: [start-controller, router-side-started]}
+  - {attempt: read the configuration, cannot: cannot load its configuration, works: [start-controller, router-side-started]}
   - {attempt: load certificates, cannot: cannot load its certificates, works: [edge-initialized, router-reached-controller]}
   - {attempt: renew a certificate, cannot: cannot renew its certificate, works: [router-certificate-renewed, client-certificate-renewed]}
   - {attempt: load an identity, cannot: cannot load an identity, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
-  - {attempt: open a port, cannot: cannot open a port, works: [edge-initialized, router-accepted, router-reached-controller]}
+  - {attempt: open a port, cannot: cannot listen on a port, works: [edge-initialized, router-accepted, router-reached-controller]}
   - {attempt: write the log, cannot: cannot write its log}
   - {attempt: write events, cannot: cannot write its events, works: [events-broker-reached]}
-  - {attempt: answer a request, cannot: cannot answer a request}
+  - {attempt: answer a request, cannot: cannot handle a request}
   - {attempt: open or upgrade the database, cannot: cannot open its database, works: [db-up-to-date]}
   - {attempt: read the database, cannot: cannot read its database, works: [db-up-to-date]}
   - {attempt: load a snapshot, cannot: cannot load a snapshot}
-  - {attempt: apply a change to the model, cannot: cannot make a change}
-  - {attempt: choose a leader, cannot: cannot find a leader, works: [raft-entering-leader, event-has-leader]}
-  - {attempt: connect to another controller, cannot: cannot connect to another controller, works: [peer-connected, event-peer-connected]}
-  - {attempt: keep the list of controllers, cannot: cannot keep its list of controllers}
-  - {attempt: accept logins of another controller, cannot: cannot accept another controller's logins}
-  - {attempt: clean up after ended sessions, cannot: cannot remove ended logins}
-  - {attempt: copy the data of a controller, cannot: cannot back up its data}
-  - {attempt: give a member of the cluster fresh data, cannot: cannot get fresh data}
-  - {attempt: put a cluster back to a copy, cannot: cannot go back to a backup}
-  - {attempt: bring back a cluster that has lost its majority, cannot: cannot restore the cluster}
-  - {attempt: log in, cannot: cannot log in, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
-  - {attempt: log in with a password, cannot: cannot log in with a password}
-  - {attempt: log in with a certificate, cannot: cannot log in with its certificate, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
-  - {attempt: log in through an identity provider, cannot: cannot log in through its identity provider, works: [client-logged-in-by-browser, client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
-  - {attempt: load an identity provider, cannot: cannot load the keys of an identity provider}
-  - {attempt: give a second factor, cannot: cannot complete the second login step, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
-  - {attempt: renew a login, cannot: cannot renew its login, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
-  - {attempt: keep a login alive, cannot: cannot keep a login alive}
-  - {attempt: take access away, cannot: cannot end somebody's access}
-  - {attempt: check the state of a device, cannot: cannot check the state of a device}
-  - {attempt: enrol a device, cannot: cannot enrol}
-  - {attempt: enrol a device with its own certificate, cannot: cannot enrol with its own certificate}
-  - {attempt: enrol through an identity provider, cannot: cannot enrol through its identity provider}
-  - {attempt: enrol a router, cannot: cannot enrol, works: [router-enrolled, router-reached-controller]}
-  - {attempt: call the controller's API, cannot: cannot use the controller's API, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
-  - {attempt: open a TLS connection, cannot: cannot open a TLS connection, works: [client-reached-controller, client-reached-router, router-reached-controller]}
-  - {attempt: keep a TLS connection, cannot: lost a connection to a controller or router, works: [client-reached-controller, client-reached-router]}
+  - {attempt: apply a change to the model, cannot: cannot apply a data model change}
+  - {attempt: choose a leader, cannot: cannot elect a leader, works: [raft-entering-leader, event-has-leader]}
+  - {attempt: connect to another controller, cannot: cannot connect to a peer controller, works: [peer-connected, event-peer-connected]}
+  - {attempt: keep the list of controllers, cannot: cannot update its controller endpoints}
+  - {attempt: accept logins of another controller, cannot: cannot validate another controller's tokens}
+  - {attempt: clean up after ended sessions, cannot: cannot clean up expired API sessions}
+  - {attempt: copy the data of a controller, cannot: cannot back up its database}
+  - {attempt: give a member of the cluster fresh data, cannot: cannot reset and rejoin the cluster}
+  - {attempt: put a cluster back to a copy, cannot: cannot restore a backup}
+  - {attempt: bring back a cluster that has lost its majority, cannot: cannot recover from quorum loss}
+  - {attempt: log in, cannot: cannot authenticate, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
+  - {attempt: log in with a password, cannot: cannot authenticate with a password}
+  - {attempt: log in with a certificate, cannot: cannot authenticate with its certificate, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
+  - {attempt: log in through an identity provider, cannot: cannot authenticate with its identity provider, works: [client-logged-in-by-browser, client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
+  - {attempt: load an identity provider, cannot: cannot load an external JWT signer's keys}
+  - {attempt: give a second factor, cannot: cannot complete MFA, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
+  - {attempt: renew a login, cannot: cannot refresh its API session, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
+  - {attempt: keep a login alive, cannot: cannot keep an API session alive}
+  - {attempt: take access away, cannot: cannot revoke access}
+  - {attempt: check the state of a device, cannot: cannot complete a posture check}
+  - {attempt: enrol a device, cannot: cannot enroll}
+  - {attempt: enrol a device with its own certificate, cannot: cannot enroll with a third-party CA certificate}
+  - {attempt: enrol through an identity provider, cannot: cannot enroll through its identity provider}
+  - {attempt: enrol a router, cannot: cannot enroll, works: [router-enrolled, router-reached-controller]}
+  - {attempt: call the controller's API, cannot: cannot call the controller's API, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
+  - {attempt: open a TLS connection, cannot: cannot establish a TLS connection, works: [client-reached-controller, client-reached-router, router-reached-controller]}
+  - {attempt: keep a TLS connection, cannot: lost a TLS connection to a controller or router, works: [client-reached-controller, client-reached-router]}
   - {attempt: connect to a controller, cannot: cannot connect to its controller, works: [router-accepted, router-reached-controller, router-side-reconnected]}
-  - {attempt: keep a connection to a controller, cannot: cannot keep its connection to the controller, works: [router-accepted, router-reached-controller, router-side-reconnected]}
+  - {attempt: keep a connection to a controller, cannot: lost its control channel, works: [router-accepted, router-reached-controller, router-side-reconnected]}
   - {attempt: connect to an edge router, cannot: cannot connect to an edge router, works: [client-reached-router, router-got-logins]}
-  - {attempt: keep a connection to an edge router, cannot: cannot keep its connection to an edge router, works: [client-reached-router]}
-  - {attempt: build a link, cannot: cannot connect to another router, works: [link-registered]}
-  - {attempt: keep a link, cannot: cannot keep its connection to another router, works: [link-registered]}
-  - {attempt: keep the network in order, cannot: cannot keep the network in order}
+  - {attempt: keep a connection to an edge router, cannot: lost its edge router connection, works: [client-reached-router]}
+  - {attempt: build a link, cannot: cannot establish a link, works: [link-registered]}
+  - {attempt: keep a link, cannot: lost a router link, works: [link-registered]}
+  - {attempt: keep the network in order, cannot: cannot synchronize network state}
   - {attempt: report to a controller, cannot: cannot report to its controller, works: [router-reached-controller]}
-  - {attempt: take settings from a controller, cannot: cannot apply its controller's settings}
-  - {attempt: keep a router's copy of the policies, cannot: cannot keep its copy of the policies, works: [router-got-policies]}
-  - {attempt: check or watch the network, cannot: cannot check the network}
-  - {attempt: change a router, cannot: cannot change a router}
-  - {attempt: follow the list of services, cannot: cannot follow the list of services, works: [story-service-hosted, story-service-intercepted, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
-  - {attempt: dial a service, cannot: cannot connect to a service, needs: [connect to an edge router]}
+  - {attempt: take settings from a controller, cannot: cannot apply a controller-managed config}
+  - {attempt: keep a router's copy of the policies, cannot: cannot maintain its router data model, works: [router-got-policies]}
+  - {attempt: check or watch the network, cannot: cannot inspect the network}
+  - {attempt: change a router, cannot: cannot update a router}
+  - {attempt: follow the list of services, cannot: cannot refresh its service list, works: [story-service-hosted, story-service-intercepted, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
+  - {attempt: dial a service, cannot: cannot dial a service, needs: [connect to an edge router]}
   - {attempt: host a service, cannot: cannot host a service, works: [host-registered]}
-  - {attempt: connect to the server behind a service, cannot: cannot reach the server behind a service}
-  - {attempt: check the server behind a service, cannot: cannot check the server behind a service}
+  - {attempt: connect to the server behind a service, cannot: cannot reach a service's backend server}
+  - {attempt: check the server behind a service, cannot: cannot run a service health check}
   - {attempt: carry data, cannot: cannot forward data, works: [client-buffers-free]}
-  - {attempt: end a connection, cannot: cannot end a connection cleanly}
+  - {attempt: end a connection, cannot: cannot close a connection cleanly}
   - {attempt: intercept a service, cannot: cannot intercept a service}
-  - {attempt: stop intercepting a service, cannot: cannot stop intercepting a service}
+  - {attempt: stop intercepting a service, cannot: cannot remove a service intercept}
   - {attempt: set up interception, cannot: cannot set up interception}
-  - {attempt: resolve names, cannot: cannot resolve names}
-  - {attempt: take traffic from a load balancer, cannot: cannot take traffic from a load balancer}
-  - {attempt: share with zrok, cannot: cannot share with zrok}
-  - {attempt: handle an event of the SDK, cannot: cannot handle an event}
+  - {attempt: resolve names, cannot: cannot resolve DNS names}
+  - {attempt: take traffic from a load balancer, cannot: cannot receive load balancer traffic}
+  - {attempt: share with zrok, cannot: cannot serve a zrok share}
+  - {attempt: handle an event of the SDK, cannot: cannot handle an SDK event}

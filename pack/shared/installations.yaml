@@ -8,7 +8,7 @@ version: 1
 
 installed:
   whose:
-    - {machine: "the host that wrote the line|this host|this computer|the host of the program|where the program runs"}
+    - {machine: "the affected host|this host|the host that wrote the line|this computer|the host of the program|where the program runs"}
     - {of: controller, machine: "(?:the|this) controller's (?:host|machine)", commands: 'ziti-controller|ziti agent (?:cluster|controller)|DATADIR'}
     - {of: router, machine: "the router's (?:host|machine)", commands: ziti-router}
     - {of: tunneler, machine: "the (?:client|tunneler's (?:host|machine)|client's machine)(?: \\(.*\\))?", commands: ziti-edge-tunnel|-Service ziti}
@@ -32,18 +32,18 @@ installed:
       lacks: '(?:systemctl|journalctl) [^;|&]*ziti|nsenter|/var/lib/(?:private/)?ziti|/opt/openziti| exec [^;|&]*\$\{?(?:DATADIR|THE_COPY)|ziti-edge-tunnel run'
       calls:
         - {call: 'sudo nsenter --target .* --mount'}
-        - {call: "sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt (?P<file>.*\\.jwt)'", is: "{tool} cp '${file}' {container|its container}:/ziti-router/new.jwt && {tool} exec {container|its container} ziti router enroll config.yml --jwt new.jwt"}
+        - {call: "sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt (?P<file>.*\\.jwt)'", is: "{tool} cp '${file}' {container|the container name}:/ziti-router/new.jwt && {tool} exec {container|the container name} ziti router enroll config.yml --jwt new.jwt"}
         - {call: 'sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/', is: ":"}
-        - {call: '(?:sudo )?systemctl (?P<does>start|stop|restart) ziti-[a-z-]+', is: "{tool} ${does} {container|its container}"}
-        - {call: '(?:sudo )?systemctl disable --now ziti-[a-z-]+', is: "{tool} stop {container|its container}"}
-        - {call: '(?:sudo )?systemctl enable --now ziti-[a-z-]+', is: "{tool} start {container|its container}"}
+        - {call: '(?:sudo )?systemctl (?P<does>start|stop|restart) ziti-[a-z-]+', is: "{tool} ${does} {container|the container name}"}
+        - {call: '(?:sudo )?systemctl disable --now ziti-[a-z-]+', is: "{tool} stop {container|the container name}"}
+        - {call: '(?:sudo )?systemctl enable --now ziti-[a-z-]+', is: "{tool} start {container|the container name}"}
         - {call: 'systemctl status ziti-[a-z-]+', is: "{tool} ps -a"}
-        - {call: "(?:sudo )?journalctl -u ziti-[a-z-]+(?: -o cat| --no-pager)* --since [-']?(?P<n>\\d+) ?(?P<unit>[mh])[a-z]*(?: ago')?(?: -o cat| --no-pager)*", is: "{tool} logs --since ${n}${unit} {container|its container} 2>&1"}
-        - {call: '(?:sudo )?journalctl -u ziti-[a-z-]+(?: -o cat| --no-pager)* --since ["''](?P<day>[\d-]+)[ T](?P<time>[\d:]+)Z?["''](?: -o cat| --no-pager)*', is: "{tool} logs --since ${day}T${time}Z {container|its container} 2>&1"}
-        - {call: '(?:sudo )?journalctl -u ziti-[a-z-]+(?: -o cat| --no-pager)* -n (?P<n>\d+)(?P<go> -f)?(?: -o cat| --no-pager)*', is: "{tool} logs --tail ${n}${go} {container|its container} 2>&1"}
-        - {call: '(?:sudo )?journalctl -u ziti-[a-z-]+(?P<go> -f)?(?: -o cat| --no-pager)*', is: "{tool} logs${go} {container|its container} 2>&1"}
-        - {call: '(?:sudo )?(?P<does>ziti agent .*|ziti-edge-tunnel (?:[a-qs-z]|re).*)', is: "{tool} exec {container|its container} ${does}"}
-        - {call: '(?:sudo )?(?P<looks>(?:ls|cat|df|grep|openssl x509) [^>]*)/var/lib/(?P<in>ziti-(?:controller|router)(?:/\S*)?)', is: "{tool} exec {container|its container} ${looks}/${in}"}
+        - {call: "(?:sudo )?journalctl -u ziti-[a-z-]+(?: -o cat| --no-pager)* --since [-']?(?P<n>\\d+) ?(?P<unit>[mh])[a-z]*(?: ago')?(?: -o cat| --no-pager)*", is: "{tool} logs --since ${n}${unit} {container|the container name} 2>&1"}
+        - {call: '(?:sudo )?journalctl -u ziti-[a-z-]+(?: -o cat| --no-pager)* --since ["''](?P<day>[\d-]+)[ T](?P<time>[\d:]+)Z?["''](?: -o cat| --no-pager)*', is: "{tool} logs --since ${day}T${time}Z {container|the container name} 2>&1"}
+        - {call: '(?:sudo )?journalctl -u ziti-[a-z-]+(?: -o cat| --no-pager)* -n (?P<n>\d+)(?P<go> -f)?(?: -o cat| --no-pager)*', is: "{tool} logs --tail ${n}${go} {container|the container name} 2>&1"}
+        - {call: '(?:sudo )?journalctl -u ziti-[a-z-]+(?P<go> -f)?(?: -o cat| --no-pager)*', is: "{tool} logs${go} {container|the container name} 2>&1"}
+        - {call: '(?:sudo )?(?P<does>ziti agent .*|ziti-edge-tunnel (?:[a-qs-z]|re).*)', is: "{tool} exec {container|the container name} ${does}"}
+        - {call: '(?:sudo )?(?P<looks>(?:ls|cat|df|grep|openssl x509) [^>]*)/var/lib/(?P<in>ziti-(?:controller|router)(?:/\S*)?)', is: "{tool} exec {container|the container name} ${looks}/${in}"}
 
     - id: kubernetes
       others: PowerShell|Windows
@@ -54,19 +54,19 @@ installed:
       lacks: 'sudo |systemctl|journalctl|nsenter|DATADIR|/var/lib/|/opt/openziti|(?:^|[;|&] *)ss '
       calls:
         - {call: 'sudo nsenter --target .* --mount'}
-        - {call: "sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt (?P<file>.*\\.jwt)'", is: "kubectl -n {namespace|its namespace} exec -i deployment/{deployment|its deployment} -- sh -c 'cat > /etc/ziti/config/new.jwt && ziti router enroll /etc/ziti/config/ziti-router.yaml --jwt /etc/ziti/config/new.jwt' < '${file}'"}
+        - {call: "sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt (?P<file>.*\\.jwt)'", is: "kubectl -n {namespace|the namespace} exec -i deployment/{deployment|the deployment name} -- sh -c 'cat > /etc/ziti/config/new.jwt && ziti router enroll /etc/ziti/config/ziti-router.yaml --jwt /etc/ziti/config/new.jwt' < '${file}'"}
         - {call: 'sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/', is: ":"}
-        - {call: '(?:sudo )?systemctl restart ziti-[a-z-]+', is: "kubectl -n {namespace|its namespace} rollout restart deployment/{deployment|its deployment}"}
-        - {call: '(?:sudo )?systemctl (?:stop|disable --now) ziti-[a-z-]+', is: "kubectl -n {namespace|its namespace} scale --replicas=0 deployment/{deployment|its deployment}"}
-        - {call: '(?:sudo )?systemctl (?:start|enable --now) ziti-[a-z-]+', is: "kubectl -n {namespace|its namespace} scale --replicas=1 deployment/{deployment|its deployment}"}
-        - {call: 'systemctl status ziti-[a-z-]+', is: "kubectl -n {namespace|its namespace} get pods"}
-        - {call: "(?:sudo )?journalctl -u ziti-[a-z-]+(?: -o cat| --no-pager)* --since [-']?(?P<n>\\d+) ?(?P<unit>[mh])[a-z]*(?: ago')?(?: -o cat| --no-pager)*", is: "kubectl -n {namespace|its namespace} logs --since=${n}${unit} deployment/{deployment|its deployment}"}
-        - {call: '(?:sudo )?journalctl -u ziti-[a-z-]+(?: -o cat| --no-pager)* -n (?P<n>\d+)(?P<go> -f)?(?: -o cat| --no-pager)*', is: "kubectl -n {namespace|its namespace} logs --tail=${n}${go} deployment/{deployment|its deployment}"}
-        - {call: '(?:sudo )?journalctl -u ziti-[a-z-]+(?P<go> -f)?(?: --since ["''][^"'']*["''])?(?: -o cat| --no-pager)*', is: "kubectl -n {namespace|its namespace} logs${go} deployment/{deployment|its deployment}"}
-        - {call: '(?:sudo )?(?P<does>ziti agent (?:cluster|controller) .*)', is: "kubectl -n {namespace|its namespace} exec deployment/{deployment|its deployment} -- ${does} --app-addr tcp:127.0.0.1:10001"}
-        - {call: '(?:sudo )?(?P<does>ziti agent .*)', is: "kubectl -n {namespace|its namespace} exec deployment/{deployment|its deployment} -- ${does}"}
-        - {call: '(?:sudo )?(?P<looks>(?:ls|cat|df|grep) [^>]*)/var/lib/ziti-router(?P<in>/\S*)?', is: "kubectl -n {namespace|its namespace} exec deployment/{deployment|its deployment} -- ${looks}/etc/ziti/config${in}"}
-        - {call: '(?P<looks>nc -vz .*)', is: "kubectl -n {namespace|its namespace} run try --rm -it --restart=Never --image=busybox -- ${looks}"}
+        - {call: '(?:sudo )?systemctl restart ziti-[a-z-]+', is: "kubectl -n {namespace|the namespace} rollout restart deployment/{deployment|the deployment name}"}
+        - {call: '(?:sudo )?systemctl (?:stop|disable --now) ziti-[a-z-]+', is: "kubectl -n {namespace|the namespace} scale --replicas=0 deployment/{deployment|the deployment name}"}
+        - {call: '(?:sudo )?systemctl (?:start|enable --now) ziti-[a-z-]+', is: "kubectl -n {namespace|the namespace} scale --replicas=1 deployment/{deployment|the deployment name}"}
+        - {call: 'systemctl status ziti-[a-z-]+', is: "kubectl -n {namespace|the namespace} get pods"}
+        - {call: "(?:sudo )?journalctl -u ziti-[a-z-]+(?: -o cat| --no-pager)* --since [-']?(?P<n>\\d+) ?(?P<unit>[mh])[a-z]*(?: ago')?(?: -o cat| --no-pager)*", is: "kubectl -n {namespace|the namespace} logs --since=${n}${unit} deployment/{deployment|the deployment name}"}
+        - {call: '(?:sudo )?journalctl -u ziti-[a-z-]+(?: -o cat| --no-pager)* -n (?P<n>\d+)(?P<go> -f)?(?: -o cat| --no-pager)*', is: "kubectl -n {namespace|the namespace} logs --tail=${n}${go} deployment/{deployment|the deployment name}"}
+        - {call: '(?:sudo )?journalctl -u ziti-[a-z-]+(?P<go> -f)?(?: --since ["''][^"'']*["''])?(?: -o cat| --no-pager)*', is: "kubectl -n {namespace|the namespace} logs${go} deployment/{deployment|the deployment name}"}
+        - {call: '(?:sudo )?(?P<does>ziti agent (?:cluster|controller) .*)', is: "kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ${does} --app-addr tcp:127.0.0.1:10001"}
+        - {call: '(?:sudo )?(?P<does>ziti agent .*)', is: "kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ${does}"}
+        - {call: '(?:sudo )?(?P<looks>(?:ls|cat|df|grep) [^>]*)/var/lib/ziti-router(?P<in>/\S*)?', is: "kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ${looks}/etc/ziti/config${in}"}
+        - {call: '(?P<looks>nc -vz .*)', is: "kubectl -n {namespace|the namespace} run try --rm -it --restart=Never --image=busybox -- ${looks}"}
 
     - id: windows
       texts: '\b[A-Z]:\\\\?(?:Windows|Program Files|ProgramData|Users)\b'
@@ -100,7 +100,7 @@ installed:
 
 signatures:
   - id: router-files-named
-    title: The router says where it keeps its files
+    title: Router logged its data file locations
     category: process
     severity: info
     program: router

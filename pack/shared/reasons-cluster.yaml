@@ -2,28 +2,30 @@ version: 1
 
 reasons:
   - id: database-in-use
-    because: another program has the database open
+    because: database is locked by another process
     whose: self
     texts:
       - unable to open controller database [%s] (timeout)
       - 'unable to open controller database [%s]: timeout'
-    meaning: Another process has the database file (bbolt) open. Only one may.
+    meaning: >-
+      A bbolt database can be opened by only one process at a time, and the controller timed out waiting for the lock.
     causes:
-      - cause: a second controller, often started by hand next to the service
-        check: sudo fuser -v DATABASE
-      - cause: a command such as `ziti controller edge init` or `ziti ops db`, run on the file while the controller runs
-        check: the same
+      - cause: A second controller is running, often one started manually alongside the service.
+        check: run `sudo fuser -v DATABASE`.
+      - cause: A command such as `ziti controller edge init` or `ziti ops db` was run while the controller was up.
+        check: run `sudo fuser -v DATABASE`.
     steps:
-      - do: See which program has the file open.
+      - do: Find the process that holds the database open.
         command: sudo fuser -v {.database|the database file}
-        machine: on the controller's host
-      - do: Stop the second controller or the command.
-        machine: on the controller's host
+        machine: the controller's host
+      - do: Stop the duplicate controller or the command.
+        machine: the controller's host
         danger: >-
-          Not the controller in service: first see which of them the service started (`systemctl status ziti-controller`).
+          stopping the live controller causes an outage. Identify its PID first with `systemctl status
+          ziti-controller`.
 
   - id: database-unusable
-    because: the file is damaged or is not a database
+    because: database file is corrupt or invalid
     whose: self
     texts:
       - unable to open controller database [%s] (invalid database)
@@ -32,151 +34,153 @@ reasons:
       - 'unable to open controller database [%s]: version mismatch'
       - unable to open controller database [%s] (checksum error)
       - 'unable to open controller database [%s]: checksum error'
-    meaning: The file is damaged, or is no database (bbolt).
-    beside: '`config version mismatch` is about the configuration file.'
+    meaning: The file could not be opened as a bbolt database.
+    beside: '`config version mismatch` refers to the configuration file, not the database.'
     causes:
-      - cause: damaged by a full disk, a power cut or a copy of the running file
-        check: ls -l DATABASE; the kernel log
-      - cause: the setting names another file
-        check: the path in the text; `db` in the configuration
+      - cause: The file was corrupted by a full disk, a power failure or being copied while in use.
+        check: run `ls -l DATABASE` and read the kernel log.
+      - cause: The configuration points to the wrong file.
+        check: compare the logged path with `db` in the configuration.
     steps:
-      - do: See whether the path is right, and the disk is neither full nor failing.
+      - do: Check the path, free disk space and kernel I/O errors.
         command: sudo ls -l {.database|the database file}; df -h {.database|the database file}; sudo dmesg | tail -50
-        machine: on the controller's host
-      - do: Stop the controller, so that it does not try again and again.
+        machine: the controller's host
+      - do: Stop the controller to end the restart loop.
         command: sudo systemctl stop ziti-controller
-        machine: on the controller's host
-        danger: Delete and replace nothing in its data directory.
+        machine: the controller's host
+        danger: do not delete or replace anything in the data directory yet; it may be the only copy.
         takes: stop
-      - do: Copy its whole data directory before anything else.
-        command: sudo cp -anT {.datadir|the directory of cluster.dataDir} {.datadir|the directory of cluster.dataDir}.damaged
-        machine: on the controller's host
-        danger: If the disk is full or failing, copy it to another disk.
-      - do: 'A single controller can start from its newest snapshot: put that in the place of the database, and start it.'
-        command: sudo cp {.snapshot} {.database|the database file} && sudo chown --reference={.datadir|the directory of cluster.dataDir} {.database|the database file} && sudo systemctl start ziti-controller
-        machine: on the controller's host
+      - do: Back up the entire data directory.
+        command: sudo cp -anT {.datadir|the cluster.dataDir path} {.datadir|the cluster.dataDir path}.damaged
+        machine: the controller's host
+        danger: if the disk is full or failing, put the backup on a different disk, or it may be lost too.
+      - do: For a standalone controller, restore the latest snapshot and start it.
+        command: sudo cp {.snapshot} {.database|the database file} && sudo chown --reference={.datadir|the cluster.dataDir path} {.database|the database file} && sudo systemctl start ziti-controller
+        machine: the controller's host
         danger: >-
-          All changes since that snapshot are lost. Not in a cluster: there the other members usually have newer data.
-      - do: 'A member of a cluster gets its data again from the others: follow the steps of `recipe-rejoin-node`.'
-        machine: on the controller's host
-        danger: Only while the other members have a leader.
+          all changes since the snapshot will be lost. Do not do this in an HA cluster, where other members usually
+          have newer data.
+      - do: For a cluster member, reset and rejoin it by following `recipe-rejoin-node`.
+        machine: the controller's host
+        danger: do not reset it unless the remaining members have a leader, or you risk losing data.
 
   - id: database-closed
-    because: the database was just closed
+    because: database not open
     whose: self
     texts:
       - database not open
       - tx closed
-    meaning: The controller had closed its database (bbolt) a moment before. This is an effect, not a cause.
+    meaning: The controller had just closed its bbolt database. This error is a symptom of another event.
     causes:
-      - cause: the controller stops, or replaces the file with a snapshot
-        check: the lines around it
+      - cause: The controller is shutting down or restoring a snapshot.
     steps:
-      - do: Look at the lines around it for the reason.
+      - do: Read the surrounding log lines to find out why the database was closed.
 
   - id: openssl-library-name-only
-    because: TLS failed, and the line does not say why
+    because: unspecified OpenSSL error
     whose: pki
     texts:
       - {text: SSL routines, end: true}
       - {text: X509 V3 routines, end: true}
       - {text: PEM routines, end: true}
-    meaning: >-
-      The C SDK and the desktop tunnelers sometimes print only the name of the part of OpenSSL that failed, not the reason.
+    meaning: The C SDK and desktop tunnelers sometimes log only the OpenSSL component that failed, without a reason.
     causes:
-      - cause: 'any TLS error: usually trust, name, date or a lost connection'
-        check: the line just before it, and `openssl s_client -connect HOST:PORT -CAfile CA`
+      - cause: >-
+          TLS failed, usually because of an untrusted CA, a hostname mismatch, an expired certificate or a dropped
+          connection.
+        check: run `openssl s_client -connect HOST:PORT -CAfile CA`.
     steps:
-      - do: Look at the line just before it.
-      - do: 'If it does not say more, try the connection by hand: the last lines of the output say what is wrong.'
+      - do: Look for a more specific error in the preceding line.
+      - do: If there is none, test the handshake and read the verification result at the end of the output.
         command: openssl s_client -connect {.host}:{.port} -CAfile {.ca|the CA} </dev/null
-        machine: on {.at|the host that wrote the line}
+        machine: '{.at|the affected host}'
+        stage: tls
 
   - id: no-leader
-    because: the controllers have no leader
+    because: cluster has no leader
     whose: target
     texts:
       - cluster has no leader
     meaning: >-
-      More than half of the controllers must be connected to agree on a leader. Without one nothing can be changed; open
-      connections go on.
+      Electing a leader requires a quorum of more than half of the voters. Until then, writes fail, but existing
+      circuits keep working.
     causes:
-      - cause: half of the controllers or more are down or cannot reach each other
-        check: ziti agent cluster list on a controller
-      - cause: the leader has just changed
-        check: it ends after seconds
+      - cause: Quorum was lost because at least half of the voters are down or partitioned.
+        check: run `ziti agent cluster list` on a controller.
+      - cause: A leader election was in progress.
+        check: the errors stop within seconds.
     steps:
-      - do: See which controllers are missing.
+      - do: Find the disconnected controllers.
         command: ziti agent cluster list
-        machine: on a controller's host
-      - do: Start the missing ones, or repair the network between them.
+        machine: a controller's host
+      - do: Start them, or restore the network between them.
         command: sudo systemctl start ziti-controller
-        machine: on each missing controller's host
-        danger: 'Do not run `cluster init`, and do not remove members: both make it worse.'
+        machine: each missing controller's host
+        danger: do not run `cluster init` or remove members; either makes the outage worse.
 
   - id: leader-changed
-    because: the controllers were changing their leader
+    because: cluster leadership changed
     whose: target
     texts:
       - node is not the leader
       - leadership lost while committing log
     meaning: >-
-      Another controller became leader at that moment. `leadership lost while committing log`: the change may have been
-      saved, or not.
+      The leader changed during the request. After `leadership lost while committing log`, the write may or may not
+      have been applied.
     causes:
-      - cause: the old leader was stopped or lost the connection to the others
-        check: the lines of all controllers in that second
-      - cause: 'a slow disk or an overloaded host: the leader changes again and again'
-        check: how often it happens
+      - cause: The previous leader stopped or lost contact with its peers.
+        check: read all controllers' logs at that time.
+      - cause: A slow disk or an overloaded host is causing repeated elections.
+        check: count how often the leader changes.
     steps:
-      - do: See whether there is a leader again.
+      - do: Check that the cluster has a leader again.
         command: ziti agent cluster list
-        machine: on a controller's host
-      - do: See whether the change was made, and repeat it only if it was not.
+        machine: a controller's host
+      - do: Check whether the change was applied before you retry it.
 
   - id: controllers-of-different-releases
-    because: the controllers have different releases
+    because: cluster is read-only because controller versions differ
     whose: operator
     texts:
       - 'In a readonly state: different versions detected in cluster'
-    meaning: While the controllers of a cluster have different releases, nothing can be changed. Open connections go on.
+    meaning: The cluster rejects writes until all controllers run the same version. Existing circuits keep working.
     causes:
-      - cause: an upgrade is under way, or stopped half way
-        check: the column `Version` in ziti agent cluster list
+      - cause: A rolling upgrade is in progress or was not finished.
+        check: review the Version column of `ziti agent cluster list`.
     steps:
-      - do: See which controllers have an old release.
+      - do: Find the controllers that run an older version.
         command: ziti agent cluster list
-        machine: on a controller's host
-      - do: Upgrade those to the newest of the releases, one after the other.
-        machine: on the hosts that are behind
+        machine: a controller's host
+      - do: Upgrade them one at a time to the newest version in the cluster.
+        machine: the hosts with the older version
         danger: >-
-          Save the data first (`ziti agent controller snapshot-db`). Do not go back to the older release: it may not read
-          the newer data. Wait until each is connected again before the next.
+          back up first with `ziti agent controller snapshot-db`, and wait for each controller to reconnect to
+          preserve quorum. Do not downgrade; older versions may be unable to read the data.
 
   - id: controller-too-old-for-the-other
-    because: its release is too old for the other controller
+    because: controller version is too old for its peer
     whose: operator
     texts:
       - no conn id in connect request
       - no conn id in disconnect request
     meaning: >-
-      The controller that wrote the line is older than 1.2.1, the other one is not. They cannot exchange data: the other one
-      stays empty or falls behind.
+      This controller is older than 1.2.1 and its peer is not, so they cannot replicate. The peer stays empty or falls
+      behind.
     causes:
-      - cause: an upgrade of the cluster stopped half way, or a newer controller was added to an old cluster
-        check: '`ziti version` on each controller''s host'
+      - cause: A cluster upgrade was not finished, or a newer controller was added to an old cluster.
+        check: run `ziti version` on each controller.
     steps:
-      - do: See which release each controller has.
+      - do: Check each controller's version.
         command: ziti version
-        machine: on each controller's host
-      - do: Upgrade the older ones to the release of the newest, one after the other.
-        machine: on the hosts that are behind
+        machine: each controller's host
+      - do: Upgrade the older controllers one at a time to match the newest.
+        machine: the hosts with the older version
         danger: >-
-          Save the data first (`ziti agent controller snapshot-db`). Do not go back to the older release: it may not read
-          the newer data. Wait until each is connected again before the next.
+          back up first with `ziti agent controller snapshot-db`, and wait for each controller to reconnect to
+          preserve quorum. Do not downgrade; older versions may be unable to read the data.
 
   - id: controller-too-busy
-    because: the controller is overloaded
+    because: controller is overloaded
     whose: target
     texts:
       - Too many requests to alter state have been issued
@@ -184,147 +188,142 @@ reasons:
       - The requested operation took too much time to reply
       - timed out enqueuing operation
       - '429 Too Many Requests'
-    meaning: The controller refuses requests, or does not finish them in time, because too many come at once.
+    meaning: The controller is rate limiting requests or timing out because too many arrived at once.
     causes:
-      - cause: all clients or routers come back at once, as after a restart
-        check: it ends after minutes
-      - cause: a script or a broken client sends requests all the time
-        check: the addresses or identities that are in its log most often
-      - cause: a slow disk or too small a host
-        check: uptime; iostat -x 1 3
+      - cause: All clients or routers are reconnecting at once, typically after a restart.
+        check: the errors stop within minutes.
+      - cause: A script or a misbehaving client is flooding the controller.
+        check: find the most frequent addresses or identities in the controller's log.
+      - cause: The disk is slow, or the host is undersized.
+        check: run `uptime` and `iostat -x 1 3`.
     steps:
-      - do: Wait some minutes if the controller or the network has just been restarted.
-        danger: 'Do not restart the controller again: all clients would come back at once again.'
-      - do: If it stays, look at the load of its host.
+      - do: If the controller or network was just restarted, wait a few minutes.
+        danger: do not restart the controller; that triggers another reconnect storm.
+      - do: If the errors persist, check the host's load.
         command: uptime; top -b -n 1 | head -15
-        machine: on the controller's host
-      - do: Stop the script or client that sends requests all the time.
-        danger: Make sure that nobody needs it at the moment.
+        machine: the controller's host
+      - do: If a script or client is flooding the controller, stop it.
+        danger: confirm first that nothing depends on it, or you will cause an outage.
 
   - id: name-taken
-    because: that name or value is already in use
+    because: name or value must be unique
     whose: operator
     texts:
       - duplicate value '%s' in unique index on %s store
       - 'the value ''%s'' for ''%s'' is invalid: name must be unique'
-    meaning: Another object of this kind already has this name, external id or user name. Nothing was changed.
+    meaning: Another entity of this type already has the same name, external ID or username. Nothing was changed.
     causes:
-      - cause: it was made before, by somebody else or in an earlier try
-        check: ziti edge list identities 'name="NAME"'
-      - cause: a script creates it again at each run
-        check: the same name again and again
+      - cause: Another administrator or an earlier attempt already created the entity.
+        check: run `ziti edge list identities 'name="NAME"'`.
+      - cause: A script tries to create the entity on every run.
+        check: the same name appears repeatedly.
     steps:
-      - do: 'See what already has the name: it may be just what you need.'
+      - do: Check whether the existing entity is the one that you need.
         command: ziti edge list identities 'name="{.name}"'
-        machine: any machine where you are logged in
-      - do: Otherwise choose another name.
+      - do: If it is not, choose a different name.
 
   - id: thing-missing
-    because: something that it refers to does not exist
+    because: entity not found
     whose: operator
     texts:
       - with id %s not found
       - with name %s not found
       - no %s found with the given ids
-    meaning: The request names a service, identity, router or another object that does not exist.
+    meaning: The request refers to a service, identity, router or other entity that does not exist.
     causes:
-      - cause: it was deleted in the meantime
-        check: ziti edge list services 'id="ID"'
-      - cause: a typing mistake
-        check: the value in the text
+      - cause: The entity was deleted.
+        check: list it by ID, for example with `ziti edge list services 'id="ID"'`.
+      - cause: The ID or name is mistyped.
     steps:
-      - do: See whether it exists, with the word in front of `with` as its kind.
+      - do: Check whether the entity exists, replacing `services` with the type named in the error.
         command: ziti edge list services 'id="{.id}"'
-        machine: any machine where you are logged in
-      - do: If it was deleted, remove it from everything that still names it.
+      - do: If it was deleted, remove any remaining references to it.
 
   - id: value-refused
-    because: a value in the request is not allowed
+    because: invalid field value
     whose: operator
     texts:
       - the value '%s' for '%s' is invalid
       - INVALID_FIELD
     meaning: >-
-      The controller refused a request because of one value in it. Nothing was changed. The words after the last colon say
-      what is wrong.
+      The controller rejected the request and changed nothing. The end of the message explains what is wrong with the
+      value.
     causes:
-      - cause: a mistake of the person or script that asked
-        check: the value in the text
-      - cause: '`INVALID_FIELD` when a client dials or hosts a service: the identity may not do that any more'
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
+      - cause: A user or script sent an invalid value.
+      - cause: If the error came from a dial or bind, the identity no longer has that permission.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
     steps:
-      - do: Correct the value and ask again.
+      - do: Correct the value and retry.
 
   - id: program-stopping
-    because: the program was just stopping
+    because: process is shutting down
     whose: self
     texts:
       - rate limiter shutting down
       - raft is already shutdown
-    meaning: The program was being stopped, and cancelled its tasks. This is an effect, not a cause.
+    meaning: Pending work was canceled during shutdown. This error is a symptom, not a root cause.
     causes:
-      - cause: somebody or the service manager stopped it
-        check: the lines around it
+      - cause: An operator or systemd stopped the process.
+        check: look for shutdown messages nearby.
 
   - id: change-missing-in-cluster-data
-    because: it lacks a change that the others build on
+    because: Raft log entry not found
     whose: target
     texts:
       - log not found
     meaning: >-
-      The data of a controller lacks an older change that the leader builds on. Usually the leader then sends what is
-      missing, and it is over within seconds. If it never ends, the two may belong to different clusters.
+      This controller's Raft log is missing an entry that the leader expects it to have. The leader normally sends it
+      within seconds; if the error persists, the two controllers may belong to different clusters.
     causes:
-      - cause: it was down for a while and is catching up
-        check: the lines end within seconds or minutes
-      - cause: it had founded a cluster of its own before it was added to this one
-        check: an early line on each of the two says that it founds a cluster
+      - cause: The follower is catching up after downtime.
+        check: the message stops within seconds or minutes.
+      - cause: The follower bootstrapped its own cluster before it was added to this one.
+        check: both controllers logged a cluster bootstrap before the join.
     steps:
-      - do: See whether the lines go on, and whether all controllers are connected.
+      - do: If the message keeps appearing, check that all controllers are connected.
         command: ziti agent cluster list
-        machine: on a controller's host
-        danger: 'Do not run `cluster init` on any of them: that would found another cluster.'
-      - do: If they go on, save the data of both before you change anything.
+        machine: a controller's host
+        danger: do not run `cluster init` on any of them; it bootstraps a new cluster.
+      - do: If the error persists, back up both databases before changing anything.
         command: ziti agent controller snapshot-db
-        machine: on both controllers' hosts
+        machine: both controllers' hosts
 
   - id: cluster-message-unreadable
-    because: it got a message that it could not read
+    because: malformed Raft message
     whose: self
     texts:
       - unknown rpc type %d
       - msgpack decode error
     meaning: >-
-      A message between two controllers could not be read, usually after their connection broke and was made again.
-      Healthy clusters have such lines, too.
+      A controller could not decode a message from a peer, usually just after a reconnect. This also happens in
+      healthy clusters.
     causes:
-      - cause: the connection between the two broke just before
-        check: the lines before it
+      - cause: The connection between the controllers had just dropped.
+        check: look for a disconnect in the preceding lines.
 
   - id: already-connected
-    because: the two are already connected
+    because: peer connection already present
     whose: self
     texts:
       - connection from peer %s @ %s already present
-    meaning: Two controllers dialled each other at the same time, and one of the two connections is enough.
+    meaning: Two controllers dialed each other at the same time, and the duplicate connection was dropped.
     causes:
-      - cause: both dialled at once, as after a restart
-        check: nothing else is wrong
+      - cause: Both controllers dialed at once, typically after a restart.
 
   - id: program-starting
-    because: the program was still starting
+    because: controller is still starting
     whose: self
     texts:
       - bindHandler not initialized, cannot initialize new channels
       - bindHandler not initialized, can't accept controller connection
-    meaning: The controller was not ready for connections to other controllers yet. It tries again by itself.
+    meaning: The controller was not yet ready for peer connections. The connection is retried automatically.
     causes:
-      - cause: it was started just before
-        check: it ends after seconds
+      - cause: The controller had only just started.
+        check: the errors stop within seconds.
 
   - id: nothing-new-to-save
-    because: nothing has changed since the last copy
+    because: nothing new to snapshot
     whose: self
     texts:
       - nothing new to snapshot
-    meaning: A copy of the data was asked for, and the last one is still up to date.
+    meaning: A snapshot was requested, but the latest one is still current.

@@ -2,42 +2,49 @@ version: 1
 
 reasons:
   - id: refused
-    because: nothing listens on that port
+    because: connection refused
     whose: target
     texts:
       - 'connect: connection refused'
       - connection refused
       - No connection could be made because the target machine actively refused it.
       - The remote computer refused the network connection.
-    meaning: The host answered, and nothing listens on that port.
+    meaning: The host is reachable, but the port is not accepting connections.
     beside: >-
-      On UDP (`read udp …`, `write udp …`) it answers an earlier packet: nothing listens on that UDP port. With `lookup
-      NAME` it is the DNS server, see `dns-failing`.
+      With `read udp` or `write udp`, an earlier packet reached a closed UDP port. With `lookup NAME`, the DNS server
+      refused the connection; see `dns-failing`.
     causes:
-      - cause: the program there is not running or has just stopped
-        check: ss -ltnp on that host
-      - cause: it listens on another port or only on 127.0.0.1
-        check: the address in the output of ss
-      - cause: the name leads to another host
-        check: getent hosts NAME
-      - cause: a firewall that refuses instead of dropping
-        check: it works on the host itself and not from outside
+      - cause: The target process is not running.
+        check: run `ss -ltnp` on the target host.
+        stage: connect
+      - cause: The process listens on a different port, or only on 127.0.0.1.
+        check: read its listen address in `ss -ltnp`.
+        stage: connect
+      - cause: The hostname resolves to the wrong host.
+        check: run `getent hosts NAME`.
+      - cause: A firewall is rejecting the connection.
+        check: the port works locally but not from other hosts.
+        stage: connect
     steps:
-      - do: See whether the program runs there, and on which address and port it listens.
+      - do: Check that the process is listening on the expected address and port.
         command: sudo ss -ltnp
-        machine: on the host that was dialled
-      - do: If it does not run, start it.
+        machine: the target host
+        stage: connect
+      - do: If the process is not running, start it.
         command: sudo systemctl start {.service}
-        machine: on the host that was dialled
-        danger: First ask whether somebody stopped it on purpose, such as a controller that was removed from its cluster.
+        machine: the target host
+        danger: >-
+          do not start a process that was stopped on purpose, such as a controller that was removed from its cluster.
+        stage: connect
       - do: >-
-          If it listens on another port or address, correct the address in the configuration of the side that dials, and
-          restart that side.
-        machine: on {.at|the host that wrote the line}
-        danger: The restart cuts off the connections that run through this program.
+          If it listens on a different address or port, correct the dialing process's configuration and restart that
+          process.
+        machine: '{.at|the affected host}'
+        danger: restarting drops all connections through this process.
+        stage: connect
 
   - id: timed-out
-    because: no answer came
+    because: connection timed out
     whose: network
     texts:
       - i/o timeout
@@ -49,34 +56,40 @@ reasons:
       - 'http2: client connection lost'
       - {text: timed out, weak: true}
     meaning: >-
-      No answer came in time. With `dial`, no packet came back at all; with `read` or `write`, an open connection stopped
-      answering.
+      The peer did not respond in time. On `dial`, the connection was never established; on `read` or `write`, an open
+      connection stalled.
     beside: >-
-      `lookup NAME: i/o timeout` is the DNS server that does not answer, see `dns-failing`. `context deadline exceeded` is
-      a limit that the program set itself.
+      `lookup NAME: i/o timeout` is a DNS timeout; see `dns-failing`. `context deadline exceeded` is the application's
+      own timeout.
     causes:
-      - cause: a firewall or cloud rule drops the packets
-        check: nc -vz -w 5 HOST PORT from here and from the same network as the host
-      - cause: the host is off or the address is wrong or private
-        check: ping HOST; ip route get IP
-      - cause: '`read` or `write`: the connection was lost without a message: NAT, VPN, standby, an overloaded peer'
-        check: the peer logs nothing at that time
-      - cause: large packets are lost on the way
-        check: 'small requests work, the TLS handshake hangs: ping -M do -s 1400 HOST'
+      - cause: A firewall or cloud security group is dropping the packets.
+        check: run `nc -vz -w 5 HOST PORT` from here and from the target's own network.
+        stage: connect
+      - cause: The target host is down, or its address is wrong or private.
+        check: run `ping HOST` and `ip route get IP`.
+        stage: connect
+      - cause: The connection was silently lost to a NAT timeout, a VPN change, sleep or an overloaded peer.
+        check: the peer logs nothing at that time.
+        if: {text: [read, write]}
+      - cause: An MTU problem is dropping large packets.
+        check: small requests work but TLS handshakes hang; test with `ping -M do -s 1400 HOST`.
     steps:
-      - do: Try the same port by hand.
+      - do: Test the connection to the port.
         command: nc -vz -w 5 {.host} {.port}
-        machine: on {.at|the host that wrote the line}
-      - do: If that fails, see whether the other host runs and listens on this port.
+        machine: '{.at|the affected host}'
+        stage: connect
+      - do: If the test fails, check that the target is listening on that port.
         command: sudo ss -ltnp
-        machine: on the host that was dialled
+        machine: the target host
+        stage: connect
       - do: >-
-          If it listens, open the port in the firewalls and cloud rules between the two. If not, correct the address or
-          start the program.
-        danger: Open this port only, and only for the addresses that need it.
+          If it is listening, open the port in the firewalls and security groups on the path. Otherwise, start the
+          process or correct the address.
+        danger: open only this port, and only to the addresses that need it.
+        stage: connect
 
   - id: deadline-exceeded
-    because: no answer came within its time limit
+    because: context deadline exceeded
     whose: target
     texts:
       - context deadline exceeded
@@ -85,56 +98,56 @@ reasons:
       - 'net/http: timeout awaiting response headers'
       - 'http2: timeout awaiting response headers'
     meaning: >-
-      The program had set a time limit for the task, and it ran out. `awaiting headers`: the server had the request, or
-      the connection was still being made, but there was no answer.
-    beside: '`i/o timeout` names the network itself.'
+      The operation exceeded the application's own timeout. `awaiting headers` means that no HTTP response had
+      started, or that the connection was still being established.
     causes:
-      - cause: the other side is slow or overloaded
-        check: its load, and its lines in the same seconds
-      - cause: the packets are dropped on the way
-        check: nc -vz -w 5 HOST PORT
-      - cause: a clustered controller waits for a leader
-        check: ziti agent cluster list on a controller
+      - cause: The peer is slow or overloaded.
+        check: review its load and its log at that time.
+      - cause: Packets are being dropped on the path.
+        check: run `nc -vz -w 5 HOST PORT`.
+        stage: connect
+      - cause: A controller is waiting for the cluster to elect a leader.
+        check: run `ziti agent cluster list` on a controller.
     steps:
-      - do: See whether the other side can be reached at all.
+      - do: Check that the peer is reachable.
         command: nc -vz -w 5 {.host} {.port}
-        machine: on {.at|the host that wrote the line}
-      - do: If it can, read its log of the same seconds, and look at its load.
+        machine: '{.at|the affected host}'
+        stage: connect
+      - do: Check the peer's load and its log at that time.
         command: uptime; sudo journalctl -u {.service} --since "{.time}"
-        machine: on the other side's host
-      - do: Raise the time limit only if the other side answers, but slowly.
-        danger: 'A longer limit hides the problem: more and more requests wait.'
+        machine: the peer's host
+      - do: If the peer responds but is slow, raise the timeout. This can mask an overload and let requests pile up.
 
   - id: tls-handshake-timeout
-    because: the TLS handshake did not finish in time
+    because: TLS handshake timeout
     whose: target
     texts:
       - 'net/http: TLS handshake timeout'
-    meaning: The port is open and accepted the connection, but the TLS handshake did not finish in time.
+    meaning: The port accepted the connection, but the handshake did not complete in time.
     causes:
-      - cause: the server is overloaded, as when all clients come back at once
-        check: its load at that time
-      - cause: large packets are lost on the way, often with VPN or PPPoE
-        check: ping -M do -s 1400 HOST
-      - cause: another program uses the port and waits for another protocol
-        check: openssl s_client -connect HOST:PORT
+      - cause: The server is overloaded, for example by many clients reconnecting at once.
+        check: review its load at that time.
+      - cause: An MTU problem, common with VPNs and PPPoE, is dropping large packets.
+        check: run `ping -M do -s 1400 HOST`.
+      - cause: The port belongs to a process that expects a different protocol.
+        check: run `openssl s_client -connect HOST:PORT`.
     steps:
-      - do: Look at the load of the server. If it is high, wait until all clients are back.
+      - do: Check the server's load, and if it is high, wait for clients to finish reconnecting.
         command: uptime; top -b -n 1 | head -15
-        machine: on the server
-        danger: 'Do not restart it: all clients would come back at once again.'
-      - do: 'See whether large packets get through: the answer may be lost because of its size.'
+        machine: the server
+        danger: do not restart the server; that triggers another reconnect storm.
+      - do: Test whether large packets get through.
         command: ping -M do -s 1400 {.host}
-        machine: on {.at|the host that wrote the line}
-      - do: Only if large packets are lost, lower the packet size (MTU) of this host.
+        machine: '{.at|the affected host}'
+      - do: If large packets are lost, lower the interface's MTU.
         command: sudo ip link set dev {.interface} mtu 1300
-        machine: on {.at|the host that wrote the line}
+        machine: '{.at|the affected host}'
         danger: >-
-          It changes all traffic of that interface, until the next restart of the host. Note the old value first (`ip
-          link`).
+          this affects all traffic on the interface until reboot. Record the current MTU from `ip link` so that you
+          can revert.
 
   - id: canceled
-    because: it was cancelled before it ended
+    because: operation canceled
     whose: self
     texts:
       - context canceled
@@ -142,83 +155,82 @@ reasons:
       - operation canceled
       - 'net/http: request canceled'
       - The I/O operation has been aborted because of either a thread exit or an application request.
-    meaning: The program cancelled the task itself because it was no longer needed. This is an effect, not a cause.
+    meaning: The process abandoned an operation that it no longer needed. This error is a symptom, not a root cause.
     causes:
-      - cause: the process stops or the connection was replaced
-        check: the lines before it
-      - cause: the client closed the connection while the server was still working
-        check: the time that the request took
-      - cause: another attempt in the same group failed first
-        check: the first error in the same second
+      - cause: The process is shutting down, or the connection was replaced.
+        check: read the preceding lines.
+      - cause: The client disconnected before the server finished.
+        check: compare the request's duration with the client's timeout.
+      - cause: A related concurrent operation failed first.
+        check: find the first error in the same second.
     steps:
-      - do: 'Look for the first error in the lines just before it: that is the cause.'
+      - do: Find the root cause in the first of the preceding errors.
 
   - id: reset
-    because: the other side reset the connection
+    because: connection reset by peer
     whose: target
     texts:
       - connection reset by peer
       - An existing connection was forcibly closed by the remote host.
       - The specified network name is no longer available.
-    meaning: The other side, or a device in the network, reset the connection.
+    meaning: The peer or a device on the path sent a TCP reset.
     causes:
-      - cause: the process there ended, crashed or was restarted
-        check: its log at that time
-      - cause: a firewall, load balancer or NAT ended an idle or unwanted connection
-        check: the connection breaks after equal times, such as 60, 350 or 3600 seconds
-      - cause: 'directly after the start of a connection: a filter that blocks this protocol or name'
-        check: openssl s_client -connect HOST:PORT from another network
+      - cause: The peer process exited, crashed or restarted.
+        check: read its log at that time.
+      - cause: A firewall, load balancer or NAT device dropped an idle or disallowed connection.
+        check: connections always drop after the same interval, such as 60, 350 or 3600 seconds.
+      - cause: If the reset comes immediately after connecting, a network filter is blocking the protocol or hostname.
+        check: run `openssl s_client -connect HOST:PORT` from another network.
     steps:
-      - do: See whether the process there ended or was restarted at that time.
+      - do: Check whether the peer process exited or restarted at that time.
         command: systemctl status {.service}; sudo journalctl -u {.service} --since "{.time}"
-        machine: on the other side's host
-      - do: >-
-          If it did not stop, look at the devices between them (load balancer, firewall, NAT): they often close idle
-          connections too early.
+        machine: the peer's host
+      - do: If it kept running, check the idle timeouts of load balancers, firewalls and NAT devices on the path.
 
   - id: aborted-here
-    because: this machine aborted the connection
+    because: connection aborted by the local host
     whose: self
     texts:
       - software caused connection abort
       - An established connection was aborted by the software in your host machine.
       - The network connection was aborted by the local system.
-    meaning: The system of this host aborted the connection.
+    meaning: The local operating system closed the connection.
     causes:
-      - cause: 'the network changed: another Wi-Fi, VPN on or off, standby'
-        check: the event log of the system
-      - cause: virus protection or a local firewall
-        check: its log names the program
-      - cause: 'with `accept`: a client closed the connection before the program accepted it'
-        check: nothing else is wrong
+      - cause: The host slept, switched Wi-Fi networks or toggled a VPN.
+        check: read the system event log.
+      - cause: Antivirus software or a local firewall blocked the connection.
+        check: look for the process in that product's log.
+      - cause: A client disconnected before its connection was accepted.
+        if: {text: [accept]}
     steps:
-      - do: 'Wait a minute: if it connects again by itself, nothing needs to be done.'
-      - do: If it does not, ask the administrator of the virus protection or firewall to allow this program.
-        machine: on {.at|the host that wrote the line}
-        danger: 'Do not switch the protection off: allow this one program.'
+      - do: Wait a minute for the connection to recover.
+      - do: If it does not, add an antivirus or firewall exception for this executable.
+        machine: '{.at|the affected host}'
+        danger: do not disable the protection; exempt only this executable.
 
   - id: broken-pipe
-    because: the other side had already closed the connection
+    because: broken pipe
     whose: target
     texts:
       - broken pipe
       - The pipe has been ended.
       - The pipe is being closed.
-    meaning: The program wrote to a connection or pipe that the other side had closed before.
+    meaning: The process wrote to a connection or pipe that the peer had already closed.
     causes:
-      - cause: the peer closed the connection shortly before
-        check: an `EOF` or `reset` for the same address just before
-      - cause: a client did not wait for the answer
-        check: its time limit
-      - cause: '`write /dev/stdout`: the program that read the log has ended'
-        check: the log service
+      - cause: The peer had just closed the connection.
+        check: look for a preceding `EOF` or `reset` with the same address.
+      - cause: A client gave up before the response was sent.
+        check: review the client's timeout.
+      - cause: The process that collects the log output has exited.
+        check: review the status of the logging service.
+        if: {text: [write /dev/stdout]}
     steps:
-      - do: 'Find out why the other side closed: read its log of that second.'
+      - do: Read the peer's log to find out why it closed the connection.
         command: sudo journalctl -u {.service} --since "{.time}"
-        machine: on the other side's host
+        machine: the peer's host
 
   - id: closed-by-peer
-    because: the other side closed the connection
+    because: connection closed by peer (EOF)
     whose: target
     texts:
       - {text: EOF, end: true}
@@ -228,22 +240,22 @@ reasons:
       - {text: end of data, end: true}
       - 'http: server closed idle connection'
       - 'http2: server sent GOAWAY and closed the connection'
-    meaning: 'The other side closed the connection in an orderly way. `unexpected`: in the middle of a message.'
-    beside: After `json:` or `yaml:` or with a path it is an empty or cut-off file, see `json-malformed`.
+    meaning: The peer closed the connection without a reset. `unexpected EOF` means that it did so mid-message.
+    beside: After `json:`, `yaml:` or a path, EOF means an empty or truncated file; see `json-malformed`.
     causes:
-      - cause: the process there stopped, or refused this client and closed
-        check: 'its log at that time: only that log has the reason'
-      - cause: a load balancer or health check that opens and closes a port
-        check: the remote address; equal pauses between the lines
-      - cause: a file is cut off
-        check: 'with a path: ls -l FILE'
+      - cause: The peer stopped, or rejected this client.
+        check: read the peer's log at that time.
+      - cause: A load balancer or health check is probing the port.
+        check: the same remote address appears at regular intervals.
+      - cause: If the message names a file, that file is truncated.
+        check: run `ls -l FILE`.
     steps:
-      - do: 'Read the log of the other side at that second: only that log has the reason.'
+      - do: Read the peer's log, which is the only one that records the reason.
         command: sudo journalctl -u {.service} --since "{.time}"
-        machine: on the other side's host
+        machine: the peer's host
 
   - id: closed-here
-    because: its own connection was already closed
+    because: connection was already closed locally
     whose: self
     texts:
       - use of closed network connection
@@ -254,34 +266,34 @@ reasons:
       - 'http2: client conn is closed'
       - connection closed
       - {text: closed, weak: true}
-    meaning: This program had already closed the connection or port that it then used. This is an effect, not a cause.
-    beside: >-
-      `connection is closed` in lines of the C SDK (code -24) is a dial that the other side refused: see
-      `sdk-code-conn-closed`.
+    meaning: >-
+      The process used a connection or listener that it had already closed. This error is a symptom, not a root cause.
+    beside: In C SDK logs, `connection is closed` (code -24) means a rejected dial; see `sdk-code-conn-closed`.
     causes:
-      - cause: the process stops
-        check: the lines around it
-      - cause: the connection was closed for another reason
-        check: the line before it with the same address or channel
+      - cause: The process is shutting down.
+        check: look for shutdown messages nearby.
+      - cause: An earlier error closed the connection.
     steps:
-      - do: 'Look for the line before it with the same address or channel: that is the cause.'
+      - do: Find the root cause in an earlier message with the same address or channel.
 
   - id: not-connected
-    because: the connection had already ended
+    because: socket is not connected
     whose: target
     texts:
       - transport endpoint is not connected
       - socket is not connected
       - A request to send or receive data was disallowed because the socket is not connected and (when sending on a datagram socket using a sendto call) no address was supplied.
-    meaning: The program wanted to use or end a connection that was already gone. This is an effect, not a cause.
+    meaning: >-
+      The process tried to use or close a connection that had already ended. This error is a symptom, not a root
+      cause.
     causes:
-      - cause: 'with `shutdown` or `close`: both sides ended it at the same time'
-        check: nothing else is wrong
-      - cause: the other side closed it just before
-        check: an `EOF` or `reset` for the same address
+      - cause: Both ends closed the connection at the same time.
+        if: {text: [shutdown, close]}
+      - cause: The peer had just closed the connection.
+        check: look for `EOF` or `reset` with the same address.
 
   - id: no-such-host
-    because: that name does not resolve
+    because: hostname does not resolve
     whose: operator
     texts:
       - The remote name could not be resolved
@@ -292,27 +304,34 @@ reasons:
       - Name or service not known
       - nodename nor servname provided, or not known
       - No address associated with hostname
-    meaning: 'The DNS server answered: this name does not exist, or has no address of this kind.'
+    meaning: The DNS server reported that the name does not exist or has no record of the requested type.
     causes:
-      - cause: a typing mistake, or the record was removed
-        check: getent hosts NAME; nslookup NAME
-      - cause: an internal name, asked from outside or without the VPN
-        check: nslookup NAME INTERNAL_SERVER
-      - cause: a name of the Ziti network itself, and the tunneler there does not run or does not offer the service
-        check: the tunneler on this host
-      - cause: a container name, asked outside its Docker network
-        check: docker network inspect NETWORK
+      - cause: The hostname is mistyped, or its DNS record was deleted.
+        check: run `getent hosts NAME` and `nslookup NAME`.
+        stage: dns
+      - cause: The name is internal, and this host is outside the network or off the VPN.
+        check: run `nslookup NAME INTERNAL_SERVER`.
+        stage: dns
+      - cause: The name belongs to an OpenZiti service, and the local tunneler is stopped or does not intercept it.
+        check: review the tunneler's status on this host.
+        stage: dns
+      - cause: The name belongs to a container and resolves only inside its Docker network.
+        check: run `docker network inspect NETWORK`.
+        stage: dns
     steps:
-      - do: Look up the name by hand, and check its spelling.
+      - do: Check the hostname's spelling and look it up.
         command: getent hosts {.name}; nslookup {.name}
-        machine: on {.at|the host that wrote the line}
-      - do: If the name is right, ask the administrator of the DNS server to create or restore its record.
-      - do: If it is wrong, correct it in the configuration and restart the program.
-        machine: on {.at|the host that wrote the line}
-        danger: The restart cuts off the connections that run through this program.
+        machine: '{.at|the affected host}'
+        stage: dns
+      - do: If the name is correct, create or restore its DNS record.
+        stage: dns
+      - do: If the name is wrong, correct the configuration and restart the process.
+        machine: '{.at|the affected host}'
+        danger: restarting drops all connections through this process.
+        stage: dns
 
   - id: dns-failing
-    because: the DNS server could not answer
+    because: DNS lookup failed
     whose: network
     texts:
       - server misbehaving
@@ -326,52 +345,63 @@ reasons:
       - Temporary failure in name resolution
       - This is usually a temporary error during hostname resolution and means that the local server did not receive a response from an authoritative server.
       - A non-recoverable error occurred during a database lookup.
-    meaning: The DNS server did not answer or could not. Nothing is known about the name itself.
+    meaning: The DNS server did not respond or returned an error. The hostname itself may be valid.
     causes:
-      - cause: the network is not up yet, as at the start of the host
-        check: it ends after seconds
-      - cause: the DNS server is down or not reachable from here
-        check: nslookup NAME SERVER; cat /etc/resolv.conf
-      - cause: a tunneler has entered itself as the DNS server and has no other to ask
-        check: resolvectl status
+      - cause: The network was not up yet, as happens at boot.
+        check: the errors stop within seconds.
+        stage: dns
+      - cause: The DNS server is down or unreachable.
+        check: run `nslookup NAME SERVER` with a server from /etc/resolv.conf.
+        stage: dns
+      - cause: A tunneler is acting as the DNS server and has no upstream.
+        check: run `resolvectl status`.
+        stage: dns
     steps:
-      - do: See which DNS server this host asks, and whether it answers.
+      - do: Check which DNS server the host uses and whether it responds.
         command: cat /etc/resolv.conf; nslookup {.name}
-        machine: on {.at|the host that wrote the line}
-      - do: If it does not answer, repair it, or enter one that does.
-        danger: With a wrong entry no program on this host finds names any more. Keep the old one to go back.
+        machine: '{.at|the affected host}'
+        stage: dns
+      - do: If it does not respond, fix it or configure a working server.
+        danger: a wrong entry breaks DNS for the whole host, so keep a copy of the current setting.
+        stage: dns
       - do: >-
-          If it happens only at the start of the host, let the service wait for the network: add `After=network-online.target`
-          and `Wants=network-online.target` below `[Unit]`.
+          If this happens only at boot, add `After=network-online.target` and `Wants=network-online.target` under
+          `[Unit]`.
         command: sudo systemctl edit {.service}
-        machine: on {.at|the host that wrote the line}
+        machine: '{.at|the affected host}'
+        stage: dns
 
   - id: no-route
-    because: the network says that the host cannot be reached
+    because: no route to host
     whose: network
     texts:
       - no route to host
       - host is unreachable
       - {text: host is down, end: true}
       - A socket operation was attempted to an unreachable host.
-    meaning: A router or this host itself reported that the target cannot be reached.
+    meaning: The local host or a gateway on the path reported that the target is unreachable.
     causes:
-      - cause: the host is off, or the address is not in use in this network
-        check: ping HOST; ip neigh
-      - cause: a firewall that answers in this way (firewalld does)
-        check: 'ping works, the port does not: firewall-cmd --list-all on that host'
+      - cause: The target host is down, or its address is not in use on that network.
+        check: run `ping HOST` and `ip neigh`.
+        stage: connect
+      - cause: A firewall such as firewalld is rejecting the connection.
+        check: ping works but the port does not; run `firewall-cmd --list-all` on the target.
+        stage: connect
     steps:
-      - do: See whether the host answers at all.
+      - do: Check whether the target responds to ping.
         command: ping -c 3 {.host}
-        machine: on {.at|the host that wrote the line}
-      - do: If it does not, start it, or correct the address.
-      - do: 'If it does, a firewall refuses the port: look at its rules, and open this port.'
+        machine: '{.at|the affected host}'
+        stage: connect
+      - do: If it does not respond, start the host or correct the address.
+        stage: connect
+      - do: If it responds, review its firewall rules and open the port.
         command: sudo firewall-cmd --list-all
-        machine: on the host that was dialled
-        danger: Open this port only, and only for the addresses that need it.
+        machine: the target host
+        danger: open only this port, and only to the addresses that need it.
+        stage: connect
 
   - id: network-unreachable
-    because: this host has no route to that address
+    because: network is unreachable
     whose: self
     texts:
       - network is unreachable
@@ -381,50 +411,54 @@ reasons:
       - The network location cannot be reached. For information about network troubleshooting, see Windows Help.
       - address family not supported by protocol
       - An address incompatible with the requested protocol was used.
-    meaning: This host has no route to that address at all.
+    meaning: The local routing table has no route to the target address.
     causes:
-      - cause: the network is not up yet, or the cable, Wi-Fi or VPN is down
-        check: ip route get IP
-      - cause: the address is IPv6 and this host has none or has disabled it
-        check: the address has colons in brackets; ip -6 route
+      - cause: The network is not up yet, or the cable, Wi-Fi or VPN is disconnected.
+        check: run `ip route get IP`.
+        stage: connect
+      - cause: The target is an IPv6 address, and this host has no IPv6 connectivity.
+        check: run `ip -6 route`.
+        stage: connect
     steps:
-      - do: See whether this host has a network and a route.
-        command: ip -br addr; ip route get {.ip}
-        machine: on {.at|the host that wrote the line}
-      - do: If the network is down, repair it.
-        machine: on {.at|the host that wrote the line}
-      - do: If only IPv6 has no route, ignore the line when a try with IPv4 follows. Otherwise use the IPv4 address.
+      - do: Check the host's addresses and its route to the target.
+        command: ip -br addr; ip route get {.ip|the IP address}
+        machine: '{.at|the affected host}'
+        stage: connect
+      - do: If the network is down, restore it.
+        machine: '{.at|the affected host}'
+        stage: connect
+      - do: If only IPv6 fails and the process does not fall back to IPv4, configure the IPv4 address.
+        stage: connect
 
   - id: address-in-use
-    because: another program already uses that port
+    because: address already in use
     whose: self
     texts:
       - address already in use
       - Only one usage of each socket address (protocol/network address/port) is normally permitted.
-    meaning: Another process, or another part of this one, uses the port.
+    meaning: Another process, or another listener in this one, has already bound the port.
     causes:
-      - cause: a second instance runs, often started by hand next to the service
-        check: 'sudo ss -ltnp (Windows: netstat -ano)'
-      - cause: two entries of the configuration want the same port
-        check: grep for the port in the configuration
-      - cause: 'port 53: systemd-resolved or another DNS server'
-        check: sudo ss -lunp "sport = :53"
+      - cause: A second instance is running, often one started manually alongside the service.
+        check: run `sudo ss -ltnp`, or `netstat -ano` on Windows.
+      - cause: Two listeners in the configuration use the same port.
+        check: search the configuration for the port number.
+      - cause: On port 53, systemd-resolved or another DNS server is already listening.
+        check: run `sudo ss -lunp "sport = :53"`.
+        if: {text: [53]}
     steps:
-      - do: Find out which program uses the port.
+      - do: Find the process that is using the port.
         command: sudo ss -ltnp "sport = :{.port}"; sudo ss -lunp "sport = :{.port}"
-        machine: on {.at|the host that wrote the line}
-      - do: If it is a second instance of the same program, stop the one that was started by hand, and start the service.
-        machine: on {.at|the host that wrote the line}
+        machine: '{.at|the affected host}'
+      - do: If it is a duplicate instance, stop the manually started one and start the service.
+        machine: '{.at|the affected host}'
         danger: >-
-          Make sure that you do not stop the instance in service: its connections would be cut. Never let two controllers
-          run on the same data.
-      - do: If it is another program that you need, choose another port in the configuration.
-        danger: >-
-          Everybody who uses the old port no longer finds this program: change the advertised address and the firewall,
-          too.
+          stopping the live instance drops its connections, so identify it first. Never run two controllers on the
+          same data.
+      - do: If another application needs the port, configure a different one.
+        danger: update the advertised address and the firewall too, or peers will be unable to connect.
 
   - id: address-not-on-this-host
-    because: this host has no suitable network address
+    because: cannot assign requested address
     whose: operator
     texts:
       - cannot assign requested address
@@ -432,50 +466,53 @@ reasons:
       - address not available
       - The requested address is not valid in its context.
     meaning: >-
-      With `listen`: the address does not belong to this host. Of a program that connects to another: this host's own address is
-      gone, there is no free local port left, or the target is an IPv6 address and this host has none.
+      On `listen`, the address does not belong to this host. On `dial`, the host has lost its address, run out of
+      ephemeral ports or has no IPv6 address for an IPv6 target.
     causes:
-      - cause: a laptop or phone that was asleep, or was just changing its network or VPN
-        check: later lines connect again
-      - cause: the public address of a cloud server or NAT was given to `listen`
-        check: ip addr
-      - cause: the address comes later than the program at boot
-        check: it works after a restart
-      - cause: '`dial` to an address in brackets such as `[::1]`: IPv6 is off here, as in many containers'
-        check: ip -6 addr
-      - cause: '`dial`: thousands of connections to one target'
-        check: ss -s
+      - cause: A laptop or phone was asleep or switching networks or VPNs.
+        check: later connections succeed.
+      - cause: The listener is bound to a public NAT or cloud address that is not on any local interface.
+        check: run `ip addr`.
+      - cause: The process started at boot before the address was assigned.
+        check: restarting the process fixes it.
+      - cause: The target is an IPv6 address such as `[::1]`, and IPv6 is disabled, as in many containers.
+        check: run `ip -6 addr`.
+      - cause: Thousands of connections to one target have exhausted the ephemeral ports.
+        check: run `ss -s`.
+        if: {text: [dial]}
     steps:
-      - do: See which addresses this host has, and how many connections are open.
+      - do: Check the host's addresses and connection counts.
         command: ip -br addr; ss -s
-        machine: on {.at|the host that wrote the line}
-      - do: 'With `listen`: let the program listen on one of these addresses or on 0.0.0.0, and advertise the public one.'
-        machine: on {.at|the host that wrote the line}
-        danger: 'With 0.0.0.0 the port is open on every network of this host: check the firewall first.'
-      - do: 'With `dial` and thousands of connections: find out which program opens them.'
+        machine: '{.at|the affected host}'
+      - do: Bind to a local address or 0.0.0.0, and advertise the public address.
+        machine: '{.at|the affected host}'
+        danger: binding 0.0.0.0 exposes the port on every interface, so review the firewall first.
+        if: {text: [listen]}
+      - do: If there are thousands of connections, find the process that opens them.
         command: sudo ss -tnp dst {.host}
-        machine: on {.at|the host that wrote the line}
+        machine: '{.at|the affected host}'
+        if: {text: [dial]}
 
   - id: socket-forbidden
-    because: Windows does not allow the use of that port
+    because: socket access forbidden by Windows
     whose: self
     texts:
       - An attempt was made to access a socket in a way forbidden by its access permissions.
       - Unknown system error -10013
-    meaning: Windows does not let the program use this port.
-    beside: On Linux the same with a port below 1024 is `permission denied`.
+    meaning: Windows denied the process access to the port.
+    beside: On Linux, the equivalent error for a port below 1024 is `permission denied`.
     causes:
-      - cause: Windows (Hyper-V, WSL, Docker) has reserved a range with this port
-        check: netsh int ipv4 show excludedportrange protocol=tcp
-      - cause: another program uses the port exclusively
-        check: netstat -ano
-      - cause: virus protection or the firewall blocks the program
-        check: its log names the program
+      - cause: On Windows, Hyper-V, WSL or Docker has reserved a range that includes the port.
+        check: run `netsh int ipv4 show excludedportrange protocol=tcp`.
+      - cause: Another process has exclusive use of the port.
+        check: run `netstat -ano`.
+      - cause: Antivirus software or the firewall is blocking the process.
+        check: look for the process in that product's log.
     steps:
-      - do: See whether the port is in a reserved range.
+      - do: Check whether the port is in a reserved range.
         command: netsh int ipv4 show excludedportrange protocol=tcp
-        machine: on {.at|the host that wrote the line}
-      - do: If it does, choose a port outside these ranges.
-        danger: 'Everybody who uses the old port no longer finds this program: change the advertised address, too.'
-      - do: If not, ask the administrator of the protection software to allow this program.
-        danger: 'Do not switch the protection off: allow this one program.'
+        machine: '{.at|the affected host}'
+      - do: If it is reserved, choose a port outside those ranges.
+        danger: update the advertised address too, or peers will be unable to connect.
+      - do: If it is not reserved, add an antivirus or firewall exception for this executable.
+        danger: do not disable the protection; exempt only this executable.

@@ -2,7 +2,7 @@ version: 1
 
 reasons:
   - id: not-a-ziti-peer
-    because: the other side does not use OpenZiti's protocol
+    because: peer is not speaking the OpenZiti channel protocol
     whose: operator
     texts:
       - could not negotiate connection with %v, invalid header
@@ -10,20 +10,20 @@ reasons:
       - magic mismatch
       - {text: short read, end: true}
       - unexpected content type
-    meaning: Something connected that does not use the protocol of OpenZiti, or closed the connection at once.
+    meaning: The peer sent an invalid channel header or disconnected immediately.
     causes:
-      - cause: a scanner, health check or browser on a port for routers or clients
-        check: the remote address
-      - cause: a router or client that was sent to the wrong port
-        check: the ports in the configuration
+      - cause: A scanner, health check or browser connected to an OpenZiti port.
+        check: look at the remote address.
+      - cause: A router or client is configured with the wrong port.
+        check: compare the configured ports.
     steps:
-      - do: 'Look at the remote address: if it is unknown, it is a scanner, and nothing needs to be done.'
-      - do: If it is one of your routers or clients, correct the port in its configuration, and restart it.
-        machine: on the side that dials
-        danger: The restart cuts off the connections that run through it.
+      - do: Check the remote address; an unknown one is probably a scanner and can be ignored.
+      - do: If it is one of your routers or clients, correct its configured port and restart it.
+        machine: the dialing host
+        danger: restarting drops all connections through this process.
 
   - id: peer-said-no
-    because: the other side refused
+    because: peer rejected the channel hello
     whose: target
     texts:
       - hello rejected
@@ -32,24 +32,23 @@ reasons:
       - server did not support requested channel version
       - new underlay for '%s' not accepted
     meaning: >-
-      The other side understood the hello and refused the connection. `busy`: it accepts no more at the moment.
-      `not-permitted`: it will not accept this client until something about it changes. `new underlay`: a further
-      connection for a channel that no longer exists or is another one.
-    beside: '`hello rejected` is new with the library of 2.1. In 2.1.0-pre2 nothing sends `busy` or `not-permitted` yet.'
+      The peer understood the hello message but declined the connection. `busy` is temporary, `not-permitted` persists
+      until the client changes, and `new underlay` means that the channel to be joined was closed or replaced.
+    beside: '`hello rejected` was added in 2.1. As of 2.1.0-pre2, nothing sends `busy` or `not-permitted`.'
     causes:
-      - cause: the channel that the connection was to join has ended in the meantime
-        check: '`channel is closed` or `incorrect group secret` after it; the dialling side begins again by itself'
-      - cause: the releases are too far apart
-        check: '`channel version`; the versions of both'
-      - cause: anything else
-        check: the log of the other side at that second
+      - cause: The channel closed before the new underlay could join it; the dialer reconnects automatically.
+        confirmed-by: [channel is closed, incorrect group secret]
+      - cause: The two versions are too far apart.
+        check: compare the versions at both ends.
+        if: {text: [channel version]}
+      - cause: The peer rejected the connection for a reason that only it logs.
     steps:
-      - do: 'Read the log of the other side at that second: it says why.'
+      - do: Find the reason in the peer's log at that time.
         command: sudo journalctl -u {.service} --since "{.time}"
-        machine: on the other side's host
+        machine: the peer's host
 
   - id: address-malformed
-    because: the address cannot be read
+    because: malformed address
     whose: operator
     texts:
       - address (%v) not parsed
@@ -58,220 +57,217 @@ reasons:
       - unknown port
       - invalid port
       - unsupported protocol scheme
-    meaning: The address itself cannot be understood; nothing was sent.
+    meaning: The address could not be parsed, so no connection was attempted.
     causes:
-      - cause: the port is missing, or there is `https://` where `tls:` belongs
-        check: the text repeats the address
-      - cause: an IPv6 address without brackets
-        check: write [2001:db8::1]:443
-      - cause: a variable in a template stayed empty
-        check: an address such as `tls::1280`
+      - cause: The port is missing, or the address uses `https://` instead of `tls:`.
+        confirmed-by: [missing port in address]
+      - cause: An IPv6 address is missing its brackets, as in `[2001:db8::1]:443`.
+        confirmed-by: [too many colons in address]
+      - cause: A template variable was empty, producing an address such as `tls::1280`.
     steps:
       - do: Find the address in the configuration.
         command: grep -n "{.address}" {.file|the configuration file}
-        machine: on {.at|the host that wrote the line}
-      - do: Correct it (`tls:HOST:PORT` for routers and controllers, `https://HOST:PORT` for the API), and start the program.
-        machine: on {.at|the host that wrote the line}
+        machine: '{.at|the affected host}'
+      - do: Use `tls:HOST:PORT` for routers and controllers or `https://HOST:PORT` for the API, then start the process.
+        machine: '{.at|the affected host}'
 
   - id: proxy-refused
-    because: the HTTP proxy refused it
+    because: HTTP proxy connection failed
     whose: network
     texts:
       - unable to connect to proxy server at %s
       - received %v instead of 200 OK in response to connect request to proxy server at %s
       - proxyconnect tcp
       - Proxy Authentication Required
-    meaning: The connection goes through an HTTP proxy, and the proxy refused it.
+    meaning: The connection goes through an HTTP proxy, which rejected it or could not be reached.
     causes:
-      - cause: the proxy requires a name and password (407)
-        check: the number in the text
-      - cause: the proxy does not allow this host or port (403)
-        check: its log
-      - cause: a forgotten proxy setting
-        check: env | grep -i proxy; systemctl show SERVICE -p Environment; `proxy` in the configuration
+      - cause: The proxy requires a username and password.
+        confirmed-by: [407, Proxy Authentication Required]
+      - cause: The proxy does not allow this host or port.
+        check: read the proxy's log.
+        confirmed-by: [403]
+      - cause: An obsolete proxy setting is still in effect.
+        check: >-
+          run `env | grep -i proxy` and `systemctl show SERVICE -p Environment`, and look for `proxy` in the
+          configuration.
     steps:
-      - do: See where the proxy is set.
-        command: env | grep -i proxy; systemctl show {.service} -p Environment -p EnvironmentFiles; grep -n -A4 proxy {.config|its configuration file}
-        machine: on {.at|the host that wrote the line}
-      - do: If this network needs the proxy, ask its administrator to allow the host and port.
-      - do: If not, remove the setting, and restart the program.
-        machine: on {.at|the host that wrote the line}
-        danger: First try whether the host can be reached without it (`nc -vz HOST PORT`). The restart cuts off connections.
+      - do: Find where the proxy is configured.
+        command: env | grep -i proxy; systemctl show {.service} -p Environment -p EnvironmentFiles; grep -n -A4 proxy {.config|the configuration file}
+        machine: '{.at|the affected host}'
+      - do: If the proxy is required, ask its administrator to allow the host and port.
+      - do: If it is not required, remove the setting and restart the process.
+        machine: '{.at|the affected host}'
+        danger: >-
+          restarting drops the process's connections. Confirm first with `nc -vz HOST PORT` that the target is
+          reachable without the proxy.
 
   - id: gateway-error
-    because: a proxy in front of the server got no answer
+    because: bad gateway or gateway timeout
     whose: target
     texts:
       - '502 Bad Gateway'
       - '504 Gateway Timeout'
-    meaning: A proxy or load balancer answered instead of the server, because the server did not.
+    meaning: A proxy or load balancer returned an error because the server behind it did not respond.
     causes:
-      - cause: the server behind the proxy is down or restarts
-        check: systemctl status SERVICE on the server
-      - cause: the proxy looks for it at the wrong address or port
-        check: its configuration and log
+      - cause: The server is down or restarting.
+        check: run `systemctl status SERVICE` on the server.
+      - cause: The proxy forwards to the wrong address or port.
+        check: review the proxy's configuration and log.
     steps:
-      - do: See whether the server runs.
+      - do: Check that the server is running.
         command: systemctl status {.service}
-        machine: on the server behind the proxy
-      - do: 'If it runs, read the log of the proxy: it says which address it tried.'
-        machine: on the proxy
+        machine: the server behind the proxy
+      - do: If it is running, read the proxy's log to find which address it tried.
+        machine: the proxy
 
   - id: server-unavailable
-    because: the server accepts no requests at the moment
+    because: 503 Service Unavailable
     whose: target
     texts:
       - '503 Service Unavailable'
-    meaning: The server, or a load balancer in front of it, says that it cannot answer requests at the moment.
+    meaning: The server or its load balancer is temporarily unable to handle requests.
     causes:
-      - cause: a clustered controller has no leader, so nothing can be changed
-        check: ziti agent cluster list on a controller
-      - cause: a controller is overloaded and took too long
-        check: 'its log: `timeout for request hit`'
-      - cause: a load balancer finds no healthy server
-        check: its own page or log
+      - cause: The cluster has no leader and cannot accept writes.
+        check: run `ziti agent cluster list` on a controller.
+      - cause: The controller is overloaded, and the request timed out.
+        check: the controller logs `timeout for request hit`.
+      - cause: The load balancer has no healthy backend.
+        check: review the load balancer's status page or log.
     steps:
-      - do: See whether the controllers have a leader and are connected.
+      - do: Check that the cluster has a leader and all controllers are connected.
         command: ziti agent cluster list
-        machine: on a controller's host
-      - do: If they have one, look at the load of the controller, and at its log of that second.
+        machine: a controller's host
+      - do: If there is a leader, check the controller's load and its log at that time.
         command: uptime; sudo journalctl -u ziti-controller --since "{.time}"
-        machine: on the controller's host
+        machine: the controller's host
 
   - id: token-expired
-    because: its login has expired
+    because: token is expired
     whose: self
     texts:
       - token is expired
       - token has expired
-    meaning: The token of the login has expired. Programs renew it by themselves.
+    meaning: The JWT is past its expiry time. Clients normally refresh it automatically.
     causes:
-      - cause: the device slept, or had no network when it should have renewed the login
-        check: it works again within a minute
-      - cause: the clocks of the two sides differ
-        check: timedatectl on both
-      - cause: a person or script uses an old login
-        check: the time of the last login
+      - cause: The device was asleep or offline when the token was due for refresh.
+        check: the client recovers within a minute.
+      - cause: There is clock skew between the two hosts.
+        check: compare `timedatectl` on both.
+      - cause: A user or script is reusing an old token.
+        check: find out when it last logged in.
     steps:
-      - do: 'Wait a minute: if it works again, nothing needs to be done.'
-      - do: If it stays, compare the clocks of both sides.
+      - do: Wait a minute for the client to refresh its token.
+      - do: If the error persists, compare the clocks.
         command: timedatectl
-        machine: on both hosts
-      - do: If you see it at the command line, log in again.
-        command: ziti edge login {.host}:{.port} -u {.user|the user name}
-        machine: where you work
+        machine: both hosts
+      - do: If the error came from the ziti CLI, log in again.
+        command: ziti edge login {.host}:{.port} -u {.user|the username}
 
   - id: token-from-the-future
-    because: the clocks of the two sides differ
+    because: token is not valid yet (clock skew)
     whose: clock
     texts:
       - token used before issued
       - token is not valid yet
-    meaning: The token of the login starts later than the time on the side that checks it. The clocks differ.
+    meaning: The token's start time is in the future according to the host that validates it.
     causes:
-      - cause: the clock of the side that checks is behind, or that of the issuer ahead
-        check: timedatectl on both
+      - cause: The validating host's clock is behind, or the issuer's is ahead.
+        check: compare `timedatectl` on both.
     steps:
-      - do: Compare the clocks of both sides, and let a time server (NTP) set both.
+      - do: Check both clocks and enable NTP time synchronization.
         command: timedatectl; sudo timedatectl set-ntp true
-        machine: on both hosts
-        danger: A large jump of the clock can end logins on that host.
+        machine: both hosts
+        danger: a large clock change can expire API sessions on that host.
 
   - id: token-not-trusted
-    because: its login is not from a trusted issuer
+    because: token could not be verified
     whose: operator
     texts:
       - token is unverifiable
       - token has invalid issuer
       - token has invalid audience
       - token is malformed
-    meaning: >-
-      The side that checks the token of the login does not know the key that signed it, or the token was made for another
-      audience, or it is no token.
-    beside: '`token signature is invalid` is `token-signed-with-another-key`.'
+    meaning: The JWT is malformed, is signed with an unknown key, or has the wrong issuer or audience.
+    beside: For `token signature is invalid`, see `token-signed-with-another-key`.
     causes:
-      - cause: the controller or identity provider that signed it has a new key, and this side does not have it yet
-        check: it ends after some minutes
-      - cause: the token is from another network or an old installation
-        check: the address at which the client logged in
-      - cause: '`malformed`: what came is no such token, as from a client with an older kind of login, or a script'
-        check: the address or identity in the record
-      - cause: '`issuer`, `audience`: the settings of the identity provider and of the controller differ'
-        check: ziti edge list ext-jwt-signers
+      - cause: The controller or identity provider rotated its signing key, and the new key has not propagated yet.
+        check: the errors stop within minutes.
+      - cause: The token comes from a different network or an earlier installation.
+        check: find out which controller the client authenticated with.
+      - cause: A script or a client with a legacy API session sent something other than a JWT.
+        check: identify the sender from the logged address or identity.
+        if: {text: [malformed]}
+      - cause: The external JWT signer's issuer or audience does not match the identity provider's.
+        check: run `ziti edge list ext-jwt-signers`.
+        if: {text: [issuer, audience]}
     steps:
-      - do: 'Log in again: this gets a token signed with the present key.'
-      - do: If it stays, compare issuer and audience at the identity provider with the controller's settings.
+      - do: Re-authenticate to get a token signed with the current key.
+      - do: If the error persists, compare the signer's issuer and audience with the identity provider's.
         command: ziti edge list ext-jwt-signers
-        machine: wherever you are logged in as an administrator
 
   - id: token-signed-with-another-key
-    because: the token was signed with another key
+    because: token signature is invalid
     whose: operator
     texts:
       - token signature is invalid
-    meaning: The signature of the token does not fit the key or certificate with which this side checks it.
+    meaning: The JWT was not signed by the key or certificate used to verify it.
     causes:
-      - cause: >-
-          the address in the enrolment token leads to another server, or to a proxy that ends TLS itself: the certificate
-          there is not the one that signed the token
-        check: openssl s_client -connect HOST:PORT </dev/null | openssl x509 -noout -subject -issuer
-      - cause: the signer has a new key or certificate since the token was made
-        check: a new token works
-      - cause: the token is from another network or an old installation
-        check: the address at which it was made
+      - cause: The URL in an enrollment token points to a different server or a TLS-terminating proxy.
+        check: run `openssl s_client -connect HOST:PORT </dev/null | openssl x509 -noout -subject -issuer`.
+      - cause: The signer's key or certificate changed after the token was issued.
+        check: a new token works.
+      - cause: The token comes from a different network or an earlier installation.
+        check: look at the token's issuer URL.
     steps:
-      - do: >-
-          With an enrolment token, see which certificate is shown at the address in the token: it must be the controller's
-          own.
+      - do: For an enrollment token, check that its URL serves the controller's own certificate.
         command: openssl s_client -connect {.host}:{.port} </dev/null | openssl x509 -noout -subject -issuer
-        machine: on {.at|the host that wrote the line}
-      - do: If a proxy or load balancer answers, let it pass TLS through unopened.
-      - do: Then get a new token; with a login, log in again.
+        machine: '{.at|the affected host}'
+      - do: If a proxy or load balancer terminates TLS, switch it to TLS passthrough.
+      - do: Issue a new enrollment token, or re-authenticate to get a new access token.
 
   - id: second-factor-due
-    because: a new MFA code is needed
+    because: MFA posture check requires a new code
     whose: operator
     texts:
       - MFA has never been passed
       - last MFA check exceeded timeout of %s
       - MFA not resupplied during grace period
-    meaning: A policy requires MFA, and the router has no valid proof of it.
-    beside: No policy and no certificate is the cause.
+    meaning: A policy requires MFA, and the router has no current record that the user passed it.
     causes:
-      - cause: nobody has entered a code since the login, or the time that the policy allows has run out
-        check: 'the words: `never`, `exceeded timeout`, `grace period` (after sleep or unlocking)'
       - cause: >-
-          the router was restarted: up to 2.0 it forgets the codes that were given before, and does not read them from the
-          login
-        check: the client lost this router shortly before
+          No code was entered since authentication, the MFA timeout elapsed, or the grace period after wake or unlock
+          ended.
+      - cause: >-
+          The router restarted. In 2.0 and earlier, it loses its MFA state and does not recover it from the API
+          session.
+        check: the client disconnected from this router shortly before.
     steps:
-      - do: >-
-          Enter a new code on the device. If it does not ask for one, disable the identity and enable it again, or log in
-          again.
-        machine: on the client
+      - do: Enter a new MFA code. If there is no prompt, turn the identity off and on or re-authenticate.
+        machine: the client
 
   - id: command-failed
-    because: a command that it called has failed
+    because: external command failed
     whose: self
     texts:
       - exit status %d
       - 'signal: killed'
-    meaning: This program called another one, such as `iptables` or `resolvectl`, and that ended with an error.
+    meaning: A helper command such as `iptables` or `resolvectl` exited with an error.
     causes:
-      - cause: it lacks the right, for example without root or in a container
-        check: the words after the number or in the line before
-      - cause: it does not fit this system
-        check: run it by hand
-      - cause: '`signal: killed`: the system ended it, usually for lack of memory'
-        check: sudo journalctl -k | grep -i oom
+      - cause: The command lacks privileges, for example because it runs without root or in a container.
+        check: read its output after the exit status or in the preceding line.
+      - cause: The command is incompatible with this system.
+        check: run it manually.
+      - cause: The system killed the command, usually because it ran out of memory.
+        check: run `sudo journalctl -k | grep -i oom`.
+        if: {text: ['signal: killed']}
     steps:
-      - do: 'Read the words after the number and the line before: they say what the command is missing.'
-      - do: If they say nothing, see what rights the service has.
+      - do: Read the command's output after the exit status or in the preceding line.
+      - do: If there is none, check the service's user and capabilities.
         command: systemctl show {.service} -p User -p AmbientCapabilities
-        machine: on {.at|the host that wrote the line}
+        machine: '{.at|the affected host}'
 
   - id: json-malformed
-    because: what it read is not valid JSON
+    because: invalid JSON
     whose: operator
     texts:
       - invalid character '%s' looking for beginning of value
@@ -279,26 +275,28 @@ reasons:
       - 'json: cannot unmarshal'
       - invalid character '%s' after
       - invalid character '%s' in
-    meaning: The program expected JSON and got something else.
+    meaning: A file or response could not be parsed as JSON.
     causes:
-      - cause: '`''<''`: a web page came, from a proxy, a login page or the wrong server'
-        check: curl -i on the same URL
-      - cause: '`unexpected end`: the file or answer is empty or cut, as after a full disk'
-        check: ls -l FILE
-      - cause: 'a file edited by hand: a comma or quote too many or too few'
-        check: jq . FILE
+      - cause: A proxy, captive portal or the wrong server returned an HTML page.
+        check: run `curl -i` on the same URL.
+        if: {text: ["'<'"]}
+      - cause: The file or response is empty or truncated, for example because the disk filled up.
+        check: run `ls -l FILE`.
+        if: {text: [unexpected end]}
+      - cause: A manual edit introduced a syntax error, such as a stray comma or quote.
+        check: run `jq . FILE`.
     steps:
-      - do: With an address in the line, see what answers there.
+      - do: If the message names a URL, inspect its response.
         command: curl -ki {.url|the URL}
-        machine: on {.at|the host that wrote the line}
-      - do: With a file in the line, see whether it is empty, and where it fails.
+        machine: '{.at|the affected host}'
+      - do: If the message names a file, check its size and syntax.
         command: ls -l {.file}; jq . {.file} >/dev/null
-        machine: on {.at|the host that wrote the line}
-      - do: Correct the address, or restore the file from a backup.
-        danger: 'Copy the damaged file away first: an identity file may hold the only private key.'
+        machine: '{.at|the affected host}'
+      - do: Correct the URL, or restore the file from a backup.
+        danger: copy the corrupt file first; an identity file may hold the only copy of a private key.
 
   - id: yaml-malformed
-    because: the configuration is not valid YAML
+    because: invalid YAML
     whose: operator
     texts:
       - 'yaml: line %d: mapping values are not allowed in this context'
@@ -307,43 +305,43 @@ reasons:
       - could not find expected ':'
       - did not find expected key
       - 'yaml: unmarshal errors'
-    meaning: The configuration file is not valid YAML.
+    meaning: The configuration file could not be parsed.
     causes:
-      - cause: wrong indentation, or a tab
-        check: the line in the text and the one before it
-      - cause: 'a value with `: `, `#`, `@` or `%` without quotes'
-        check: the same
-      - cause: a placeholder of a template that was not replaced
-        check: grep -n "{{\|\${" FILE
+      - cause: A line is indented incorrectly or contains a tab.
+        check: inspect the reported line and the one before it.
+      - cause: 'A value containing `: `, `#`, `@` or `%` is not quoted.'
+        check: inspect the reported line.
+      - cause: A template placeholder was not expanded.
+        check: run `grep -n "{{\|\${" FILE`.
     steps:
-      - do: Look at the line that the text names and at the one before it, and for tabs and placeholders.
+      - do: Inspect the reported line and the one before it, and search for tabs and unexpanded placeholders.
         command: grep -nP "\t|\{\{|\$\{" {.file|the configuration file}
-        machine: on {.at|the host that wrote the line}
-      - do: Correct the line, indented with spaces only, and start the program.
-        machine: on {.at|the host that wrote the line}
+        machine: '{.at|the affected host}'
+      - do: Fix the line, indenting with spaces only, and start the process.
+        machine: '{.at|the affected host}'
 
   - id: value-of-wrong-type
-    because: a setting has the wrong kind of value
+    because: setting has the wrong type
     whose: operator
     texts:
       - 'interface conversion: interface {} is %s, not %s'
       - 'interface conversion: interface {} is nil, not %s'
-    meaning: A setting has the wrong kind of value, and the program ended in a panic instead of saying which.
-    beside: In a request of a client, and not at the start, it is a defect of the program.
+    meaning: The process panicked on a configuration value of an unexpected type, without naming the setting.
+    beside: If this panic occurs while handling a request rather than at startup, it is a bug.
     causes:
-      - cause: 'a number or word without or with quotes: `is int, not string`'
-        check: 'the function below the panic names the section: `loadApiSection`, `loadCtrl…`'
-      - cause: 'a heading with nothing below it: `is nil`'
-        check: headings whose lines are commented out
+      - cause: A value is quoted incorrectly, so a number is read as a string or the reverse.
+        check: the stack trace names the section, as in `loadApiSection` or `loadCtrl…`.
+        if: {not-text: [is nil]}
+      - cause: A key or section has no value.
+        check: look for sections whose contents are commented out.
+        if: {text: [is nil]}
     steps:
-      - do: 'Find the section: its name is in the functions in the lines below the panic.'
-      - do: >-
-          Correct the setting there (quotes around words, none around numbers, something below each heading), and start the
-          program.
-        machine: on {.at|the host that wrote the line}
+      - do: Identify the configuration section from the function names in the stack trace.
+      - do: Quote strings, leave numbers unquoted and fill in empty sections, then start the process.
+        machine: '{.at|the affected host}'
 
   - id: time-or-number-unreadable
-    because: a time or number cannot be read
+    because: invalid duration or number
     whose: operator
     texts:
       - 'time: missing unit in duration'
@@ -352,15 +350,15 @@ reasons:
       - 'strconv.Atoi: parsing'
       - 'strconv.ParseInt: parsing'
       - 'strconv.ParseBool: parsing'
-    meaning: A time or number cannot be read.
+    meaning: A setting could not be parsed as a duration, number or boolean.
     causes:
-      - cause: a time without a unit
-        check: 'write 30s, 5m or 12h; days do not exist: 24h'
-      - cause: a word, an empty value or a space where a number belongs
-        check: the text repeats the value
+      - cause: A duration has a missing or unsupported unit. Use 30s, 5m or 24h; days are not supported.
+        if: {text: [duration, unknown unit]}
+      - cause: A numeric or boolean setting is empty or contains stray text or spaces.
+        if: {text: [parsing]}
     steps:
-      - do: 'Find the value in the configuration: the text repeats it in quotes.'
+      - do: Search the configuration for the value quoted in the message.
         command: grep -n "{.value}" {.file|the configuration file}
-        machine: on {.at|the host that wrote the line}
-      - do: Correct it (times as 30s, 5m or 24h, numbers without words or spaces), and start the program.
-        machine: on {.at|the host that wrote the line}
+        machine: '{.at|the affected host}'
+      - do: Correct the value, using a plain number or a duration such as 30s, 5m or 24h, and start the process.
+        machine: '{.at|the affected host}'

@@ -2,139 +2,143 @@ version: 1
 
 reasons:
   - id: permission-denied
-    because: the program has no right to do this
+    because: permission denied
     whose: self
     texts:
       - permission denied
       - operation not permitted
       - Access is denied.
-    meaning: The user that the program runs as may not do this.
-    beside: With `connect` or a UDP `write` on Linux it is a rule of the local firewall.
+    meaning: The operating system denied the operation to the user that the process runs as.
+    beside: On Linux, this error on `connect` or a UDP `write` comes from a local firewall rule.
     causes:
-      - cause: 'with `open` or `mkdir`: the file or a directory above it belongs to another user, often after a command as root'
-        check: namei -l PATH; systemctl show SERVICE -p User
-      - cause: 'with `listen` and a port below 1024: the right to it is missing'
-        check: systemctl show SERVICE -p AmbientCapabilities
-      - cause: 'with tun, routes or DNS: the program needs administrator rights'
-        check: it works when the service manager starts it; a start by hand as root leaves files that the service cannot read
-      - cause: SELinux or AppArmor
-        check: ausearch -m avc -ts recent; journalctl -k | grep -i apparmor
+      - cause: Another user owns the file or a parent directory, often because a command was run as root.
+        check: run `namei -l PATH` and `systemctl show SERVICE -p User`.
+        if: {text: [open, mkdir]}
+      - cause: The process lacks the capability to bind a port below 1024.
+        check: run `systemctl show SERVICE -p AmbientCapabilities`.
+        if: {text: [listen]}
+      - cause: Configuring a tun device, routes or DNS requires administrator privileges.
+        check: >-
+          it works when started as a service. Avoid running it manually as root, which leaves files that the service
+          cannot read.
+      - cause: SELinux or AppArmor blocked the operation.
+        check: run `ausearch -m avc -ts recent` and `journalctl -k | grep -i apparmor`.
     steps:
-      - do: See who owns the file and the directories above it, and under which user the service runs.
+      - do: Compare the ownership of the path with the service's user and capabilities.
         command: sudo namei -l {.path}; systemctl show {.service} -p User -p AmbientCapabilities
-        machine: on {.at|the host that wrote the line}
-      - do: 'With a file: give it to that user.'
-        command: 'sudo chown {.user|the user name}: {.path}'
-        machine: on {.at|the host that wrote the line}
-        danger: Change only the files of this program, no directory of the system. Do not make a key readable for everybody.
-      - do: >-
-          With a port below 1024: give the service the right to it, with `AmbientCapabilities=CAP_NET_BIND_SERVICE` below
-          `[Service]`, and restart it.
-        command: sudo systemctl edit {.service}
-        machine: on {.at|the host that wrote the line}
+        machine: '{.at|the affected host}'
+      - do: If a file has the wrong owner, transfer it to the service account.
+        command: 'sudo chown {.user|the username}: {.path}'
+        machine: '{.at|the affected host}'
         danger: >-
-          If a line `AmbientCapabilities` exists already, keep what it has. The restart cuts off the connections that run
-          through this program.
+          change only this application's files, never system directories. Do not make a private key world-readable.
+      - do: >-
+          If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`, keeping any
+          existing capabilities, and restart.
+        command: sudo systemctl edit {.service}
+        machine: '{.at|the affected host}'
+        danger: restarting drops all connections through this process.
+        if: {text: [listen, bind]}
 
   - id: no-such-file
-    because: a file or directory is missing
+    because: no such file or directory
     whose: operator
     texts:
       - no such file or directory
       - The system cannot find the file specified.
       - The system cannot find the path specified.
       - file does not exist
-    meaning: There is nothing at this path.
-    beside: '`dial unix PATH: …` is a socket: the program that owns it is not running.'
+    meaning: The path does not exist.
+    beside: With `dial unix PATH`, the missing file is a socket whose process is not running.
     causes:
-      - cause: a relative path, and the service starts in another directory
-        check: systemctl show SERVICE -p WorkingDirectory
-      - cause: 'the file was never made: enrolment or bootstrap did not finish'
-        check: ls -l DIR
-      - cause: 'in a container: the volume is not mounted there'
-        check: docker inspect CONTAINER
+      - cause: The path is relative, and the service runs in a different working directory.
+        check: run `systemctl show SERVICE -p WorkingDirectory`.
+      - cause: The file was never created because enrollment or bootstrap did not finish.
+        check: run `ls -l DIR`.
+      - cause: In a container, the volume is not mounted at that path.
+        check: run `docker inspect CONTAINER`.
     steps:
-      - do: See which files exist, and in which directory the service looks.
+      - do: List the directory, and check the service's working directory.
         command: sudo ls -la {.dir|the directory}; systemctl show {.service} -p WorkingDirectory
-        machine: on {.at|the host that wrote the line}
-      - do: If the file is somewhere else, write its full path into the configuration.
-        machine: on {.at|the host that wrote the line}
-      - do: If it existed before, restore it from a backup.
-        danger: 'A lost private key cannot be made again: look for a copy before you enrol again.'
-      - do: 'If it never existed, finish the enrolment or bootstrap: an empty file does not help.'
+        machine: '{.at|the affected host}'
+      - do: If the file is elsewhere, put its absolute path in the configuration.
+        machine: '{.at|the affected host}'
+      - do: If the file was deleted, restore it from a backup.
+        danger: a lost private key cannot be recreated, so look for a copy before you re-enroll.
+      - do: If the file never existed, complete the enrollment or bootstrap rather than creating an empty one.
 
   - id: wrong-kind-of-path
-    because: there is a directory instead of a file
+    because: path is the wrong file type
     whose: operator
     texts:
       - {text: is a directory, end: true}
       - illegal operation on a directory
       - {text: not a directory, end: true}
     meaning: >-
-      The path leads to a directory, and a file was expected. `not a directory` is the reverse: a part of the path is a file.
+      `is a directory` means that a file was expected. `not a directory` means that a component of the path is a
+      regular file.
     causes:
-      - cause: 'in a container: the file to mount did not exist on the host, so Docker made an empty directory of that name'
-        check: ls -ld PATH on the host of the container
-      - cause: the setting names the directory instead of the file in it
-        check: the path in the text
+      - cause: Docker created an empty directory because the bind-mounted file did not exist on the host.
+        check: run `ls -ld PATH` on the Docker host.
+      - cause: The setting names a directory instead of a file inside it.
     steps:
-      - do: See what is at this path.
+      - do: Check what exists at the path.
         command: ls -ld {.path}; ls -la {.path}
-        machine: on the host that wrote the line; with a container on its host
+        machine: the affected host (outside any container)
       - do: >-
-          If Docker made an empty directory, stop the container, remove the directory, put the file there and create the
-          container again.
+          If Docker created an empty directory, stop the container, replace the directory with the file and recreate
+          the container.
         command: rmdir {.path}
-        machine: on the host of the container
+        machine: the container host
         danger: >-
-          Use `rmdir` and not `rm -r`: it removes only an empty directory. Data in the container outside its volumes is
-          lost when it is created again.
-      - do: Otherwise correct the path in the configuration.
+          use `rmdir`, not `rm -r`, so that only an empty directory is removed. Recreating the container destroys any
+          data outside its volumes.
+      - do: If the setting is wrong, correct the path in the configuration.
 
   - id: already-exists
-    because: it already exists
+    because: file already exists
     whose: self
     texts:
       - {text: file exists, end: true}
       - file already exists
       - Cannot create a file when that file already exists.
-    meaning: 'The program wanted to create something that already exists: a file, a directory, a route or a network device.'
+    meaning: The process tried to create a file, directory, route or network device that is already there.
     causes:
-      - cause: the program was started twice
-        check: pgrep -af ziti
-      - cause: left over from a run that was killed
-        check: the date of the file; ip route
+      - cause: A second instance is running.
+        check: run `pgrep -af ziti`.
+      - cause: A previous run was killed before it could clean up.
+        check: look at the file's timestamp or `ip route`.
     steps:
-      - do: See whether the program runs twice.
+      - do: Check for a second instance.
         command: pgrep -af ziti
-        machine: on {.at|the host that wrote the line}
-      - do: 'If the line is about an identity file, use that file: the enrolment was done before.'
-      - do: If it is another file that is left over, move it away, and try again.
+        machine: '{.at|the affected host}'
+      - do: If the file is an identity file, use it; enrollment has already succeeded.
+      - do: If it is a leftover file, move it aside and retry.
         command: mv -n {.path} {.path}.old
-        machine: on {.at|the host that wrote the line}
-        danger: 'Do not delete or overwrite it: it may hold the only private key of an identity, or a database.'
+        machine: '{.at|the affected host}'
+        danger: do not delete or overwrite it; it may be a database or the only copy of a private key.
 
   - id: program-missing
-    because: a program that it needs is not installed
+    because: executable not found in PATH
     whose: self
     texts:
       - executable file not found in $PATH
       - executable file not found in %PATH%
-    meaning: This program calls another one, and that is not installed or not in the search path of the service.
+    meaning: A required helper command is not installed or is not on the service's PATH.
     causes:
-      - cause: it is not installed, as in small containers
-        check: command -v NAME
-      - cause: the service has a shorter search path than your shell
-        check: systemctl show SERVICE -p Environment
+      - cause: The command is not installed, which is common in minimal containers.
+        check: run `command -v NAME`.
+      - cause: The service's PATH is shorter than your shell's.
+        check: run `systemctl show SERVICE -p Environment`.
     steps:
-      - do: 'See whether it is installed: its name is in quotes after `exec:`.'
+      - do: Check whether the command quoted after `exec:` is installed.
         command: command -v {.name}
-        machine: on the host or in the container that wrote the line
-      - do: If not, install the package that has it, and restart this program.
-        danger: The restart cuts off the connections that run through this program.
+        machine: the affected host or container
+      - do: If it is missing, install its package and restart the process.
+        danger: restarting drops all connections through this process.
 
   - id: file-in-use
-    because: another program is using the file
+    because: file or device is busy
     whose: self
     texts:
       - The process cannot access the file because it is being used by another process.
@@ -142,26 +146,24 @@ reasons:
       - resource busy or locked
       - device or resource busy
       - text file busy
-    meaning: Another process uses the file or device.
+    meaning: Another process has the file or device open or locked.
     causes:
-      - cause: a second instance of the program
-        check: 'tasklist, or: fuser -v PATH'
-      - cause: backup or virus protection
-        check: it ends after a while
-      - cause: '`text file busy`: somebody tried to overwrite a program while it runs'
-        check: stop it first
+      - cause: A second instance is running.
+        check: run `fuser -v PATH`, or `tasklist` on Windows.
+      - cause: Backup or antivirus software has locked the file.
+        check: the error clears without intervention.
+      - cause: An executable was being overwritten while it was running. Stop it before replacing it.
+        if: {text: [text file busy]}
     steps:
-      - do: 'Wait a minute and try again: a backup or virus protection releases the file by itself.'
-      - do: If it stays, find out which program uses the file.
+      - do: Wait a minute for any backup or antivirus scan to finish, then retry.
+      - do: If the error persists, find the process that is using the file.
         command: sudo fuser -v {.path}
-        machine: on {.at|the host that wrote the line}
-      - do: End that program only if nobody needs it.
-        danger: >-
-          It may be the instance in service: then its connections are cut off. Stop it in the ordinary way, not with `kill
-          -9`.
+        machine: '{.at|the affected host}'
+      - do: If that process is not needed, stop it.
+        danger: if it is the live instance, its connections will drop. Stop it cleanly, not with `kill -9`.
 
   - id: disk-full
-    because: the disk is full
+    because: no space left on device
     whose: self
     texts:
       - no space left on device
@@ -169,53 +171,55 @@ reasons:
       - disc quota exceeded
       - There is not enough space on the disk.
       - The disk is full.
-    meaning: The volume with this file is full, or the user has used up a quota.
-    beside: In lines about watching files it is the limit `fs.inotify.max_user_watches`, not the disk.
+    meaning: The file system is full, or the user's disk quota is exhausted.
+    beside: For file watches, this error refers to `fs.inotify.max_user_watches`, not disk space.
     causes:
-      - cause: logs, event files, or copies of the database
-        check: df -h PATH; du -xsh DIR/* | sort -h
-      - cause: 'many small files: no inodes are left'
-        check: df -i PATH
+      - cause: Logs, event files or database snapshots have filled the disk.
+        check: run `df -h PATH` and `du -xsh DIR/* | sort -h`.
+      - cause: The file system has run out of inodes.
+        check: run `df -i PATH`.
     steps:
-      - do: See which volume is full, and what fills it.
+      - do: Find the full file system and its largest directories.
         command: df -h {.path}; df -i {.path}; sudo du -xh --max-depth=2 {.dir|the directory} | sort -h | tail -15
-        machine: on {.at|the host that wrote the line}
-      - do: 'Free some space: delete old logs, and move old copies of the database to another machine.'
+        machine: '{.at|the affected host}'
+      - do: Free space by trimming old logs and moving old database snapshots to another host.
         command: sudo journalctl --vacuum-size=500M
-        machine: on {.at|the host that wrote the line}
+        machine: '{.at|the affected host}'
         danger: >-
-          Never delete the database or the raft directory. The command deletes the oldest log lines: first save those that
-          you still need to find the cause.
-      - do: See whether the program runs again, and whether the files that it was writing are complete.
+          never delete the database or the Raft directory. This command deletes the oldest journal entries, so first
+          export any that you need.
+      - do: Check that the process has recovered and that the files it was writing are intact.
         command: systemctl status {.service}; sudo journalctl -u {.service} -n 50
-        machine: on {.at|the host that wrote the line}
+        machine: '{.at|the affected host}'
 
   - id: read-only
-    because: that disk or directory is read-only
+    because: read-only file system
     whose: self
     texts:
       - read-only file system
       - The media is write protected.
-    meaning: The volume can only be read.
+    meaning: The path is on a volume that cannot be written to.
     causes:
-      - cause: a container or systemd unit that protects the path
-        check: findmnt -T PATH; systemctl show SERVICE -p ProtectSystem -p ReadWritePaths
-      - cause: the system made the volume read-only after disk errors
-        check: dmesg | grep -i "remount\|i/o error"
+      - cause: A container mount or systemd sandbox makes the path read-only.
+        check: run `findmnt -T PATH` and `systemctl show SERVICE -p ProtectSystem -p ReadWritePaths`.
+      - cause: The kernel remounted the volume read-only after disk errors.
+        check: run `dmesg | grep -i "remount\|i/o error"`.
     steps:
-      - do: See whether the system made the volume read-only after disk errors.
+      - do: Check the kernel log for disk errors and remounts.
         command: sudo dmesg | grep -i "remount\|i/o error"; findmnt -T {.path}
-        machine: on {.at|the host that wrote the line}
-      - do: If there are disk errors, stop the program, copy its data to another disk, and replace this one.
+        machine: '{.at|the affected host}'
+      - do: If there are disk errors, stop the process, copy its data elsewhere and replace the disk.
         command: sudo systemctl stop {.service}
-        machine: on {.at|the host that wrote the line}
-        danger: Connections through this program are cut off. Do not make the volume writable again before the copy is safe.
-      - do: 'If there are none, the service or container may not write there: let it write to a path that is allowed.'
+        machine: '{.at|the affected host}'
+        danger: >-
+          stopping drops the process's connections. Do not remount the volume read-write until the data is safely
+          copied.
+      - do: If there are no disk errors, configure a path that the service or container is allowed to write to.
         command: systemctl show {.service} -p ProtectSystem -p ReadWritePaths
-        machine: on {.at|the host that wrote the line}
+        machine: '{.at|the affected host}'
 
   - id: disk-error
-    because: the disk could not be read or written
+    because: disk I/O error
     whose: self
     texts:
       - input/output error
@@ -224,63 +228,62 @@ reasons:
       - Data error (cyclic redundancy check).
       - stale NFS file handle
       - stale file handle
-    meaning: The disk or network drive could not read or write.
-    beside: '`i/o timeout` is the network, see `timed-out`.'
+    meaning: A read or write failed on a disk or network file system.
+    beside: '`i/o timeout` is a network error; see `timed-out`.'
     causes:
-      - cause: a failing disk or virtual disk
-        check: dmesg; smartctl -a DEVICE
-      - cause: a network drive that was lost or mounted again
-        check: findmnt -T PATH
+      - cause: A physical or virtual disk is failing.
+        check: run `dmesg` and `smartctl -a DEVICE`.
+      - cause: A network file system was disconnected or remounted.
+        check: run `findmnt -T PATH`.
     steps:
-      - do: See what the system says about the disk.
+      - do: Check the kernel log for disk errors.
         command: sudo dmesg | tail -50; findmnt -T {.path}
-        machine: on {.at|the host that wrote the line}
-      - do: Stop the program.
+        machine: '{.at|the affected host}'
+      - do: Stop the process.
         command: sudo systemctl stop {.service}
-        machine: on {.at|the host that wrote the line}
+        machine: '{.at|the affected host}'
         danger: >-
-          Connections through this program are cut off. If it is a controller in a cluster, more than half of the voters
-          must keep running without it.
-      - do: Copy its data to another disk before anything else.
-        command: sudo cp -a {.datadir|the directory of cluster.dataDir} {.other-disk}/
-        machine: on {.at|the host that wrote the line}
-        danger: 'Do not repair the file system before this copy is made: a repair can remove damaged files.'
-      - do: Then check the disk, and replace it if it is failing. Do not keep the database on network drives.
+          stopping drops its connections. For an HA controller, confirm first that the remaining voters have quorum.
+      - do: Copy its data to a healthy disk.
+        command: sudo cp -a {.datadir|the cluster.dataDir path} {.other-disk}/
+        machine: '{.at|the affected host}'
+        danger: do not repair the file system before making this copy; a repair can delete corrupt files.
+      - do: Test the disk and replace it if it is failing. Keep the database off network file systems.
 
   - id: too-many-open-files
-    because: too many files and connections are open
+    because: too many open files
     whose: self
     texts:
       - too many open files
       - too many open files in system
       - file table overflow
       - Too many open sockets.
-    meaning: The process has reached its limit of open files and connections. It can accept no new clients.
-    beside: '`in system` and `file table overflow` are about the whole host: `sysctl fs.file-nr`.'
+    meaning: The process has reached its file descriptor limit and cannot accept new connections.
+    beside: '`in system` and `file table overflow` refer to the host-wide limit; see `sysctl fs.file-nr`.'
     causes:
-      - cause: the limit is low for so many clients
-        check: grep "open files" /proc/PID/limits; ls /proc/PID/fd | wc -l
-      - cause: 'connections that are never closed: the number only grows'
-        check: ss -tnp | grep PID
-      - cause: 'in lines about watching files: `fs.inotify.max_user_instances`'
-        check: sysctl fs.inotify
+      - cause: The limit is too low for the number of clients.
+        check: compare `grep "open files" /proc/PID/limits` with `ls /proc/PID/fd | wc -l`.
+      - cause: Connections are leaking, so the count only grows.
+        check: run `ss -tnp | grep PID`.
+      - cause: If the error is about file watches, `fs.inotify.max_user_instances` is too low.
+        check: run `sysctl fs.inotify`.
     steps:
-      - do: Compare the limit with what is open.
-        command: sudo grep "open files" /proc/{.pid|the process id}/limits; sudo ls /proc/{.pid|the process id}/fd | wc -l
-        machine: on {.at|the host that wrote the line}
-      - do: 'Raise the limit of the service: write `LimitNOFILE=262144` below `[Service]`.'
+      - do: Compare the limit with the number of open descriptors.
+        command: sudo grep "open files" /proc/{.pid|the process ID}/limits; sudo ls /proc/{.pid|the process ID}/fd | wc -l
+        machine: '{.at|the affected host}'
+      - do: Set `LimitNOFILE=262144` under `[Service]`.
         command: sudo systemctl edit {.service}
-        machine: on {.at|the host that wrote the line}
-      - do: Restart the service, so that it uses the new limit.
+        machine: '{.at|the affected host}'
+      - do: Restart the service to apply the limit.
         command: sudo systemctl restart {.service}
-        machine: on {.at|the host that wrote the line}
-        danger: All connections through this program are cut off and come back at once.
-      - do: Count again after some hours. If the number only grows, find out what opens the connections.
-        command: sudo ss -tnp | grep pid={.pid|the process id}
-        machine: on {.at|the host that wrote the line}
+        machine: '{.at|the affected host}'
+        danger: restarting drops all connections, and clients will reconnect at once.
+      - do: Count again after a few hours, and if the number keeps growing, find the source of the connections.
+        command: sudo ss -tnp | grep pid={.pid|the process ID}
+        machine: '{.at|the affected host}'
 
   - id: no-memory
-    because: the system has no memory left for it
+    because: out of memory or system resources
     whose: self
     texts:
       - cannot allocate memory
@@ -290,39 +293,40 @@ reasons:
       - Not enough memory resources are available to process this command.
       - Not enough storage is available to process this command.
       - An operation on a socket could not be performed because the system lacked sufficient buffer space or because a queue was full.
-    meaning: The system has no memory left, or no space for more network data or processes.
+    meaning: The system has run out of memory, network buffers or process slots.
     causes:
-      - cause: the host or container is short of memory
-        check: free -m; journalctl -k | grep -i oom
-      - cause: '`buffer space`: more data than the network card or tun device takes'
-        check: it comes in bursts
-      - cause: '`buffer space` with `connectex` on Windows: no free local port is left'
-        check: netstat -ano | find /c "TCP"
-      - cause: '`fork/exec … resource temporarily unavailable`: the user or the container may start no more processes'
-        check: systemctl show SERVICE -p TasksMax -p TasksCurrent
+      - cause: The host or container is low on memory.
+        check: run `free -m` and `journalctl -k | grep -i oom`.
+      - cause: Traffic exceeds what the network interface or tun device can buffer.
+        check: the errors come in bursts.
+        if: {text: [buffer space]}
+      - cause: On Windows, the ephemeral ports are exhausted.
+        check: run `netstat -ano | find /c "TCP"`.
+        if: {text: [connectex]}
+      - cause: The user or container has reached its process limit.
+        check: run `systemctl show SERVICE -p TasksMax -p TasksCurrent`.
+        if: {text: [fork/exec … resource temporarily unavailable]}
     steps:
-      - do: See how much memory is free, and which programs use it.
+      - do: Check free memory, the largest processes and any OOM kills.
         command: free -m; ps aux --sort=-rss | head; sudo journalctl -k | grep -i oom
-        machine: on {.at|the host that wrote the line}
-      - do: Give the host or container more memory, or end what takes it and is not needed.
-        danger: >-
-          If you end a program, everybody who uses it is cut off. Do not end a controller or router only because it is
-          large.
+        machine: '{.at|the affected host}'
+      - do: Add memory to the host or container, or stop unneeded processes.
+        danger: stopping a process disconnects its users. Do not stop a controller or router just because it is large.
 
   - id: message-too-long
-    because: a packet was too large for the network
+    because: UDP message too long
     whose: network
     texts:
       - {text: message too long, end: true}
       - A message sent on a datagram socket was larger than the internal message buffer or some other network limit, or the buffer used to receive a datagram into was smaller than the datagram itself.
-    meaning: A UDP packet is larger than the network allows. It was lost; the connection itself is still open.
+    meaning: A datagram exceeded the maximum size and was dropped. The connection is still open.
     causes:
-      - cause: a VPN
-        check: ping -M do -s 1400 HOST
-      - cause: an application sends UDP packets that are too large
-        check: it happens with this service only
+      - cause: A VPN has reduced the path MTU.
+        check: run `ping -M do -s 1400 HOST`.
+      - cause: An application is sending oversized datagrams.
+        check: only one service is affected.
     steps:
-      - do: 'See which size gets through: start with 1400 and go down.'
+      - do: Find the largest packet that gets through, working down from 1400 bytes.
         command: ping -M do -s 1400 {.host}
-        machine: on {.at|the host that wrote the line}
-      - do: Let the application send smaller packets.
+        machine: '{.at|the affected host}'
+      - do: Configure the application to send smaller datagrams.

@@ -2,7 +2,7 @@ version: 1
 
 reasons:
   - id: unknown-authority
-    because: it does not trust the other side's certificate
+    because: certificate signed by unknown authority
     whose: pki
     texts:
       - 'x509: certificate signed by unknown authority'
@@ -18,120 +18,131 @@ reasons:
       - The certificate is not correctly signed by the trusted CA
       - Certificate verification failed, e.g. CRL, CA or signature check failed
       - The certificate chain was issued by an authority that is not trusted.
-    meaning: This side does not trust the CA that issued the certificate of the other side.
+    meaning: The peer's certificate does not chain to a CA that this node trusts.
     beside: >-
-      `remote error: tls: unknown certificate authority` is the reverse: the other side does not trust ours. `certificate
-      verify failed` alone can also mean the date or the name: see the words after it. `openssl s_client` shows no
-      certificate: add `-alpn ziti-ctrl` for a controller, `-alpn ziti-edge` or `-alpn ziti-link` for a router.
+      `remote error: tls: unknown certificate authority` is the reverse case, where the peer distrusts this node. A
+      bare `certificate verify failed` can also mean a date or hostname problem. If `openssl s_client` shows no
+      certificate, add `-alpn ziti-ctrl` for a controller, or `-alpn ziti-edge` or `-alpn ziti-link` for a router.
     causes:
-      - cause: an identity or CA file from before the CA was changed
-        check: openssl s_client -connect HOST:PORT -showcerts against the `ca` of the identity
-      - cause: the server does not send its intermediate certificate
-        check: '`openssl s_client -showcerts` shows only one certificate'
-      - cause: a proxy or virus protection opens the connection
-        check: the issuer in that output is a company product
-      - cause: the address leads to another server, such as a web page with a public certificate
-        check: the subject in that output
+      - cause: The identity or CA bundle predates a CA change.
+        check: compare `openssl s_client -connect HOST:PORT -showcerts` with the identity's `ca`.
+        stage: tls
+      - cause: The server does not send its intermediate certificate.
+        check: '`openssl s_client -showcerts` shows only one certificate.'
+        stage: tls
+      - cause: A proxy or antivirus product is intercepting TLS.
+        check: the certificate's issuer is a corporate CA or security product.
+        stage: tls
+      - cause: The address points to a different server, such as a public website.
+        check: look at the certificate's subject.
+        stage: tls
     steps:
-      - do: See who answers at this address, and who issued its certificate.
+      - do: Inspect the certificate chain served at this address.
         command: openssl s_client -connect {.host}:{.port} -showcerts </dev/null
-        machine: on {.at|the host that wrote the line}
+        machine: '{.at|the affected host}'
+        stage: tls
+      - do: If the wrong server responds, correct the address or exempt it from TLS inspection.
+        stage: tls
       - do: >-
-          If it is not the right server, correct the address, or let the proxy or virus protection pass this connection
-          unopened.
-      - do: >-
-          If the right server shows only one certificate, add the certificate of its issuer to the end of its certificate
-          file, and restart it.
-        machine: on the server
-        danger: Copy the file first. The restart cuts off the connections that run through it.
-      - do: If the CA itself is new, copy its certificate to this side, and add it to the `ca` file of the identity.
-        machine: on {.at|the host that wrote the line}
+          If the server sends only its leaf certificate, append the intermediate to its certificate file and restart
+          it.
+        machine: the server
+        danger: back up the file first. Restarting drops the server's connections.
+        stage: tls
+      - do: If the CA has changed, append the new CA certificate to the identity's `ca` file.
+        machine: '{.at|the affected host}'
         danger: >-
-          Copy it from the server's own files, not from the output above: a stranger between you and the server could have
-          sent that. Add it, and do not remove the old one yet.
+          copy the CA from the server's own files, not from the openssl output, which an attacker could have supplied.
+          Do not remove the old CA yet.
+        stage: tls
 
   - id: certificate-expired
-    because: the other side's certificate has expired
+    because: peer's certificate has expired
     whose: pki
     texts:
       - 'x509: certificate has expired or is not yet valid: current time %s is after %s'
       - certificate has expired
       - The certificate validity has expired
-    meaning: The certificate of the other side, or one in its chain, has expired.
-    beside: '`is before` is `certificate-not-yet-valid`, although the text begins in the same way.'
+    meaning: The peer's certificate, or a CA certificate in its chain, is past its expiry date.
+    beside: A similar message containing `is before` is covered by `certificate-not-yet-valid`.
     causes:
-      - cause: it was not renewed
-        check: openssl s_client -connect HOST:PORT </dev/null | openssl x509 -noout -dates
+      - cause: The certificate was not renewed.
+        check: run `openssl s_client -connect HOST:PORT </dev/null | openssl x509 -noout -dates`.
+        stage: tls
       - cause: >-
-          it was renewed, but the process still has the old one; a controller before 2.0.0 never reloads a web listener with
-          an identity of its own
-        check: the file is newer than the start of the process
-      - cause: an intermediate or root certificate has expired
-        check: the dates of the whole chain with -showcerts
-      - cause: the clock of this host is ahead
-        check: '`current time` in the text; timedatectl'
+          The certificate was renewed, but the process has not reloaded it. Before 2.0.0, a controller never reloads a
+          web listener's own identity.
+        check: the file is newer than the process's start time.
+        stage: tls
+      - cause: An intermediate or root CA has expired.
+        check: review the dates of the whole chain with `-showcerts`.
+        stage: tls
+      - cause: The local clock is ahead.
+        check: compare `current time` in the error with the real time.
     steps:
-      - do: See whether the clock of this host is right, and correct it if it is ahead.
+      - do: Check the local clock, and correct it if it is ahead.
         command: timedatectl
-        machine: on {.at|the host that wrote the line}
-        danger: A large jump of the clock can end logins on this host.
-      - do: Compare the last day in the certificate file with the one in the line.
-        command: openssl x509 -noout -subject -dates -in {.cert-file}
-        machine: on the other side's host
-      - do: 'If the file is newer, restart the process there: it still uses the old one.'
+        machine: '{.at|the affected host}'
+        danger: a large clock change can expire API sessions on that host.
+      - do: Compare the certificate file's expiry date with the one in the error.
+        command: openssl x509 -noout -subject -dates -in {.cert-file|the certificate file}
+        machine: the peer's host
+        stage: tls
+      - do: If the file has already been renewed, restart the process to load it.
         command: sudo systemctl restart {.service}
-        machine: on the other side's host
-        danger: The connections that run through it are cut off and come back by themselves.
-      - do: If the file has expired, too, renew the certificate with the same CA, and restart the process.
-        machine: on the other side's host
-        danger: 'Copy the old files first, the key above all. Do not make a new CA: nobody would trust it.'
+        machine: the peer's host
+        danger: restarting drops all connections through this process.
+        stage: tls
+      - do: If the file has expired too, renew it with the same CA and restart the process.
+        machine: the peer's host
+        danger: back up the old certificate and key first. Do not create a new CA; no peer would trust it.
+        stage: tls
 
   - id: certificate-not-yet-valid
-    because: by this clock the certificate is not valid yet
+    because: certificate is not yet valid
     whose: clock
     texts:
       - 'x509: certificate has expired or is not yet valid: current time %s is before %s'
       - certificate is not yet valid
       - The certificate validity starts in the future
-    meaning: The certificate starts later than the time on this host. Nearly always the clock is wrong.
+    meaning: >-
+      The certificate's start date is in the future according to this host, which almost always means that a clock is
+      wrong.
     causes:
-      - cause: the clock of this host is behind, as after a long time off or on a device without a battery
-        check: '`current time` in the text; timedatectl'
-      - cause: the clock of the issuer was ahead when it issued the certificate
-        check: the first day in the text is in the real future
+      - cause: The local clock is behind, for example after a long power-off or on a device with no clock battery.
+        check: run `timedatectl`.
+      - cause: The issuer's clock was ahead when it signed the certificate.
+        check: the start date in the error really is in the future.
     steps:
-      - do: See whether the clock of this host is right.
+      - do: Check the local clock.
         command: timedatectl
-        machine: on {.at|the host that wrote the line}
-      - do: If it is behind, let a time server (NTP) set it.
+        machine: '{.at|the affected host}'
+      - do: If it is behind, enable NTP time synchronization.
         command: sudo timedatectl set-ntp true
-        machine: on {.at|the host that wrote the line}
-        danger: A large jump of the clock can end logins on this host.
-      - do: >-
-          If it is right, wait until the first day of the certificate, or correct the issuer's clock and issue the
-          certificate again.
+        machine: '{.at|the affected host}'
+        danger: a large clock change can expire API sessions on that host.
+      - do: If it is correct, wait for the start date, or fix the issuer's clock and reissue the certificate.
 
   - id: certificate-withdrawn
-    because: the other side's certificate was revoked
+    because: peer's certificate was revoked
     whose: pki
     texts:
       - {text: certificate revoked, end: true}
       - The certificate has been revoked (is on a CRL)
-    meaning: The CA has revoked the certificate of the other side before its last day.
+    meaning: The issuing CA has revoked the certificate that the peer presented.
     beside: >-
-      `remote error: tls: revoked certificate` and `alert certificate revoked` are about the certificate of this side: see
-      `our-certificate-expired`.
+      `remote error: tls: revoked certificate` and `alert certificate revoked` refer to this node's own certificate;
+      see `our-certificate-expired`.
     causes:
-      - cause: its key was lost or stolen, or it was replaced
-        check: ask the administrator of the CA
+      - cause: The certificate was replaced, or its key was lost or compromised.
     steps:
-      - do: Ask the administrator of the CA why the certificate was revoked.
-        danger: 'Do not bypass the check: somebody else may have the key.'
-      - do: Then issue a new certificate with a new key for that side.
-        machine: on the other side's host
+      - do: Ask the CA's administrator why the certificate was revoked.
+        danger: do not bypass the revocation check; an attacker may have the key.
+      - do: Issue the peer a new certificate with a new key.
+        machine: the peer's host
 
   - id: name-mismatch
-    because: the server's certificate is for another name
+    because: hostname is not in the certificate's SANs
     whose: pki
     texts:
       - 'x509: certificate is valid for %s, not %s'
@@ -142,54 +153,58 @@ reasons:
       - IP address mismatch
       - The certificate Common Name (CN) does not match with the expected CN
       - The target principal name is incorrect.
-    meaning: The certificate is genuine but belongs to other names than the one that was dialled.
+    meaning: The server's certificate is not valid for the hostname or IP address that was dialed.
     beside: >-
-      `openssl s_client` shows no certificate: add `-alpn ziti-ctrl` for a controller, `-alpn ziti-edge` or `-alpn ziti-link`
-      for a router.
+      If `openssl s_client` shows no certificate, add `-alpn ziti-ctrl` for a controller, or `-alpn ziti-edge` or
+      `-alpn ziti-link` for a router.
     causes:
-      - cause: the server is addressed by its IP or an alias
-        check: the two names in the text
-      - cause: the advertised address was changed after the certificate was issued
-        check: the configuration of the server
-      - cause: the address leads to another server or a proxy
-        check: openssl s_client -connect HOST:PORT </dev/null | openssl x509 -noout -subject -ext subjectAltName
+      - cause: The client dials the server by an IP address or alias.
+        check: compare the names in the error.
+        stage: tls
+      - cause: The advertised address changed after the certificate was issued.
+        check: review the server's configuration.
+        stage: tls
+      - cause: The address points to a different server or a proxy.
+        check: run `openssl s_client -connect HOST:PORT </dev/null | openssl x509 -noout -subject -ext subjectAltName`.
+        stage: tls
     steps:
-      - do: See for which names the certificate was issued.
+      - do: List the certificate's SANs.
         command: openssl s_client -connect {.host}:{.port} </dev/null | openssl x509 -noout -subject -ext subjectAltName
-        machine: on {.at|the host that wrote the line}
-      - do: If one of them leads to this server, use that name in the configuration of the side that dials.
-        machine: on {.at|the host that wrote the line}
-      - do: Otherwise issue the server's certificate again, with the name that was dialled, and restart the server.
-        machine: on the server
+        machine: '{.at|the affected host}'
+        stage: tls
+      - do: If one of them resolves to this server, configure the client to dial that name.
+        machine: '{.at|the affected host}'
+        stage: tls
+      - do: If none does, reissue the server's certificate with the dialed name and restart the server.
+        machine: the server
         danger: >-
-          Keep all old names in the new certificate: others use them. Copy the old files first. The restart cuts off
-          connections.
+          keep all existing SANs, or other clients will reject the server. Back up the old files first; restarting
+          drops the server's connections.
+        stage: tls
 
   - id: own-certificate-lacks-address
-    because: its own certificate does not have this address
+    because: configured address is not in its own certificate's SANs
     whose: operator
     texts:
       - identity is not valid for provided host
     meaning: >-
-      The certificate of this program itself does not name an address that its configuration listens on or advertises. With an
-      advertised address the program does not start; with others the clients refuse it.
+      The server certificate is missing an address that this node advertises or listens on. A missing advertised
+      address prevents startup; any other makes clients reject the certificate.
     causes:
-      - cause: the address in the configuration was changed after the certificate was issued
-        check: the address in the text
-      - cause: a typing mistake in the configuration
-        check: the same
+      - cause: The configured address changed after the certificate was issued.
+      - cause: The address is mistyped in the configuration.
     steps:
-      - do: See for which names the server certificate was issued (`server_cert` in the section `identity`).
+      - do: List the SANs of the certificate in `identity.server_cert`.
         command: openssl x509 -noout -ext subjectAltName -in {.server-cert|the server certificate}
-        machine: on {.at|the host that wrote the line}
-      - do: If the address in the configuration is wrong, correct it and start the program.
-        machine: on {.at|the host that wrote the line}
-      - do: If it is right, issue the certificate again with this address.
-        machine: on {.at|the host that wrote the line}
-        danger: 'Keep all old names in it: others use them. Copy the old certificate and key first.'
+        machine: '{.at|the affected host}'
+      - do: If the configured address is wrong, correct it and start the process.
+        machine: '{.at|the affected host}'
+      - do: If the address is correct, reissue the certificate to include it.
+        machine: '{.at|the affected host}'
+        danger: keep all existing SANs, or peers that use them will fail. Back up the old certificate and key first.
 
   - id: certificate-wrong-purpose
-    because: the certificate is not meant for this use
+    because: certificate has an incompatible key usage or constraint
     whose: pki
     texts:
       - 'x509: certificate specifies an incompatible key usage'
@@ -200,26 +215,32 @@ reasons:
       - unsupported certificate purpose
       - {text: invalid CA certificate, end: true}
       - path length constraint exceeded
-    meaning: The certificate is genuine but may not be used for this.
+    meaning: The certificate's key usage or CA constraints do not permit this use.
     causes:
-      - cause: a client certificate serves as a server certificate, or the reverse
-        check: openssl x509 -noout -ext extendedKeyUsage,keyUsage,basicConstraints -in FILE
-      - cause: a normal certificate signed another one
-        check: '`CA:FALSE` in that output'
-      - cause: one intermediate CA too many
-        check: '`pathlen` in that output'
+      - cause: A client certificate is being used as a server certificate, or the reverse.
+        check: run `openssl x509 -noout -ext extendedKeyUsage,keyUsage,basicConstraints -in FILE`.
+        stage: tls
+      - cause: The certificate was signed by one that is not a CA.
+        check: the issuer's certificate shows `CA:FALSE`.
+        stage: tls
+        confirmed-by: [not authorized to sign other certificates, invalid CA certificate]
+      - cause: The chain has more intermediates than the CA's path length allows.
+        check: look at `pathlen` in the CA certificates.
+        stage: tls
+        confirmed-by: [path length constraint]
     steps:
-      - do: See what the certificate of the other side may be used for.
+      - do: Check the key usage and constraints of the peer's certificate.
         command: openssl x509 -noout -ext extendedKeyUsage,keyUsage,basicConstraints -in {.file|the certificate file}
-        machine: on the other side's host
-      - do: If the configuration there names the wrong file, name the right one, and restart the program.
-        machine: on the other side's host
-        danger: The restart cuts off the connections that run through it.
-      - do: Otherwise issue the certificate again for its purpose.
-        danger: Copy the old certificate and key first.
+        machine: the peer's host
+        stage: tls
+      - do: If the peer is configured with the wrong file, correct the path and restart it.
+        machine: the peer's host
+        danger: restarting drops all connections through this process.
+      - do: If the file is the intended one, reissue the certificate with the correct usage.
+        danger: back up the old certificate and key before replacing them.
 
   - id: certificate-too-weak
-    because: the certificate uses an outdated method
+    because: certificate uses an insecure algorithm or a weak key
     whose: pki
     texts:
       - 'x509: cannot verify signature: insecure algorithm %s'
@@ -228,20 +249,23 @@ reasons:
       - CA signature digest algorithm too weak
       - ca md too weak
       - ee key too small
-    meaning: The certificate was signed with an old method such as SHA-1, or has a short key. Newer systems refuse that.
+    meaning: Current TLS libraries reject certificates that have short keys or obsolete signatures such as SHA-1.
     causes:
-      - cause: an old certificate or CA
-        check: 'openssl x509 -noout -text -in FILE: the lines `Signature Algorithm` and `Public-Key`'
+      - cause: The certificate or its CA was issued with outdated settings.
+        check: read `Signature Algorithm` and `Public-Key` in `openssl x509 -noout -text -in FILE`.
+        stage: tls
     steps:
-      - do: See which certificate in the chain is the weak one.
+      - do: Find the weak certificate in the chain.
         command: openssl x509 -noout -text -in {.file|the certificate file}
-      - do: Issue it again, with SHA-256 and an RSA key of 2048 bits or more, or an EC key.
+        stage: tls
+      - do: Reissue it with SHA-256 and either an EC key or an RSA key of at least 2048 bits.
         danger: >-
-          If it is the CA, everything that it signed has to be issued again: copy the new one to all sides before you
-          remove the old one.
+          replacing a CA means reissuing everything that it signed. Distribute the new CA everywhere before removing
+          the old one, or peers will be locked out.
+        stage: tls
 
   - id: our-certificate-refused
-    because: its own certificate was refused
+    because: peer rejected its certificate
     whose: pki
     texts:
       - 'remote error: tls: bad certificate'
@@ -252,94 +276,101 @@ reasons:
       - alert bad certificate
       - alert certificate unknown
       - alert unsupported certificate
-    meaning: The other side does not accept the certificate of this side. Only its log has the reason.
+    meaning: The peer sent a TLS alert for this node's certificate. Only the peer's log records why.
     causes:
-      - cause: this side is the server, and a browser, scanner or client does not trust it
-        check: the remote address; the log of a client says `unknown authority`, an old date or a name mismatch
-      - cause: this side was enrolled in another network, or before the CA was changed
-        check: openssl x509 -noout -issuer -enddate on the certificate of this side
-      - cause: our certificate has expired
-        check: the same output
+      - cause: This node is the server, and a browser, scanner or client does not trust it.
+        check: identify the remote address; a client logs `unknown authority`, an expiry or a hostname mismatch.
+        stage: tls
+      - cause: This node was enrolled in a different network or before a CA change.
+        check: run `openssl x509 -noout -issuer` on this node's certificate.
+        stage: tls
+      - cause: This node's certificate has expired.
+        check: run `openssl x509 -noout -enddate` on it.
+        stage: tls
     steps:
-      - do: >-
-          Look at the remote address: if it is unknown and this side is a server, it is a browser or scanner, and nothing is
-          broken.
-      - do: 'Otherwise read the log of the other side at that second: only that log has the reason.'
+      - do: Check the remote address; an unknown client is probably a browser or scanner and can be ignored.
+      - do: If the peer is one of yours, find the reason in its log.
         command: sudo journalctl -u {.service} --since "{.time}"
-        machine: on the other side's host
-      - do: See who issued the certificate of this side, and until when it is valid.
-        command: openssl x509 -noout -subject -issuer -dates -in {.cert-file}
-        machine: on {.at|the host that wrote the line}
+        machine: the peer's host
+      - do: Check the issuer and dates of this node's certificate.
+        command: openssl x509 -noout -subject -issuer -dates -in {.cert-file|the certificate file}
+        machine: '{.at|the affected host}'
+        stage: tls
 
   - id: our-certificate-expired
-    because: its own certificate has expired or was revoked
+    because: peer rejected its certificate as expired or revoked
     whose: self
     texts:
       - 'remote error: tls: expired certificate'
       - 'remote error: tls: revoked certificate'
       - alert certificate expired
       - alert certificate revoked
-    meaning: The other side says that the certificate of this side has expired or was revoked.
+    meaning: The peer sent a TLS alert saying that this node's certificate is no longer valid.
     causes:
-      - cause: the certificate was not renewed in time, as after a long time off
-        check: openssl x509 -noout -dates on the certificate of this side
-      - cause: the clock of the other side is ahead
-        check: timedatectl there
+      - cause: The certificate was not renewed in time, for example because the node was offline.
+        check: run `openssl x509 -noout -dates` on this node's certificate.
+        stage: tls
+      - cause: The peer's clock is ahead.
+        check: run `timedatectl` on the peer.
+        if: {text: [expired]}
     steps:
-      - do: See until when the certificate of this side is valid.
-        command: openssl x509 -noout -subject -dates -in {.cert-file}
-        machine: on {.at|the host that wrote the line}
-      - do: If it is still valid, see whether the clock of the other side is ahead, and correct it.
+      - do: Check the expiry date of this node's certificate.
+        command: openssl x509 -noout -subject -dates -in {.cert-file|the certificate file}
+        machine: '{.at|the affected host}'
+        stage: tls
+      - do: If it is still valid, check the peer's clock.
         command: timedatectl
-        machine: on the other side's host
-      - do: If it was revoked, first ask who did it and why.
-        danger: 'Do not enrol again before you know the reason: the device may have been stolen.'
-      - do: If it has expired and a router can no longer log in to renew it, get a new enrolment token for the router.
-        command: ziti edge re-enroll edge-router {.name|the name of the router} -o {.file|a name for the token file}.jwt
-        machine: any machine where you are logged in
+        machine: the peer's host
+        if: {text: [expired]}
+      - do: Find out who revoked the certificate and why.
+        danger: do not re-enroll until you know the reason; the device may have been stolen.
+        if: {text: [revoked]}
+      - do: If a router's certificate has expired and it cannot connect to renew it, issue a new enrollment token.
+        command: ziti edge re-enroll edge-router {.name|the router name} -o {.file|a name for the token file}.jwt
         danger: >-
-          The router's present certificate is no longer valid at once. An open connection goes on. Once it breaks, the
-          router is locked out until it is enrolled with the new token, which is valid for 3 hours. Name, id and policies
-          stay.
-      - do: Copy the router's directory, with its certificates and its key.
+          this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
+          out until you enroll it with the new token, valid for 3 hours.
+      - do: Back up the router's directory, including its certificates and key.
         command: sudo cp -a /var/lib/ziti-router/. /var/lib/ziti-router-$(date +%F-%H%M)
-        machine: on the router's host
-      - do: Enrol the router with that token.
+        machine: the router's host
+      - do: Enroll the router with the new token.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
-        machine: on the router's host
+        machine: the router's host
         danger: >-
-          Run it in the directory where the service runs; this one is that of the Linux package. The old certificates are
-          overwritten.
-      - do: Give the new files to the user of the service, and restart the router.
+          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
+          Linux package), or the certificate may be saved in the wrong place and the token spent.
+      - do: Restore ownership of the files to the service account and restart the router.
         command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
-        machine: on the router's host
-        danger: All connections over this router end; clients connect again.
+        machine: the router's host
+        danger: restarting drops all connections through this router.
 
   - id: client-certificate-missing
-    because: the client sent no certificate
+    because: client did not provide a certificate
     whose: target
     texts:
       - 'tls: client didn''t provide a certificate'
       - 'remote error: tls: certificate required'
       - alert certificate required
       - peer did not return a certificate
-    meaning: The server wants a certificate, and the client sent none.
+    meaning: The server requires mutual TLS, but received no client certificate.
     causes:
-      - cause: a browser, health check, scanner or curl on a port for routers and clients
-        check: the remote address
-      - cause: a load balancer or proxy that ends TLS itself
-        check: the remote address is that device
-      - cause: the identity of the client has no certificate
-        check: the client file
+      - cause: A browser, health check, scanner or curl connected to an OpenZiti port.
+        check: look at the remote address.
+      - cause: A load balancer or proxy is terminating TLS.
+        check: the remote address belongs to that device.
+        stage: tls
+      - cause: The client's identity has no certificate.
+        check: inspect its identity file.
+        stage: tls
     steps:
-      - do: 'Look at the remote address: if it is unknown or a health check, nothing is broken.'
-      - do: If it is a load balancer or proxy, let it pass TLS through unopened (TCP or "passthrough" mode).
-        machine: on that device
-        danger: The change cuts off everybody who is connected through it.
-      - do: Send health checks to a port that is meant for them.
+      - do: Check the remote address; scanners and health checks can be ignored.
+      - do: If it is a load balancer or proxy, switch it to TCP mode or TLS passthrough.
+        machine: that device
+        danger: this change drops every connection through that device.
+      - do: Point health checks at a dedicated health check port.
 
   - id: key-mismatch
-    because: certificate and key do not belong together
+    because: private key does not match the certificate
     whose: pki
     texts:
       - 'tls: private key does not match public key'
@@ -349,24 +380,24 @@ reasons:
       - 'tls: invalid signature by the server certificate'
       - the active certificate and key could not be set, invalid pair, or could not parse
       - key values mismatch
-    meaning: The certificate and the private key do not belong together.
+    meaning: The certificate's public key belongs to a different private key.
     causes:
-      - cause: only one of the two files was renewed or restored
-        check: openssl x509 -noout -pubkey -in CERT and openssl pkey -pubout -in KEY must print the same
-      - cause: the certificate file begins with another certificate, such as the CA
-        check: the first certificate must be its own
+      - cause: Only one of the two files was renewed or restored.
+        check: '`openssl x509 -noout -pubkey -in CERT` and `openssl pkey -pubout -in KEY` should print the same key.'
+      - cause: The chain file starts with a different certificate, such as the CA.
+        check: the leaf certificate must come first.
     steps:
-      - do: 'Compare the two: both sums must be the same.'
+      - do: Compare the public key hashes, which must be identical.
         command: openssl x509 -noout -pubkey -in {.cert|the certificate} | sha256sum; openssl pkey -pubout -in {.key} | sha256sum
-        machine: on the host whose pair it is
-      - do: If they differ, restore the matching file from a backup or from the last renewal, and restart the program.
-        machine: on the host whose pair it is
+        machine: the host that owns the key pair
+      - do: If they differ, restore the matching file from a backup or the last renewal, and restart the process.
+        machine: the host that owns the key pair
         danger: >-
-          Move the old key to another place, do not overwrite it: it may be the only one for another certificate. The
-          restart cuts off connections.
+          move the old key aside instead of overwriting it; another certificate may depend on it. Restarting drops the
+          process's connections.
 
   - id: not-tls
-    because: only one of the two sides uses TLS
+    because: TLS and plaintext protocol mismatch
     whose: operator
     texts:
       - 'tls: first record does not look like a TLS handshake'
@@ -376,25 +407,23 @@ reasons:
       - packet length too long
       - {text: http request, end: true}
       - client sent an HTTP request to an HTTPS server
-    meaning: One side uses TLS, and the other does not.
+    meaning: One end of the connection is using TLS and the other is not.
     causes:
-      - cause: '`http://` instead of `https://`, or the reverse'
-        check: the address in the configuration
-      - cause: the wrong port
-        check: openssl s_client -connect HOST:PORT
-      - cause: a scanner, a health check, or a proxy that answers in plain text
-        check: the remote address
+      - cause: The URL uses `http://` instead of `https://`, or the reverse.
+        check: review the configured URL.
+      - cause: The port is wrong.
+        check: run `openssl s_client -connect HOST:PORT`.
+      - cause: A scanner, health check or proxy is sending plaintext.
+        check: look at the remote address.
     steps:
-      - do: >-
-          If this side is the server, look at the remote address: if it is unknown, it is a scanner, and nothing needs to
-          be done.
-      - do: If this side is the client, see whether that port uses TLS.
+      - do: On a server, check the remote address; an unknown one is probably a scanner and can be ignored.
+      - do: On a client, check whether the target port serves TLS.
         command: openssl s_client -connect {.host}:{.port} </dev/null
-        machine: on {.at|the host that wrote the line}
-      - do: Correct the address or port in the configuration of the side that dials.
+        machine: '{.at|the affected host}'
+      - do: Correct the scheme or port in the client's configuration.
 
   - id: no-common-tls
-    because: they have no TLS version or cipher in common
+    because: no common TLS version or cipher suite
     whose: operator
     texts:
       - protocol version not supported
@@ -406,29 +435,34 @@ reasons:
       - alert handshake failure
       - no shared cipher
       - {text: unsupported protocol, end: true}
-    meaning: Both use TLS, but have no version or cipher in common.
+    meaning: The client and server could not agree on TLS parameters.
     causes:
-      - cause: an old client or system without TLS 1.2
-        check: openssl s_client -connect HOST:PORT -tls1_2
-      - cause: '`minTLSVersion` or `maxTLSVersion` in the `web` section is too narrow'
-        check: the configuration
-      - cause: '`handshake failure`: also a certificate with a kind of key that the client does not know'
-        check: the key of the server certificate
-      - cause: '`handshake failure` with TLS 1.2: also a client that sent no certificate'
-        check: 'the log of the server: `client didn''t provide a certificate`'
+      - cause: An old client or operating system does not support TLS 1.2.
+        check: run `openssl s_client -connect HOST:PORT -tls1_2`.
+        stage: tls
+      - cause: The range set by `minTLSVersion` and `maxTLSVersion` is too narrow.
+        check: review the `web` section of the configuration.
+        stage: tls
+      - cause: The client does not support the server certificate's key type.
+        check: inspect the server certificate's public key algorithm.
+        if: {text: [handshake failure]}
+        stage: tls
+      - cause: With TLS 1.2, the client sent no certificate.
+        check: the server logs `client didn't provide a certificate`.
+        if: {text: [handshake failure]}
+        stage: tls
     steps:
-      - do: 'See which version the server accepts: one of the two must work.'
+      - do: Check that the server accepts TLS 1.2 or TLS 1.3.
         command: openssl s_client -connect {.host}:{.port} -tls1_2 </dev/null; openssl s_client -connect {.host}:{.port} -tls1_3 </dev/null
-        machine: on the host that wrote the line, if it is the client
-      - do: Update the old side.
-      - do: >-
-          If the server accepts too few versions, set `minTLSVersion` to `TLS1.2` and remove `maxTLSVersion`, and restart
-          it.
-        machine: on the server
-        danger: 'Allow nothing older than TLS 1.2: it can be broken. The restart cuts off connections.'
+        machine: the affected host, if it is the client
+        stage: tls
+      - do: Upgrade the older client or server.
+      - do: If the server is too restrictive, set `minTLSVersion` to `TLS1.2`, remove `maxTLSVersion` and restart it.
+        machine: the server
+        danger: do not allow versions older than TLS 1.2, which are insecure. Restarting drops the server's connections.
 
   - id: tls-error-there
-    because: the other side failed in the TLS handshake
+    because: peer aborted the TLS handshake
     whose: target
     texts:
       - 'remote error: tls: internal error'
@@ -436,24 +470,29 @@ reasons:
       - 'remote error: tls: unrecognized name'
       - tlsv1 unrecognized name
       - A fatal alert message was received from our peer
-    meaning: The TLS handshake failed on the other side. Only its log has the reason.
+    meaning: The peer sent a fatal TLS alert. Only its log records why.
     causes:
-      - cause: 'nothing there answers this protocol: a wrong port'
-        check: its log says `not handler for requested protocols`
-      - cause: the server has no certificate for the name that was dialled, as a shared web server or proxy
-        check: openssl s_client -connect HOST:PORT -servername HOST
-      - cause: its certificate or key cannot be used
-        check: its log at that second
+      - cause: The port is wrong, and the peer has no handler for the requested protocol.
+        check: the peer logs `not handler for requested protocols`.
+        stage: tls
+      - cause: A shared web server or proxy has no certificate for the requested hostname (SNI).
+        check: run `openssl s_client -connect HOST:PORT -servername HOST`.
+        stage: tls
+        confirmed-by: [unrecognized name]
+      - cause: The peer cannot use its own certificate or key.
+        check: read its log at that time.
+        stage: tls
     steps:
-      - do: Read the log of the other side at that second.
+      - do: Find the reason in the peer's log at that time.
         command: sudo journalctl -u {.service} --since "{.time}"
-        machine: on the other side's host
-      - do: 'If there is nothing, another program or a proxy answered: check the address and port.'
+        machine: the peer's host
+      - do: If the peer logged nothing, check whether a proxy or another server is responding at that address.
         command: openssl s_client -connect {.host}:{.port} -servername {.host} </dev/null
-        machine: on {.at|the host that wrote the line}
+        machine: '{.at|the affected host}'
+        stage: tls
 
   - id: no-common-application-protocol
-    because: that port is for another protocol
+    because: no matching ALPN protocol
     whose: operator
     texts:
       - not handler for requested protocols
@@ -461,51 +500,49 @@ reasons:
       - 'tls: client requested unsupported application protocols'
       - alert no application protocol
     meaning: >-
-      The port uses TLS, but not the protocol that the client wants (ALPN): control channel, link, client channel and web
-      each have their own.
+      The port serves TLS but not the protocol that the client requested. Control channels, links, edge connections
+      and web APIs each use their own ALPN identifier.
     causes:
-      - cause: a router or client dials the wrong port of the controller or router
-        check: 'the ports in the configuration: `ctrl`, `web`, `link`, `edge`'
-      - cause: a browser, scanner or health check, or an `openssl s_client` without `-alpn`
-        check: the remote address; the brackets after the text are empty
-      - cause: a proxy or load balancer does not pass ALPN on
-        check: openssl s_client -alpn ziti-ctrl -connect HOST:PORT straight and through it
+      - cause: A router or client is dialing the wrong port.
+        check: compare the `ctrl`, `web`, `link` and `edge` ports in the configuration.
+      - cause: A browser, scanner, health check or `openssl s_client` without `-alpn` connected.
+        check: the remote address is unfamiliar, or the logged protocol list is empty.
+      - cause: A proxy or load balancer does not pass ALPN through.
+        check: run `openssl s_client -alpn ziti-ctrl -connect HOST:PORT` both directly and through it.
+        stage: tls
     steps:
+      - do: On a server, check the remote address; an unknown one is probably a scanner and can be ignored.
       - do: >-
-          If this side is the server, look at the remote address: if it is unknown, it is a scanner, and nothing needs to
-          be done.
-      - do: >-
-          Otherwise try the port by hand, with `ziti-ctrl` for a controller, `ziti-link` for a link, `ziti-edge` for a client
-          at a router, `h2` for the API.
+          Test the port with the expected protocol: `ziti-ctrl` for a control channel, `ziti-link` for a link,
+          `ziti-edge` for an SDK client or `h2` for the API.
         command: openssl s_client -alpn ziti-ctrl -connect {.host}:{.port} </dev/null
-        machine: on the host that dials
-      - do: Correct the port on the side that dials, or let the proxy pass TLS through unopened.
-        danger: A change at a load balancer cuts off everybody who is connected through it.
+        machine: the dialing host
+        stage: tls
+      - do: Correct the port on the dialing node, or switch the proxy to TLS passthrough.
+        danger: reconfiguring a load balancer drops every connection through it.
 
   - id: data-damaged
-    because: the data arrived damaged
+    because: corrupt TLS record
     whose: network
     texts:
       - bad record MAC
       - 'tls: oversized record received with length'
       - decryption failed or bad record mac
-    meaning: Encrypted data arrived changed.
+    meaning: Encrypted data was altered in transit.
     causes:
-      - cause: a proxy, VPN or network card that changes packets
-        check: it happens only on this path
-      - cause: another protocol began in the middle of the connection
-        check: the remote address
+      - cause: A proxy, VPN or network adapter is corrupting packets.
+        check: the error occurs only on this network path.
+      - cause: The peer switched to a different protocol mid-connection.
+        check: look at the remote address.
     steps:
-      - do: 'Try another path through the network: another cable, without the VPN, past the proxy.'
-      - do: To test the network card, switch off its packet functions (offloading) for a while.
+      - do: Test an alternate path, using a different cable or bypassing the VPN or proxy.
+      - do: Temporarily disable offloading to test the network adapter.
         command: sudo ethtool -K {.interface} gro off tso off
-        machine: on {.at|the host that wrote the line}
-        danger: >-
-          It costs processor time, and can interrupt the network for a moment. Switch it on again afterwards (`gro on tso
-          on`).
+        machine: '{.at|the affected host}'
+        danger: this can briefly interrupt the network and raises CPU use. Restore it afterward with `gro on tso on`.
 
   - id: identity-file-unusable
-    because: its certificate or key cannot be read
+    because: certificate or key cannot be parsed
     whose: operator
     texts:
       - no certificate found
@@ -519,32 +556,30 @@ reasons:
       - 'tls: found a certificate rather than a key in the PEM for the private key'
       - 'tls: failed to parse private key'
       - {text: no start line, end: true}
-    meaning: The identity was found, but its certificate or key cannot be read out of it.
-    beside: A key file without any PEM block ends the program with a nil pointer in `certtools.LoadPrivateKey`.
+    meaning: The identity configuration exists, but does not yield a usable certificate and private key.
+    beside: A key file with no PEM block causes a nil pointer panic in `certtools.LoadPrivateKey`.
     causes:
-      - cause: the key is protected by a password, or the file contains no key
-        check: 'head -1 KEY: it must not say `ENCRYPTED`'
-      - cause: certificate and key are exchanged in the configuration
-        check: head -1 of both files
-      - cause: the path has a prefix other than `file:`, `pem:` or an engine that is built in
-        check: the setting
+      - cause: The key is password-protected, or the file contains no key.
+        check: '`head -1 KEY` must not show `ENCRYPTED`.'
+      - cause: The certificate and key paths are swapped.
+        check: run `head -1` on both files.
+      - cause: The path has a scheme other than `file:`, `pem:` or a built-in engine.
+        if: {text: [location scheme not supported]}
     steps:
-      - do: >-
-          Look at the first lines: they must say `CERTIFICATE` in the one file, and `PRIVATE KEY` without `ENCRYPTED` in the
-          other.
+      - do: Check that one file starts with `CERTIFICATE` and the other with `PRIVATE KEY`, without `ENCRYPTED`.
         command: sudo head -1 {.cert|the certificate} {.key}
-        machine: on {.at|the host that wrote the line}
-      - do: If they are exchanged, or the path is wrong, correct the configuration and start the program.
-        machine: on {.at|the host that wrote the line}
-      - do: If the key has a password, write a copy without one, and name that in the configuration.
-        command: 'sudo sh -c ''umask 077; openssl pkey -in {.key} -out {.key}.plain''; sudo chown {.user|the user name}: {.key}.plain'
-        machine: on {.at|the host that wrote the line}
+        machine: '{.at|the affected host}'
+      - do: If the paths are swapped or wrong, correct the configuration and start the process.
+        machine: '{.at|the affected host}'
+      - do: If the key is encrypted, create a decrypted copy and point the configuration at it.
+        command: "sudo sh -c 'umask 077; openssl pkey -in {.key} -out {.key}.plain'; sudo chown {.user|the username}: {.key}.plain"
+        machine: '{.at|the affected host}'
         danger: >-
-          Anyone who reads the copy can pretend to be this program: only the user of the service may read it. Keep the
+          anyone who can read the copy can impersonate this node, so restrict it to the service account. Keep the
           original.
 
   - id: peer-too-slow
-    because: a message did not get through in time
+    because: channel message timed out
     whose: target
     texts:
       - timeout waiting for message reply
@@ -552,86 +587,99 @@ reasons:
       - timeout waiting to put message in send queue
       - timeout waiting for dial
     meaning: >-
-      The connection between two parts of the network is open, but a message did not get through in time. `reply`: the
-      other side did not answer. `wire` and `send queue`: this side could not send it.
+      The channel is open, but a message did not complete in time. `reply` means that the peer did not respond; `wire`
+      and `send queue` mean that this node could not send it.
     causes:
-      - cause: the other side is overloaded
-        check: its load and its lines in the same seconds
-      - cause: the network is full or loses packets, or the connection was lost without a message
-        check: the metrics of the link; a `closed` line follows
-      - cause: one large transfer holds up the small messages
-        check: it goes away when the transfer ends
+      - cause: The peer is overloaded.
+        check: review its load and its log at that time.
+      - cause: The network is congested or lossy, or the connection silently died.
+        check: review the link metrics, and look for a later `closed` message.
+      - cause: A large transfer is blocking smaller messages.
+        check: the errors stop when the transfer ends.
     steps:
-      - do: Look at the load of the other side, and at its log of the same seconds.
+      - do: Check the peer's load and its log at that time.
         command: uptime; sudo journalctl -u {.service} --since "{.time}"
-        machine: on the other side's host
-      - do: If the load is low, see whether packets are lost in the network.
+        machine: the peer's host
+      - do: If the load is low, test for packet loss.
         command: ping -c 50 -i 0.2 {.host}
-        machine: on {.at|the host that wrote the line}
-      - do: 'Reduce the load of what is full: the host or the network.'
-        danger: 'Do not restart the other side just for this: all its clients would come back at once.'
+        machine: '{.at|the affected host}'
+      - do: Reduce the load on the saturated host or network.
+        danger: do not restart the peer just for this; all of its clients would reconnect at once.
 
   - id: tls-failed-in-c-client
-    because: no TLS connection could be made
+    because: TLS handshake failed
     whose: pki
     texts: # tlsuv gives this code for a failed TLS greeting
       - '[-103/software caused connection abort]'
       - '[-4079/software caused connection abort]'
       - '[-53/software caused connection abort]'
     meaning: >-
-      The other side answered, but the TLS handshake failed. The code for this is `software caused connection abort`; the
-      reason is in a line just before, if the log has it.
+      The C SDK reports a failed handshake as `software caused connection abort`. A preceding line may give the real
+      reason.
     causes:
-      - cause: the client does not trust the server's certificate, or it has expired
-        check: openssl s_client -connect HOST:PORT -showcerts
-      - cause: a proxy or virus scanner replaces the certificate with its own
-        check: the issuer of that certificate
-      - cause: the clock of this machine is wrong
-        check: date -u
-      - cause: 'it worked until the machine slept or changed its network, and works again after a minute: nothing to do'
+      - cause: The server's certificate is untrusted or has expired.
+        check: run `openssl s_client -connect HOST:PORT -showcerts`.
+        stage: tls
+      - cause: A proxy or antivirus product is intercepting TLS.
+        check: look at the certificate's issuer.
+        stage: tls
+      - cause: The client's clock is wrong.
+        check: run `date -u`.
+      - cause: The device slept or changed networks, in which case it recovers within a minute.
     steps:
-      - do: See who issued the server's certificate, and until when it is valid.
+      - do: Check the issuer and dates of the server's certificate.
         command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates
-        machine: on the client
-      - do: If it has expired, renew it. If a proxy or virus scanner issued it, exempt this address there.
+        machine: the client
+        stage: tls
+      - do: >-
+          If it has expired, renew it. If a proxy or antivirus product issued it, exempt the address from TLS
+          inspection.
+        stage: tls
 
   - id: connect-timed-out-in-c-client
-    because: no connection could be made in time
+    because: connection attempt timed out
     whose: network
     texts: # ziti-sdk-c closes the connection itself when its time is up
       - '[-125/operation canceled]'
       - '[-4081/operation canceled]'
       - '[-89/operation canceled]'
-    meaning: The client waited for the connection until its time limit, and gave up.
+    meaning: The C SDK canceled the connection attempt when its timeout expired.
     causes:
-      - cause: a firewall drops the packets, or the address cannot be reached from here
-        check: nc -vz HOST PORT
-      - cause: the other side is overloaded, or the network very slow
+      - cause: A firewall is dropping the packets, or the address is unreachable from the client.
+        check: run `nc -vz HOST PORT`.
+        stage: connect
+      - cause: The peer is overloaded, or the network is very slow.
     steps:
-      - do: See whether the address and port can be reached from this machine.
+      - do: Check that the address and port are reachable.
         command: nc -vz {.host} {.port}
-        machine: on the client
-      - do: If not, open that port in the firewalls between them, or correct the address that the other side advertises.
+        machine: the client
+        stage: connect
+      - do: If they are not, open the port in the firewalls on the path or correct the peer's advertised address.
+        stage: connect
 
   - id: certificate-refused-by-macos
-    because: macOS does not accept the server's certificate
+    because: macOS rejected the server's certificate
     whose: pki
     texts: # Go asks the system on a Mac, and these are the system's words
       - certificate is not standards compliant
       - certificate is not trusted
     meaning: >-
-      On a Mac the system itself checks certificates, and more strictly than other systems. `not standards compliant`: the
-      certificate is valid for more than 825 days, does not have the name as an alternative name (SAN), or is not made for
-      servers.
+      macOS applies stricter certificate rules than other systems. `not standards compliant` means that the
+      certificate is valid for more than 825 days, or is missing the SAN or the `serverAuth` usage.
     causes:
-      - cause: the certificate was made by hand or with an old tool
-        check: openssl x509 -noout -text -in FILE
-      - cause: the CA is not known to this Mac
+      - cause: The certificate was created manually or with an outdated tool.
+        check: run `openssl x509 -noout -text -in FILE`.
+        stage: tls
+      - cause: The Mac does not trust the issuing CA.
+        stage: tls
+        confirmed-by: [certificate is not trusted]
     steps:
-      - do: See how long the server's certificate is valid, and for which names.
+      - do: Check the certificate's validity period, SANs and extended key usage.
         command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -dates -ext subjectAltName,extendedKeyUsage
         machine: the Mac
+        stage: tls
       - do: >-
-          Give the server a certificate that is valid for at most 825 days, names it as SAN and is made for servers
-          (`serverAuth`).
+          Reissue the server's certificate with a validity of at most 825 days, the hostname as a SAN and `serverAuth`
+          usage.
         machine: the controller's host
+        stage: tls

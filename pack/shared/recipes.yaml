@@ -14,278 +14,352 @@ version: 1
 
 recipes:
   - id: recipe-agent
-    title: How to reach a controller that ziti agent does not find
+    title: Connect to a controller that ziti agent cannot find
     once: true
     steps:
-      - do: "Only if `ziti agent` finds no process: the service of the 1.x package has a /tmp of its own. This opens a shell that sees it; work on there."
-        command: 'sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount'
-        machine: "the same host"
-        versions: "<2.0"
+      - do: >-
+          If `ziti agent` finds no process, open a shell in the service's mount namespace and continue there; the 1.x
+          package uses a private /tmp.
+        command: sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount
+        machine: the same host
+        versions: <2.0
 
   - id: recipe-after-crash
-    title: What to do after a crash that is a defect
+    title: Recover from a crash caused by a bug
     steps:
-      - do: See whether it runs again. If not, start it.
+      - do: Check whether the process has restarted, and start it if not.
         command: systemctl status 'ziti*'
-        machine: its host
-      - do: If it crashes again, upgrade it to the latest release, where many such defects are fixed.
-      - do: "Search OpenZiti's issues for `{function|the first function of OpenZiti's in the stack}`: they may name a way around it. If there is none, report it with the whole stack."
+        machine: the affected host
+      - do: If it crashes again, upgrade to the latest version, which may fix the bug.
+      - do: >-
+          Search the OpenZiti issues for `{function|the first OpenZiti function in the stack trace}` to find a
+          workaround. If there is no issue, open one with the full stack trace.
 
   - id: recipe-copy-model
-    title: How to copy the model of a running controller
+    title: Back up a running controller's database
     steps:
-      - do: "Let the controller write a copy of its model. It says where. Name no file yourself: one that exists may be overwritten."
-        command: "ziti agent controller snapshot-db"
-        machine: "{node|its host}, as root"
-      - {recipe: recipe-agent}
+      - do: >-
+          Back up the database. The command prints the snapshot's path; do not specify one, because it could overwrite
+          an existing file.
+        command: ziti agent controller snapshot-db
+        machine: '{node|the affected host}, as root'
+      - recipe: recipe-agent
 
   - id: recipe-copy-data
-    title: How to copy the data of a controller
+    title: Back up all of a controller's data
     steps:
-      - {recipe: recipe-copy-model, with: {node: "{node|its host}"}}
-      - do: "Bring the copy to another machine, with the configuration, the certificates and the keys: the model does not hold them."
-        danger: "who has the keys can make identities for your network; keep the copy as safe as the host"
-      - do: "For a copy of the whole node, stop it. The second command must print nothing."
-        command: "sudo systemctl stop ziti-controller; pgrep -af 'ziti (run )?controller'"
-        machine: "{node|its host}"
-        danger: "without it more than half of the voters must run, or nothing can be changed; a copy of files that a controller has open may be useless"
+      - recipe: recipe-copy-model
+        with: {node: '{node|the affected host}'}
+      - do: >-
+          Copy the snapshot to another host, along with the configuration, certificates and keys, which the database
+          does not contain.
+        danger: >-
+          anyone with the keys can create identities on your network, so protect the backup as carefully as the
+          controller.
+      - do: For a full node backup, stop the controller and confirm that `pgrep` prints nothing.
+        command: sudo systemctl stop ziti-controller; pgrep -af 'ziti (run )?controller'
+        machine: '{node|the affected host}'
+        danger: >-
+          confirm first that the remaining voters have quorum, or the cluster cannot accept writes. Files copied from
+          a running controller may be unusable.
         takes: stop
-        member: "{node}"
-      - do: "Copy the three parts of its data together, and start it again."
-        command: 'sudo mkdir "${SAFE_DIR:?a new folder on another disk}" && sudo cp -a "${DATADIR:?the folder of cluster.dataDir}/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$SAFE_DIR/"; sudo systemctl start ziti-controller'
-        machine: "{node|its host}"
-        danger: "they are only good together and from one moment; a controller that stands alone has one file instead, which db: names"
+        member: '{node}'
+      - do: >-
+          Copy ctrl-ha.db, raft.db and snapshots together, then start the controller. For a standalone controller,
+          copy the file named in `db:` instead.
+        command: sudo mkdir "${SAFE_DIR:?a new directory on another disk}" && sudo cp -a "${DATADIR:?the cluster.dataDir path}/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$SAFE_DIR/"; sudo systemctl start ziti-controller
+        machine: '{node|the affected host}'
+        danger: all three must come from the same moment, or the backup cannot be restored.
 
   - id: recipe-fresh-data
-    title: How to give fresh data to a controller that is no member
+    title: Reset a controller that is not a cluster member and add it
     steps:
-      - do: "{do|Stop the controller.}"
-        command: "sudo systemctl stop ziti-controller"
-        machine: "{node|its host}"
-        danger: "routers and clients that know only this controller cannot log in until it is back"
+      - do: '{do|Stop the controller.}'
+        command: sudo systemctl stop ziti-controller
+        machine: '{node|the affected host}'
+        danger: routers and clients that know only this controller cannot authenticate until it is back.
         takes: stop
-        member: "{node}"
-      - {recipe: recipe-start-fresh, with: {node: "{node|its host}", address: "{address|its address, such as tls:host:6262}", other: "{other|a member that works}"}}
+        member: '{node}'
+      - recipe: recipe-start-fresh
+        with: {node: '{node|the affected host}', address: "{address|the controller's address, such as tls:host:6262}", other: '{other|a healthy member}'}
 
   - id: recipe-start-fresh
-    title: How to start a controller that stands still, and is no member, with fresh data
+    title: Reset a stopped, non-member controller and add it to the cluster
     steps:
-      - do: "Take a line `db:` out of its configuration, if this finds one."
-        command: "sudo grep -n '^db:' \"${CONFIG:?its configuration file}\""
-        machine: "{node|its host}"
-        danger: "without data it would found a cluster of its own from that file"
-      - do: "Set raft.minClusterSize to 2 in its configuration: without data a controller of 1.1 founds a cluster of its own."
-        machine: "{node|its host}"
-        danger: "add it from a member, never from here: that founds a second cluster, too. One added with --voter=false must be taken out before it is added as a voter"
-        versions: "<1.2.1"
-      - do: "Move ctrl-ha.db, raft.db and snapshots out of its data directory, and nothing else. This does nothing while a controller uses them."
-        command: 'test -n "${DATADIR:?the folder of cluster.dataDir}" -a -z "$(sudo fuser "$DATADIR/raft.db")" && sudo mkdir "$DATADIR/old" && sudo mv "$DATADIR/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$DATADIR/old/"'
-        machine: "{node|its host}"
-        danger: "move, do not delete: this is your copy of it. Certificates beside them must stay. None of the three may be left; if old exists, take another name"
+      - do: If the configuration has a `db:` line, remove it.
+        command: sudo grep -n '^db:' "${CONFIG:?the configuration file}"
+        machine: '{node|the affected host}'
+        danger: if `db:` remains, the empty controller will bootstrap its own cluster from that file.
+      - do: Set `raft.minClusterSize` to 2, so that an empty 1.1 controller does not bootstrap its own cluster.
+        machine: '{node|the affected host}'
+        danger: >-
+          add it from an existing member, never from this controller, which would bootstrap a second cluster. A member
+          added with `--voter=false` must be removed before it can be added as a voter.
+        versions: <1.2.1
+      - do: >-
+          Move ctrl-ha.db, raft.db and snapshots out of the data directory. The command does nothing while a
+          controller has them open.
+        command: test -n "${DATADIR:?the cluster.dataDir path}" -a -z "$(sudo fuser "$DATADIR/raft.db")" && sudo mkdir "$DATADIR/old" && sudo mv "$DATADIR/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$DATADIR/old/"
+        machine: '{node|the affected host}'
+        danger: >-
+          move all three, but do not delete them; they are your only backup. Leave any certificates in place, and use
+          a different directory name if `old` exists.
         takes: empty
-        member: "{node}"
-      - do: "Start it. It waits, without data, to be added."
-        command: "sudo systemctl enable --now ziti-controller"
-        machine: "{node|its host}"
-        danger: "do not initialise it, though its log proposes that: it would found a second cluster"
-      - {recipe: recipe-add-member, with: {address: "{address|its address, such as tls:host:6262}", other: "{other|a member that works}"}}
+        member: '{node}'
+      - do: Start the controller, which waits uninitialized until it is added.
+        command: sudo systemctl enable --now ziti-controller
+        machine: '{node|the affected host}'
+        danger: do not initialize it, even though its log suggests that; this would bootstrap a second cluster.
+      - recipe: recipe-add-member
+        with: {address: "{address|the controller's address, such as tls:host:6262}", other: '{other|a healthy member}'}
 
   - id: recipe-add-member
-    title: How to add a controller that waits without data
+    title: Add an uninitialized controller to a cluster
     steps:
-      - do: "{do|Add it to the cluster.}"
-        command: "ziti agent cluster add {address|its address, such as tls:host:6262}"
-        machine: "{other|a member that works}, as root"
-        danger: "with only one other voter add it with --voter=false first, and without that once it is connected: until a new voter answers, nothing can be changed"
-      - do: "Wait until the list shows it as connected. It loads the data, mostly ends once, and is started again by systemd."
-        command: "ziti agent cluster list"
-        machine: "the leader, as root"
+      - do: '{do|Add the controller to the cluster.}'
+        command: ziti agent cluster add {address|the controller's address, such as tls:host:6262}
+        machine: '{other|a healthy member}, as root'
+        danger: >-
+          if the cluster has only one voter, add the controller with `--voter=false` first and repeat without the flag
+          once it connects. Otherwise, writes fail until the new voter responds.
+      - do: >-
+          Wait for the controller to show as connected. It usually exits once after loading the data, and systemd
+          restarts it.
+        command: ziti agent cluster list
+        machine: the leader, as root
 
   - id: recipe-rejoin-node
-    title: How to give a member of a cluster fresh data
+    title: Reset a cluster member and rejoin it
     steps:
-      - do: "Take {node|the node} out. See first in `ziti agent cluster list` that another member leads, and has more than half of the other voters. If {node|the node} leads, `ziti agent cluster transfer-leadership` changes that."
-        command: "ziti agent cluster remove {id|its id in the list}"
-        machine: "{other|another member}, as root"
-        danger: "without that majority {node|the node} may hold the only data; a wrong id takes out a sound member"
+      - do: >-
+          Remove {node|the controller} from the cluster, after confirming with `ziti agent cluster list` that another
+          member leads and a majority of the other voters are connected. If {node|the controller} is the leader, run
+          `ziti agent cluster transfer-leadership` first.
+        command: ziti agent cluster remove {id|the listed ID}
+        machine: '{other|another member}, as root'
+        danger: >-
+          without that majority, {node|this controller} may hold the only copy of the data. A wrong ID removes a
+          healthy member.
         takes: remove
-        member: "{node}"
-      - {recipe: recipe-agent}
-      - {recipe: recipe-fresh-data, with: {do: "When the list no longer has it as a voter, stop it.", node: "{node|the node}", address: "{address|its address in that list}", other: "{other|a member that works}"}}
+        member: '{node}'
+      - recipe: recipe-agent
+      - recipe: recipe-fresh-data
+        with: {do: Stop the controller once it is no longer listed as a voter., node: '{node|the node}', address: "{address|the member's listed address}", other: '{other|a healthy member}'}
 
   - id: recipe-restore-cluster
-    title: How to put a cluster that has a leader back to a copy
+    title: Restore a backup to a cluster that has a leader
     steps:
-      - {recipe: recipe-copy-model, with: {node: "the leader"}}
-      - {recipe: recipe-place-copy, with: {node: "the leader"}}
-      - do: "Restore it. All controllers take it over, end after some seconds, and are started again by systemd."
-        command: 'ziti agent cluster restore-from-db "${DATADIR:?the folder of cluster.dataDir}/restore.db" --timeout 2m'
-        machine: "the leader, as root"
-        danger: "every change since that copy is lost on all members, and access that was taken away since comes back. Run it once: after a time-out see first whether the controllers restart"
-        versions: ">=1.4"
-      - {recipe: recipe-test-changes}
+      - recipe: recipe-copy-model
+        with: {node: the leader}
+      - recipe: recipe-place-copy
+        with: {node: the leader}
+      - do: Restore the backup. Each controller applies it, exits after a few seconds and is restarted by systemd.
+        command: ziti agent cluster restore-from-db "${DATADIR:?the cluster.dataDir path}/restore.db" --timeout 2m
+        machine: the leader, as root
+        danger: >-
+          all members lose every change since the backup, and access revoked since then is restored. Run this only
+          once; after a timeout, check first whether the controllers are restarting.
+        versions: '>=1.4'
+      - recipe: recipe-test-changes
 
   - id: recipe-place-copy
-    title: How to bring a copy of the model to where it is restored
+    title: Stage a database backup for a restore
     steps:
-      - do: "See that the copy is of this cluster, and of the release that runs or an older one. Put a duplicate of it where the controller may read and write."
-        command: 'sudo install -m 600 "${COPY:?the copy to restore}" "${DATADIR:?the folder of cluster.dataDir}/restore.db" && sudo chown --reference="$DATADIR" "$DATADIR/restore.db"'
-        machine: "{node|its host}"
-        danger: "nothing checks the release for you: with the copy of a newer one every controller ends, and cannot start again. The restore changes the file; keep the original"
+      - do: >-
+          Confirm that the backup is from this cluster and from the running version or an older one, then copy it to a
+          path that the controller can read and write.
+        command: sudo install -m 600 "${COPY:?the backup to restore}" "${DATADIR:?the cluster.dataDir path}/restore.db" && sudo chown --reference="$DATADIR" "$DATADIR/restore.db"
+        machine: '{node|the affected host}'
+        danger: >-
+          the version is not validated, and a backup from a newer version leaves every controller unable to start. The
+          restore modifies the file, so keep the original.
 
   - id: recipe-test-changes
-    title: How to see that changes are kept after a restore
+    title: Verify that writes persist after a restore
     steps:
-      - do: "Create an identity, and see that the list has it. Then delete it again."
-        command: "ziti edge create identity restore-test; ziti edge list identities 'name=\"restore-test\"'"
-        machine: "where you are logged in"
-        danger: "if the list lacks it, stop and change nothing more: changes are being dropped"
-        versions: ">=2.0.3"
+      - do: Create a test identity, confirm that it is listed, then delete it.
+        command: ziti edge create identity restore-test; ziti edge list identities 'name="restore-test"'
+        danger: if it is not listed, the cluster is dropping writes. Stop and make no further changes.
+        versions: '>=2.0.3'
 
   - id: recipe-restore-alone
-    title: How to restore a copy where no member is left
+    title: Restore a backup when no cluster member is usable
     steps:
-      - do: "Stop it, and keep it from starting again with its old data, after a reboot too."
-        command: "sudo systemctl disable --now ziti-controller"
-        machine: "every member"
-        danger: "nobody can log in until this is done; an old member that starts again forms a second cluster"
+      - do: Stop and disable the controller so that it cannot start with its old data, even after a reboot.
+        command: sudo systemctl disable --now ziti-controller
+        machine: every member
+        danger: >-
+          clients cannot authenticate until the restore is complete. An old member that restarts will form a second
+          cluster.
         takes: stop
-        member: "{.another}"
-      - do: "Move ctrl-ha.db, raft.db and snapshots out of its data directory, and nothing else. This does nothing while a controller uses them."
-        command: 'test -n "${DATADIR:?the folder of cluster.dataDir}" -a -z "$(sudo fuser "$DATADIR/raft.db")" && sudo mkdir "$DATADIR/old" && sudo mv "$DATADIR/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$DATADIR/old/"'
-        machine: "{node|the first controller}"
-        danger: "move, do not delete: if the copy turns out to be useless, this is all that there is. Configuration, certificates and address stay. None of the three may be left; if old exists, take another name"
+        member: '{.another}'
+      - do: >-
+          Move ctrl-ha.db, raft.db and snapshots out of the data directory. The command does nothing while a
+          controller has them open.
+        command: test -n "${DATADIR:?the cluster.dataDir path}" -a -z "$(sudo fuser "$DATADIR/raft.db")" && sudo mkdir "$DATADIR/old" && sudo mv "$DATADIR/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$DATADIR/old/"
+        machine: '{node|the first controller}'
+        danger: >-
+          move all three, but do not delete them; they are all you have if the backup is unusable. Keep the
+          configuration, certificates and address unchanged, and use a different directory name if `old` exists.
         takes: empty
-        member: "{node}"
-      - {recipe: recipe-place-copy, with: {node: "{node|the first controller}"}}
-      - do: "Start it, without data, and restore the copy there."
-        command: 'ls "${DATADIR:?the folder of cluster.dataDir}/restore.db" && sudo systemctl enable --now ziti-controller && sleep 20 && ziti agent controller init-from-db "$DATADIR/restore.db"'
-        machine: "{node|the first controller}, as root"
-        danger: "changes since the copy are lost; do not initialise it before. With 1.1 raft.minClusterSize must not be above 1"
-        versions: "<1.4"
-      - do: "Start it, without data, and restore the copy there."
-        command: 'ls "${DATADIR:?the folder of cluster.dataDir}/restore.db" && sudo systemctl enable --now ziti-controller && sleep 20 && ziti agent cluster restore-from-db "$DATADIR/restore.db" --timeout 2m'
-        machine: "{node|the first controller}, as root"
-        danger: "changes since the copy are lost; do not initialise it before"
-        versions: ">=1.4 <2.0.3"
-      # 2.0.3 and 2.1.0-pre2 keep the copy's raft index, and pass over every change until the new log is as long as the old one was
-      - do: "Install 2.0.2, start it without data, restore the copy there, and upgrade when it is done: 2.0.3 drops changes after a restore into a new cluster, without a word. For 2.1.0-pre2 only the copy of a whole node helps."
-        command: 'ls "${DATADIR:?the folder of cluster.dataDir}/restore.db" && sudo systemctl enable --now ziti-controller && sleep 20 && ziti agent cluster restore-from-db "$DATADIR/restore.db" --timeout 2m'
-        machine: "{node|the first controller}, as root"
-        danger: "changes since the copy are lost; do not initialise it before"
-        versions: ">=2.0.3"
-      - {recipe: recipe-test-changes}
+        member: '{node}'
+      - recipe: recipe-place-copy
+        with: {node: '{node|the first controller}'}
+      - do: Start the empty controller and restore the backup. In 1.1, `raft.minClusterSize` must not exceed 1.
+        command: ls "${DATADIR:?the cluster.dataDir path}/restore.db" && sudo systemctl enable --now ziti-controller && sleep 20 && ziti agent controller init-from-db "$DATADIR/restore.db"
+        machine: '{node|the first controller}, as root'
+        danger: changes since the backup will be lost. Do not initialize the controller first.
+        versions: <1.4
+      - do: Start the empty controller and restore the backup.
+        command: ls "${DATADIR:?the cluster.dataDir path}/restore.db" && sudo systemctl enable --now ziti-controller && sleep 20 && ziti agent cluster restore-from-db "$DATADIR/restore.db" --timeout 2m
+        machine: '{node|the first controller}, as root'
+        danger: changes since the backup will be lost. Do not initialize the controller first.
+        versions: '>=1.4 <2.0.3'
+      - do: >-
+          Install 2.0.2, start the empty controller and restore the backup, then upgrade. For 2.1.0-pre2, only a full
+          node backup can be restored.
+        command: ls "${DATADIR:?the cluster.dataDir path}/restore.db" && sudo systemctl enable --now ziti-controller && sleep 20 && ziti agent cluster restore-from-db "$DATADIR/restore.db" --timeout 2m
+        machine: '{node|the first controller}, as root'
+        danger: >-
+          do not restore into a new cluster on 2.0.3, which silently drops later writes. Changes since the backup will
+          be lost. Do not initialize the controller first.
+        versions: '>=2.0.3'
+      - recipe: recipe-test-changes
 
   - id: recipe-recover-without-quorum
-    title: How to bring back a cluster that lost its majority for good
+    title: Recover a cluster that has permanently lost quorum
     steps:
-      - do: "Only if the missing members are gone for good: let every member that is left write a copy. Type the capitals as they stand: the controller puts its folder and a number there, and the highest number has the newest data."
-        command: "ziti agent controller snapshot-db DB_DIR/save-RAFT_INDEX.db"
-        machine: "each member that is left, as root"
-        danger: "if the missing members can come back, bring them back instead: then nothing is lost. With the next steps it is what had not reached those that are left"
-      - {recipe: recipe-agent}
-      - do: "Stop it, and keep it from starting again with its old data, after a reboot too."
-        command: "sudo systemctl disable --now ziti-controller"
-        machine: "every member, also those that may come back"
-        danger: "nobody can log in until this is done; old members that start again can form a second cluster"
-        versions: ">=2.1"
+      - do: >-
+          If the missing members cannot be recovered, back up each surviving member. Type `DB_DIR` and `RAFT_INDEX`
+          literally; the controller expands them, and the highest index has the newest data.
+        command: ziti agent controller snapshot-db DB_DIR/save-RAFT_INDEX.db
+        machine: each remaining member, as root
+        danger: >-
+          if the missing members can be brought back, do that instead. The following steps lose any writes that had
+          not reached the survivors.
+      - recipe: recipe-agent
+      - do: Stop and disable the controller so that it cannot start with its old data, even after a reboot.
+        command: sudo systemctl disable --now ziti-controller
+        machine: every member, including those that may return
+        danger: >-
+          clients cannot authenticate until recovery is complete. Old members that restart can form a second cluster.
+        versions: '>=2.1'
         takes: stop
-        member: "{.another}"
-      - do: "Copy its data, while it stands still."
-        command: 'sudo mkdir "${DATADIR:?the folder of cluster.dataDir}/before" && sudo cp -a "$DATADIR/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$DATADIR/before/"'
-        machine: "the member with the highest number"
-        danger: "all three must be there: without ctrl-ha.db the next step loses changes. If before exists, take another name"
-        versions: ">=2.1"
-      - do: "Make it the only member, and answer y."
-        command: "sudo -u ziti-controller sh -c 'cd /var/lib/ziti-controller && ziti ops cluster recover config.yml'"
-        machine: "the member with the highest number, and no other"
-        danger: "two recovered members are two clusters; run as root it leaves files that the service cannot open. If it hangs, a controller still runs there; if it ends with 'database not open', run it once more"
-        versions: ">=2.1"
-      - do: "Start it. After some seconds the list must show one member, which leads."
-        command: "sudo systemctl enable --now ziti-controller; sleep 20; ziti agent cluster list"
-        machine: "the same member, as root"
-        versions: ">=2.1"
-      - {recipe: recipe-restore-alone, versions: "<2.1", with: {node: "the member with the highest number"}}
-      - do: "Bring the others in with fresh data, one after the other, as follows."
-      - {recipe: recipe-fresh-data, with: {node: "each of the others"}}
+        member: '{.another}'
+      - do: Back up the stopped controller's data, using a different directory name if `before` exists.
+        command: sudo mkdir "${DATADIR:?the cluster.dataDir path}/before" && sudo cp -a "$DATADIR/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$DATADIR/before/"
+        machine: the member with the highest index
+        danger: >-
+          confirm that all three of ctrl-ha.db, raft.db and snapshots exist. Without ctrl-ha.db, the next step loses
+          changes.
+        versions: '>=2.1'
+      - do: >-
+          Recover this controller as the only member, answering `y` at the prompt. If the command hangs, a controller
+          is still running; if it fails with `database not open`, run it again.
+        command: sudo -u ziti-controller sh -c 'cd /var/lib/ziti-controller && ziti ops cluster recover config.yml'
+        machine: only the member with the highest index
+        danger: >-
+          recovering more than one member creates separate clusters. Do not run `ziti` as root here, or the service
+          will be unable to open its files.
+        versions: '>=2.1'
+      - do: Start the controller and confirm that it is listed as the only member and the leader.
+        command: sudo systemctl enable --now ziti-controller; sleep 20; ziti agent cluster list
+        machine: the same member, as root
+        versions: '>=2.1'
+      - recipe: recipe-restore-alone
+        versions: <2.1
+        with: {node: the member with the highest index}
+      - do: Reset and rejoin the other controllers one at a time, as follows.
+      - recipe: recipe-fresh-data
+        with: {node: each of the other members}
 
   - id: recipe-model-from-snapshot
-    title: How to take the model of a sole controller from its snapshots
+    title: Recover a single controller's database from a Raft snapshot
     steps:
-      - do: "Stop the controller, and see when its snapshots were made."
-        command: 'sudo ls -lR "${DATADIR:?the folder of cluster.dataDir}/snapshots" && sudo systemctl stop ziti-controller'
-        machine: "{node|its host}"
-        danger: "delete nothing, and do not initialise it, though its log proposes that"
+      - do: List the snapshots with their dates, and stop the controller.
+        command: sudo ls -lR "${DATADIR:?the cluster.dataDir path}/snapshots" && sudo systemctl stop ziti-controller
+        machine: '{node|the affected host}'
+        danger: >-
+          do not delete anything or initialize the controller, even though its log suggests that; you could lose the
+          data permanently.
         takes: stop
-        member: "{node}"
-      - do: "Unpack the newest snapshot, keep the empty database under another name, and put the unpacked one in its place."
-        command: |-
-          sudo sh -c 'gzip -dc "$1/snapshots/$2/state.bin" > "$1/ctrl-ha.db.new" && chown --reference="$1" "$1/ctrl-ha.db.new" && mv -n "$1/ctrl-ha.db" "$1/ctrl-ha.db.empty" && mv -n "$1/ctrl-ha.db.new" "$1/ctrl-ha.db"' sh "${DATADIR:?the folder of cluster.dataDir}" "${SNAPSHOT:?the folder of the snapshot}"
-        machine: "{node|its host}"
-        danger: "only if no snapshot is younger than the loss: a younger one holds the empty model. With an older one changes are missing; restore it instead; `zlog rules show recipe-restore-alone` tells how"
-      - do: "Start it. It makes the changes since the snapshot by itself."
-        command: "sudo systemctl start ziti-controller"
-        machine: "{node|its host}"
+        member: '{node}'
+      - do: Set the empty database aside and replace it with the newest snapshot.
+        command: sudo sh -c 'gzip -dc "$1/snapshots/$2/state.bin" > "$1/ctrl-ha.db.new" && chown --reference="$1" "$1/ctrl-ha.db.new" && mv -n "$1/ctrl-ha.db" "$1/ctrl-ha.db.empty" && mv -n "$1/ctrl-ha.db.new" "$1/ctrl-ha.db"' sh "${DATADIR:?the cluster.dataDir path}" "${SNAPSHOT:?the snapshot directory}"
+        machine: '{node|the affected host}'
+        danger: >-
+          do this only if every snapshot predates the loss; a later one contains the empty database. Unpacking any but
+          the newest snapshot loses changes, so restore an older one with `zlog rules show recipe-restore-alone`
+          instead.
+      - do: Start the controller, which replays the changes made since the snapshot.
+        command: sudo systemctl start ziti-controller
+        machine: '{node|the affected host}'
 
   - id: recipe-start
-    title: How to start a controller that did not start
+    title: Start a controller after a failed startup
     steps:
-      - do: "Start the controller, and see that it stays up."
-        command: "sudo systemctl restart ziti-controller; sleep 10; systemctl status ziti-controller"
-        machine: "{node|its host}"
-        danger: "if it ends again, read why; do not replace or delete its data to get it up"
+      - do: Start the controller and confirm that it stays up.
+        command: sudo systemctl restart ziti-controller; sleep 10; systemctl status ziti-controller
+        machine: '{node|the affected host}'
+        danger: if it exits again, read its log. Do not delete or replace its data to make it start.
         takes: stop
-        member: "{node}"
+        member: '{node}'
 
   - id: recipe-restart-each
-    title: How to restart the controllers of a cluster
+    title: Perform a rolling restart of a cluster
     steps:
-      - do: "Restart the controllers, one after the other, the leader last."
-        command: "sudo systemctl restart ziti-controller"
-        machine: "each controller's host"
-        danger: "never two at a time: more than half of the voters must run"
+      - do: Restart the controllers one at a time, leaving the leader until last.
+        command: sudo systemctl restart ziti-controller
+        machine: each controller's host
+        danger: never restart two at once, or the cluster may lose quorum.
         takes: stop
-      - do: "After each, wait until the list shows it as connected."
-        command: "ziti agent cluster list"
-        machine: "the leader, as root"
-      - {recipe: recipe-agent}
+      - do: Wait for each controller to show as connected before restarting the next.
+        command: ziti agent cluster list
+        machine: the leader, as root
+      - recipe: recipe-agent
 
   - id: recipe-controller-certificate
-    title: How to issue a controller's certificate anew
+    title: Reissue a controller's server certificate
     steps:
-      - do: "Copy the certificate that it has."
-        command: 'sudo cp -an "${CERT:?the file of identity.server_cert}" "$CERT.old"'
-        machine: "{node|its host}"
-      - do: "Issue it anew: by the CA that signed the old one, with all its names and addresses, and with its id."
-        command: 'ziti pki create server --pki-root "${PKI_ROOT:?the folder of the CAs}" --ca-name "${CA_NAME:?the CA that signed the old one}" --key-file "${KEY_NAME:?the name of its key there}" --dns "${DNS_NAMES:?all its host names, with commas}" --ip "${IP_ADDRESSES:?all its addresses, with commas}" --spiffe-id controller/{id|its id in ziti agent cluster list} --allow-overwrite'
-        machine: "where the CA is kept"
-        danger: "make no new CA: nobody would trust it; with another id the cluster takes the controller for a stranger. It writes over server.cert and server.chain.pem of that CA, if they are there: copy them first"
-      - do: "Put the file with the whole chain in the place of the old one, and restart the controller."
-        command: "sudo systemctl restart ziti-controller"
-        machine: "{node|its host}"
-        danger: "one controller at a time; its routers and clients go to another member, or wait until it is back"
+      - do: Back up the current certificate.
+        command: sudo cp -an "${CERT:?the identity.server_cert path}" "$CERT.old"
+        machine: '{node|the affected host}'
+      - do: Reissue the certificate with the same CA, SANs and SPIFFE ID.
+        command: ziti pki create server --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the CA that signed the old certificate}" --key-file "${KEY_NAME:?the name of that CA's key}" --dns "${DNS_NAMES:?its comma-separated hostnames}" --ip "${IP_ADDRESSES:?its comma-separated addresses}" --spiffe-id controller/{id|the ID shown by ziti agent cluster list} --allow-overwrite
+        machine: the host that holds the CA
+        danger: >-
+          peers will reject a certificate with a new CA or a different SPIFFE ID. This overwrites any server.cert and
+          server.chain.pem under that CA, so back them up first.
+      - do: Replace the old certificate with the full chain file, and restart the controller.
+        command: sudo systemctl restart ziti-controller
+        machine: '{node|the affected host}'
+        danger: >-
+          restart one controller at a time to preserve quorum. Its routers and clients must fail over or wait until it
+          is back.
         takes: stop
-        member: "{node}"
+        member: '{node}'
 
   - id: recipe-enrol-router
-    title: How to enrol a router again
+    title: Re-enroll a router
     steps:
-      - do: "Get a new token for the router."
-        command: "ziti edge re-enroll edge-router {router|its id or name} -o router.jwt"
-        machine: "where you are logged in"
-        danger: "its certificate becomes void at once: a connection that stands goes on, and once it breaks the router is locked out until it is enrolled with this token, which is good for some hours"
-      - do: "Copy the router's folder, with its certificates and its key."
-        command: 'sudo cp -a /var/lib/ziti-router/. "/var/lib/ziti-router-$(date +%F-%H%M%S)"'
+      - do: Issue a new enrollment token for the router.
+        command: ziti edge re-enroll edge-router {router|the ID or name} -o router.jwt
+        danger: >-
+          this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
+          out until you enroll it with the new token, which expires in a few hours.
+      - do: Back up the router's directory, including its certificates and key.
+        command: sudo cp -a /var/lib/ziti-router/. "/var/lib/ziti-router-$(date +%F-%H%M%S)"
         machine: "{host|the router's host}"
-      - do: "Enrol the router with the token."
-        command: |-
-          sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt "$1"' sh "${TOKEN:?the path of router.jwt, from the root on}"
+      - do: Enroll the router with the new token.
+        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt "$1"' sh "${TOKEN:?the absolute path of router.jwt}"
         machine: "{host|the router's host}"
-        danger: "it overwrites the certificates; the folder is that of the Linux package, and from another one they would land in a wrong place and the token be used up"
-      - do: "Give the new files to the user of the service, and restart the router."
-        command: "sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router"
+        danger: >-
+          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
+          Linux package), or the certificate may be saved in the wrong place and the token spent.
+      - do: Restore ownership of the files to the service account and restart the router.
+        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
         machine: "{host|the router's host}"
-        danger: "all connections over this router end; clients make them anew"
+        danger: restarting drops all connections through this router.
 
   - id: recipe-unknown-error
     title: Investigate an error that matches no known problem

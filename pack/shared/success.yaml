@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: router-accepted
-    title: A router is connected to this controller
+    title: Controller accepted a router connection
     category: circuits
     severity: info
     program: controller
@@ -11,11 +11,11 @@ signatures:
       - {text: accepted new router connection, level: info} # controller/handler_ctrl/accept.go
       - {text: successfully connected to router ctrl channel, level: info} # controller/handler_ctrl/dial_events.go, from 2.0.0
     capture: [routerId]
-    meaning: The controller and this router are connected.
+    meaning: The control channel to this router is up.
 
   - id: router-reached-controller
     was: [story-router-connected]
-    title: The router is connected to a controller
+    title: Router connected to a controller
     category: routers
     severity: info
     program: router
@@ -29,22 +29,21 @@ signatures:
       - control channel reconnected, re-establishing hosted services # router/xgress_edge/factory.go
     capture: [ctrlId, endpoint, address]
     meaning: >-
-      The router is connected to a controller (again). This is the proof that `unable to connect controller` is over for
-      that controller.
+      The control channel is up, which resolves any earlier `unable to connect controller` errors for that controller.
 
   - id: router-got-logins
-    title: The router has the list of logins
+    title: Router finished synchronizing API sessions
     category: routers
     severity: info
     program: router
     attempt: connect to an edge router
     texts:
       - {text: 'finished synchronizing api sessions [count: %s', level: info} # router/state/apiSessionAdded.go
-    meaning: The router got the whole list of clients that are logged in.
+    meaning: The router received the controller's full list of API sessions.
 
   - id: router-got-policies
     was: [story-policy-copy-current]
-    title: The router has the policies
+    title: Router data model is synchronized
     category: routers
     severity: info
     program: router
@@ -58,13 +57,12 @@ signatures:
       - 'finished synchronizing api sessions [count: %s, syncId: %s, duration: %s]' # router/state/apiSessionAdded.go, from 0.32.0
     capture: [ctrlId, index, renew, path]
     meaning: >-
-      The router has the policies, or the list of logins, as the controller has them, or follows their changes (`subscribed`,
-      every 5 minutes). `index` is the state it has; all routers should show nearly the same. `file does not exist` is normal
-      at a first start.
+      The router has loaded its data model or API sessions, or renewed its subscription, which it does every 5
+      minutes. `index` should be nearly the same on all routers. `file does not exist` is expected on first startup.
 
   - id: router-certificate-renewed
     was: [story-router-certificate-renewed]
-    title: The router's certificate was renewed
+    title: Router certificate renewal completed or scheduled
     category: routers
     severity: info
     program: router
@@ -74,13 +72,12 @@ signatures:
       - waiting %s to renew certificates # router/state/certchecker.go
     capture: [newFingerprint]
     meaning: >-
-      `enrollment extension done`: the router has a new certificate and uses it. `waiting …` at each start says in how many
-      hours it will ask for the next one, a week before the end. `waiting 0s` means at once: that week has begun, or the
-      router was started with `--extend`, as by the Linux package.
+      `enrollment extension done` means that the new certificate is in use. `waiting …` gives the time until the next
+      renewal, a week before expiry. It is `0s` within that week or with `--extend`, which the Linux package passes.
 
   - id: router-enrolled
     was: [story-router-enrolled]
-    title: The router is enrolled
+    title: Router enrollment succeeded
     category: routers
     severity: info
     program: router
@@ -88,11 +85,11 @@ signatures:
     texts:
       - {text: registration complete, level: info} # router/enroll/enroll.go
       - deleting existing router data model save file # router/enroll/enroll.go, from 2.0.0-pre1
-    meaning: The enrolment succeeded and the certificate files are written. The router can be started.
+    meaning: The certificates have been saved, and the router is ready to start.
 
   - id: link-registered
     was: [story-link-established]
-    title: A link to another router is up
+    title: Router link established
     category: routers
     severity: info
     program: router
@@ -113,11 +110,11 @@ signatures:
       dialed: dialed
       ctrlId: ctrlId
     meaning: >-
-      The link to the router in `dest`, `destId` or `routerId` is up. This is the proof that `error dialing link` is over
-      for that router. The controller uses the link as soon as it has been notified.
+      The link to the router in `dest`, `destId` or `routerId` is up, which resolves any earlier `error dialing link`
+      for it. The controller can route over the link once notified.
 
   - id: host-registered
-    title: A host offers its service
+    title: Terminator established
     category: circuits
     severity: info
     program: router
@@ -125,10 +122,12 @@ signatures:
     texts:
       - {text: terminator established, level: info} # router/xgress_edge/hosted.go
     capture: [terminatorId]
-    meaning: A client or the router's own tunneler hosts a service over this router, and the controller knows it.
+    meaning: >-
+      An application or the built-in tunneler is hosting a service through this router, and the controller has
+      registered it.
 
   - id: events-broker-reached
-    title: The message broker for events is connected
+    title: Controller connected to the event broker
     category: controllers
     severity: info
     program: controller
@@ -136,11 +135,11 @@ signatures:
     texts:
       - {text: 'connected to amqp server at: %s', level: info} # controller/events/amqp_logger.go
       - {text: 'connected to service bus %s', level: info} # controller/events/servicebus_logger.go
-    meaning: Events go to the broker.
+    meaning: Events are being published to AMQP or Service Bus.
 
   - id: client-reached-controller
     was: [story-logged-in]
-    title: The client is connected to its controller
+    title: Client authenticated with the controller
     category: clients
     severity: info
     program: edge-tunnel
@@ -151,13 +150,12 @@ signatures:
       - {text: 'api session set, setting api_session_timer to %ss', level: info} # ziti-sdk-c/library/ziti.c, until 1.0
     capture: [identity]
     meaning: >-
-      The identity is logged in, unless `partially authenticated` comes right after it (then it waits for a code or a
-      browser login). It ends every complaint about controller and login before it. With an OIDC login `authorization
-      successful` comes again at each renewal of the token: that is no new login.
+      This resolves earlier controller and authentication errors, unless `partially authenticated` follows to request
+      MFA or a browser login. With OIDC, `authorization successful` also appears at every token refresh.
 
   - id: client-reached-router
     was: [story-edge-router-connected]
-    title: The client is connected to an edge router
+    title: Client connected to an edge router
     category: clients
     severity: info
     program: sdk-c
@@ -168,32 +166,30 @@ signatures:
       - ztx[%s] added edge router %s@%s # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
       - ztx[%s] router %s connected # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
     capture: [channel, router, ctx, identity]
-    meaning: >-
-      The client connects to an edge router. `new channel` is the line that joins ch[N], the router's name, ztx[N] and the
-      identity's name.
+    meaning: The `new channel` message maps `ch[N]` to the router's name and `ztx[N]` to the identity's name.
 
   - id: client-logged-in-by-browser
-    title: The login through the browser succeeded
+    title: External OIDC login succeeded
     category: clients
     severity: info
     program: edge-tunnel
     attempt: log in through an identity provider
     texts:
       - {text: 'authorization successful: %s', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
-    meaning: The identity provider let the person in.
+    meaning: The identity provider authenticated the user.
 
   - id: client-certificate-renewed
-    title: The client's certificate was renewed
+    title: Client renewed its certificate
     category: clients
     severity: info
     program: sdk-c
     attempt: renew a certificate
     texts:
       - {text: successfully verified extended cert, level: info} # ziti-sdk-c/library/ziti.c
-    meaning: The client uses a new certificate.
+    meaning: The controller verified the new certificate, which is now in use.
 
   - id: client-buffers-free
-    title: The tunneler takes data again
+    title: Tunneler resumed accepting data
     category: clients
     severity: info
     program: edge-tunnel
@@ -201,14 +197,14 @@ signatures:
     texts:
       - {text: pbufs are now available, level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel/lwip/netif_shim.c
       - {text: 'ziti_write un-stalled: service=%s', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel/ziti_tunnel.c
-    meaning: The tunneler accepts new packets again.
+    meaning: Buffers are available again after a stall.
 
   - id: windows-monitor-connected
-    title: The monitor is connected to the tunneler
+    title: Windows monitor connected to the tunneler
     category: clients
     severity: info
     program: edge-tunnel
     attempt: run a tunneler
     texts:
       - {text: successfully connected to service, level: info} # ZitiUpdateService/UpdateService.cs
-    meaning: The tunneler runs and answers the Windows client's monitor.
+    meaning: The tunneler is running and responding to the Windows client's monitor service.

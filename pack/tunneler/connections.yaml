@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: tunnel-dial-failed
-    title: A connection to a service failed
+    title: Tunneler failed to dial a service
     category: tunnel
     severity: error
     program: tunnel
@@ -13,42 +13,44 @@ signatures:
     harmless:
       - {lasts: 5m, same: [service]}
     meaning: >-
-      An intercepted connection did not reach its service. The record names the service and the program's address; `error`
-      says what failed.
+      An intercepted connection could not reach its service. The message identifies the service and the source
+      address, and `error` gives the reason.
     causes:
       - cause: >-
-          `context deadline exceeded`: the time limit for the connection ended first. It is `dialOptions.connectTimeoutSeconds` in
-          the service's intercept.v1 config; with 0 each dial fails at once
-        check: ziti edge list service configs SERVICE -j
-      - cause: '`dial failed: service … has no terminators`: nobody hosts it'
-        check: ziti edge list terminators 'service.name="SERVICE"'
-      - cause: >-
-          `dial failed: exceeded maximum … retries creating circuit … rejected by application`: the host cannot reach the
-          server; see the host's log
-      - cause: '`no edge routers connected in time`: no router that this identity may use can be reached'
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: '`service ''…'' not found`: no Dial policy (any more)'
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: '`no controller available, cannot create circuit`: this router has reached no controller since its start'
-        check: the router's lines about its controllers
-      - cause: '`timeout waiting for message reply`: the controller did not answer the router in time'
+          The dial exceeded `dialOptions.connectTimeoutSeconds` in the service's intercept.v1 config. A value of 0
+          makes every dial fail immediately.
+        check: run `ziti edge list service configs SERVICE -j`.
+        if: {text: [context deadline exceeded]}
+      - cause: The service has no terminators.
+        check: run `ziti edge list terminators 'service.name="SERVICE"'`.
+        if: {text: ['dial failed: service … has no terminators']}
+      - cause: The hosting application cannot reach the backend server; its log gives the reason.
+        if: {text: ['dial failed: exceeded maximum … retries creating circuit … rejected by application']}
+      - cause: None of the identity's edge routers is reachable.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        if: {text: [no edge routers connected in time]}
+      - cause: The identity has no Dial policy for the service.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        if: {text: [service '…' not found]}
+      - cause: The router has not connected to any controller since startup.
+        check: look for control channel errors in the router's log.
+        if: {text: ['no controller available, cannot create circuit']}
+      - cause: The controller did not respond to the router in time.
+        if: {text: [timeout waiting for message reply]}
     steps:
-      - do: With `context deadline exceeded`, see which time limit the service's intercept.v1 config sets.
+      - do: Check `connectTimeoutSeconds` in the service's intercept.v1 config.
         command: ziti edge list service configs {service} -j
-        machine: any machine where you are logged in
-      - do: 'Read `error`: it names the step that failed.'
-      - do: See whether anybody hosts the service.
+        if: {text: [context deadline exceeded]}
+      - do: Check that the service has terminators.
         command: ziti edge list terminators 'service.name="{service}"'
-        machine: any machine where you are logged in
-      - do: See whether this identity may use the service, and over which routers.
+      - do: Check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} '{service}' -q
-        machine: any machine where you are logged in
     beside: >-
-      [c/…] in the error is the circuitId of the controller's and routers' records. Routers with a tunneler write the same
-      line.
+      `[c/…]` in the error is the `circuitId` used in controller and router logs. A router's built-in tunneler logs
+      the same message.
 
   - id: tunnel-udp-packet-not-taken
-    title: UDP traffic to a service did not get through
+    title: Tunneler could not accept an intercepted UDP packet
     category: tunnel
     severity: warning
     program: tunnel
@@ -56,37 +58,40 @@ signatures:
     texts:
       - 'error while handling udp event: %s' # tunnel/udp_vconn/manager.go
       - 'error while getting original destination packet: %s' # tunnel/intercept/tproxy/tproxy_linux.go
-    normal: With `use of closed network connection`.
+    normal: This is harmless with `use of closed network connection`.
     harmless:
       - {when: {text: use of closed network connection}}
       - {lasts: 1m}
-    meaning: >-
-      A UDP packet for an intercepted service could not be accepted, so this exchange fails. The line does not name the
-      service.
+    meaning: The UDP flow failed. The message does not identify the service.
     causes:
       - cause: >-
-          `address already in use`: a program on this host listens on the same UDP port on all addresses, for example a DNS
-          server while a service intercepts port 53
-        check: sudo ss -lunp 'sport = :PORT'
-      - cause: '`too many open files`: each UDP exchange takes a file for some minutes'
-        check: grep 'open files' /proc/PID/limits
-      - cause: '`use of closed network connection`: the service was removed or changed'
-        check: the line before says `stopping UDP read loop`
+          A local process has bound the same UDP port on all addresses, such as a DNS server when a service intercepts
+          port 53.
+        check: run `sudo ss -lunp 'sport = :PORT'`.
+        if: {text: [address already in use]}
+      - cause: The tunneler ran out of file descriptors; each UDP flow holds one for several minutes.
+        check: run `grep 'open files' /proc/PID/limits`.
+        if: {text: [too many open files]}
+      - cause: The service was removed or changed.
+        check: '`stopping UDP read loop` precedes the error.'
+        if: {text: [use of closed network connection]}
     steps:
-      - do: See which program uses the port of the service on all addresses.
+      - do: Find the process that has bound the service's port on all addresses.
         command: sudo ss -lunp 'sport = :{.port}'
         machine: the tunneler's host
-      - do: Bind that program to its own address instead of all.
+        if: {not-text: [too many open files, use of closed network connection]}
+      - do: Bind that process to a specific address.
         machine: the tunneler's host
-        danger: Clients that use another address of this host can no longer reach it.
-      - do: With `too many open files`, raise `LimitNOFILE` under `[Service]` and restart.
+        danger: clients that reach it through the host's other addresses will lose access.
+        if: {not-text: [too many open files, use of closed network connection]}
+      - do: Raise `LimitNOFILE` under `[Service]` and restart the tunneler.
         command: sudo systemctl edit ziti-router
-        machine: the tunneler's host, for a packaged router
-        danger: >-
-          Every connection through this tunneler ends, on a router those of other devices too. Programs must connect again.
+        machine: the tunneler's host (paths are for a packaged router)
+        danger: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+        if: {text: [too many open files]}
 
   - id: tunnel-udp-packets-dropped
-    title: Packets to a service were thrown away
+    title: 'Tunneler dropped UDP packets: read buffer full'
     category: tunnel
     severity: warning
     program: tunnel
@@ -94,59 +99,54 @@ signatures:
     texts:
       - 'udp->ziti: read buffer full, dropping packet' # tunnel/udp_vconn/conn.go, from 2.0.0
     capture: [udpConnId]
-    normal: A few at the start of an exchange.
+    normal: A few drops are expected at the start of a flow.
     harmless:
       - {times: 20, in: 1h}
       - {lasts: 1m}
-    meaning: >-
-      UDP packets of a program were dropped, because more than 16 of them waited for the connection through OpenZiti.
-      `udpConnId` is the address of the program that sent them.
+    meaning: More than 16 packets were queued for one flow. `udpConnId` is the sender's address.
     causes:
-      - cause: 'the connection to the service is not made yet: the first packets of a burst'
-        check: a single burst at the beginning
-      - cause: nobody answers the dial, or the network is slower than the program sends
-        check: '`tunnel failed` with the same address in `src`'
+      - cause: A burst arrived before the dial completed.
+        check: the drops occur only at the start of the flow.
+      - cause: The dial got no response, or the application sends faster than the network can carry.
+        check: look for `tunnel failed` with the same address in `src`.
     steps:
-      - do: >-
-          If it goes on, see whether the connection itself failed: look for `tunnel failed` with the same address in
-          `src`. Programs that repeat lost packets can lose a few at the start.
+      - do: If the drops persist, look for `tunnel failed` with the sender's address in `src`.
         command: sudo journalctl -u ziti-router | grep 'tunnel failed'
-        machine: the tunneler's host, for a packaged router
+        machine: the tunneler's host (paths are for a packaged router)
 
   - id: tunnel-dns-upstream-no-answer
-    title: Another DNS server does not answer
+    title: Tunneler's upstream DNS query failed
     category: tunnel
     severity: warning
     program: tunnel
     attempt: resolve names
     texts:
       - 'upstream query to %s failed: %s' # tunnel/dns/server.go, from 2.0.0
-    normal: Now and then, if another upstream answers.
+    normal: Occasional failures are harmless if another upstream responds.
     harmless:
       - {times: 10, in: 1h}
       - {lasts: 5m}
     meaning: >-
-      The tunneler sent a request for a name that it does not know to another DNS server and got no answer. If none of the
-      servers answers, the program gets REFUSED (or what `dnsUnanswerable` says). Names of services are not affected.
+      An upstream server did not answer a forwarded query. If all upstreams fail, the client gets REFUSED or the
+      response set by `dnsUnanswerable`. Service names are unaffected.
     causes:
-      - cause: the server in `dnsUpstream` is down or cannot be reached from here
-        check: dig @SERVER example.com
-      - cause: 'the upstream is this tunneler itself, or a resolver that asks the tunneler: the request goes in a circle'
-        check: '`dnsUpstream` beside `resolver`; resolvectl dns'
+      - cause: The `dnsUpstream` server is down or unreachable.
+        check: run `dig @SERVER example.com`.
+      - cause: Queries are looping because the upstream is the tunneler itself or forwards back to it.
+        check: compare `dnsUpstream` with `resolver` and `resolvectl dns`.
     steps:
-      - do: Ask that server directly.
+      - do: Query the upstream server directly.
         command: dig @{.server} example.com
         machine: the tunneler's host
       - do: >-
-          Correct `dnsUpstream` (router) or `--dnsUpstream` (`ziti tunnel`): take a server that does not ask this host. Then
-          restart the tunneler.
+          Set `dnsUpstream` (`--dnsUpstream` for `ziti tunnel`) to a working server that does not forward to this
+          host, then restart the tunneler.
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host, for a packaged router
-        danger: >-
-          Every connection through this tunneler ends, on a router those of other devices too. Programs must connect again.
+        machine: the tunneler's host (paths are for a packaged router)
+        danger: restarting drops every connection through the tunneler and, on a router, those of its other clients.
 
   - id: tunnel-wildcard-shared
-    title: Two services claim the same wildcard name
+    title: Two services intercept the same wildcard domain
     category: tunnel
     severity: warning
     program: tunnel
@@ -154,64 +154,59 @@ signatures:
     texts:
       - domain[%s] is overwriting registered domain # tunnel/dns/server.go, from 0.32.2
     meaning: >-
-      Two services intercept the same wildcard name. The last one gets all requests for names from now on; the other gets
-      none. When either of the two is removed, the wildcard is gone for both.
+      The service registered last receives all matching queries. Removing either service unregisters the wildcard for
+      both.
     causes:
-      - cause: two `intercept.v1` configurations have the same *.domain
-        check: ziti edge list config-type configs intercept.v1 'limit none' -j; then `ziti edge list config services CONFIG`
+      - cause: Two `intercept.v1` configs contain the same wildcard domain.
+        check: >-
+          run `ziti edge list config-type configs intercept.v1 'limit none' -j`, then `ziti edge list config services
+          CONFIG`.
     steps:
-      - do: Find the configurations that have the same `*.` name.
+      - do: Find the configs that share the wildcard domain.
         command: ziti edge list config-type configs intercept.v1 'limit none' -j
-        machine: any machine where you are logged in
-      - do: See which services use them.
-        command: ziti edge list config services {.config|the name of the configuration}
-        machine: any machine where you are logged in
-      - do: Give each wildcard to one service, with all ports that you need, or use exact names.
-        command: ziti edge update config {.config|the name of the configuration} -f config.json
-        machine: any machine where you are logged in
-        danger: >-
-          The file replaces the whole configuration. Save the old one first: ziti edge show config its configuration file >
-          its configuration file.json
-      - do: If names stopped working after one of the two services was removed, restart the tunneler.
+      - do: List the services that use each config.
+        command: ziti edge list config services {.config|the config name}
+      - do: Assign the wildcard to one service that covers all required ports, or use exact hostnames.
+        command: ziti edge update config {.config|the config name} -f config.json
+        danger: this replaces the whole config. Back it up first with `ziti edge show config CONFIG > CONFIG.json`.
+      - do: If names stopped resolving after one of the services was removed, restart the tunneler.
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host, for a packaged router
-        danger: >-
-          Every connection through this tunneler ends, on a router those of other devices too. Programs must connect again.
+        machine: the tunneler's host (paths are for a packaged router)
+        danger: restarting drops every connection through the tunneler and, on a router, those of its other clients.
 
   - id: tunnel-service-withdrawn
-    title: A service was removed or set up again
+    title: Tunneler stopped handling a service
     category: tunnel
     severity: warning
     program: tunnel
     attempt: follow the list of services
     texts:
       - {text: 'stopping tunnel for unavailable service: %s', level: info} # tunnel/intercept/svcpoll.go
-    normal: When the same service is set up again within seconds, and when the tunneler stops.
+    normal: This is expected at shutdown, and harmless if the service is re-added within seconds.
     harmless:
       - {then: [story-tunnel-service-hosted, story-tunnel-service-intercepted], within: 1m}
       - {stop: 1m}
       - {then: [story-tunnel-stopped], within: 1m}
       - {times: 2, in: 1h} # somebody manages access
     meaning: >-
-      The tunneler removes a service. Either the identity lost it, or something about it changed: then the tunneler sets
-      it up again at once. On a router any change of the router's own identity does this to all services.
+      The identity lost access to the service, or the service changed and is about to be re-added. On a router, any
+      change to its identity reloads all services.
     causes:
-      - cause: the service, its configuration or (on a router) the identity was changed
+      - cause: The service, its config or the router's identity was updated.
         check: >-
-          `checking if we can intercept newly available service` or `Hosting newly available service` follows for the same
-          service
-      - cause: a policy, role attribute or posture check changed
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: the service was deleted
-        check: ziti edge list services 'name="SERVICE"'
-      - cause: 'the tunneler stops: then all services go at once'
+          `checking if we can intercept newly available service` or `Hosting newly available service` follows for the
+          same service.
+      - cause: A policy, role attribute or posture check changed.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+      - cause: The service was deleted.
+        check: run `ziti edge list services 'name="SERVICE"'`.
+      - cause: The tunneler is shutting down, which removes all services at once.
     steps:
-      - do: 'Only if no line about setting it up again follows: see what is missing.'
+      - do: If the service is not re-added, check the identity's access to it.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        machine: any machine where you are logged in
 
   - id: service-settings-not-readable
-    title: The settings of a service cannot be used
+    title: Tunneler cannot decode a service config
     category: tunnel
     severity: error
     program: tunnel
@@ -219,30 +214,31 @@ signatures:
     texts:
       - 'unable to decode service config structure: %s' # tunnel/entities/service.go
     capture: [service, serviceName]
-    meaning: A configuration of the service (`intercept.v1`, `host.v1` or another) has a value that this program cannot read.
+    meaning: >-
+      One of the service's configs, such as `intercept.v1` or `host.v1`, contains a value that this tunneler cannot
+      parse.
     causes:
-      - cause: a value has the wrong kind, such as a text for a port; the words at the end name it
-        check: ziti edge list service configs SERVICE -j
-      - cause: the configuration is for a newer release than this program is
+      - cause: The field named in the message has the wrong type, such as a string for a port.
+        check: run `ziti edge list service configs SERVICE -j`.
+      - cause: The config was written for a newer tunneler version.
     steps:
-      - do: Look at the value that the line names.
+      - do: Inspect the field named in the message.
         command: ziti edge list service configs {service} -j
-        machine: any machine where you are logged in
-      - do: Correct it there.
-        danger: All clients and hosts of the service take it at once.
+      - do: Correct the value in the config.
+        danger: the change reaches every client and host of the service immediately, so a mistake breaks all of them.
 
   - id: story-tunnel-stopped
-    title: The tunneler stops in good order
+    title: Tunneler is shutting down cleanly
     category: tunnel
     severity: info
     program: tunnel
     attempt: stop a program
     texts:
       - {text: removing iptables '%s' link '%s' --> '%s', level: info} # tunnel/intercept/tproxy/tproxy_linux.go
-    meaning: 'It was told to stop: it first takes its services back, then its rules.'
+    meaning: The tunneler removes its services and then its iptables rules.
 
   - id: tunnel-intercept-leftovers
-    title: Cleanup after a removed service was incomplete
+    title: Tunneler could not fully clean up a service's intercept
     category: tunnel
     severity: info
     program: tunnel
@@ -256,27 +252,26 @@ signatures:
       - failed to close TCP listener # tunnel/intercept/tproxy/tproxy_linux.go
       - failed to close UDP listener # tunnel/intercept/tproxy/tproxy_linux.go
     capture: [service, route, error]
-    normal: With `cannot assign requested address`, and when the tunneler stops.
+    normal: This is expected with `cannot assign requested address` and at shutdown.
     meaning: >-
-      The cleanup after a removed or changed service was not complete. Usually this is noise: the local address of a
-      service with several ports or protocols is removed once for each of them, and only the first time succeeds.
+      This is usually harmless. The tunneler removes a service's local address once per port or protocol, and only the
+      first attempt succeeds.
     causes:
-      - cause: '`cannot assign requested address`: the address was removed already'
-      - cause: >-
-          `does a matching rule exist in that chain?`: somebody else emptied the chain NF-INTERCEPT (firewall reload, second
-          tunneler)
-        check: sudo iptables -t mangle -S NF-INTERCEPT
+      - cause: The address had already been removed.
+        if: {text: [cannot assign requested address]}
+      - cause: A firewall reload or a second tunneler flushed the NF-INTERCEPT chain.
+        check: run `sudo iptables -t mangle -S NF-INTERCEPT`.
+        if: {text: ['does a matching rule exist in that chain?']}
     steps:
       - do: >-
-          Only if other services on the same IP address stopped working at that moment, restart the tunneler: since 0.33
-          the local address is removed with the first service, even if others still need it.
+          If other services on the same IP address stopped working, restart the tunneler. In 0.33 and later, removing
+          one service also removes a shared address.
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host, for a packaged router
-        danger: >-
-          Every connection through this tunneler ends, on a router those of other devices too. Programs must connect again.
+        machine: the tunneler's host (paths are for a packaged router)
+        danger: restarting drops every connection through the tunneler and, on a router, those of its other clients.
 
   - id: tunnel-firewall-not-cleaned
-    title: The tunneler left firewall settings behind
+    title: Tunneler left iptables rules or routes behind
     category: tunnel
     severity: info
     program: tunnel
@@ -287,37 +282,33 @@ signatures:
       - failed to delete chain # tunnel/intercept/tproxy/tproxy_linux.go
       - failed to remove route for dns IP range '%s' on 'lo' # tunnel/intercept/tproxy/tproxy_linux.go, from 0.33.0
     capture: [chain, error]
-    normal: If no other tunneler runs on the host and it is started again anyway.
+    normal: This is harmless if it is the host's only tunneler and will be restarted.
     meaning: >-
-      When it stopped, the tunneler could not remove its chain NF-INTERCEPT or its address range from the loopback interface.
+      At shutdown, the tunneler could not remove the NF-INTERCEPT chain or its DNS range from the loopback interface.
     causes:
-      - cause: >-
-          a second tunneler in `tproxy` mode on the same host uses the same chain; the one that stops removes the other's
-          rules
-        check: ps -C ziti -o pid,args
-      - cause: somebody else removed them first, for example a firewall reload
-        check: sudo iptables -t mangle -S
+      - cause: A second `tproxy` tunneler shares the chain, and stopping one removes the other's rules.
+        check: run `ps -C ziti -o pid,args`.
+      - cause: Something else, such as a firewall reload, had already removed the rules.
+        check: run `sudo iptables -t mangle -S`.
     steps:
-      - do: See whether another tunneler runs on this host.
+      - do: Check for a second tunneler.
         command: ps -C ziti -o pid,args
         machine: the tunneler's host
-      - do: 'If another one runs, restart that one now: its rules may be gone.'
+      - do: If one is running, restart it to restore its rules.
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host, for a packaged router
-        danger: >-
-          Every connection through this tunneler ends, on a router those of other devices too. Programs must connect again.
-      - do: If none runs and the addresses should work without OpenZiti again, see what is left.
+        machine: the tunneler's host (paths are for a packaged router)
+        danger: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+      - do: If none is running and you need the intercepted addresses back, list the leftover rules and addresses.
         command: sudo iptables -t mangle -S NF-INTERCEPT; ip addr show lo
         machine: the tunneler's host
-      - do: Start and stop the tunneler once more. That usually removes it.
+      - do: Start and stop the tunneler once more, which usually removes them.
         command: sudo systemctl start ziti-router && sleep 20 && sudo systemctl stop ziti-router
-        machine: the tunneler's host, for a packaged router
+        machine: the tunneler's host (paths are for a packaged router)
         danger: >-
-          While the router runs, it takes part in the network again. When you stop it, the connections that it has by then
-          end.
+          the router rejoins the network while it runs, and stopping it drops any connections that it has picked up.
 
   - id: tunnel-source-address-not-set
-    title: A setting of a service could not be filled in
+    title: Tunneler could not expand an intercept.v1 template
     category: tunnel
     severity: warning
     program: tunnel
@@ -327,30 +318,26 @@ signatures:
       - error interpreting dialOptions.identity # tunnel/intercept/svcpoll.go
     capture: [serviceId, serviceName, error]
     meaning: >-
-      The service is intercepted, but a template in its `intercept.v1` could not be filled in: `sourceIp` (the server then
-      sees the host's address instead of the client's) or `dialOptions.identity` (the dial then asks for no particular
-      host).
+      The service is still intercepted, but without that option. Without `sourceIp`, the server sees the hosting
+      tunneler's address; without `dialOptions.identity`, dials do not target a specific terminator.
     causes:
-      - cause: '`unclosed $tunneler_id.appData[`: a bracket is missing in the template'
-        check: ziti edge list service configs SERVICE -j
-      - cause: the tunneler could not ask the controller about its own identity
-        check: errors about the controller at the same time
+      - cause: The template is missing a closing bracket.
+        check: run `ziti edge list service configs SERVICE -j`.
+        if: {text: ['unclosed $tunneler_id.appData[']}
+      - cause: The tunneler could not fetch its identity from the controller.
+        check: look for controller errors at the same time.
     steps:
-      - do: See the templates `sourceIp` and `dialOptions.identity` in the service's `intercept.v1` configuration.
+      - do: Inspect `sourceIp` and `dialOptions.identity` in the service's `intercept.v1` config.
         command: ziti edge list service configs {serviceId} -j
-        machine: any machine where you are logged in
-      - do: Save the configuration that is wrong to a file.
-        command: ziti edge show config {.config|the name of the configuration} > config.json
-        machine: any machine where you are logged in
-      - do: Correct the template and write it back. Tunnelers read the change by themselves.
-        command: ziti edge update config {.config|the name of the configuration} -f config.json
-        machine: any machine where you are logged in
-        danger: The file replaces the whole configuration, for every service that uses it. Keep a copy of the old one.
-      - do: If the template is right and the controller did not answer at that time, restart the tunneler.
+      - do: Export the invalid config to a file.
+        command: ziti edge show config {.config|the config name} > config.json
+      - do: Correct the template and apply the file; tunnelers pick up the change automatically.
+        command: ziti edge update config {.config|the config name} -f config.json
+        danger: this replaces the whole config for every service that uses it, so keep a copy of the original.
+      - do: If the template is correct and the controller was unreachable, restart the tunneler.
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host, for a packaged router
-        danger: >-
-          Every connection through this tunneler ends, on a router those of other devices too. Programs must connect again.
+        machine: the tunneler's host (paths are for a packaged router)
+        danger: restarting drops every connection through the tunneler and, on a router, those of its other clients.
     beside: >-
-      With `dialOptions.identity` missing, dials fail with `has no terminators for instanceId` if all hosts register under a
+      Without `dialOptions.identity`, dials fail with `has no terminators for instanceId` if every host binds with a
       name.

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: tunnel-no-host-config
-    title: A service has no settings for hosting it
+    title: Service has no host config
     category: tunnel
     severity: info
     program: tunnel
@@ -10,35 +10,29 @@ signatures:
     texts:
       - 'service is hostable but no compatible host config found. supported types: [%s, %s, %s]' # tunnel/intercept/svcpoll.go
     capture: [serviceId, serviceName]
-    normal: For services that applications host themselves.
-    meaning: This identity may host the service, but the service has no host config, so the tunneler does not host it.
+    normal: This is expected for services hosted by an SDK application.
+    meaning: The identity has Bind permission, but the tunneler cannot host a service without a host config.
     causes:
-      - cause: the config was forgotten or removed
-        check: ziti edge list service configs SERVICE
-      - cause: 'an application should host it with an SDK: then all is well'
+      - cause: The host config was never attached or was removed.
+        check: run `ziti edge list service configs SERVICE`.
+      - cause: An SDK application hosts the service, so no config is needed.
     steps:
-      - do: Unless an application hosts the service itself, see which configurations the service has.
+      - do: If this tunneler should host the service, list the service's configs.
         command: ziti edge list service configs {serviceId}
-        machine: any machine where you are logged in
-      - do: Create a `host.v1` configuration from a file that names protocol, address and port of the server.
-        command: ziti edge create config {.config|its configuration file} host.v1 -f {.config|its configuration file}.json
-        machine: any machine where you are logged in
-      - do: Attach it. The host reads it by itself.
-        command: ziti edge update service {serviceId} --configs {.old-config},{.config|the name of the configuration}
-        machine: any machine where you are logged in
-        danger: >-
-          The list replaces the old one. Name every configuration that the service should keep, or clients no longer reach
-          it.
+      - do: Create a `host.v1` config from a file that gives the backend's protocol, address and port.
+        command: ziti edge create config {.config|the configuration file} host.v1 -f {.config|the configuration file}.json
+      - do: Attach the config to the service; the tunneler picks it up automatically.
+        command: ziti edge update service {serviceId} --configs {.old-config},{.config|the config name}
+        danger: this replaces the service's config list. Include every existing config, or clients will lose access.
       - do: >-
-          If nothing else hosts with this identity, you can remove its Bind permission instead: change the role attributes
-          or the policy.
+          If this identity should not host the service, remove its Bind permission by changing its role attributes or
+          the policy.
         command: ziti edge list identity service-policies {.identity}
-        machine: any machine where you are logged in
-        danger: Other identities and services under the same policy lose their permission too.
-    beside: ziti-edge-tunnel says the same only at DEBUG.
+        danger: changing the policy also affects every other identity and service that it covers.
+    beside: ziti-edge-tunnel logs this only at DEBUG level.
 
   - id: tunnel-host-source-address-failed
-    title: The host cannot take on the callers' addresses
+    title: Tunneler cannot add routes for allowedSourceAddresses
     category: tunnel
     severity: error
     program: tunnel
@@ -48,40 +42,38 @@ signatures:
       - 'failed adding routes for allowed source addresses: %s' # tunnel/intercept/hosting.go
     capture: [service]
     meaning: >-
-      The service's `host.v1` has `allowedSourceAddresses`. For these the host must add addresses to its loopback
-      interface, and that failed: this host does not host the service.
+      The service's `host.v1` config requires these addresses on the loopback interface. Adding them failed, so the
+      tunneler is not hosting the service.
     causes:
-      - cause: '`netlink receive: operation not permitted`: CAP_NET_ADMIN is missing; needed here even in `host` mode'
-        check: systemctl show ziti-router -p AmbientCapabilities
-      - cause: '`failed to parse allowed source address`: it is neither an IP address nor a network'
-        check: ziti edge list service configs SERVICE -j
-      - cause: '`not implemented on this operating system`: only Linux can do it'
+      - cause: The process is missing CAP_NET_ADMIN, which this option needs even in `host` mode.
+        check: run `systemctl show ziti-router -p AmbientCapabilities`.
+        if: {text: ['netlink receive: operation not permitted']}
+      - cause: An `allowedSourceAddresses` entry is not a valid IP address or CIDR.
+        check: run `ziti edge list service configs SERVICE -j`.
+        if: {text: [failed to parse allowed source address]}
+      - cause: This option is supported only on Linux.
+        if: {text: [not implemented on this operating system]}
     steps:
-      - do: Read the reason at the end of the line.
       - do: >-
-          With `operation not permitted`, give the rights to a router from a package: in the editor that opens, write
-          `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` under `[Service]`. In a container use `user: root` and
-          `cap_add: [NET_ADMIN]`; run `ziti tunnel` as root.
+          Add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` under `[Service]`. In a container, use `user:
+          root` and `cap_add: [NET_ADMIN]`; run `ziti tunnel` as root.
         command: sudo systemctl edit ziti-router
-        machine: the tunneler's host, for a packaged router
-        danger: Do not change the other lines of that file.
-      - do: Then restart the tunneler.
+        machine: the tunneler's host (paths are for a packaged router)
+        if: {text: [operation not permitted]}
+      - do: Restart the tunneler.
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host, for a packaged router
-        danger: >-
-          Every connection through this tunneler ends, on a router those of other devices too. Programs must connect again.
-      - do: >-
-          Or correct `allowedSourceAddresses` in the service's `host.v1` configuration, or remove it if the server does
-          not need to see the clients' addresses.
+        machine: the tunneler's host (paths are for a packaged router)
+        danger: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+        if: {text: [operation not permitted]}
+      - do: Correct `allowedSourceAddresses` in `host.v1`, or remove it if the backend does not need client addresses.
         command: ziti edge list service configs {.service} -j
-        machine: any machine where you are logged in
-        danger: 'Without it, clients whose configuration has `sourceIp` are refused: remove that as well.'
+        danger: if you remove it, also remove `sourceIp` from the intercept config, or those clients will be rejected.
     beside: >-
-      In a text log `service` may be a memory address (0xc…); the name is in `Hosting newly available service` just
-      before. No second line says that the service is not hosted; `ziti edge list service terminators SERVICE` shows it.
+      In text logs, `service` may be a pointer (0xc…); the preceding `Hosting newly available service` gives the name.
+      Use `ziti edge list service terminators SERVICE` to see whether it is hosted.
 
   - id: tunnel-host-config-invalid
-    title: The settings for hosting a service are wrong
+    title: 'Tunneler cannot host a service: invalid host config'
     category: tunnel
     severity: error
     program: tunnel
@@ -95,37 +87,33 @@ signatures:
       - failed to parse 'To' address translation '%s' # tunnel/intercept/hosting.go, from 1.6.1
       - failed to setup options # tunnel/intercept/hosting.go
     capture: [service, serviceId, serviceName, error]
-    meaning: >-
-      This host does not host the service, because its `host.v1` or `host.v2` configuration contradicts itself or has a
-      value that cannot be used.
+    meaning: The service's `host.v1` or `host.v2` config is inconsistent or contains an invalid value.
     causes:
-      - cause: >-
-          `zero-lengh`, `zero-length`: `forwardAddress`, `forwardPort` or `forwardProtocol` is set, but the list of what is
-          allowed is empty
-        check: ziti edge list service configs SERVICE -j
-      - cause: '`unable to decode`: a value of the wrong kind, for example a port as text'
-        check: '`error`; ziti edge list service configs SERVICE -j'
-      - cause: '`address translation`: `from` or `to` in `forwardAddressTranslations` is no IP address'
-        check: ziti edge list service configs SERVICE -j
-      - cause: '`failed to setup options`: a template in `listenOptions.identity` has no closing bracket'
-        check: ziti edge list service configs SERVICE -j
+      - cause: The config sets `forwardAddress`, `forwardPort` or `forwardProtocol` with an empty allow list.
+        check: run `ziti edge list service configs SERVICE -j`.
+        if: {text: [zero-lengh, zero-length]}
+      - cause: A value has the wrong type, such as a string for a port.
+        check: run `ziti edge list service configs SERVICE -j`.
+        if: {text: [unable to decode]}
+      - cause: A `from` or `to` value in `forwardAddressTranslations` is not an IP address.
+        check: run `ziti edge list service configs SERVICE -j`.
+        if: {text: [address translation]}
+      - cause: A template in `listenOptions.identity` is missing its closing bracket.
+        check: run `ziti edge list service configs SERVICE -j`.
+        if: {text: [failed to setup options]}
     steps:
-      - do: See the service's `host.v1` or `host.v2` configuration.
+      - do: Inspect the service's host config.
         command: ziti edge list service configs {.service} -j
-        machine: any machine where you are logged in
-      - do: Save the configuration that is wrong to a file.
-        command: ziti edge show config {.config|the name of the configuration} > config.json
-        machine: any machine where you are logged in
-      - do: Correct the file and write it back. The host reads the change by itself.
-        command: ziti edge update config {.config|the name of the configuration} -f config.json
-        machine: any machine where you are logged in
-        danger: The file replaces the whole configuration, for every service that uses it. Keep a copy of the old one.
+      - do: Export the invalid config to a file.
+        command: ziti edge show config {.config|the config name} > config.json
+      - do: Correct the file and apply it; the tunneler picks up the change automatically.
+        command: ziti edge update config {.config|the config name} -f config.json
+        danger: this replaces the whole config for every service that uses it, so keep a copy of the original.
     beside: >-
-      In a text log `service` may be a memory address (0xc…); the name is in `Hosting newly available service` just
-      before.
+      In text logs, `service` may be a pointer (0xc…); the preceding `Hosting newly available service` gives the name.
 
   - id: tunnel-host-address-not-translated
-    title: A rule for changing addresses cannot be applied
+    title: Tunneler failed to translate a forwarded address
     category: tunnel
     severity: warning
     program: tunnel
@@ -134,26 +122,23 @@ signatures:
       - failed to translate address %s # tunnel/intercept/hosting.go, from 1.6.1
     capture: [error]
     meaning: >-
-      A rule in `forwardAddressTranslations` fits the address that the client asked for but cannot be applied. The host tries
-      the next rule and, without one, connects to the untranslated address.
+      A matching `forwardAddressTranslations` rule could not be applied. The tunneler tries the next rule, then falls
+      back to the original address.
     causes:
-      - cause: '`from` is an IPv6 address and `to` an IPv4 address'
-        check: ziti edge list service configs SERVICE -j
+      - cause: The rule translates from IPv6 to IPv4.
+        check: run `ziti edge list service configs SERVICE -j`.
     steps:
-      - do: See `forwardAddressTranslations` in the service's `host.v1` configuration.
+      - do: Inspect `forwardAddressTranslations` in the service's `host.v1` config.
         command: ziti edge list service configs {.service} -j
-        machine: any machine where you are logged in
-      - do: Save the configuration that is wrong to a file.
-        command: ziti edge show config {.config|the name of the configuration} > config.json
-        machine: any machine where you are logged in
-      - do: Correct the rule and write it back. The host reads the change by itself.
-        command: ziti edge update config {.config|the name of the configuration} -f config.json
-        machine: any machine where you are logged in
-        danger: The file replaces the whole configuration, for every service that uses it. Keep a copy of the old one.
-    beside: 'In the other case, `from` IPv4 and `to` IPv6, there is no line: the host connects to a wrong address.'
+      - do: Export the invalid config to a file.
+        command: ziti edge show config {.config|the config name} > config.json
+      - do: Correct the rule and apply the file; the tunneler picks up the change automatically.
+        command: ziti edge update config {.config|the config name} -f config.json
+        danger: this replaces the whole config for every service that uses it, so keep a copy of the original.
+    beside: A rule from IPv4 to IPv6 logs nothing, but connects to the wrong address.
 
   - id: tunnel-host-identity-unknown
-    title: 'A service is not offered: the controller was silent'
+    title: Tunneler could not fetch its identity to host a service
     category: tunnel
     severity: error
     program: tunnel
@@ -162,26 +147,24 @@ signatures:
       - error getting current identity information # tunnel/intercept/svcpoll.go
     capture: [service, error]
     meaning: >-
-      `ziti tunnel` could not ask the controller about its own identity, tried for five minutes and gave up: this host
-      does not host the service until the service changes or the tunneler is restarted. During those minutes it set up no
-      other service either.
+      `ziti tunnel` gave up after five minutes, during which it set up no other services. It will not host this
+      service until the service changes or the tunneler restarts.
     causes:
-      - cause: the controller could not be reached, or refused the login, when the tunneler started
-        check: the lines of those minutes
+      - cause: The controller was unreachable or rejected authentication at startup.
+        check: read the preceding five minutes of the log.
     steps:
-      - do: See whether the controller answers.
-        command: curl -k https://{.controller|the host of the controller}/edge/client/v1/version
+      - do: Check that the controller is reachable.
+        command: curl -k https://{.controller|the controller's hostname}/edge/client/v1/version
         machine: the tunneler's host
-      - do: See whether the host hosts the service by now.
+        stage: connect
+      - do: Check whether the service has a terminator now.
         command: ziti edge list service terminators '{service}'
-        machine: any machine where you are logged in
-      - do: If not, restart `ziti tunnel` in the same way as you started it, once the controller answers.
+      - do: If it has none, restart `ziti tunnel` once the controller responds.
         machine: the tunneler's host
-        danger: Connections through this program end and must be made again.
-    beside: '`ziti edge list service terminators SERVICE` shows whether the host is there.'
+        danger: restarting drops all connections through the tunneler.
 
   - id: tunnel-host-offer-failed
-    title: A service could not be offered by this host
+    title: Tunneler failed to bind a service
     category: tunnel
     severity: error
     program: tunnel
@@ -189,25 +172,23 @@ signatures:
     texts:
       - error listening for service # tunnel/intercept/svcpoll.go
     capture: [service, error]
-    meaning: >-
-      This host could not host the service, and the tunneler does not try again until the service changes or it is
-      restarted.
+    meaning: The tunneler does not retry until the service changes or the tunneler restarts.
     causes:
-      - cause: '`service ''…'' not found`: the Bind permission was removed at that moment'
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
-      - cause: the login was lost or refused
-        check: errors of the login next to it
+      - cause: Bind permission had just been revoked.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
+        if: {text: [service '…' not found]}
+      - cause: The API session was lost, or authentication failed.
+        check: look for authentication errors nearby.
     steps:
-      - do: 'See whether this identity may host the service: `Bind: Y`.'
+      - do: 'Check that the identity has `Bind: Y` for the service.'
         command: ziti edge policy-advisor identities {.identity} '{service}' -q
-        machine: any machine where you are logged in
-      - do: 'Then restart `ziti tunnel` in the same way as you started it: it does not try again by itself.'
+      - do: Restart `ziti tunnel` to retry the bind.
         machine: the tunneler's host
-        danger: Connections through this program end and must be made again.
-    beside: Written twice for one failure.
+        danger: restarting drops all connections through the tunneler.
+    beside: Each failure is logged twice.
 
   - id: tunnel-host-health-checks-invalid
-    title: A hosted server is not checked
+    title: Tunneler could not set up a service's health checks
     category: tunnel
     severity: warning
     program: tunnel
@@ -217,28 +198,28 @@ signatures:
       - invalid health check action %s # tunnel/health/checks.go
     capture: [service, error]
     meaning: >-
-      The host hosts the service, but without its health checks: clients are sent here even if the server is down. With
-      several entries in `host.v2`, those after this one are not hosted.
+      The service is hosted without health checks, so it receives dials even when the backend is down. In a `host.v2`
+      config, any later entries are not hosted.
     causes:
-      - cause: an action is not one of `mark healthy`, `mark unhealthy`, `send event`, `increase cost N`, `decrease cost N`
-        check: ziti edge list service configs SERVICE -j
+      - cause: >-
+          A health check action is not one of `mark healthy`, `mark unhealthy`, `send event`, `increase cost N` or
+          `decrease cost N`.
+        check: run `ziti edge list service configs SERVICE -j`.
+        confirmed-by: [invalid health check action]
     steps:
-      - do: See `portChecks` and `httpChecks` in the service's host configuration.
+      - do: Inspect `portChecks` and `httpChecks` in the service's host config.
         command: ziti edge list service configs '{service}' -j
-        machine: any machine where you are logged in
-      - do: Save the configuration that is wrong to a file.
-        command: ziti edge show config {.config|the name of the configuration} > config.json
-        machine: any machine where you are logged in
-      - do: Correct the action and write it back. The host reads the change by itself.
-        command: ziti edge update config {.config|the name of the configuration} -f config.json
-        machine: any machine where you are logged in
-        danger: The file replaces the whole configuration, for every service that uses it. Keep a copy of the old one.
+      - do: Export the invalid config to a file.
+        command: ziti edge show config {.config|the config name} > config.json
+      - do: Correct the action and apply the file; the tunneler picks up the change automatically.
+        command: ziti edge update config {.config|the config name} -f config.json
+        danger: this replaces the whole config for every service that uses it, so keep a copy of the original.
     beside: >-
-      If the configuration has `allowedSourceAddresses`, the host also gives up those addresses: connections that use the
-      client's address then fail.
+      The tunneler also removes any `allowedSourceAddresses`, so connections that use the client's source address
+      fail.
 
   - id: tunnel-health-check-failed
-    title: The server behind a service does not answer
+    title: Backend server failed its health check
     category: tunnel
     severity: warning
     program: tunnel
@@ -246,28 +227,29 @@ signatures:
     texts:
       - health check failed # tunnel/health/health.go
     capture: [name, error]
-    normal: While the server that is checked restarts, if a later check passes.
+    normal: This is expected while the backend restarts, provided that a later check passes.
     harmless:
       - {lasts: 5m, same: [name]}
     meaning: >-
-      The host's own check says that the server behind the service does not answer. As the host config says, this host is then
-      marked failed or made more expensive, so that others are preferred.
+      Depending on the host config, the tunneler marks its terminator as failed or raises its cost, so that other
+      terminators are preferred.
     causes:
-      - cause: the server is down or slow
-      - cause: the check's address or expected answer is wrong
-        check: ziti edge list service configs SERVICE -j
+      - cause: The backend server is down or slow.
+      - cause: The health check has the wrong address or expected response.
+        check: run `ziti edge list service configs SERVICE -j`.
     steps:
-      - do: Connect to the server from this host.
+      - do: Test the connection to the backend server.
         command: nc -vz {.address} {.port}
         machine: the tunneler's host
-      - do: Start the server, or make it reachable from this host.
-      - do: If the server works, correct the check in the host configuration of the service.
+        stage: connect
+      - do: Start the backend server, or restore connectivity to it.
+        stage: connect
+      - do: If the backend is healthy, correct the health check in the service's host config.
         command: ziti edge list service configs {.service} -j
-        machine: any machine where you are logged in
     beside: '`ziti edge list terminators` shows precedence `failed` or a higher cost.'
 
   - id: tunnel-health-not-reported
-    title: The network does not know the state of a server
+    title: Tunneler could not report a health check result
     category: tunnel
     severity: warning
     program: tunnel
@@ -277,27 +259,25 @@ signatures:
       - error updating cost/precedence on service # tunnel/health/health.go
       - health check result dropped! # tunnel/health/health.go
     capture: [service, hostContext, isHealth, nextCost, nextPrecedence, error]
-    normal: Single lines around restarts.
+    normal: Isolated occurrences are expected during restarts.
     harmless:
       - {lasts: 5m, same: [service]}
     meaning: >-
-      A health check changed its result, but the network does not know: clients may still be sent to a server that is
-      down, or not to one that works again.
+      The terminator's cost and precedence are stale, so dials may go to a failed backend or avoid one that has
+      recovered.
     causes:
-      - cause: the connection to the edge router or controller was lost at that moment
-        check: errors next to it
+      - cause: The connection to the edge router or controller was down.
+        check: look for connection errors nearby.
     steps:
-      - do: Wait some minutes, then see cost and precedence of the service. They are sent again with the next check.
+      - do: Wait a few minutes for the next health check, then review the terminator's cost and precedence.
         command: ziti edge list service terminators '{service}'
-        machine: any machine where you are logged in
-      - do: If the state is still wrong, restart the host.
+      - do: If they are still wrong, restart the hosting tunneler.
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host, for a packaged router
-        danger: >-
-          Every connection through this tunneler ends, on a router those of other devices too. Programs must connect again.
+        machine: the tunneler's host (paths are for a packaged router)
+        danger: restarting drops every connection through the tunneler and, on a router, those of its other clients.
 
   - id: tunnel-host-allowed-address-invalid
-    title: An allowed address of a service is written wrongly
+    title: Host config has an invalid wildcard in allowedAddresses
     category: tunnel
     severity: warning
     program: tunnel
@@ -305,29 +285,22 @@ signatures:
     texts:
       - failed to parse allowed address # tunnel/entities/service.go
     capture: [error]
-    meaning: >-
-      An entry of `allowedAddresses` in the host configuration is left out, because it begins with a star but is no wildcard.
-      Clients that ask for such names are refused with `is not in allowed addresses`.
+    meaning: The tunneler ignores the entry, so dials to those names fail with `is not in allowed addresses`.
     causes:
-      - cause: a wildcard must be `*` or `*.domain`; `*domain` is neither
-        check: ziti edge list service configs SERVICE -j
+      - cause: The entry has the form `*domain` instead of `*` or `*.domain`.
+        check: run `ziti edge list service configs SERVICE -j`.
     steps:
-      - do: See `allowedAddresses` in the service's host configuration.
+      - do: Inspect `allowedAddresses` in the service's host config.
         command: ziti edge list service configs {.service} -j
-        machine: any machine where you are logged in
-      - do: Save the configuration that is wrong to a file.
-        command: ziti edge show config {.config|the name of the configuration} > config.json
-        machine: any machine where you are logged in
-      - do: Correct the entry and write it back. The host reads the change by itself.
-        command: ziti edge update config {.config|the name of the configuration} -f config.json
-        machine: any machine where you are logged in
-        danger: The file replaces the whole configuration, for every service that uses it. Keep a copy of the old one.
-    beside: >-
-      Other mistakes give no line: a value that is no IP address or network counts as a host name, for example
-      10.0.0.0/33.
+      - do: Export the invalid config to a file.
+        command: ziti edge show config {.config|the config name} > config.json
+      - do: Correct the entry and apply the file; the tunneler picks up the change automatically.
+        command: ziti edge update config {.config|the config name} -f config.json
+        danger: this replaces the whole config for every service that uses it, so keep a copy of the original.
+    beside: Other invalid entries, such as 10.0.0.0/33, are silently treated as hostnames.
 
   - id: tunnel-hosted-server-dial-failed
-    title: The hosted server does not answer
+    title: Hosting tunneler failed to connect to the backend server
     category: tunnel
     severity: error
     program: tunnel
@@ -336,46 +309,42 @@ signatures:
       - {text: dial failed, file: tunnel/provider.go}
       - complete accept success failed # tunnel/provider.go
     capture: [service, error]
-    normal: '`complete accept success failed` now and then, when programs are stopped while they connect.'
+    normal: An occasional `complete accept success failed` is expected when clients exit while connecting.
     harmless:
       - {when: {msg: complete accept success failed}}
       - {lasts: 5m, same: [service]}
     meaning: >-
-      A client reached this host, but the connection to the server behind the service failed (`dial failed`), or the
-      client had left when it succeeded (`complete accept success failed`).
+      A dial reached this tunneler, but the backend connection failed or, with `complete accept success failed`,
+      completed after the client had left.
     causes:
-      - cause: '`connection refused`, `i/o timeout`, `no such host`: the server is down, elsewhere or behind a firewall'
-        check: 'from this host: nc -vz ADDRESS PORT'
-      - cause: >-
-          `is not in allowed addresses`, `port ranges`, `protocols`: the client's intercept covers more than the host
-          configuration allows
-        check: ziti edge list service configs SERVICE -j
-      - cause: >-
-          `required but not provided`: the host configuration forwards what the client asks for, and the client did not say
-          where it wants to go
-        check: ziti edge list service configs SERVICE -j
-      - cause: >-
-          `bind: cannot assign requested address`: the client's address is passed on (`sourceIp`), but
-          `allowedSourceAddresses` does not cover it
-        check: ziti edge list service configs SERVICE -j
-      - cause: >-
-          `complete accept success failed`: the client gave up because the server took too long; 5 seconds unless set
-          otherwise
-        check: how long the server takes to accept
+      - cause: The backend server is down, firewalled or at a different address.
+        check: run `nc -vz ADDRESS PORT` from the tunneler's host.
+        if: {text: [connection refused, i/o timeout, no such host]}
+      - cause: The intercept config covers more than the host config allows.
+        check: run `ziti edge list service configs SERVICE -j`.
+        if: {text: [is not in allowed addresses, port ranges, protocols]}
+      - cause: The host config forwards the client's destination, but the client did not provide one.
+        check: run `ziti edge list service configs SERVICE -j`.
+        if: {text: [required but not provided]}
+      - cause: The client's `sourceIp` is not covered by `allowedSourceAddresses`.
+        check: run `ziti edge list service configs SERVICE -j`.
+        if: {text: ['bind: cannot assign requested address']}
+      - cause: The backend took longer to accept than the client's dial timeout, 5 seconds by default.
+        check: time a direct connection to the backend.
+        if: {text: [complete accept success failed]}
     steps:
-      - do: Connect to the server from this host.
+      - do: Test the connection to the backend server.
         command: nc -vz {.address} {.port}
         machine: the tunneler's host
-      - do: If that fails, start the server, or open the firewall between this host and the server.
-      - do: >-
-          If it works, compare the address, port and protocol in `error` with the host configuration of the service, and
-          correct that.
+        stage: connect
+      - do: If the test fails, start the server or open the firewall.
+        stage: connect
+      - do: Compare the address, port and protocol in `error` with the service's host config, and correct any mismatch.
         command: ziti edge list service configs '{service}' -j
-        machine: any machine where you are logged in
-    beside: The client gets the error's text, after `rejected by application`.
+    beside: The client receives the same error after `rejected by application`.
 
   - id: tunnel-session-not-prepared
-    title: A service could not be prepared in advance
+    title: Tunneler could not prefetch a service session
     category: tunnel
     severity: info
     program: tunnel
@@ -383,12 +352,11 @@ signatures:
     texts:
       - failed to acquire network session # tunnel/provider.go
     capture: [error]
-    normal: If connections work.
-    meaning: '`ziti tunnel proxy` still opens its port and asks again at the first connection.'
+    normal: This is harmless if connections succeed.
+    meaning: '`ziti tunnel proxy` still opens its port and retries on the first connection.'
     causes:
-      - cause: the service may not be dialled, or no edge router is available for it
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
+      - cause: The identity has no Dial permission or no edge router for the service.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
     steps:
-      - do: 'Only if connections fail: see whether this identity may use the service, and over which routers.'
+      - do: If connections fail, check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-        machine: any machine where you are logged in

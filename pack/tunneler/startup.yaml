@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: tunnel-cannot-start
-    title: The tunneler ended at its start
+    title: ziti tunnel failed to start
     category: tunnel
     severity: critical
     program: tunnel
@@ -11,38 +11,42 @@ signatures:
       - {text: failed to start DNS resolver, file: ziti/tunnel/root.go, level: fatal} # from 0.31.1
       - {text: 'tproxy initialization failed: %s', level: info} # ziti/tunnel/run.go
     capture: [error]
-    meaning: >-
-      `ziti tunnel` ended at its start, because it could not open its DNS server (`DNS resolver`) or set up the interception
-      (`interceptor`).
+    meaning: The tunneler exited because it could not start its DNS resolver or initialize interception.
     causes:
-      - cause: '`address already in use`: another program has port 53 of the resolver''s address, 127.0.0.1 by default'
-        check: sudo ss -lunp 'sport = :53'
-      - cause: '`permission denied`, `operation not permitted`: it was not started as root'
-        check: id
+      - cause: Another process is using port 53 on the resolver's address, 127.0.0.1 by default.
+        check: run `sudo ss -lunp 'sport = :53'`.
+        if: {text: [address already in use]}
+      - cause: The tunneler is not running as root.
+        check: run `id`.
+        if: {text: [permission denied, operation not permitted]}
     steps:
-      - do: With `address already in use`, see which program uses port 53.
+      - do: Find the process that is using port 53.
         command: sudo ss -lunp 'sport = :53'
         machine: the tunneler's host
-      - do: With `permission denied` or `operation not permitted`, start the tunneler as root.
+        if: {text: [address already in use]}
+      - do: Run the tunneler as root.
         command: sudo ziti tunnel tproxy -i {.identity}.json
         machine: the tunneler's host
-      - do: With `address already in use`, give the tunneler another address.
+        if: {text: [permission denied, operation not permitted]}
+      - do: Start the tunneler with a different resolver address.
         command: sudo ziti tunnel tproxy -i {.identity}.json --resolver udp://127.0.0.2:53
         machine: the tunneler's host
-      - do: With `address already in use`, make that address the machine's first DNS server.
+        if: {text: [address already in use]}
+      - do: Make that address the host's first DNS server.
         machine: the tunneler's host
         danger: >-
-          With a wrong DNS server this machine finds no names at all. Keep a copy of the old settings and a second DNS
-          server, and test with `getent hosts NAME` before you log out.
+          a wrong entry breaks DNS for the whole host. Back up the settings, keep a second DNS server, and test with
+          `getent hosts NAME` before you log out.
+        if: {text: [address already in use]}
       - do: >-
-          If this machine does not need to intercept traffic, use `ziti tunnel host` (to host only) or `ziti tunnel proxy`
-          (fixed ports). Neither needs a DNS server or, with ports from 1024 up, root.
+          If you do not need interception, use `ziti tunnel host` or `ziti tunnel proxy`. Neither needs DNS, nor root
+          for ports 1024 and above.
         command: ziti tunnel host -i {.identity}.json
         machine: the tunneler's host
-    beside: The other reasons of the DNS server are those of `tunnel-dns-server-not-started`.
+    beside: For other resolver failures, see `tunnel-dns-server-not-started`.
 
   - id: tunnel-without-interception
-    title: The tunneler found no way to intercept traffic
+    title: Tunneler failed to initialize an interceptor
     category: tunnel
     severity: critical
     vague: true
@@ -50,14 +54,16 @@ signatures:
     attempt: set up interception
     texts:
       - failed to initialize an interceptor # ziti/tunnel/run.go
-    meaning: '`ziti tunnel run` tried each way that it knows, and ended. The lines before, `… initialization failed:`, say why.'
+    meaning: >-
+      `ziti tunnel run` tried every interception mode and exited. The preceding `initialization failed` messages give
+      the reasons.
     steps:
-      - do: Read the lines before.
+      - do: Run `tproxy` mode directly to see why it fails.
         command: ziti tunnel tproxy -i {.identity}.json
         machine: the tunneler's host, as root
 
   - id: tunnel-may-not-change-network
-    title: The tunneler may not change the network settings
+    title: Tunneler failed to initialize the tproxy interceptor
     category: tunnel
     severity: critical
     program: tunnel
@@ -68,47 +74,47 @@ signatures:
       - failed to initialize tproxy interceptor # router/xgress_edge_tunnel/tunneler.go
     capture: [error]
     meaning: >-
-      In `tproxy` mode the tunneler first gives the range for intercepted names (100.64.0.1/10 unless set otherwise) to
-      the loopback interface. The system refused, so the process ends: a router with `error starting`, `ziti tunnel` with
-      an ordinary text on the terminal.
+      The process exited, usually because it could not add its DNS range (100.64.0.1/10 by default) to the loopback
+      interface.
     causes:
       - cause: >-
-          `netlink receive: operation not permitted`: the process lacks CAP_NET_ADMIN. The Linux package of the router does
-          not grant it by itself, not even with ZITI_ROUTER_MODE=tproxy
-        check: systemctl show ziti-router -p AmbientCapabilities
-      - cause: 'in a container: not root, or without NET_ADMIN'
-        check: docker inspect -f '{{.Config.User}} {{.HostConfig.CapAdd}}' CONTAINER
-      - cause: 'the error names iptables or a lanIf: the address was accepted, a later step failed'
-        check: see `tunnel-iptables-unusable` and `tunnel-lan-interface-unknown`
+          The process is missing CAP_NET_ADMIN, which the router's Linux package does not grant, even with
+          `ZITI_ROUTER_MODE=tproxy`.
+        check: run `systemctl show ziti-router -p AmbientCapabilities`.
+        if: {text: ['netlink receive: operation not permitted']}
+      - cause: In a container, the process is not root or is missing NET_ADMIN.
+        check: run `docker inspect -f '{{.Config.User}} {{.HostConfig.CapAdd}}' CONTAINER`.
+      - cause: The range was added, but iptables or `lanIf` setup failed.
+        check: see `tunnel-iptables-unusable` and `tunnel-lan-interface-unknown`.
+        if: {text: [iptables, lanIf]}
     steps:
-      - do: See which user and rights the router has.
+      - do: Check the router's user and capabilities.
         command: systemctl show ziti-router -p User -p AmbientCapabilities
-        machine: the tunneler's host, for a packaged router
+        machine: the tunneler's host (paths are for a packaged router)
       - do: >-
-          Give the rights to a router from a package: in the editor that opens, write `AmbientCapabilities=CAP_NET_ADMIN
-          CAP_NET_BIND_SERVICE` under `[Service]`. The second is for the DNS server on port 53.
+          Add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` under `[Service]`; the second is for DNS on
+          port 53.
         command: sudo systemctl edit ziti-router
-        machine: the tunneler's host, for a packaged router
-        danger: Do not change the other lines of that file.
-      - do: Start the router again.
+        machine: the tunneler's host (paths are for a packaged router)
+      - do: Start the router.
         command: sudo systemctl start ziti-router
-        machine: the tunneler's host, for a packaged router
-      - do: 'In a container, set `user: root` and `cap_add: [NET_ADMIN]` and create the container again.'
+        machine: the tunneler's host (paths are for a packaged router)
+      - do: 'In a container, set `user: root` and `cap_add: [NET_ADMIN]`, then recreate it.'
         command: docker compose up -d
-        machine: the container's host
-        danger: If the router's files are not in a volume, they are lost with the old container.
-      - do: Start `ziti tunnel tproxy` as root.
+        machine: the container host
+        danger: recreating the container destroys any router files that are not in a volume.
+      - do: If you use `ziti tunnel tproxy`, run it as root.
         command: sudo ziti tunnel tproxy -i {.identity}.json
         machine: the tunneler's host
-      - do: >-
-          If this router does not need to intercept traffic, set `mode: host` in its tunnel listener instead, and start
-          it.
+      - do: 'If the router does not need to intercept traffic, set `mode: host` in its tunnel listener and start it.'
         machine: the tunneler's host
-        danger: Programs that reach services through this router by name or address can then no longer do so.
-    beside: With systemd the router starts again and again; until the cause is fixed its links and its clients are down too.
+        danger: applications that rely on this router's intercepts will lose access.
+    beside: >-
+      A router logs this in `error starting` and enters a restart loop under systemd, with its links and clients down.
+      `ziti tunnel` prints it on the terminal.
 
   - id: tunnel-iptables-unusable
-    title: The tunneler cannot use the firewall program
+    title: Tunneler cannot use iptables
     category: tunnel
     severity: critical
     program: tunnel
@@ -119,52 +125,53 @@ signatures:
       - 'failed to create iptables chain: %s' # tunnel/intercept/tproxy/tproxy_linux.go
       - 'failed to create ''%s'' link: ''%s'' --> ''%s''' # tunnel/intercept/tproxy/tproxy_linux.go
     capture: [error]
-    meaning: >-
-      In `tproxy` mode the tunneler intercepts traffic with the program `iptables`, and that did not work. The process
-      ends: a router with `error starting`, `ziti tunnel` with an ordinary text on the terminal.
+    meaning: The `tproxy` mode depends on iptables to intercept traffic, so the process exited.
     causes:
-      - cause: '`executable file not found in $PATH`: iptables is not installed, or /usr/sbin is not in the PATH of this user'
-        check: command -v iptables
-      - cause: '`Permission denied (you must be root)`, `Operation not permitted`: the process may not change the firewall'
-        check: systemctl show ziti-router -p User -p AmbientCapabilities
-      - cause: >-
-          `can't open lock file /run/xtables.lock`: the older kind of iptables (`legacy`) wants a file that only root may
-          write
-        check: iptables -V
-      - cause: '`Table does not exist`: the kernel lacks the mangle table, usually in containers and small kernels'
-        check: sudo iptables -t mangle -S
+      - cause: The `iptables` command is not installed, or /usr/sbin is not on the user's PATH.
+        check: run `command -v iptables`.
+        if: {text: [executable file not found in $PATH]}
+      - cause: The process lacks permission to change firewall rules.
+        check: run `systemctl show ziti-router -p User -p AmbientCapabilities`.
+        if: {text: [Permission denied (you must be root), Operation not permitted]}
+      - cause: Legacy iptables needs a lock file that only root can write.
+        check: run `iptables -V`.
+        if: {text: [can't open lock file /run/xtables.lock]}
+      - cause: The kernel has no mangle table, which is common in containers and minimal kernels.
+        check: run `sudo iptables -t mangle -S`.
+        if: {text: [Table does not exist]}
     steps:
-      - do: See whether `iptables` is installed, and which kind.
+      - do: Check whether iptables is installed, and which variant.
         command: iptables -V
         machine: the tunneler's host
-      - do: Install the package `iptables` if it is missing. Its nft variant works too. Only nftables without it does not.
+      - do: Install the `iptables` package. Its nft variant works, but nftables alone does not.
         command: sudo apt-get install iptables
         machine: the tunneler's host
+        if: {text: [executable file not found]}
       - do: >-
-          If rights are missing, give them to a router from a package: in the editor that opens, write
-          `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` under `[Service]`. In a container use `user: root` and
-          `cap_add: [NET_ADMIN]`.
+          Add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` under `[Service]`. In a container, use `user:
+          root` and `cap_add: [NET_ADMIN]`.
         command: sudo systemctl edit ziti-router
-        machine: the tunneler's host, for a packaged router
-        danger: Do not change the other lines of that file.
-      - do: If `iptables -V` says `legacy`, run the tunneler as root, or switch the host to the nft variant.
+        machine: the tunneler's host (paths are for a packaged router)
+        if: {text: [permission denied, operation not permitted]}
+      - do: If `iptables -V` shows `legacy`, run the tunneler as root or switch the host to the nft variant.
         command: sudo update-alternatives --set iptables /usr/sbin/iptables-nft
         machine: the tunneler's host
         danger: >-
-          Rules that other programs (Docker, Kubernetes, a firewall) set with the old variant still work, but the new one
-          neither shows nor removes them. Switch only where nothing else uses iptables, or restart the host afterwards.
-      - do: If a table is missing, load it on the host, not in the container.
+          legacy rules from Docker, Kubernetes or a firewall stay active but become invisible and cannot be removed.
+          Switch only if nothing else uses iptables, or reboot afterward.
+      - do: Load the mangle table module on the host, not in the container.
         command: sudo modprobe iptable_mangle
         machine: the host itself
-      - do: Start the tunneler again.
+        if: {text: [Table does not exist]}
+      - do: Start the tunneler.
         command: sudo systemctl start ziti-router
-        machine: the tunneler's host, for a packaged router
+        machine: the tunneler's host (paths are for a packaged router)
     beside: >-
-      The text is in the `error` of `error starting` (router), after `failed to initialize tproxy interceptor:` (`ziti
-      tunnel tproxy`) or after `tproxy initialization failed:` (`ziti tunnel run`).
+      This error is wrapped in `error starting` (router), `failed to initialize tproxy interceptor` (`ziti tunnel
+      tproxy`) or `tproxy initialization failed` (`ziti tunnel run`).
 
   - id: tunnel-lan-interface-unknown
-    title: The tunneler's network interface does not exist
+    title: 'Tunneler exited: lanIf interface not found'
     category: tunnel
     severity: critical
     program: tunnel
@@ -172,30 +179,27 @@ signatures:
     texts:
       - invalid lanIf '%s' # tunnel/intercept/tproxy/tproxy_linux.go
     capture: [error]
-    meaning: The network interface named in `lanIf` does not exist on this host (at this moment), and the process ends.
+    meaning: The interface named in `lanIf` did not exist at startup.
     causes:
-      - cause: a typing mistake, or the interface was renamed (new kernel, new network card, cloned machine)
-        check: ip -br link
-      - cause: the interface comes up later than the tunneler at boot
-        check: it works when the service is started by hand
+      - cause: The name is mistyped, or it changed with a new kernel, a new adapter or a cloned host.
+        check: run `ip -br link`.
+      - cause: The interface comes up after the tunneler at boot.
+        check: starting the service manually works.
     steps:
-      - do: See the names of the interfaces.
+      - do: List the network interfaces.
         command: ip -br link
         machine: the tunneler's host
-      - do: >-
-          Correct `lanIf`: in the options of the router's tunnel listener, or `ziti tunnel tproxy --lanIf NAME`. It also
-          starts without `lanIf`.
+      - do: Correct or remove `lanIf` in the router's tunnel listener options, or `--lanIf` for `ziti tunnel tproxy`.
         machine: the tunneler's host
         danger: >-
-          Without `lanIf` the tunneler opens no firewall for other machines: you must add rules that allow the addresses
-          of the services in the host's firewall.
-      - do: Start the tunneler again.
+          without `lanIf`, LAN clients stay blocked until you allow the service addresses in the firewall yourself.
+      - do: Start the tunneler.
         command: sudo systemctl start ziti-router
-        machine: the tunneler's host, for a packaged router
-    beside: The text is in the `error` of `error starting` (router) or after `failed to initialize tproxy interceptor:`.
+        machine: the tunneler's host (paths are for a packaged router)
+    beside: This error is wrapped in `error starting` (router) or `failed to initialize tproxy interceptor`.
 
   - id: tunnel-diverter-failed
-    title: The program that steers the traffic failed
+    title: External tproxy diverter failed
     category: tunnel
     severity: error
     program: tunnel
@@ -205,29 +209,27 @@ signatures:
       - 'diverter command failed. output: %s' # tunnel/intercept/tproxy/tproxy_linux.go
     capture: [command, error]
     meaning: >-
-      An external program (`mode: tproxy:PROGRAM`, `--diverter PROGRAM`) should intercept the traffic instead of iptables,
-      and it failed. `failed to launch` ends the process at its start. `diverter command failed` comes later, when a
-      service was removed or changed: one of its old rules still works.
+      The diverter set by `mode: tproxy:PROGRAM` or `--diverter` returned an error. `failed to launch` is fatal at
+      startup; `diverter command failed` leaves a stale rule after a service is removed or changed.
     causes:
-      - cause: the program is not at that path or may not be executed by this user
-        check: ls -l PROGRAM; PROGRAM -V
-      - cause: the program itself reports an error, for example missing rights for eBPF
-        check: '`output:` has its words; in the line at the start they are a list of character codes'
+      - cause: The diverter is missing from that path or is not executable by this user.
+        check: run `ls -l PROGRAM` and `PROGRAM -V`.
+      - cause: The diverter itself failed, for example because it lacks eBPF privileges.
+        check: read `output:`, which the startup message prints as a list of character codes.
     steps:
-      - do: Run the program by hand as the tunneler's user.
+      - do: Run the diverter manually as the tunneler's user.
         command: '{.program} -V'
         machine: the tunneler's host
-      - do: 'To work without it, set `mode: tproxy`, which uses iptables, and restart the tunneler.'
+      - do: 'To use iptables instead, set `mode: tproxy` and restart the tunneler.'
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host, for a packaged router
-        danger: >-
-          Every connection through this tunneler ends, on a router those of other devices too. Programs must connect again.
+        machine: the tunneler's host (paths are for a packaged router)
+        danger: restarting drops every connection through the tunneler and, on a router, those of its other clients.
     beside: >-
-      If the program refuses a new address, there is no line above debug: compare the `diverter command succeeded` lines with
-      the service's addresses.
+      A failure to add an address is logged only at debug level. Compare the `diverter command succeeded` messages
+      with the service's addresses.
 
   - id: tunnel-config-unreadable
-    title: The settings of a service cannot be read
+    title: Tunneler cannot decode a service's intercept config
     category: tunnel
     severity: error
     program: tunnel
@@ -237,29 +239,24 @@ signatures:
       - error loading dynamic service proxy configuration # tunnel/intercept/proxy/proxy.go, from 1.7.0
     capture: [service, error]
     meaning: >-
-      A configuration of the service does not have the form that the tunneler expects, so the service is not intercepted or
-      only in part. The text names the kind of configuration.
+      The config type named in the message is malformed, so the service is not intercepted or is only partly
+      intercepted.
     causes:
-      - cause: >-
-          a value of the wrong kind, for example a port as text; possible where the configuration type has no schema or
-          another one
-        check: ziti edge list service configs SERVICE -j
+      - cause: A value has the wrong type, such as a string for a port, and the config type's schema did not catch it.
+        check: run `ziti edge list service configs SERVICE -j`.
     steps:
-      - do: See the configuration of the kind that the text names.
+      - do: Inspect the config of the type named in the message.
         command: ziti edge list service configs {.service} -j
-        machine: any machine where you are logged in
-      - do: Save the configuration that is wrong to a file.
-        command: ziti edge show config {.config|the name of the configuration} > config.json
-        machine: any machine where you are logged in
+      - do: Export the invalid config to a file.
+        command: ziti edge show config {.config|the config name} > config.json
       - do: >-
-          Correct the file and write it back. Tunnelers read the change by themselves; only `ziti tunnel proxy` has to be
-          restarted.
-        command: ziti edge update config {.config|the name of the configuration} -f config.json
-        machine: any machine where you are logged in
-        danger: The file replaces the whole configuration, for every service that uses it. Keep a copy of the old one.
+          Correct the file and apply it. Tunnelers pick up the change automatically, except `ziti tunnel proxy`, which
+          needs a restart.
+        command: ziti edge update config {.config|the config name} -f config.json
+        danger: this replaces the whole config for every service that uses it, so keep a copy of the original.
 
   - id: tunnel-agent-not-started
-    title: Maintenance commands do not reach this tunneler
+    title: Tunneler failed to start its CLI agent
     category: tunnel
     severity: info
     program: tunnel
@@ -269,11 +266,11 @@ signatures:
       - failed to register agent log-level handlers # ziti/tunnel/root.go, from 2.1.0-pre1
     capture: [error]
     meaning: >-
-      `ziti tunnel` works, but `ziti agent` commands cannot reach it or cannot set its log level. Usually the temporary
-      directory cannot be written, or the address given with --cli-agent-addr is in use.
+      Traffic is unaffected, but `ziti agent` cannot reach the tunneler or change its log level. Usually the temporary
+      directory is not writable, or the `--cli-agent-addr` address is in use.
 
   - id: tunnel-start-options-invalid
-    title: The tunneler was started with a wrong option
+    title: 'Tunneler exited: invalid mode or proxy service list'
     category: tunnel
     severity: critical
     program: tunnel
@@ -282,35 +279,34 @@ signatures:
       - failed to initialize proxy interceptor # ziti/tunnel/proxy.go
       - unsupported tunnel mode '%s' # router/xgress_edge_tunnel/tunneler.go
     capture: [error]
-    meaning: >-
-      An option has a value that the tunneler cannot use, and the process ends; the end of the text repeats the value. In
-      `proxy` mode it is the list of services.
+    meaning: The message ends with the startup option value that the tunneler could not use.
     causes:
       - cause: >-
-          a service is not written as NAME:PORT, NAME:PORT:tcp or NAME:PORT:udp; names with a colon cannot be given this way
-        check: '`invalid argument`, `invalid port`, `invalid protocol`'
+          A proxied service is not in the form NAME:PORT, NAME:PORT:tcp or NAME:PORT:udp, or its name contains a
+          colon.
+        confirmed-by: [invalid argument, invalid port, invalid protocol]
     steps:
-      - do: Correct the value at the end of the text. A service is written NAME:PORT, NAME:PORT:tcp or NAME:PORT:udp.
+      - do: Correct the logged value. Specify proxied services as NAME:PORT, NAME:PORT:tcp or NAME:PORT:udp.
         machine: the tunneler's host
-      - do: Start the tunneler again.
+      - do: Start the tunneler.
         command: sudo systemctl start ziti-router
-        machine: the tunneler's host, for a packaged router
-      - do: Or give the service its port in a `proxy.v1` configuration instead. Names with a colon need that.
+        machine: the tunneler's host (paths are for a packaged router)
+      - do: If the service name contains a colon, set its port in a `proxy.v1` config instead.
         versions: '>=1.7'
 
   - id: story-tunnel-started
-    title: A tunneler starts
+    title: Tunneler started
     category: tunnel
     severity: info
     program: tunnel
     attempt: start a tunneler
     texts:
       - 'loading identity: %s' # ziti/tunnel/root.go
-    meaning: '`ziti tunnel` starts and loads an identity. In the middle of a log it means a restart.'
+    meaning: '`ziti tunnel` is loading an identity. In the middle of a log, this indicates a restart.'
 
   - id: story-tunnel-service-intercepted
     was: [tunneler-service-set-up]
-    title: The tunneler sets up access to a service
+    title: Tunneler is setting up a service intercept
     category: tunnel
     severity: info
     program: tunnel
@@ -319,12 +315,12 @@ signatures:
       - {text: checking if we can intercept newly available service %s, level: info} # tunnel/intercept/svcpoll.go
     capture: [serviceId, serviceName]
     meaning: >-
-      The identity may dial the service, and the tunneler starts to intercept its addresses, if it has an intercept
-      configuration. If that fails, `failed to intercept service` follows.
+      The identity can dial a new service, which is intercepted if it has an intercept config. On failure, `failed to
+      intercept service` follows.
 
   - id: story-tunnel-service-hosted
     was: [tunneler-service-set-up]
-    title: This computer begins to offer a service
+    title: Tunneler started hosting a service
     category: tunnel
     severity: info
     program: tunnel
@@ -333,12 +329,10 @@ signatures:
       - {text: Hosting newly available service, level: info} # tunnel/intercept/svcpoll.go
       - hosting service, waiting for connections # tunnel/provider.go
     capture: [service]
-    meaning: >-
-      This machine starts to host the service. At info no line says that the routers accepted it; `ziti edge list service
-      terminators SERVICE` shows it.
+    meaning: Success is not logged at info level; confirm it with `ziti edge list service terminators SERVICE`.
 
   - id: story-tunnel-connection
-    title: A connection was opened or closed
+    title: Tunneled connection opened or closed
     category: tunnel
     severity: info
     program: tunnel
@@ -349,11 +343,11 @@ signatures:
       - successful connection %s->%s # tunnel/provider.go
     capture: [service, circuitId]
     meaning: >-
-      A connection was opened or closed, with its circuitId; `successful connection` is written at the host, which has
-      reached the server behind the service.
+      The `circuitId` identifies the connection. A hosting tunneler logs `successful connection` once it reaches the
+      backend server.
 
   - id: story-tunnel-name-resolved
-    title: The name of a service got its address
+    title: Tunneler started DNS or registered a hostname
     category: tunnel
     severity: info
     program: tunnel
@@ -361,10 +355,10 @@ signatures:
     texts:
       - adding %s = %s to resolver # tunnel/dns/server.go
       - dns server running at %s # tunnel/dns/dns_linux.go
-    meaning: The tunneler's DNS server runs, or the name of a service got its address there.
+    meaning: The resolver is listening, or it assigned an intercept IP address to a service hostname.
 
   - id: tunnel-internal-messages
-    title: An unimportant message from inside the tunneler
+    title: Tunneler hit a minor internal error
     category: tunnel
     severity: info
     program: tunnel
@@ -413,6 +407,5 @@ signatures:
       - could not unmarshal services list # router/handler_edge_ctrl/serviceList.go, older releases
       - provided a token with invalid type '%s' # router/fabric/manager.go, older releases
     meaning: >-
-      This is a check that should never fail, a connection that was already closed, or an answer to a program that no
-      longer waits. If the DNS caches of the host could not be emptied, old answers disappear after a minute or as long as
-      their owner allows.
+      An internal check failed, a connection had already closed or a client stopped waiting. If a DNS cache flush
+      failed, stale answers expire after a minute or their TTL.

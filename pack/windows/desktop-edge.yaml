@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: windows-tunneler-killed-as-blocked
-    title: The Windows client restarted its tunneler because it hung
+    title: Ziti Desktop Edge restarted an unresponsive tunneler
     category: clients
     severity: error
     program: edge-tunnel
@@ -10,32 +10,30 @@ signatures:
     texts:
       - forcefully stopping ziti-edge-tunnel as it has been blocked for too long # desktop-edge-win/ZitiUpdateService/UpdateService.cs, from 2.4.1.0
     meaning: >-
-      The monitor service of the Windows client ended the tunneler because it had not answered for long, and starts it
-      again; all connections were cut.
+      The monitor service killed ziti-edge-tunnel after repeated missed aliveness checks, dropping all connections.
     causes:
-      - cause: >-
-          the tunneler was still starting: with thousands of services that takes long, and up to 2.5.1.0 the monitor waits for
-          fifteen seconds only
-        check: the tunneler's own log goes on with services until it ends
-      - cause: the machine was overloaded or has just woken up
-      - cause: the tunneler hung
-        check: its own log has been silent for a while
+      - cause: The tunneler was still loading thousands of services, and 2.5.1.0 and earlier wait only 15 seconds.
+        check: the tunneler's log shows services loading until it was killed.
+      - cause: The host was overloaded or had just woken from sleep.
+      - cause: The tunneler hung.
+        check: its log stops some time before it was killed.
     steps:
-      - do: See whether it runs again.
+      - do: Check that the tunneler has restarted.
         command: Get-Service ziti
-        machine: on the client (PowerShell)
-      - do: If it is ended again and again, update Ziti Desktop Edge to 2.5.1.1 or later, which waits for a minute.
-        machine: on the client
-        danger: An update restarts the tunneler and cuts its connections.
-      - do: 'If that is not enough for a slow machine, raise `AlivenessChecksBeforeAction` (12 by default).'
-        machine: on the client
-        danger: A tunneler that really hangs is then noticed later.
-      - do: If its log was silent before it was ended, send its feedback bundle to the vendor.
-        machine: on the client
-    beside: '`appears blocked and has been for N times` counts up to it.'
+        machine: the client (PowerShell)
+      - do: If this recurs, upgrade Ziti Desktop Edge to 2.5.1.1 or later, which waits a minute.
+        machine: the client
+        danger: upgrading restarts the tunneler and drops its connections.
+      - do: >-
+          If a slow host needs longer, raise `AlivenessChecksBeforeAction` (default 12). Real hangs then take longer
+          to detect.
+        machine: the client
+      - do: If the tunneler's log stopped before it was killed, send a feedback bundle to the vendor.
+        machine: the client
+    beside: '`appears blocked and has been for N times` precedes this message.'
 
   - id: windows-tunneler-down
-    title: The tunneler on Windows has ended
+    title: Windows tunneler service exited unexpectedly
     category: clients
     severity: critical
     vague: true
@@ -43,41 +41,42 @@ signatures:
     attempt: run a tunneler
     texts:
       - SERVICE IS DOWN and did not exit cleanly. # desktop-edge-win/ZitiUpdateService/UpdateService.cs
-    normal: 'If the service still runs and its log goes on: only the monitor''s connection was cut.'
+    normal: >-
+      This is harmless if the service is still running and logging, which means that only the monitor's connection
+      dropped.
     harmless:
       - {then: [windows-monitor-connected], within: 10s}
     meaning: >-
-      The monitor service lost the tunneler's service, and no shutdown was announced. Usually the tunneler has ended, and
-      no service can be reached from this machine until it runs again.
+      The monitor lost its connection to the tunneler without a shutdown notice. If the tunneler has exited, no
+      services are reachable from this host until it restarts.
     causes:
-      - cause: 'it crashed: its own log ends in the middle'
-        check: Get-Service ziti
-      - cause: somebody ended the process
-        check: Get-Service ziti
+      - cause: The tunneler crashed.
+        check: its log ends abruptly.
+      - cause: A user or another process killed the tunneler.
+        check: run `Get-Service ziti`.
     steps:
-      - do: See whether the service runs.
+      - do: Check whether the service is running.
         command: Get-Service ziti
-        machine: on the client (PowerShell)
+        machine: the client (PowerShell)
       - do: If it is stopped, start it.
         command: Start-Service ziti
-        machine: on the client (PowerShell as administrator)
-      - do: If it ends again, update the client and report it.
-    beside: The tunneler's own log begins again with `service begins`.
+        machine: the client (PowerShell as administrator)
+      - do: If it exits again, upgrade Ziti Desktop Edge and report the crash.
+    beside: After a restart, the tunneler logs `service begins`.
 
   - id: windows-aliveness-check-missed
-    title: The tunneler did not answer the monitor in time
+    title: Windows tunneler missed an aliveness check
     category: clients
     severity: info
     program: edge-tunnel
     texts:
       - ziti-edge-tunnel aliveness check %s appears blocked and has been for %s times. AlivenessChecksBeforeAction:%s # desktop-edge-win/ZitiUpdateService/UpdateService.cs, from 2.5.1.1
     meaning: >-
-      The monitor service got no answer from the tunneler this time. A few in a row are normal on a busy machine; a count that
-      grows means that it hangs.
-    beside: '`forcefully stopping` follows if a limit is set.'
+      A few consecutive misses are normal on a busy host. A steadily rising count means that the tunneler is hung.
+    beside: If a limit is set, `forcefully stopping` follows.
 
   - id: windows-name-rules-not-set
-    title: Windows did not accept the tunneler's DNS rules
+    title: Tunneler could not update Windows NRPT DNS rules
     category: clients
     severity: warning
     program: edge-tunnel
@@ -96,31 +95,31 @@ signatures:
       - 'Update symlink script: %s(err=%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c, older releases
       - get connection specific domains script failed # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c, older releases
       - get test nrpt rule script failed # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c
-    normal: Single lines at a start or a stop, as long as the names of services resolve.
+    normal: Isolated occurrences at startup or shutdown are harmless if service hostnames resolve.
     harmless:
       - {times: 3, in: 1h}
       - {start: 1m}
     meaning: >-
-      The tunneler tells Windows by rules (NRPT) which names it answers itself. A command for that failed. So names of
-      services may not resolve on this machine, or may still resolve after the tunneler has stopped.
+      NRPT rules send service hostnames to the tunneler's resolver. Those names may fail to resolve, or keep resolving
+      after the tunneler stops.
     causes:
-      - cause: PowerShell is restricted by a group policy, or virus protection stopped the command
-        check: Get-ExecutionPolicy -List
-      - cause: the machine's own group policy has rules of this kind, and Windows then ignores all others
-        check: Get-DnsClientNrptPolicy
+      - cause: Group Policy or antivirus software blocked the PowerShell command.
+        check: run `Get-ExecutionPolicy -List`.
+      - cause: Group Policy defines its own NRPT rules, so Windows ignores local ones.
+        check: run `Get-DnsClientNrptPolicy`.
     steps:
-      - do: See whether the rules are there.
+      - do: List the NRPT rules.
         command: Get-DnsClientNrptRule
-        machine: on the client (PowerShell)
+        machine: the client (PowerShell)
       - do: >-
-          If they are missing, restart the service, and ask the administrator of the machine to allow its PowerShell
-          commands.
+          If they are missing, have an administrator allow the tunneler's PowerShell commands, then restart the
+          service.
         command: Restart-Service ziti
-        machine: on the client (PowerShell as administrator)
-        danger: All connections through this tunneler are cut.
+        machine: the client (PowerShell as administrator)
+        danger: restarting drops all connections through the tunneler.
 
   - id: tunneler-started-by-hand-on-windows
-    title: The tunneler was started by hand, not by Windows
+    title: Tunneler was not started as a Windows service
     category: clients
     severity: warning
     program: edge-tunnel
@@ -128,15 +127,15 @@ signatures:
     texts:
       - 'StartServiceCtrlDispatcher failed (%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-service.c
     meaning: >-
-      `ziti-edge-tunnel.exe run` expects that the service manager of Windows starts it. With 1063 it was started in a
-      window instead: it runs there, as long as the window is open.
+      Error 1063 means that `ziti-edge-tunnel.exe run` was launched from a console. It runs only while that window is
+      open.
     steps:
-      - do: Start the service instead of the program.
+      - do: Start the tunneler as a service.
         command: net start ziti
-        machine: on the client, in a window opened as administrator
+        machine: the client, in an administrator terminal
 
   - id: tunneler-service-not-installed-on-windows
-    title: Windows did not take or remove the tunneler's service
+    title: Tunneler's Windows service could not be installed or removed
     category: clients
     severity: error
     program: edge-tunnel
@@ -145,17 +144,20 @@ signatures:
       - 'OpenSCManager failed (%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-service.c
       - 'CreateService failed (%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-service.c
       - 'DeleteService failed (%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-service.c
-    meaning: The command should install or remove the tunneler as a service. The number is Windows' reason.
+    meaning: The Service Control Manager returned the Windows error code shown.
     causes:
-      - cause: '`5`: the window was not opened as administrator'
-      - cause: '`1073`: the service exists already'
-      - cause: '`1072`: the service is being removed; close the windows that show the services'
+      - cause: The console is not running as administrator.
+        if: {text: [5]}
+      - cause: The service already exists.
+        if: {text: [1073]}
+      - cause: The service is marked for deletion; close any open Services windows.
+        if: {text: [1072]}
     steps:
-      - do: Open the window as administrator, and run the command again.
-        machine: on the client
+      - do: Run the command again from an administrator console.
+        machine: the client
 
   - id: windows-tunneler-does-not-stop
-    title: The Windows client cannot stop its tunneler
+    title: Ziti Desktop Edge timed out stopping the tunneler
     category: clients
     severity: error
     program: edge-tunnel
@@ -165,27 +167,27 @@ signatures:
       - Timeout while trying to stop service! # desktop-edge-win/ZitiUpdateService/UpdateService.cs
       - Unexpected error when closing the %s! # desktop-edge-win/ZitiUpdateService/UpdateService.cs
     meaning: >-
-      The monitor service wanted to stop the tunneler, to update it or because it hung. The tunneler did not end within 30 seconds. An
-      update cannot go on until it does, and up to 2.1 the client then tries it again and again.
+      The tunneler did not exit within 30 seconds of the monitor's stop request. This blocks updates, which 2.1 and
+      earlier retry repeatedly.
     causes:
-      - cause: the tunneler hangs
-        check: 'its own log has been silent for a while'
-      - cause: it is still starting, or closing very many connections
-        check: Get-Service ziti
+      - cause: The tunneler is hung.
+        check: its log has stopped.
+      - cause: The tunneler is still starting or is closing many connections.
+        check: run `Get-Service ziti`.
     steps:
-      - do: See whether the service still runs.
+      - do: Check the service's status.
         command: Get-Service ziti
-        machine: on the client (PowerShell)
-      - do: If it hangs in `StopPending`, end its process. From 2.2 on the monitor does that itself.
+        machine: the client (PowerShell)
+      - do: If it is stuck in `StopPending`, kill the process; 2.2 and later do this automatically.
         command: Stop-Process -Name ziti-edge-tunnel -Force
-        machine: on the client (PowerShell as administrator)
-        danger: All connections through it are cut.
-      - do: Start it again.
+        machine: the client (PowerShell as administrator)
+        danger: this drops all connections through the tunneler.
+      - do: Start the service.
         command: Start-Service ziti
-        machine: on the client (PowerShell as administrator)
+        machine: the client (PowerShell as administrator)
 
   - id: windows-update-not-loaded
-    title: The update of the Windows client could not be loaded
+    title: Ziti Desktop Edge could not download an update
     category: clients
     severity: warning
     program: edge-tunnel
@@ -196,24 +198,27 @@ signatures:
       - 'DOWNLOAD URL not found at:' # desktop-edge-win/ZitiUpdateService/checkers/GithubCheck.cs
       - Unexpected error has occurred during the check for ZDE updates # desktop-edge-win/ZitiUpdateService/UpdateService.cs
       - Unexpected error in CheckUpdate # desktop-edge-win/ZitiUpdateService/UpdateService.cs
-    normal: While the machine has no network, as after it woke up.
+    normal: This is expected while the host is offline, for example just after waking.
     harmless:
       - {times: 3, in: 24h}
-    meaning: The client works as before, in its old release. It tries the update again later.
+    meaning: The current version keeps running, and the update is retried later.
     causes:
-      - cause: the machine does not reach the address of the updates, or a proxy stands in between
-        check: Test-NetConnection get.openziti.io -Port 443
-      - cause: '`hash is not valid`, `hash invalid`: a virus scanner or proxy changed the file, or the release was published with a wrong sum'
+      - cause: The update server is unreachable or blocked by a proxy.
+        check: run `Test-NetConnection get.openziti.io -Port 443`.
+        stage: connect
+      - cause: Antivirus software or a proxy altered the download, or the published checksum is wrong.
+        if: {text: [hash is not valid, hash invalid]}
     steps:
-      - do: See whether the machine reaches the address of the updates.
+      - do: Check that the update server is reachable.
         command: Test-NetConnection get.openziti.io -Port 443
-        machine: on the client (PowerShell)
-      - do: If the update is urgent, install it by hand.
-        machine: on the client
-        danger: An update restarts the tunneler and cuts its connections.
+        machine: the client (PowerShell)
+        stage: connect
+      - do: If the update is urgent, install it manually.
+        machine: the client
+        danger: upgrading restarts the tunneler and drops its connections.
 
   - id: windows-update-not-installed
-    title: The update of the Windows client was not installed
+    title: Ziti Desktop Edge failed to install an update
     category: clients
     severity: error
     program: edge-tunnel
@@ -224,62 +229,62 @@ signatures:
       - 'StageInstallForRestart: unexpected error staging installer' # desktop-edge-win/ZitiUpdateService/UpdateService.cs
       - cannot start sentinel service. # desktop-edge-win/ZitiDesktopEdge.Client/Utility/UpgradeSentinel.cs
     meaning: >-
-      An update was started, and within five minutes no new tunneler began to run. The old release goes on, and the window was closed.
+      The new tunneler did not start within five minutes. The previous version keeps running, but the UI was closed.
     causes:
-      - cause: the installer was refused or never started; the monitor service's log at that time says why
-        check: ZitiUpdateService.log in `logs\ZitiMonitorService` of the program's folder
-      - cause: the installer asks something, or waits for another installation
-        check: Get-Process msiexec
+      - cause: The installer was blocked or never started.
+        check: read ZitiUpdateService.log in `logs\ZitiMonitorService` under the installation directory.
+      - cause: The installer is waiting for input or for another installation.
+        check: run `Get-Process msiexec`.
     steps:
-      - do: Read why in the monitor service's log of that time.
+      - do: Find the reason in the monitor service's log.
         command: Get-Content 'C:\Program Files (x86)\NetFoundry Inc\Ziti Desktop Edge\logs\ZitiMonitorService\ZitiUpdateService.log' -Tail 60
-        machine: on the client (PowerShell)
-      - do: Start the window again from the start menu; the tunneler works without it.
-        machine: on the client
-      - do: Install the new release by hand.
-        machine: on the client
-        danger: An update restarts the tunneler and cuts its connections.
+        machine: the client (PowerShell)
+      - do: Reopen the UI from the Start menu; the tunneler runs without it.
+        machine: the client
+      - do: Install the new version manually.
+        machine: the client
+        danger: upgrading restarts the tunneler and drops its connections.
 
   - id: windows-window-not-started
-    title: The window of the Windows client was not started after an update
+    title: Ziti Desktop Edge UI did not start after an update
     category: clients
     severity: warning
     program: edge-tunnel
     texts:
       - cannot start the UI. too many directories to search??? Found # desktop-edge-win/ZitiUpgradeSentinel/Program.cs
     meaning: >-
-      The update is installed and the tunneler works. Only the window was not opened, because there is more than one folder of the program,
-      mostly one that an older release left.
+      The update succeeded and the tunneler is running. The UI was not launched because there are several installation
+      directories, usually left by an older version.
     steps:
-      - do: Start Ziti Desktop Edge from the start menu.
-        machine: on the client
-      - do: See which folder is the old one.
+      - do: Open Ziti Desktop Edge from the Start menu.
+        machine: the client
+      - do: Find the directory that contains ZitiDesktopEdge.exe.
         command: Get-ChildItem 'C:\Program Files (x86)\NetFoundry*' -Recurse -Filter ZitiDesktopEdge.exe
-        machine: on the client (PowerShell)
-      - do: Remove the folder that has no ZitiDesktopEdge.exe, so that the next update opens the window again.
-        machine: on the client
+        machine: the client (PowerShell)
+      - do: Remove the leftover directory, which has no ZitiDesktopEdge.exe, so that future updates can launch the UI.
+        machine: the client
 
   - id: windows-monitor-away
-    title: The monitor service of the Windows client does not run
+    title: Ziti Desktop Edge monitor service is offline
     category: clients
     severity: warning
     program: edge-tunnel
     texts:
       - the monitor service appears offline. # desktop-edge-win/DesktopEdge/MainWindow.xaml.cs
-    normal: In the first minutes after Windows started, for this service starts late.
+    normal: This is expected for a few minutes after boot because the monitor starts with a delay.
     harmless:
       - {start: 3m}
-    meaning: The window cannot start or stop the tunneler, and nobody watches or updates it. A running tunneler goes on.
+    meaning: A running tunneler is unaffected, but the UI cannot start or stop it, and it is not monitored or updated.
     steps:
-      - do: See whether it runs.
+      - do: Check whether the monitor service is running.
         command: Get-Service ziti-monitor
-        machine: on the client (PowerShell)
-      - do: Start it.
+        machine: the client (PowerShell)
+      - do: If it is stopped, start it.
         command: Start-Service ziti-monitor
-        machine: on the client (PowerShell as administrator)
+        machine: the client (PowerShell as administrator)
 
   - id: windows-identity-not-added
-    title: The Windows client could not add the identity
+    title: Ziti Desktop Edge failed to enroll an identity
     category: clients
     severity: error
     program: edge-tunnel
@@ -287,18 +292,19 @@ signatures:
     texts:
       - 'JWT is invalid?' # desktop-edge-win/DesktopEdge/MainWindow.xaml.cs
       - {text: 'failed to enroll. %s', weak: true} # desktop-edge-win/ZitiDesktopEdge.Client/ServiceClient/DataClient.cs
-    meaning: The enrolment file that was chosen is none, or the controller did not take it.
+    meaning: The selected file is not a valid enrollment token, or the controller rejected it.
     causes:
-      - cause: '`JWT is invalid`: the file is no enrolment token, or only a part of one'
-      - cause: the token was used already, or has expired
-        check: the log of the tunneler (the service) at that time
+      - cause: The file is truncated or is not a JWT.
+        if: {text: [JWT is invalid]}
+      - cause: The token has expired or was already used.
+        check: read the tunneler service's log at that time.
     steps:
-      - do: Read the log of the tunneler at that time; it has the controller's answer.
-        machine: on the client
-      - do: Get a new enrolment file from whoever runs the network.
+      - do: Find the controller's response in the tunneler's log.
+        machine: the client
+      - do: Ask the network administrator for a new enrollment token.
 
   - id: windows-address-not-reached
-    title: The Windows client cannot join by this address
+    title: Ziti Desktop Edge cannot reach the controller URL
     category: clients
     severity: error
     program: edge-tunnel
@@ -308,19 +314,25 @@ signatures:
       - 'Bunk URL or DNS resolution failed:' # desktop-edge-win/DesktopEdge/Views/Controls/AddIdentityUrl.xaml.cs
       - 'Could not connect to URL, status=' # desktop-edge-win/DesktopEdge/Views/Controls/AddIdentityUrl.xaml.cs
       - connecting to the url provided failed # desktop-edge-win/DesktopEdge/Views/Controls/AddIdentityUrl.xaml.cs
-    meaning: Somebody gave the address of a controller to join its network, and the client could not ask that controller.
+    meaning: Enrollment by URL failed because the client could not connect to the controller.
     causes:
-      - cause: '`TLS trust issue`: Windows does not trust the certificate at this address. Joining by address needs one that Windows trusts'
-      - cause: '`Bunk URL`: the address is misspelt, or its name is unknown to this machine'
-      - cause: '`Could not connect`: nothing answers at this address and port'
+      - cause: Windows does not trust the controller's certificate, which enrollment by URL requires.
+        if: {text: [TLS trust issue]}
+        stage: tls
+      - cause: The URL is mistyped, or its hostname does not resolve.
+        if: {text: [Bunk URL]}
+        stage: dns
+      - cause: The controller is down or unreachable at that address and port.
+        if: {text: [Could not connect]}
+        stage: connect
     steps:
-      - do: Open the address in a browser on the same machine. It says what is wrong with the name or the certificate.
-        machine: on the client
-      - do: Or join with an enrolment file, which needs no trusted certificate.
-        machine: on the client
+      - do: Open the URL in a browser on the same host to see the DNS or certificate error.
+        machine: the client
+      - do: If the certificate is not trusted, enroll with a JWT instead.
+        machine: the client
 
   - id: windows-settings-not-restored
-    title: Identities were not brought back after a Windows upgrade
+    title: Tunneler could not restore identities after a Windows upgrade
     category: clients
     severity: error
     program: edge-tunnel
@@ -329,19 +341,19 @@ signatures:
       - failed restoring backup files from # desktop-edge-win/ZitiUpdateService/utils/WindowsUpgradeBackup.cs
       - failed to copy backup file # desktop-edge-win/ZitiUpdateService/utils/WindowsUpgradeBackup.cs
     meaning: >-
-      A large update of Windows moved the client's identities and settings into a folder of its own. The client could not copy them back, so
-      it starts without them.
+      A Windows feature update moved the identities and settings to Windows.old. Copying them back failed, so the
+      tunneler started without them.
     steps:
-      - do: See whether they are there. Windows deletes this folder after about ten days.
+      - do: Check that the files are still there; Windows deletes them after about ten days.
         command: Get-ChildItem C:\Windows.old\Windows\System32\config\systemprofile\AppData\Roaming\NetFoundry
-        machine: on the client (PowerShell as administrator)
-      - do: Copy what the client's folder does not have, and restart the tunneler.
+        machine: the client (PowerShell as administrator)
+      - do: Copy the missing files back and restart the tunneler.
         command: robocopy C:\Windows.old\Windows\System32\config\systemprofile\AppData\Roaming\NetFoundry C:\Windows\System32\config\systemprofile\AppData\Roaming\NetFoundry /XC /XN /XO; Restart-Service ziti
-        machine: on the client (PowerShell as administrator)
-        danger: The restart cuts all connections of this machine.
+        machine: the client (PowerShell as administrator)
+        danger: restarting drops all connections through the tunneler.
 
   - id: windows-bypass-route-not-renewed
-    title: The tunneler cannot renew its own way to the controller or a router
+    title: Tunneler failed to create an exclusion route
     category: clients
     severity: warning
     program: edge-tunnel
@@ -349,20 +361,21 @@ signatures:
     texts:
       - 'failed to create exclusion route[%s]: %s(%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tun.c
       - 'failed to create exclusion route: %s(%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tun.c
-    normal: For some minutes after the machine changed its network.
+    normal: This is expected for a few minutes after a network change.
     harmless:
       - {lasts: 30m}
     meaning: >-
-      The tunneler sets routes to the controller and the routers that lead past itself, and could not renew one. As long as no service
-      intercepts that address, nothing is lost. `The operation completed successfully` behind the number means nothing.
+      Exclusion routes keep controller and router traffic out of the tunnel, so this matters only if a service
+      intercepts that address. Ignore the misleading `The operation completed successfully`.
     causes:
-      - cause: '`1168`: the route is gone, because the machine is on another network or another VPN has the default route'
-        check: route print
+      - cause: The route no longer exists because the network changed or another VPN took the default route.
+        check: run `route print`.
+        if: {text: [1168]}
     steps:
-      - do: See which interface the default route uses, and whether another VPN program runs.
+      - do: Check whether another VPN owns the default route.
         command: Get-NetRoute -DestinationPrefix 0.0.0.0/0
-        machine: on the client (PowerShell)
-      - do: If it goes on and services are slow or unreachable, restart the tunneler. It sets the routes anew.
+        machine: the client (PowerShell)
+      - do: If the errors persist and services are slow or unreachable, restart the tunneler to recreate its routes.
         command: Restart-Service ziti
-        machine: on the client (PowerShell as administrator)
-        danger: All connections through it are cut.
+        machine: the client (PowerShell as administrator)
+        danger: restarting drops all connections through the tunneler.

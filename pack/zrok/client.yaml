@@ -2,32 +2,33 @@ version: 1
 
 signatures:
   - id: zrok-enable-refused
-    title: The zrok service did not accept this computer
+    title: 'zrok enable failed: unauthorized'
     category: commands
     severity: error
     program: cli
     attempt: share with zrok
     texts:
       - '[POST /enable][401] enableUnauthorized' # zrok, rest_client_zrok
-    meaning: '`zrok enable` got no environment for this computer. Nothing was changed here.'
+    meaning: The zrok controller refused to create an environment. Nothing was changed locally.
     causes:
-      - cause: '`401`: the account token is mistyped or was replaced, or the account has reached its limit of environments'
-        check: the token and the list of environments in zrok's web console
-      - cause: the account belongs to another zrok service
-        check: the address in the text
+      - cause: The account token is mistyped or was regenerated, or the account has reached its environment limit.
+        check: review the token and environments in the zrok web console.
+        if: {text: [401]}
+      - cause: The account belongs to a different zrok instance.
+        check: look at the API endpoint in the error.
     steps:
-      - do: Copy the account token again from zrok's web console. The token of a share does not work.
+      - do: Retry with the account token from the zrok web console, not a share token.
         command: zrok2 enable {.token|the account token}
-        machine: the computer with zrok
-      - do: If the account has too many environments, remove those that nobody uses in the web console.
-        machine: the web console
-        danger: All shares of such an environment end.
-      - do: 'If you use your own zrok service, first set its address. With zrok 1.x: `zrok config set …`.'
+        machine: the zrok host
+      - do: If the account is at its environment limit, delete unused environments.
+        machine: in the console
+        danger: deleting an environment removes all of its shares.
+      - do: For a self-hosted instance, set the API endpoint first (`zrok config set` in 1.x).
         command: zrok2 config set apiEndpoint https://{.zrok}
-        machine: the computer with zrok
+        machine: the zrok host
 
   - id: zrok-enable-failed
-    title: zrok could not be set up on this computer
+    title: zrok enable failed
     category: commands
     severity: error
     vague: true
@@ -35,37 +36,37 @@ signatures:
     attempt: share with zrok
     texts:
       - there was a problem enabling your environment! # zrok/cmd/zrok2/enable.go
-    meaning: '`zrok enable` got no environment for this computer. Nothing was changed here. The line before says why.'
+    meaning: No environment was created, and nothing was changed locally. The preceding line gives the reason.
     steps:
-      - do: See which zrok service this computer asks.
+      - do: Check which API endpoint zrok is using.
         command: zrok2 status
-        machine: the computer with zrok
+        machine: the zrok host
 
   - id: zrok-enabled-already
-    title: zrok is already set up on this computer
+    title: zrok environment is already enabled
     category: commands
     severity: info
     program: cli
     attempt: share with zrok
     texts:
       - you already have an enabled environment # zrok/cmd/zrok2/enable.go
-    normal: When a script runs a second time.
-    meaning: This user already has an environment and can share at once.
+    normal: This is expected when a setup script runs twice.
+    meaning: This user already has an environment and can create shares.
     causes:
-      - cause: a second `enable` by a script or another program
-      - cause: the environment was removed in the web console, and this computer does not know it
-        check: shares fail with 401
+      - cause: A script or another application ran `enable` again.
+      - cause: The environment was deleted in the web console but still exists locally.
+        check: shares fail with 401.
     steps:
-      - do: See whether it works.
+      - do: Check that the environment works.
         command: zrok2 status; zrok2 overview
-        machine: the computer with zrok
-      - do: 'Only if the service no longer knows it: remove it from this computer, then enable it again.'
+        machine: the zrok host
+      - do: If the zrok instance no longer lists it, disable it locally and enable it again.
         command: zrok2 disable && zrok2 enable {.token|the account token}
-        machine: the computer with zrok
-        danger: It deletes every share and access of this environment. Have the account token ready first.
+        machine: the zrok host
+        danger: this deletes all of the environment's shares and accesses. Have the account token ready first.
 
   - id: zrok-client-not-accepted
-    title: zrok cannot work with its service
+    title: zrok client version check failed
     category: commands
     severity: error
     program: cli
@@ -74,25 +75,27 @@ signatures:
       - client version error accessing api endpoint '%s' # zrok/environment/env_v0_4/api.go, from 1.0.1
       - does not match any accepted patterns; please visit # zrok/controller/version.go
       - 'expected a ''%s'' version, received: ''%s''' # zrok, 0.4 to 1.0
-    meaning: >-
-      Before each command zrok asks the service whether it accepts this release. It said no, or there was no answer; the words
-      at the end say which.
+    meaning: The zrok API rejected this client version or could not be reached. The message ends with the reason.
     causes:
-      - cause: 'the program is too old or too new for the service: zrok 2 speaks to `api-v2.zrok.io`, zrok 1 to `api-v1.zrok.io`'
-        check: zrok2 version; zrok2 status
-      - cause: 'a network error: a firewall or company proxy'
-        check: refused, reset or timed out at the end of the text
+      - cause: >-
+          The client version does not match the instance. zrok 2 uses `api-v2.zrok.io`, and zrok 1 uses
+          `api-v1.zrok.io`.
+        check: run `zrok2 version` and `zrok2 status`.
+        confirmed-by: [does not match any accepted patterns, 'version, received']
+      - cause: A firewall or corporate proxy is blocking the request.
+        confirmed-by: [connection refused, connection reset, i/o timeout, timed out]
     steps:
-      - do: See the release and the service's address.
+      - do: Check the client version and API endpoint.
         command: zrok2 version; zrok2 status
-        machine: the computer with zrok
-      - do: Install the release that your service needs. Your own service needs the same main release as the program.
-      - do: If it is a network error, see whether the service can be reached.
+        machine: the zrok host
+      - do: Install a client with the same major version as the instance.
+      - do: For a network error, check that the API is reachable.
         command: curl -sI https://api-v2.zrok.io
-        machine: the computer with zrok
+        machine: the zrok host
+        stage: connect
 
   - id: zrok-agent-not-running
-    title: The zrok agent does not run
+    title: zrok agent is not running
     category: commands
     severity: warning
     program: cli
@@ -100,19 +103,19 @@ signatures:
     texts:
       - error connecting to agent # zrok/cmd/zrok2/agentStatus.go, from 1.0.1
       - error getting agent version # zrok/cmd/zrok2/agentVersion.go, from 1.0.1
-    meaning: '`zrok agent` commands need the agent, a program that keeps shares running in the background. It did not answer.'
+    meaning: The command could not connect to the background agent that manages shares.
     causes:
-      - cause: it was not started, or runs as another user
-        check: ps -ef | grep 'zrok2* agent'
-      - cause: it belongs to another release of zrok
-        check: zrok2 version
+      - cause: The agent was not started, or runs as a different user.
+        check: run `ps -ef | grep 'zrok2* agent'`.
+      - cause: The agent is from a different zrok version.
+        check: run `zrok2 version`.
     steps:
-      - do: 'Start it as the user who wants to share, and leave it running. With zrok 1.x: `zrok agent start`.'
+      - do: Start the agent as the user who owns the shares, and leave it running (`zrok agent start` in 1.x).
         command: zrok2 agent start
-        machine: the computer with zrok
+        machine: the zrok host
 
   - id: zrok-invitation-refused
-    title: The zrok service sends no invitation
+    title: zrok invitation request failed
     category: commands
     severity: warning
     program: cli
@@ -120,15 +123,15 @@ signatures:
     texts:
       - is not currently accepting new users # zrok/cmd/zrok2/invite.go
       - there was a problem creating an invitation! # zrok/cmd/zrok2/invite.go
-    meaning: The service does not let everybody open an account, or requires an invitation token.
+    meaning: The instance is closed to new users or requires an invite token.
     steps:
-      - do: Ask the administrator of this service for an account or an invitation token.
-      - do: If it is your own service, create the account there.
+      - do: Ask the instance's administrator for an account or an invite token.
+      - do: If you run the instance, create the account directly.
         command: zrok2 admin create account {.email} {.password}
-        machine: the host of the zrok controller
+        machine: the zrok controller's host
 
   - id: zrok-target-not-readable
-    title: zrok does not understand what to share
+    title: zrok share target is missing or invalid
     category: commands
     severity: warning
     program: cli
@@ -136,19 +139,19 @@ signatures:
     texts:
       - invalid target endpoint URL # zrok/cmd/zrok2/util.go
       - backend mode expects a <target> # zrok/cmd/zrok2/util.go
-    meaning: The last word of the command must say what to share. Nothing was shared.
+    meaning: The command's last argument must be the target to share. No share was created.
     steps:
-      - do: For a web server give its port or address.
+      - do: To share a web server, give its port or URL.
         command: zrok2 share public 8080
-        machine: the computer with zrok
-        danger: Everybody who knows the address can reach it.
-      - do: For a directory name the kind too.
+        machine: the zrok host
+        danger: a public share is open to anyone who has its URL.
+      - do: To share a directory, also set the backend mode.
         command: zrok2 share public --backend-mode web /{.path|the path to the directory}/{.folder|the directory}
-        machine: the computer with zrok
-        danger: Everybody who knows the address can read everything in this directory.
+        machine: the zrok host
+        danger: anyone who has the URL can read every file in the directory.
 
   - id: zrok-not-enabled
-    title: zrok has no account on this computer
+    title: zrok environment is not enabled
     category: tunnel
     severity: error
     program: zrok
@@ -156,21 +159,23 @@ signatures:
     texts:
       - unable to load environment; did you 'zrok2 enable'? # zrok/agent/agent.go, from 2.0.0
       - unable to load environment; did you 'zrok enable'? # zrok/cmd/zrok/accessPrivate.go, until 1.1.11
-    meaning: zrok has no account on this machine (for this user), so it can neither share nor access.
+    meaning: This user has no zrok environment on this host, and cannot create or access shares.
     causes:
-      - cause: '`enable` was never run here, or `disable` was'
-      - cause: 'run as another user, for instance by systemd or sudo: the settings are in that user''s home'
-        check: ls ~/.zrok2 ~/.zrok
+      - cause: The environment was never enabled or has been disabled.
+      - cause: >-
+          zrok is running as a different user, for example under systemd or sudo, and looks in that user's home
+          directory.
+        check: run `ls ~/.zrok2 ~/.zrok`.
     steps:
-      - do: See whether there are settings under this user.
+      - do: Check whether this user has a zrok environment directory.
         command: ls -d ~/.zrok2 ~/.zrok
-        machine: the computer with zrok, as the user who runs it
-      - do: 'Enable zrok with the account token from its console, as the user who runs it. With zrok 1.x: `zrok enable TOKEN`.'
+        machine: the zrok host, as the user who runs zrok
+      - do: Enable zrok as that user, with the account token from the web console (`zrok enable TOKEN` in 1.x).
         command: zrok2 enable {.token|the account token}
-        machine: the computer with zrok
+        machine: the zrok host
 
   - id: zrok-service-refused
-    title: The zrok service refused the request
+    title: zrok controller rejected the request
     category: tunnel
     severity: error
     program: zrok
@@ -186,51 +191,56 @@ signatures:
       - '[POST /share][409] shareConflict' # zrok/rest_client_zrok
       - '[DELETE /unshare][404] unshareNotFound' # zrok/rest_client_zrok
     capture: [error]
-    meaning: The zrok service did not enable the machine, or did not allow the share or access; the command ends.
+    meaning: The enable, share or access request failed, and the command exited.
     causes:
-      - cause: '`[422]`: the service does not know something that was asked for, such as the backend mode: it is older than this zrok'
-        check: zrok2 version
+      - cause: The instance is older than this client and does not support an option, such as the backend mode.
+        check: run `zrok2 version`.
+        if: {text: ['[422]']}
       - cause: >-
-          `401`, `Unauthorized`: the environment was removed in the console, the account token is wrong, or a limit of the
-          account is reached
-        check: zrok2 overview
-      - cause: '`accessUnauthorized`: the share is closed, and its owner has not let this account in'
-        check: ask the owner of the share
-      - cause: '`409`, `Conflict`: the reserved name is taken'
-      - cause: '`accessNotFound`: the share token does not exist (any more), or the share is over a limit'
-      - cause: 'no answer: `apiEndpoint` is wrong or the service is down'
-        check: zrok2 status
+          The environment was deleted in the web console, the account token is wrong or an account limit was reached.
+        check: run `zrok2 overview`.
+        if: {text: [401, Unauthorized]}
+      - cause: The share is closed, and this account has no access grant.
+        check: ask the share's owner.
+        if: {text: [accessUnauthorized]}
+      - cause: The reserved name is already taken.
+        if: {text: [409, Conflict]}
+      - cause: The share token does not exist, or the share has exceeded a limit.
+        if: {text: [accessNotFound]}
+      - cause: The `apiEndpoint` is wrong, or the instance is down.
+        check: run `zrok2 status`.
+        stage: connect
     steps:
-      - do: 'With `[422]`, see which releases this zrok and the service are, and use the release of the service. With zrok 1.x: `zrok version`.'
+      - do: Check the client version (`zrok version` in 1.x), and use one that matches the instance.
         command: zrok2 version
-        machine: the computer with zrok
-      - do: >-
-          See whether the account has reached a limit, and whether this environment is still listed. With zrok 1.x: `zrok
-          overview`.
+        machine: the zrok host
+        if: {text: ['[422]']}
+      - do: Check the account's limits and that this environment is still listed (`zrok overview` in 1.x).
         command: zrok2 overview
-        machine: the computer with zrok
-      - do: 'If it has reached a limit, give up shares that nobody needs. With zrok 1.x: `zrok release SHARE`.'
+        machine: the zrok host
+      - do: If a limit was reached, delete unused shares (`zrok release SHARE` in 1.x).
         command: zrok2 delete share {.share}
-        machine: the computer with zrok
-        danger: The share's address no longer works for its visitors.
-      - do: 'For somebody else''s closed share, ask its owner to allow your account. With zrok 1.x: `zrok modify share …`.'
-        command: zrok2 modify share {.share} --add-access-grant {.your-email}
-        machine: the computer of the share's owner
-      - do: 'If the account got a new token, enter it. With zrok 1.x: `zrok rebase accountToken TOKEN`.'
+        machine: the zrok host
+        danger: the deleted share's address stops working for its users.
+      - do: Ask the share's owner to grant your account access (`zrok modify share` in 1.x).
+        command: zrok2 modify share {.share} --add-access-grant {.your-email|your email address}
+        machine: the share owner's host
+        if: {text: [accessUnauthorized]}
+      - do: If the account token was regenerated, update the environment (`zrok rebase accountToken TOKEN` in 1.x).
         command: zrok2 rebase accountToken {.token|the account token}
-        machine: the computer with zrok
-      - do: 'Only if the environment is no longer listed: remove it from this computer. With zrok 1.x: `zrok disable`.'
+        machine: the zrok host
+      - do: If the environment is no longer listed, disable it locally (`zrok disable` in 1.x).
         command: zrok2 disable
-        machine: the computer with zrok
+        machine: the zrok host
         danger: >-
-          It deletes every share and access of the environment, on the service too. Have the account token ready first:
-          without it you cannot enable zrok again.
-      - do: 'Then enable it again. With zrok 1.x: `zrok enable TOKEN`.'
+          this deletes all of the environment's shares and accesses, on the server too. You need the account token to
+          enable zrok again, so have it ready.
+      - do: Enable the environment again (`zrok enable TOKEN` in 1.x).
         command: zrok2 enable {.token|the account token}
-        machine: the computer with zrok
+        machine: the zrok host
 
   - id: zrok-share-without-frontend
-    title: The zrok service does not know the share's frontend
+    title: 'zrok share creation failed: frontend or account not found'
     category: tunnel
     severity: error
     program: zrok
@@ -239,29 +249,29 @@ signatures:
       - '[POST /share][404] shareNotFound' # zrok/rest_client_zrok/share (v1.1.11), until 1.1.11
     capture: [error]
     meaning: >-
-      The service refused to make a share, because something that the request names does not exist there, usually the
-      frontend. No share is missing, although the answer reads like it.
+      Despite its name, `shareNotFound` means that the request refers to something that does not exist, usually a
+      frontend.
     causes:
-      - cause: a public share that names no frontend, as from a program with the SDK that leaves `Frontends` empty
-        check: the share request in the program
-      - cause: the frontend is unknown on this instance, or closed to this account
-        check: zrok overview public-frontends
-      - cause: a closed share that lets in an e-mail address without an account
-        check: '`--access-grant`, `AccessGrants`'
+      - cause: A public share names no frontend, as when an SDK application leaves `Frontends` empty.
+        check: review the application's share request.
+      - cause: The frontend does not exist on this instance or is not available to this account.
+        check: run `zrok overview public-frontends`.
+      - cause: A closed share grants access to an email address that has no account.
+        check: review `--access-grant` or `AccessGrants`.
     steps:
-      - do: See which frontends this account may use.
+      - do: List the frontends available to this account.
         command: zrok overview public-frontends
-        machine: the computer with zrok
+        machine: the zrok host
       - do: >-
-          Name one of them: `--frontend NAME`, in a program `Frontends: []string{"NAME"}`. On the public service it is
-          `public`.
+          Select one with `--frontend NAME`, or `Frontends: []string{"NAME"}` in the SDK. The hosted service's
+          frontend is `public`.
         command: zrok share public --frontend public {.target}
-        machine: the computer with zrok
-      - do: With a closed share, correct the e-mail addresses that may use it.
-        machine: the computer with zrok
+        machine: the zrok host
+      - do: For a closed share, correct the email addresses in its access grants.
+        machine: the zrok host
 
   - id: zrok-compose-file-missing
-    title: A file for the zrok containers is missing
+    title: 'zrok container exited: a bind-mounted file is missing'
     category: tunnel
     severity: critical
     program: zrok
@@ -269,24 +279,23 @@ signatures:
     texts:
       - 'line %s: source: %s: is a directory' # zrok/docker/compose/zrok2-instance/entrypoint-init.bash, from 2.0.0
     meaning: >-
-      The container's start script should read a file that is mounted from the host. The file does not exist there, so
-      Docker made an empty directory with that name and mounted it; the container ends.
+      The startup script needs a file from the Docker host. That file does not exist, so Docker mounted an empty
+      directory in its place.
     causes:
-      - cause: only the compose file was downloaded, not the files beside and above it that it mounts
-        check: grep -n -A3 volumes compose.yml; ls -ld on the left-hand paths
+      - cause: Only the Compose file was downloaded, without the files that it mounts.
+        check: run `grep -n -A3 volumes compose.yml`, then `ls -ld` on each host path.
     steps:
-      - do: Stop the containers, and remove the empty directory that Docker made instead of the file.
+      - do: Stop the containers and remove the empty directory that Docker created.
         command: docker compose down; sudo rmdir {.path|the left-hand path of this mount in compose.yml}
-        machine: the host of the containers
-        danger: Without `-v`, which would delete the data. `rmdir` removes only an empty directory.
-      - do: 'Get all files: clone the repository, and start from the directory of the compose file in it.'
+        machine: the container host
+        danger: do not add `-v`, which deletes the data volumes.
+      - do: Clone the full repository and start from its Compose directory, copying your `.env` there first.
         command: git clone https://github.com/openziti/zrok && cd zrok/docker/compose/zrok2-instance && docker compose up -d
-        machine: the host of the containers
-        danger: Copy your `.env` too.
-    beside: 'Compose adds `service "…" didn''t complete successfully`. Known defect: openziti/zrok#1260'
+        machine: the container host
+    beside: Compose also reports `service "…" didn't complete successfully`. See openziti/zrok#1260.
 
   - id: zrok-target-unreachable
-    title: The shared program does not answer
+    title: zrok cannot reach the share's target
     category: tunnel
     severity: error
     program: zrok
@@ -295,27 +304,30 @@ signatures:
       - 'error proxying: %s' # zrok/endpoints/proxy/backend.go
       - 'error dialing ''%s'': %s' # zrok/endpoints/tcpTunnel/backend.go
     capture: [address, error]
-    normal: '`context canceled`: the visitor left first.'
+    normal: '`context canceled` only means that the visitor disconnected first.'
     harmless:
       - {when: {text: context canceled}}
       - {lasts: 5m}
     meaning: >-
-      A visitor came through the share, but zrok could not reach the program that is shared. The visitor gets a `502 Bad
+      A request arrived through the share, but the connection to the backend failed. The visitor gets `502 Bad
       Gateway` or a closed connection.
     causes:
-      - cause: the shared program is not running or listens on another port
-        check: ss -ltn
-      - cause: '`localhost` means the machine or container in which zrok runs'
+      - cause: The backend is not running or listens on a different port.
+        check: run `ss -ltn`.
+        stage: connect
+      - cause: The target is `localhost`, which refers to zrok's own host or container.
+        stage: connect
     steps:
-      - do: See whether the program runs, and on which port.
+      - do: Check that the backend is listening on the target port.
         command: ss -ltn
-        machine: the computer with zrok
-      - do: Start the program, or share the right address. In a container `localhost` is the container itself.
-        machine: the computer with zrok
-    beside: '`access` writes the same words when the other side''s share is not running (`has no terminators`).'
+        machine: the zrok host
+        stage: connect
+      - do: Start the backend, or share the correct address. In a container, `localhost` is the container itself.
+        machine: the zrok host
+    beside: '`zrok access` logs the same message with `has no terminators` when the remote share is not running.'
 
   - id: zrok-agent-share-not-restored
-    title: A share did not come back after a restart
+    title: zrok agent failed to restart a share
     category: tunnel
     severity: warning
     program: zrok
@@ -325,19 +337,19 @@ signatures:
       - 'failed to restart private share ''%s'': %s (will retry)' # zrok/agent/agent.go, from 1.1.9
       - 'failed to restart private access ''%s'': %s (will retry)' # zrok/agent/agent.go, from 1.1.9
     capture: [target, error]
-    normal: At boot, before the network is up.
+    normal: This is expected at boot, before the network is up.
     harmless:
       - {start: 5m}
       - {lasts: 5m}
-    meaning: After its start the zrok agent could not restore a share or access that it had before; it tries again.
+    meaning: The agent could not restore a saved share or access at startup, and will retry.
     causes:
-      - cause: no network yet, or the zrok service is down
-      - cause: the share was removed in the console meanwhile
-        check: zrok2 agent status
+      - cause: The network is not up yet, or the zrok instance is down.
+      - cause: The share was deleted in the web console.
+        check: run `zrok2 agent status`.
     steps:
-      - do: 'Wait some minutes, then see whether the share is back. With zrok 1.x: `zrok agent status`.'
+      - do: Wait a few minutes, then check whether the share is back (`zrok agent status` in 1.x).
         command: zrok2 agent status
-        machine: the computer with zrok
-      - do: Otherwise make the share again.
-        machine: the computer with zrok
-        danger: Unless its name is reserved, it gets a new address.
+        machine: the zrok host
+      - do: If it is not, recreate the share.
+        machine: the zrok host
+        danger: unless its name is reserved, the share gets a new address and existing links stop working.

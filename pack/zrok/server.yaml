@@ -2,30 +2,28 @@ version: 1
 
 signatures:
   - id: zrok-service-failed-inside
-    title: The zrok service failed inside
+    title: zrok API returned 500 Internal Server Error
     category: tunnel
     severity: error
     program: zrok
     attempt: share with zrok
     texts:
       - '%s][500] %sInternalServerError' # zrok/rest_client_zrok
-    meaning: >-
-      The request reached the zrok service, and the service could not do it because of an error of its own. Nothing is
-      wrong on this machine.
+    meaning: The request reached the zrok controller and failed there. The client is not at fault.
     causes:
-      - cause: the service has a problem at the moment
-        check: its status page, or the administrator of it
-      - cause: 'on an instance of your own: zrok''s controller cannot reach its Ziti network or its database'
-        check: the log of zrok's controller
+      - cause: The zrok instance is having an outage.
+        check: consult its status page or administrator.
+      - cause: On a self-hosted instance, the zrok controller cannot reach its database or the OpenZiti controller.
+        check: read the zrok controller's log.
     steps:
-      - do: Wait some minutes, and try again.
-        machine: the computer with zrok
-      - do: If you run the service yourself, read the log of its controller of that moment.
+      - do: Retry in a few minutes.
+        machine: the zrok host
+      - do: If you run the instance, read the zrok controller's log.
         command: sudo journalctl -u zrok2-controller --since '10 minutes ago'
         machine: the host of the zrok service
 
   - id: zrok-service-data-trouble
-    title: zrok's controller cannot work with its data
+    title: zrok controller hit a database or OpenZiti API error
     category: tunnel
     severity: error
     program: zrok
@@ -39,20 +37,19 @@ signatures:
       - 'error getting edge client: %s' # zrok/controller, until 1.1
     harmless:
       - {times: 3, in: 1h}
-    meaning: >-
-      The zrok service could not read or write its database, or reach the Ziti network that it is built on. The client's request fails with 500.
+    meaning: A database operation or a call to the OpenZiti controller failed, and the client received a 500 error.
     causes:
-      - cause: the object does not exist, such as a share that was removed
-      - cause: the database is not running, locked or full
-      - cause: the Ziti controller is not reachable, or its login in zrok's configuration is wrong
-        check: '`ziti:` in the controller''s configuration'
+      - cause: The requested record does not exist, such as a deleted share.
+      - cause: The database is down, locked or full.
+      - cause: The OpenZiti controller is unreachable, or zrok's credentials for it are wrong.
+        check: review `ziti:` in the zrok controller's configuration.
     steps:
-      - do: See whether database and Ziti controller run.
+      - do: Check that the database and the OpenZiti controller are running.
         machine: the host of the zrok service
-      - do: If both do, look at the words after the last colon of the line.
+      - do: If both are up, troubleshoot the error at the end of the message.
 
   - id: zrok-frontend-not-started
-    title: zrok cannot open its own port
+    title: zrok failed to start its listener
     category: tunnel
     severity: critical
     program: zrok
@@ -61,16 +58,16 @@ signatures:
       - 'unable to create a listener: %s' # zrok/cmd
       - 'no certificate was configured for TLS' # zrok/rest_server_zrok
       - 'the required flag%s specified' # zrok/rest_server_zrok
-    meaning: The frontend or controller of zrok could not listen for requests, and ended.
+    meaning: The frontend or controller could not listen for requests, and exited.
     steps:
-      - do: See which program uses the port.
+      - do: Check whether another process is using the port.
         command: sudo ss -ltnp
         machine: the host of the zrok service
-      - do: Correct address or certificates in the configuration, and start it again.
+      - do: Correct the address or certificates in the configuration, then restart zrok.
         machine: the host of the zrok service
 
   - id: zrok-controller-config-version
-    title: zrok's controller wants a newer form of its configuration
+    title: zrok controller configuration version mismatch
     category: zrok
     severity: critical
     program: zrok
@@ -78,41 +75,39 @@ signatures:
     texts:
       - expecting configuration version '%s', your configuration is version '%s' # zrok/controller/config/config.go
     meaning: >-
-      The configuration file says `v:` and a number that this release of zrok's controller does not take. The controller ends at
-      once; shares that are open go on, and nobody can log in or share anew.
+      The controller exited because it does not support the file's `v:` value. Existing shares keep working, but
+      logins and new shares fail.
     causes:
-      - cause: zrok was upgraded, and the configuration file is still the old one
-      - cause: the file was written for another release, for instance copied from a guide
+      - cause: zrok was upgraded without updating its configuration.
+      - cause: The file was written for a different version, for example copied from a guide.
     steps:
-      - do: See which number the file has, and compare the file with the example of your release, `etc/ctrl.yml` in zrok's repository.
+      - do: Check the file's version and compare it with `etc/ctrl.yml` for your version in the zrok repository.
         command: grep -n '^v:' {.ctrl|zrok's controller configuration, such as /etc/zrok/ctrl.yml}
-        machine: the host of zrok's controller
-      - do: Copy the file, change the settings that the example has in another form, set `v:` to the number that the line expects, and start the controller again.
-        machine: the host of zrok's controller
-        danger: Only another number does not help, settings would be ignored.
+        machine: the zrok controller's host
+      - do: Back up the file, migrate its settings, set `v:` to the expected version and restart the controller.
+        machine: the zrok controller's host
+        danger: do not change only `v:`; settings in the old format would be silently ignored.
 
   - id: zrok-frontend-config-version
-    title: zrok's public frontend wants a newer form of its configuration
+    title: zrok frontend configuration version mismatch
     category: zrok
     severity: critical
     program: zrok
     attempt: read the configuration
     texts:
       - invalid configuration version '%s'; expected '%s' # zrok/endpoints/publicProxy/config.go
-    meaning: >-
-      The frontend's configuration file says `v:` and a number that this release does not take. The frontend does not start, so no
-      public share can be reached.
+    meaning: The frontend does not support the file's `v:` value and cannot start, so all public shares are unreachable.
     causes:
-      - cause: zrok was upgraded; version 4 of the file, from 1.1.0 on, has another form for logins by OAuth
+      - cause: zrok was upgraded. Version 4 of the file, used in 1.1.0 and later, changes the OAuth settings.
     steps:
-      - do: See which number the file has, and compare it with the example of your release, `etc/frontend.yml` in zrok's repository.
+      - do: Check the file's version and compare it with `etc/frontend.yml` for your version in the zrok repository.
         command: grep -n '^v:' {.frontend|the frontend's configuration, such as /etc/zrok/frontend.yml}
-        machine: the host of zrok's frontend
-      - do: Copy the file, bring `oauth` into the new form if it is used, set `v:` to the number that the line expects, and start the frontend again.
-        machine: the host of zrok's frontend
+        machine: the zrok frontend's host
+      - do: Back up the file, migrate any `oauth` section, set `v:` to the expected version and restart the frontend.
+        machine: the zrok frontend's host
 
   - id: zrok-not-bootstrapped
-    title: zrok was not set up in this OpenZiti network
+    title: zrok is not bootstrapped in this OpenZiti network
     category: zrok
     severity: critical
     program: zrok
@@ -120,23 +115,23 @@ signatures:
     texts:
       - expected 1 zrok proxy config type, found '%s' # zrok/controller/startup.go
     meaning: >-
-      zrok's controller looks for its config type `zrok.proxy.v1` in the OpenZiti network, and does not find it, or finds it more
-      than once. It does not start.
+      The zrok controller requires exactly one `zrok.proxy.v1` config type, and cannot start with none or several.
     causes:
-      - cause: '`zrok admin bootstrap` was never run against this network'
-      - cause: the OpenZiti network was built anew, and zrok still has its old data
-      - cause: the `ziti` section of the configuration leads to another network
+      - cause: '`zrok admin bootstrap` has never been run against this network.'
+      - cause: The OpenZiti network was rebuilt, but zrok still has its old data.
+      - cause: The configuration's `ziti` section points to a different network.
     steps:
-      - do: See whether the config type is there, and whether this is the network that you mean.
+      - do: Confirm that this is the intended network and check for the config type.
         command: ziti edge list config-types 'name="zrok.proxy.v1"'
-        machine: any machine where you are logged in
-      - do: 'If it is missing, set zrok up in this network. From zrok 2.0 on the command is `zrok2`.'
+      - do: If it is missing, bootstrap zrok (use `zrok2` in 2.0 and later).
         command: zrok admin bootstrap {.ctrl|zrok's controller configuration}
-        machine: the host of zrok's controller
-        danger: It creates identities and policies in the network that the configuration names. Shares of another network stay lost.
+        machine: the zrok controller's host
+        danger: >-
+          this creates identities and policies in whichever network the configuration names. It does not recover
+          shares from a previous network.
 
   - id: zrok-public-frontend-missing
-    title: zrok has no public frontend yet
+    title: zrok has no public frontend configured
     category: zrok
     severity: warning
     program: zrok
@@ -144,14 +139,14 @@ signatures:
     texts:
       - missing public frontend for ziti id '%s'; please use # zrok/controller/bootstrap.go
       - found frontend entry for ziti identity '%s'; missing either public name or url template # zrok/controller/bootstrap.go
-    normal: At the first `zrok admin bootstrap`, before the frontend has been created.
-    meaning: zrok is set up, but it does not know under which address public shares are to be reached. Private shares work.
+    normal: This is expected on the first `zrok admin bootstrap`.
+    meaning: Public shares have no URL until a frontend is defined. Private shares work.
     steps:
-      - do: Create the frontend, with the id that the line names and your own domain. The line has the whole command.
-        machine: the host of zrok's controller
+      - do: Create the frontend with the command in the message, substituting your own domain.
+        machine: the zrok controller's host
 
   - id: zrok-cannot-use-openziti
-    title: zrok's controller cannot work with the OpenZiti network
+    title: zrok controller's OpenZiti management API request failed
     category: zrok
     severity: error
     program: zrok
@@ -168,25 +163,24 @@ signatures:
       - error asserting identity '%s' # zrok/controller/bootstrap.go
     capture: [error]
     meaning: >-
-      zrok makes identities, services and policies in an OpenZiti network. The controller there did not do what it was asked. People
-      who run `zrok enable` or `zrok share` at that moment get an error 500.
+      zrok could not create an identity, service or policy, so `zrok enable` and `zrok share` fail with a 500 error.
     causes:
-      - cause: the user or the password in the `ziti` section of zrok's configuration is wrong, or not an administrator's
-        check: '`401` or `UNAUTHORIZED` after the text'
-      - cause: '`api_endpoint` is wrong, or the OpenZiti controller is down'
-        check: the reason after the text
-      - cause: the OpenZiti network was built anew, and what zrok remembers is no longer there
-        check: '`404` or `NOT_FOUND` after the text'
+      - cause: The credentials in zrok's `ziti` section are wrong or do not belong to an administrator.
+        confirmed-by: [401, UNAUTHORIZED]
+      - cause: The `api_endpoint` is wrong, or the OpenZiti controller is down.
+        stage: connect
+      - cause: The OpenZiti network was rebuilt, and zrok refers to entities that no longer exist.
+        confirmed-by: [404, NOT_FOUND]
     steps:
-      - do: Look up which address and user zrok uses. Do not show the password to anybody.
+      - do: Look up the endpoint and username that zrok uses, without exposing the password.
         command: grep -nE 'api_endpoint|username' {.ctrl|zrok's controller configuration, such as /etc/zrok/ctrl.yml}
-        machine: the host of zrok's controller
-      - do: Try them by hand.
+        machine: the zrok controller's host
+      - do: Test those credentials with the ziti CLI.
         command: ziti edge login {.api|the api_endpoint} -u {.user|the username}
-        machine: the host of zrok's controller
+        machine: the zrok controller's host
 
   - id: zrok-frontend-without-identity
-    title: zrok's public frontend does not find its identity
+    title: zrok frontend cannot find its identity
     category: zrok
     severity: critical
     program: zrok
@@ -194,20 +188,24 @@ signatures:
     texts:
       - error getting ziti identity '%s' from environment # zrok/endpoints/publicProxy/http.go
       - error opening identity '%s' from environment # zrok/controller/bootstrap.go
-    meaning: The frontend needs the identity `public` that `zrok admin bootstrap` made, and looks for it in the settings of the user who runs it.
+    meaning: >-
+      The `public` identity created by `zrok admin bootstrap` is not in the zrok environment of the user running the
+      frontend.
     causes:
-      - cause: the frontend runs as another user, or in another container, than the one who ran `zrok admin bootstrap`
-      - cause: '`zrok admin bootstrap` was not run, or with `--skip-frontend`'
+      - cause: >-
+          The frontend runs as a different user, or in a different container, from the one that ran `zrok admin
+          bootstrap`.
+      - cause: Bootstrap was never run, or was run with `--skip-frontend`.
     steps:
-      - do: See whether the identity is there, as the user who runs the frontend.
+      - do: List the identities as the user who runs the frontend.
         command: ls -l ~/.zrok2/identities ~/.zrok/identities
-        machine: the host of zrok's frontend
-      - do: If another user has it, run the frontend as that user, or copy `public.json` to this user's directory.
-        machine: the host of zrok's frontend
-        danger: The file holds a private key. Nobody but that user may read it.
+        machine: the zrok frontend's host
+      - do: If another user has the identity, run the frontend as that user or copy `public.json` over.
+        machine: the zrok frontend's host
+        danger: the file contains a private key, so make it readable only by the frontend's user.
 
   - id: zrok-share-asked-for-not-open
-    title: Somebody asked for a share that is not open
+    title: zrok frontend received a request for an unknown share
     category: zrok
     severity: info
     program: zrok
@@ -215,17 +213,17 @@ signatures:
     texts:
       - '%s -> service ''%s'' not found' # zrok/endpoints/publicProxy/http.go
       - '%s -> no proxy config for ''%s''' # zrok/endpoints/publicProxy/http.go
-    normal: All the time, on a frontend that the internet can see. Visitors and search engines keep old addresses.
+    normal: This is constant on an internet-facing frontend, because visitors and crawlers keep using old URLs.
     meaning: >-
-      A browser asked the public frontend for a share that is closed, or never was. It got a page that says so. If somebody has this
-      share open at the moment, the frontend has not heard of it yet, or is not allowed to dial it.
+      The visitor got a not-found page. If the share is active, the frontend has not discovered it yet or is not
+      allowed to dial it.
     steps:
-      - do: Only if the share is open, look whether it is listed, and open it again if not.
+      - do: If the share should be active, check that it is listed and recreate it if not.
         command: zrok overview
-        machine: the computer that shares
+        machine: the sharing host
 
   - id: zrok-mail-not-sent
-    title: zrok's controller cannot send mail
+    title: zrok controller cannot send email
     category: zrok
     severity: error
     program: zrok
@@ -235,38 +233,38 @@ signatures:
       - error sending reset password email for '%s' # zrok/controller/resetPasswordRequest.go
       - "'email' and 'registration' configuration missing; skipping registration email" # zrok/controller/invite.go
     capture: [error]
-    meaning: Somebody was invited or asked for a new password, and the mail with the link did not go out. That person waits for it.
+    meaning: An invitation or password reset message was not sent, so the user never received the link.
     causes:
-      - cause: the `email` section of the configuration has a wrong server, port, user or password, or is missing
-      - cause: the mail server refuses the sender's address
-        check: the reason after the text
+      - cause: The `email` section is missing or has the wrong server, port or credentials.
+        confirmed-by: [configuration missing]
+      - cause: The mail server rejects the sender address.
     steps:
-      - do: Look at the `email` and `registration` sections of the configuration. Correct them and start the controller again.
-        machine: the host of zrok's controller
-      - do: 'Until then, make accounts by hand.'
-        command: zrok admin create account {.email|the e-mail address} {.password|a password}
-        machine: the host of zrok's controller
+      - do: Correct the `email` and `registration` sections, then restart the zrok controller.
+        machine: the zrok controller's host
+      - do: Create accounts manually until email works.
+        command: zrok admin create account {.email|the email address} {.password|a password}
+        machine: the zrok controller's host
 
   - id: zrok-login-refused
-    title: Somebody gave zrok a wrong password
+    title: 'zrok console login failed: password mismatch'
     category: zrok
     severity: warning
     program: zrok
     attempt: log in with a password
     texts:
       - password mismatch for account '%s' # zrok/controller/login.go
-    normal: Now and then. People mistype passwords.
+    normal: Occasional mistyped passwords are expected.
     harmless:
       - {lasts: 5m}
-    meaning: A login to zrok's web console was refused because the password does not belong to this account.
+    meaning: A login attempt used the wrong password for this account.
     causes:
-      - cause: a program keeps an old password
-      - cause: somebody is guessing passwords
+      - cause: An application is using an old password.
+      - cause: An attacker is guessing passwords.
     steps:
-      - do: If it goes on, ask the owner of the account. A new password can be had on the login page.
+      - do: If the failures persist, contact the account's owner, who can reset the password on the login page.
 
   - id: zrok-account-limited
-    title: An account has reached its limit in zrok
+    title: zrok account limit reached
     category: zrok
     severity: warning
     program: zrok
@@ -275,18 +273,16 @@ signatures:
       - limits error for user '%s' # zrok/controller/enable.go
       - cannot access limited share for '%s' # zrok/controller/access.go
     capture: [error]
-    meaning: >-
-      The account has as many environments or shares, or has moved as much data, as the `limits` section of the configuration allows.
-      What it asked for was refused.
+    meaning: The request was rejected because the account has reached an environment, share or bandwidth limit.
     steps:
-      - do: Wait until the period of the limit has passed, or give up shares and environments that are not needed.
+      - do: Delete unused shares and environments, or wait for the limit's period to end.
         command: zrok overview
-        machine: the account's computer
-      - do: If the limit is too low, raise it in the `limits` section of the configuration, and start zrok's controller again.
-        machine: the host of zrok's controller
+        machine: the account owner's host
+      - do: If the limit is too low, raise it in the `limits` section and restart the zrok controller.
+        machine: the zrok controller's host
 
   - id: zrok-command-failed
-    title: A zrok command failed
+    title: zrok command failed
     category: zrok
     severity: error
     vague: true
@@ -310,13 +306,13 @@ signatures:
       - unable to create name # zrok/cmd/zrok2/createName.go
       - controller config validation failed # zrok/cmd/zrok2/controllerValidate.go
     capture: [error]
-    meaning: The command ended with an error. The words behind it, in brackets, say why.
+    meaning: The command exited with the error shown in parentheses.
     steps:
-      - do: Act on the reason in the brackets.
-        machine: the computer with zrok
+      - do: Fix the logged error, then retry the command.
+        machine: the zrok host
 
   - id: zrok-frontend-does-not-see-names
-    title: zrok's public frontend does not get the name that visitors ask for
+    title: zrok frontend is not receiving the original Host header
     category: zrok
     severity: error
     program: zrok
@@ -328,20 +324,22 @@ signatures:
       - "-> service '10' not found" # zrok/endpoints/publicProxy/http.go
       - "-> service 'localhost' not found" # zrok/endpoints/publicProxy/http.go
     meaning: >-
-      The frontend takes the share's token from the first part of the name that the browser asked for, and got an address instead of a
-      name. So it finds no share, and every visitor gets a page that says "not found".
+      The frontend reads the share token from the hostname, but the request used an IP address or localhost. The
+      visitor gets a not-found page.
     causes:
-      - cause: the web server in front of it asks by its own address and does not pass on the visitor's name (the `Host` header)
-      - cause: somebody opened the frontend by its address, to try it
+      - cause: The reverse proxy does not forward the visitor's `Host` header.
+      - cause: A user opened the frontend directly by its address.
     steps:
-      - do: 'Let the web server pass the name on. For nginx: `proxy_set_header Host $host;` in the section of the frontend.'
+      - do: >-
+          Configure the reverse proxy to forward the header. For nginx, add `proxy_set_header Host $host;` to the
+          frontend's block.
         machine: the web server in front of zrok
-      - do: Ask the frontend for the share by its name.
+      - do: Test the frontend directly with the share's hostname.
         command: 'curl -sI -H "Host: {.share|the share token}.{.domain|the domain of the shares}" http://127.0.0.1:8080'
-        machine: the host of zrok's frontend
+        machine: the zrok frontend's host
 
   - id: zrok-backend-mode-not-possible
-    title: zrok cannot share in this way
+    title: Invalid zrok backend mode or target
     category: zrok
     severity: error
     program: zrok
@@ -353,20 +351,22 @@ signatures:
       - the '%s' backend mode does not expect a <target> # zrok/cmd/zrok2/util.go
       - invalid target for backend mode '%s' # zrok/cmd/zrok2/util.go
       - '--backend-mode cannot be specified when using --share-token' # zrok/cmd/zrok2/sharePrivate.go
-    meaning: The option `--backend-mode`, or what is to be shared, does not go together with this command. Nothing was shared.
+    meaning: The `--backend-mode` value and the target are not valid for this command. No share was created.
     causes:
-      - cause: '`tcpTunnel`, `udpTunnel`, `socks`: only private shares can be of this kind'
-      - cause: the target is missing, or there are two
+      - cause: The `tcpTunnel`, `udpTunnel` and `socks` modes support only private shares.
+        if: {text: [tcpTunnel, udpTunnel, socks]}
+      - cause: The target is missing or was given twice.
     steps:
-      - do: 'With `tcpTunnel`, `udpTunnel` or `socks`, make a private share. Whoever uses it opens it with `zrok access private`. With zrok 1.x the command is `zrok`.'
+      - do: Create a private share (use `zrok` in 1.x), which users open with `zrok access private`.
         command: zrok2 share private --backend-mode tcpTunnel {.target|the address of the server, such as 127.0.0.1:25565}
-        machine: the computer with zrok
-      - do: See which ways this command knows.
+        machine: the zrok host
+        if: {text: [tcpTunnel, udpTunnel, socks]}
+      - do: List the backend modes that the command supports.
         command: zrok2 share public --help
-        machine: the computer with zrok
+        machine: the zrok host
 
   - id: zrok-environment-not-removed
-    title: zrok could not remove this computer's environment from its service
+    title: zrok disable could not remove the environment from the server
     category: zrok
     severity: warning
     program: zrok
@@ -374,17 +374,19 @@ signatures:
       - '[POST /disable][401] disableUnauthorized' # zrok, rest_client_zrok
       - '[POST /disable][500] disableInternalServerError' # zrok, rest_client_zrok
       - share cleanup failed (%s); will clean up local environment # zrok/cmd/zrok2/disable.go
-    meaning: The settings on this computer may be gone, and the service still lists the environment with its shares.
+    meaning: The local environment may have been deleted, while the zrok instance still lists it and its shares.
     causes:
-      - cause: '`disableUnauthorized`: the account token is another one now, or the environment was removed in the web console before'
-      - cause: '`disableInternalServerError`: the service has a problem'
+      - cause: The account token was regenerated, or the environment was already deleted in the web console.
+        if: {text: [disableUnauthorized]}
+      - cause: The zrok controller had an internal error.
+        if: {text: [disableInternalServerError]}
     steps:
-      - do: Remove the environment in zrok's web console, if it is still there.
-        machine: the web console
-        danger: All shares of that environment end.
+      - do: If the environment is still listed, delete it.
+        machine: in the console
+        danger: deleting an environment removes all of its shares.
 
   - id: zrok-environment-of-other-release
-    title: zrok's settings are of another release
+    title: zrok environment version mismatch
     category: zrok
     severity: error
     program: zrok
@@ -392,17 +394,17 @@ signatures:
     texts:
       - got metadata version '%s', expected '%s' # zrok/environment/env_v0_4/root.go
       - no upgrade path available from version '%s' # zrok/environment/env_v0_4/root.go
-    meaning: The settings in this user's home directory were written by another release of zrok, which this one does not read.
+    meaning: This user's environment was created by a different zrok version, and this version cannot read it.
     causes:
-      - cause: two releases of zrok are installed, for instance `zrok` and `zrok2`
-        check: which -a zrok zrok2
+      - cause: Two versions are installed, such as `zrok` and `zrok2`.
+        check: run `which -a zrok zrok2`.
     steps:
-      - do: See which programs there are, and use the one that wrote the settings.
+      - do: List the installed versions and use the one that created the environment.
         command: which -a zrok zrok2; ls -d ~/.zrok ~/.zrok2
-        machine: the computer with zrok
+        machine: the zrok host
 
   - id: zrok-agent-command-failed
-    title: zrok's agent did not do what it was asked
+    title: zrok agent command failed
     category: zrok
     severity: error
     vague: true
@@ -420,17 +422,17 @@ signatures:
       - error releasing share # zrok/cmd/zrok2/agentReleaseShare.go
       - error performing healthcheck # zrok/cmd/zrok2/agentShareHttpHealthcheck.go
     capture: [error]
-    meaning: The agent keeps shares open in the background. The command reached it or not, and ended with an error; the words behind it say why.
+    meaning: The background agent that manages shares was unreachable or returned the logged error.
     steps:
-      - do: See whether the agent runs.
+      - do: Check whether the agent is running.
         command: zrok2 agent status
-        machine: the computer with zrok
-      - do: If it does not, start it.
+        machine: the zrok host
+      - do: If it is not running, start it.
         command: zrok2 agent start
-        machine: the computer with zrok
+        machine: the zrok host
 
   - id: zrok-visitor-login-failed
-    title: A visitor could not log in to a share
+    title: zrok share OAuth login failed
     category: zrok
     severity: warning
     program: zrok
@@ -445,22 +447,24 @@ signatures:
       - 'unable to refresh tokens: %s' # zrok/endpoints/dynamicProxy/providerOidc.go
       - invalid email address pattern glob '%s' # zrok/endpoints/dynamicProxy/authOauth.go
     capture: [error]
-    normal: One visitor who is not on the list.
+    normal: This is expected for a visitor whose email address is not allowed.
     harmless:
       - {lasts: 10m}
-    meaning: The share asks visitors to log in through Google, GitHub or another provider, and this login did not lead to the share.
+    meaning: A visitor could not authenticate to the share through Google, GitHub or another provider.
     causes:
-      - cause: '`unauthorized email`: the share lets in other addresses only'
-      - cause: '`no oauth cfg`, `missing oauth configuration`: the frontend has no `oauth` section, or not for this provider'
-      - cause: the provider refuses the frontend's client id or secret
+      - cause: The visitor's email address is not on the share's allow list.
+        if: {text: [unauthorized email]}
+      - cause: The frontend has no `oauth` configuration for this provider.
+        if: {text: [no oauth cfg, missing oauth configuration]}
+      - cause: The provider rejected the frontend's client ID or secret.
     steps:
-      - do: See whom the share lets in, and open it again with the right addresses if need be.
-        machine: the computer that shares
-      - do: If nobody can log in, look at the `oauth` section of the frontend's configuration.
-        machine: the host of zrok's frontend
+      - do: Review the share's allowed email addresses, and recreate it if they are wrong.
+        machine: the sharing host
+      - do: If no visitor can log in, check the frontend's `oauth` section.
+        machine: the zrok frontend's host
 
   - id: zrok-visitor-logs-in-again
-    title: A visitor of a share had to log in again
+    title: zrok share visitor was redirected to log in
     category: zrok
     severity: info
     program: zrok
@@ -468,11 +472,11 @@ signatures:
       - 'oauth session expired; re-login' # zrok/endpoints/dynamicProxy/authOauth.go
       - 'token validation failed; restarting auth flow' # zrok/endpoints/dynamicProxy/authOauth.go
       - 'unable to get ''%s'' cookie: %s' # zrok/endpoints/dynamicProxy/authOauth.go
-    normal: At every first visit, and when a login has run out.
-    meaning: The visitor has no login for this share, or an old one, and was sent to the login page.
+    normal: This is expected on a first visit and whenever a session expires.
+    meaning: The visitor's OAuth session was missing, invalid or expired.
 
   - id: zrok-share-stopped-working
-    title: A share of zrok ended with an error
+    title: zrok share backend stopped with an error
     category: zrok
     severity: error
     program: zrok
@@ -485,13 +489,13 @@ signatures:
       - 'error running tcpTunnel backend: %s' # zrok/cmd/zrok2/sharePrivate.go
       - 'error running udpTunnel backend: %s' # zrok/cmd/zrok2/sharePrivate.go
     capture: [error]
-    meaning: The command still runs, and what it shared can no longer be reached. The words behind it say why.
+    meaning: The command is still running, but the share is unreachable.
     steps:
-      - do: Act on the reason, and start the share again.
-        machine: the computer that shares
+      - do: Fix the logged error, then restart the share.
+        machine: the sharing host
 
   - id: zrok-request-not-allowed
-    title: zrok's controller refused what somebody asked for
+    title: zrok controller rejected a user's request
     category: zrok
     severity: info
     program: zrok
@@ -508,16 +512,16 @@ signatures:
       - not accepting invites; attempt from '%s' # zrok/controller/invite.go
       - password not valid for request '%s' # zrok/controller/register.go
       - missing email or password # zrok/controller/login.go
-    normal: Whenever people ask for a name that is taken, or for what is not theirs.
-    meaning: Somebody got a refusal, and the service is well. Whoever it was has a message of their own.
+    normal: This is expected when users request a name that is taken or a resource that they do not own.
+    meaning: The user received an error; the controller itself is healthy.
 
   - id: zrok-no-traffic-measured
-    title: zrok has not measured any traffic of an account yet
+    title: zrok has no traffic metrics for an account
     category: zrok
     severity: info
     program: zrok
     texts:
       - 'expected 2 results; got ''0''' # zrok/controller/limits/influxReader.go
       - 'expected 2 results; got ''%s'' (%s)' # zrok/controller/limits/influxReader.go
-    normal: For accounts and shares that were not used in the time that a limit counts.
-    meaning: The check of the limits found no figures for an account, and counts its traffic as none.
+    normal: This is expected for accounts and shares that were idle during the limit period.
+    meaning: The limits check found no data and counted the account's usage as zero.
