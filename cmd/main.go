@@ -43,7 +43,9 @@ type env struct {
 	noColor  bool
 	onScreen bool     // a report for people goes where errors go
 	typed    []string // the arguments as they came
-	bare     bool     // zlog alone: a pipe in which nothing comes gets the help
+
+	// versionIfEmpty is set for a lone -v, which means --verbose if logs are piped in and --version otherwise.
+	versionIfEmpty bool
 }
 
 // errTrouble ends a command with exit code 2; what went wrong has been said.

@@ -32,7 +32,7 @@ func (e *env) route(root *cobra.Command, args []string) ([]string, error) {
 	case word == "" && e.wantsHelp(args):
 		return args, nil
 	case word == "":
-		e.bare = len(args) == 0
+		e.versionIfEmpty = slices.Equal(args, []string{"-v"})
 		return append([]string{"diagnose"}, args...), nil
 	case isCommand(root, word): // first, where cobra need not guess which flags have values
 		return slices.Concat(args[at:at+1], args[:at], args[at+1:]), nil
@@ -64,11 +64,12 @@ func plainUsages(c *cobra.Command) {
 	c.LocalFlags().VisitAll(func(f *pflag.Flag) { _, f.Usage = flagTexts(f) })
 }
 
-// wantsHelp says whether arguments without a word are for zlog itself: help, the version, or nothing to read.
+// wantsHelp reports whether arguments without a command or path ask for the help or the version.
 func (e *env) wantsHelp(args []string) bool {
-	return len(args) == 0 && isTerminal(e.in) || slices.ContainsFunc(args, func(a string) bool {
-		return slices.Contains([]string{"-h", "--help", "-v", "--version"}, a)
-	})
+	if isTerminal(e.in) && (len(args) == 0 || slices.Equal(args, []string{"-v"})) {
+		return true
+	}
+	return slices.ContainsFunc(args, func(a string) bool { return a == "-h" || a == "--help" || a == "--version" })
 }
 
 // firstWord gives the place of the first argument that is neither a flag nor a flag's value. A flag that no command has is taken to have

@@ -15,6 +15,7 @@ import (
 	"zlog/internal/cluster"
 	"zlog/internal/diagnosis"
 	"zlog/internal/dial"
+	"zlog/internal/event"
 	"zlog/parser"
 	"zlog/rules"
 )
@@ -55,8 +56,9 @@ type Outcome struct {
 	Story   *cluster.Story
 	Network *dial.Network // what the logs say about dials
 	Failed  bool          // a source could not be read, or not to its end
-	// Unexplained says that all was read and nothing found, but errors that zlog does not know.
-	Unexplained bool
+	// Undecided means that the input was usable and nothing was found, but it has unrecognized errors or is too short
+	// to show that its warnings are harmless.
+	Undecided bool
 }
 
 // Read reads the sources one after the other and diagnoses them as one cluster. unusable are those that could not be opened.
@@ -64,6 +66,11 @@ func (a *Run) Read(ctx context.Context, sources []*parser.Source, unusable []dia
 	r := a.Begin()
 	r.Options.Near = sync.OnceValue(func() time.Time { return firstDate(ctx, sources, a.Limits) })
 	all := append(make([]diagnosis.Source, 0, len(unusable)+len(sources)), unusable...)
+	var rec recorder
+	take := func(e *event.Event) {
+		rec.add(e)
+		r.Take(e)
+	}
 	for _, src := range sources {
 		if a.repeats != nil {
 			if known, ok := a.repeats.account[src.Name]; ok {
@@ -74,7 +81,7 @@ func (a *Run) Read(ctx context.Context, sources []*parser.Source, unusable []dia
 		if a.Progress != nil {
 			r.Options.Progress = func(n int64) { a.Progress(src.Name, n) }
 		}
-		got := src.Read(ctx, r.Options, r.Take)
+		got := src.Read(ctx, r.Options, take)
 		for i := range got {
 			if a.Stored != nil {
 				a.Stored.Amend(&got[i])
@@ -98,5 +105,5 @@ func (a *Run) Read(ctx context.Context, sources []*parser.Source, unusable []dia
 		}
 	}
 	r.Window()
-	return r.Answer(slices.Clone(all), false), nil
+	return r.asPasted(&rec, all, r.Answer(slices.Clone(all), false)), nil
 }

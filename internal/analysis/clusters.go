@@ -16,6 +16,7 @@ func (x *Reading) judge(story *cluster.Story) rules.Finding {
 		c := p.Case()
 		f := a.Rules.Diagnose(&rules.Case{Matches: c.Matches, Facts: append(c.Facts, dials...), Nodes: c.Nodes, Missing: p.Missing, End: p.EndOf, Whose: p.Called, Loud: x.loud})
 		dials = nil // the first has them
+		p.DropCompletedSteps(f.Diagnoses)
 		p.Weigh(f.Diagnoses)
 		for i := range f.Diagnoses {
 			f.Diagnoses[i].Cluster = p.Name

@@ -15,12 +15,13 @@ func (x *Reading) conclude(all []diagnosis.Source) *Outcome {
 	out := &Outcome{Story: story, Network: x.network}
 	c := story.Case()
 	r := &diagnosis.Result{Schema: diagnosis.Schema, Sources: all, Nodes: c.Nodes}
+	out.Result = r
 	var limits []diagnosis.Unassessed
 	var beside sync.WaitGroup // what rests on the story alone is told while the diagnoses are made
 	beside.Go(func() {
 		r.Unrecognised, r.Wanted, r.Timeline, limits = x.unknown.Groups(story.NodeOf), story.Wanted(), story.Lanes(), story.Limits()
 	})
-	part := x.part(all)
+	part := x.missingLines(all)
 	f := x.judge(story)
 	beside.Wait()
 	for i := range r.Unrecognised {
@@ -29,6 +30,10 @@ func (x *Reading) conclude(all []diagnosis.Source) *Outcome {
 		}
 	}
 	r.Diagnoses, r.Signatures, r.NotAssessable = f.Diagnoses, f.Signatures, f.NotAssessable
+	x.addUnmatched(r)
+	if r.Excerpt = x.excerpt(all); r.Excerpt != nil {
+		qualifyFindings(a.Rules, r.Diagnoses)
+	}
 	checked := x.applyEvidence(r, story)
 	part = append(part, x.uncollected()...)
 	a.fit(r, story)
@@ -50,21 +55,22 @@ func (x *Reading) conclude(all []diagnosis.Source) *Outcome {
 	if r.Asked.Empty {
 		events = 0
 	}
-	r.Verdict, r.Clusters = Verdict(r.Diagnoses, events, out.Failed || hardlyRead(r.Sources)), clustersOf(story, r, len(part) > 0)
-	if r.Verdict == diagnosis.Healthy && r.Unexplained() > 0 {
-		r.Verdict, out.Unexplained = diagnosis.NotAssessable, true
-	}
+	r.Verdict = Verdict(r.Diagnoses, events, out.Failed || slices.ContainsFunc(r.Sources, isUnreliable))
+	r.Clusters = clustersOf(story, r, len(part) > 0)
+	r.NotAssessable = append(mostlyUnparsed(r.Sources), r.NotAssessable...)
+	x.withholdAllClear(out, story)
 	var stored []diagnosis.Unassessed
 	if a.Stored != nil {
 		stored = a.Stored.Limits(r.Sources)
 	}
 	r.NotAssessable = append(append(r.NotAssessable, limits...), slices.Concat(part, stored, a.repeats.limits(), lostLines(r.Sources), newer(r.Nodes))...)
 	if lost := append(story.Mixed(), story.Unreached()...); r.Verdict != diagnosis.Problem && len(lost)+len(part) > 0 {
-		r.Verdict, r.NotAssessable, out.Unexplained = diagnosis.NotAssessable, append(r.NotAssessable, lost...), false
+		r.Verdict, r.NotAssessable = diagnosis.NotAssessable, append(r.NotAssessable, lost...)
+		out.Undecided = out.Undecided && r.Excerpt != nil && len(r.Inconclusive) > 0
 	}
+	x.annotate(r)
 	r.TurnLines()
 	fill(r)
-	out.Result = r
 	return out
 }
 
@@ -80,19 +86,6 @@ func brief(s *cluster.Story, ds []diagnosis.Diagnosis) ([]diagnosis.Moment, int)
 		}
 	}
 	return s.Brief(mostTold, wrong)
-}
-
-// Verdict is healthy only if all that was given was read and something of it was understood.
-func Verdict(ds []diagnosis.Diagnosis, events int, failed bool) diagnosis.Verdict {
-	for _, d := range ds {
-		if d.Severity.Rank() >= diagnosis.Warning.Rank() {
-			return diagnosis.Problem
-		}
-	}
-	if events == 0 || failed {
-		return diagnosis.NotAssessable
-	}
-	return diagnosis.Healthy
 }
 
 // missed says whether --since and --until leave nothing of what was read.

@@ -77,9 +77,10 @@ func (a *Run) begin() *Reading {
 	return r
 }
 
-// taker gives what is done with each event: its matches are added to the story, and warnings that no rule knows counted.
+// taker returns the function that adds an event's matches to the story, or counts the event as unrecognized.
 func (r *Reading) taker() func(*event.Event) {
-	m, from, to, repeats := r.run.Rules.Matcher(), r.from, r.to, r.run.repeats
+	set := r.run.Rules
+	m, from, to, repeats := set.Matcher(), r.from, r.to, r.run.repeats
 	return func(e *event.Event) {
 		if !e.Loose && (e.Level >= event.LevelWarning || e.Level == event.LevelUnknown) {
 			r.warnings++
@@ -87,16 +88,17 @@ func (r *Reading) taker() func(*event.Event) {
 		if !from.IsZero() && !e.Time.IsZero() && e.Time.Before(from) || !to.IsZero() && e.Time.After(to) || repeats.covers(e) {
 			return
 		}
-		told := false // of more than a dial
+		explained := false
 		for _, m := range m.Match(e) {
 			if dial.Speaks(m) {
 				r.network.Add(m)
 				continue
 			}
-			told = true
+			// The process exits after a fatal line, whatever a rule says about the same text at another level.
+			explained = explained || e.Level < event.LevelFatal || set.Signature(m.Signature).Severity != diagnosis.Info
 			r.Story.Add(m)
 		}
-		if !told {
+		if !explained {
 			r.unknown.Add(e)
 		}
 	}

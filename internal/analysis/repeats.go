@@ -3,7 +3,6 @@ package analysis
 import (
 	"cmp"
 	"fmt"
-	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -184,19 +183,4 @@ func (r *repeats) limits() []diagnosis.Unassessed {
 // again says whether sources can be read once more, and makes them ready for it.
 func again(sources []*parser.Source) bool {
 	return !slices.ContainsFunc(sources, func(s *parser.Source) bool { return !s.Rewind() })
-}
-
-// lostLines says what the collectors of some logs left out.
-func lostLines(sources []diagnosis.Source) (out []diagnosis.Unassessed) {
-	for i := range sources {
-		for _, what := range sources[i].Lost {
-			out = append(out, diagnosis.Unassessed{ID: diagnosis.LinesLost, Reason: "in " + filepath.Base(sources[i].Name) + " " + what, Need: "the lines that were left out"})
-		}
-	}
-	return out
-}
-
-// hardlyRead says whether there is a log of which fewer lines were understood than not.
-func hardlyRead(sources []diagnosis.Source) bool {
-	return slices.ContainsFunc(sources, func(s diagnosis.Source) bool { return s.Events > 0 && s.Unparsed > s.Events+s.Continuation })
 }

@@ -27,7 +27,7 @@ diagnoses:
     references: ["https://github.com/openziti/ziti/issues/4104"]
     explains: [not-initialized, member-removal-without-effect]
     hides: [divergent-state, two-bootstrapped-clusters-joined, join-unreachable, failover, duplicate-controller-id]
-    shows: [agent-op-failed, cluster-id-initialized, incoming-conn-error, peer-of-another-cluster]
+    shows: [agent-op-failed, cluster-id-initialized, cluster-no-leader, incoming-conn-error, peer-of-another-cluster]
     over:
       - {see: peer-connected, at: node, where: {address: $refusal.address}}
       - {see: peer-connected, at: node, where: {peer: $refusal.peer}}
@@ -42,7 +42,7 @@ diagnoses:
   - id: clusters-never-joined
     title: Two clusters never joined
     kind: fault
-    severity: info
+    severity: warning
     summary: "{node} founded its own cluster and, as far as these logs show, never met {apart.others}."
     cause: >-
       If they are two on purpose, nothing needs to be done. Otherwise more than the first controller was initialised: each
@@ -62,7 +62,7 @@ diagnoses:
       - {cause: "They joined later", tell: "the logs after these show it: give them, too"}
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     when:
-      - confidence: likely
+      - confidence: possible # the clusters may be separate on purpose
         steps:
           - {see: fact:never-met, on: node, as: apart}
 

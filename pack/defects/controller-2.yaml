@@ -83,12 +83,19 @@ signatures:
     category: defects
     severity: error
     program: controller
-    texts:
-      - applying log resulted in error
+    when:
+      - {msg: applying log resulted in error, error: snapshot}
+      - {msg: applying log resulted in error, error: restor}
+    samples:
+      match:
+        - '{"error":"unable to create gz reader for reading raft snapshot during restore: EOF","index":7,"level":"error","msg":"applying log resulted in error","time":"2026-11-22T19:32:20.163Z"}'
+        - '{"error":"restore failed: no space left on device","index":7,"level":"error","msg":"applying log resulted in error","time":"2026-11-22T19:32:20.163Z"}'
+      other:
+        - '{"error":"database not open","index":7,"level":"error","msg":"applying log resulted in error","time":"2026-11-22T19:32:20.163Z"}'
     defect: {issue: openziti/ziti#4104, fixed: [2.0.3, 2.1.0], sure: false}
     meaning: >-
       A cluster member cannot load a restored or migrated database, but notes the step as done, and goes on with
-      incomplete data. Most such lines are harmless: a single change was refused, on every member alike.
+      incomplete data.
     steps:
       - do: >-
           Only if you were restoring or migrating: do not enter new data through this controller, and compare its lists

@@ -76,7 +76,6 @@ signatures:
       - 'failed to parse json command: %s, received[%s]' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - 'failed to send command response: handle is closing' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ipc_cmd.c
       - no method to initiate tunnel reader, maybe it's ok # ziti-tunnel-sdk-c/lib/ziti-tunnel/ziti_tunnel.c
-      - not sure why status is %s # ziti-tunnel-sdk-c/lib/ziti-tunnel/ziti_tunnel.c
       - null handle or io_ctx # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - null intercept_ctx # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c
       - null service_ctx # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
@@ -210,3 +209,17 @@ signatures:
         command: ps aux --sort=-rss | head
         machine: on the client
       - do: If it is this program, and it grows from day to day, update it to a current release.
+
+  - id: tun-device-poll-failed
+    title: The tunneler stopped reading from its TUN device
+    category: clients
+    severity: error
+    program: sdk-c
+    texts:
+      - not sure why status is %s # ziti-tunnel-sdk-c/lib/ziti-tunnel/ziti_tunnel.c
+    meaning: >-
+      Polling the TUN device failed, so the tunneler no longer reads packets from it. The process keeps running, but
+      intercepted services are unreachable until it is restarted.
+    steps:
+      - do: Restart the tunneler.
+        command: sudo systemctl restart ziti-edge-tunnel

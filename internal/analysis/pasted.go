@@ -1,0 +1,92 @@
+package analysis
+
+import (
+	"slices"
+	"strings"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+)
+
+// formatPlainText is the format of a source that has recognized messages but no log records.
+const formatPlainText = "plain-text"
+
+// recorder keeps the events of a small input so that it can be analyzed again as pasted text.
+//
+// In a full log, text that no format parses may come from anywhere, so it is matched strictly. In a small input it is
+// what the user is asking about, so it is matched like a message, as the explain command does.
+type recorder struct {
+	events   []event.Event
+	overflow bool
+}
+
+// add records a copy of e, unless the input has turned out not to be small.
+func (rec *recorder) add(e *event.Event) {
+	if rec.overflow = rec.overflow || len(rec.events) == maxExcerptRecords; rec.overflow {
+		return
+	}
+	c := *e
+	c.Marks, c.Marked, c.Fields = nil, false, slices.Clone(e.Fields)
+	for _, s := range []*string{&c.Source, &c.Stream, &c.Msg, &c.Func, &c.File, &c.Text} {
+		*s = strings.Clone(*s)
+	}
+	for i, f := range c.Fields {
+		c.Fields[i] = event.Field{Key: strings.Clone(f.Key), Value: strings.Clone(f.Value)}
+	}
+	rec.events = append(rec.events, c)
+}
+
+// asPasted analyzes a small input again, treating unparsed lines that a rule recognizes as records. It returns the
+// strict outcome if that already rests on log records, or if nothing more is recognized.
+func (r *Reading) asPasted(rec *recorder, sources []diagnosis.Source, strict *Outcome) *Outcome {
+	lines, records, unparsed := 0, 0, 0
+	for i := range sources {
+		s := &sources[i]
+		lines, records, unparsed = lines+s.Lines-s.Blank, records+s.Events, unparsed+s.Unparsed
+	}
+	found := strict.Result.Verdict == diagnosis.Problem
+	if rec.overflow || lines > maxExcerptRecords || unparsed == 0 || found && records > 0 {
+		return strict
+	}
+	again, matcher := r.run.Begin(), r.run.Rules.Matcher()
+	for to := again; to != nil; to = to.without {
+		to.evidence, to.evidenceSources = r.evidence, r.evidenceSources
+	}
+	recognized := map[string]int{}
+	for i := range rec.events {
+		e := &rec.events[i]
+		if e.Loose && len(matcher.Match(e)) == 0 {
+			e.Loose = false
+			if e.Loose = len(matcher.Match(e)) == 0; !e.Loose {
+				recognized[e.Source]++
+			}
+		}
+		again.Take(e)
+	}
+	if len(recognized) == 0 {
+		return strict
+	}
+	sources = slices.Clone(sources)
+	for i := range sources {
+		s := &sources[i]
+		n := min(recognized[s.Name], s.Unparsed)
+		if s.Events, s.Unparsed = s.Events+n, s.Unparsed-n; n > 0 && s.Format == "" {
+			s.Format = formatPlainText
+		}
+		if s.Error == "" || s.Lines > 0 {
+			again.Story.AddSource(*s)
+		}
+	}
+	again.Window()
+	pasted := again.Answer(sources, false)
+	for i := range pasted.Result.Diagnoses {
+		d := &pasted.Result.Diagnoses[i]
+		if !slices.ContainsFunc(strict.Result.Diagnoses, func(s diagnosis.Diagnosis) bool { return s.ID == d.ID }) {
+			d.Confidence = diagnosis.Possible
+		}
+	}
+	if found && pasted.Result.Verdict != diagnosis.Problem {
+		return strict
+	}
+	return pasted
+}

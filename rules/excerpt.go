@@ -1,0 +1,110 @@
+package rules
+
+import (
+	"slices"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+)
+
+// CanBeHarmless reports whether healthy systems log a signature's lines too, for example during a restart.
+func (s *Set) CanBeHarmless(id string) bool {
+	sig := s.byID[id]
+	return sig != nil && (sig.Severity == diagnosis.Info || !sig.finds() || len(s.circumstancesOf(sig)) > 0)
+}
+
+// Symptoms returns, for each signature, a description of the matches that may be symptoms of a fault although they
+// are no finding by themselves. Of several matches on one line, the most specific describes it.
+//
+// A match is left out if its signature is always harmless, or can only have been dismissed on positive evidence such
+// as a success line.
+func (s *Set) Symptoms(matches []*event.Match) []diagnosis.Diagnosis {
+	premises := s.faultPremises()
+	best := map[line]*event.Match{}
+	for _, m := range matches {
+		sig := s.byID[m.Signature]
+		if sig == nil || sig.Defect != nil || !s.isSymptom(sig, m, premises) {
+			continue
+		}
+		if other := best[lineOf(m)]; other == nil || sig.tells() > s.byID[other.Signature].tells() {
+			best[lineOf(m)] = m
+		}
+	}
+	bySignature := map[string][]*event.Match{}
+	for _, m := range matches {
+		if best[lineOf(m)] == m {
+			bySignature[m.Signature] = append(bySignature[m.Signature], m)
+		}
+	}
+	var symptoms []diagnosis.Diagnosis
+	for _, id := range sortedKeys(bySignature) {
+		symptoms = append(symptoms, s.describeSymptom(s.byID[id], bySignature[id]))
+	}
+	slices.SortStableFunc(symptoms, func(a, b diagnosis.Diagnosis) int {
+		if by := b.Severity.Rank() - a.Severity.Rank(); by != 0 {
+			return by
+		}
+		return b.Count - a.Count
+	})
+	return symptoms
+}
+
+func (s *Set) isSymptom(sig *Signature, m *event.Match, premises map[string]bool) bool {
+	switch {
+	case m.Level != event.LevelUnknown && m.Level < event.LevelWarning:
+		return false
+	case sig.Severity == diagnosis.Info:
+		return premises[sig.ID] && m.Level != event.LevelUnknown
+	case sig.finds() && !premises[sig.ID]:
+		return slices.ContainsFunc(s.circumstancesOf(sig), func(c Circumstance) bool {
+			return c.Times > 0 && c.In.Duration == 0 || len(c.Without) > 0
+		})
+	}
+	return true
+}
+
+// faultPremises returns the signatures that some diagnosis of a fault requires or accounts for.
+func (s *Set) faultPremises() map[string]bool {
+	premises := map[string]bool{}
+	for _, dg := range s.Diagnoses {
+		if dg.Kind == "transient" || dg.Severity == diagnosis.Info {
+			continue
+		}
+		for _, id := range dg.Shows {
+			premises[id] = true
+		}
+		for i := range dg.When {
+			for j := range dg.When[i].Steps {
+				for _, id := range dg.When[i].Steps[j].See {
+					premises[id] = true
+				}
+			}
+		}
+	}
+	return premises
+}
+
+// describeSymptom returns what the matches of one signature mean. Cause says when they are harmless.
+func (s *Set) describeSymptom(sig *Signature, matches []*event.Match) diagnosis.Diagnosis {
+	first, last := matches[0], matches[len(matches)-1]
+	meaning := s.meaning(sig, nil, situation{set: s, text: last.Text}, last.Capture)
+	d := diagnosis.Diagnosis{
+		ID: sig.ID, Title: meaning.Title, Summary: meaning.What, Cause: sig.Normal,
+		Role: diagnosis.Contributing, Severity: sig.Severity, Confidence: diagnosis.Possible,
+		Status: diagnosis.UnknownStatus, First: diagnosis.Time{Time: first.At}, Last: diagnosis.Time{Time: last.LastAt},
+		Evidence: s.evidence(matches), References: append([]string{}, sig.References...),
+		Remediation: []diagnosis.Step{}, Confirm: []diagnosis.Confirm{}, Rivals: []diagnosis.Rival{}, Explains: []string{},
+	}
+	nodes := map[string]bool{}
+	for _, m := range matches {
+		d.Count += m.Count
+		nodes[m.Node] = true
+	}
+	d.Nodes = sortedKeys(nodes)
+	for _, c := range meaning.Causes {
+		if c.Check != "" {
+			d.Rivals = append(d.Rivals, diagnosis.Rival{Cause: c.Cause, Tell: c.Check})
+		}
+	}
+	return d
+}
