@@ -156,7 +156,7 @@ func (t *text) briefFinding(a *summary.Answer) (omitted string) {
 
 // openCauses returns the possible causes of a finding whose cause the logs do not establish.
 func openCauses(d *diagnosis.Diagnosis) []diagnosis.Rival {
-	if d.Cause != "" {
+	if d.EstablishedCause() != "" {
 		return nil
 	}
 	return d.Rivals

@@ -21,6 +21,9 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 	case len(r.Inconclusive) > 0:
 		about := About(r, &r.Inconclusive[0])
 		a.Head, a.Aside = excerptHeadline(r), join(" · ", describeNodes(r), a.Clock.logSpan(r))
+		if about.Finding.Unmatched {
+			a.Head, a.Aside = about.Head, join(" · ", "unrecognized error", unnamedNodes(about.Finding), a.Clock.When(about.Finding))
+		}
 		a.Finding, a.Why, a.Proof = about.Finding, about.Why, about.Proof
 		a.Steps, a.First, a.More = about.Steps, about.First, about.More
 	case OutOfReach(r) != "":
@@ -35,8 +38,11 @@ func (a *Answer) describeInconclusive(r *diagnosis.Result) {
 	default:
 		a.Head = "Not enough data to rule out a problem"
 	}
-	if a.Finding != nil && countErrors(r.Unrecognised) > 0 {
-		a.Unknown = r.Unrecognised
+	if a.Finding != nil {
+		a.Unknown = slices.DeleteFunc(slices.Clone(r.Unrecognised), func(u diagnosis.Unknown) bool {
+			isCited := func(e diagnosis.Evidence) bool { return e.Source == u.Source && e.Line == u.Line }
+			return u.Level == "warning" || slices.ContainsFunc(a.Finding.Evidence, isCited)
+		})
 	}
 }
 

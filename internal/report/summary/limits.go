@@ -15,6 +15,14 @@ const MostUnread = 3
 // limits returns a sentence for each thing that limits how far the answer can be trusted.
 func (a *Answer) limits(r *diagnosis.Result) []string {
 	out := append(missingLogs(r), unreadLogs(r)...)
+	for i := range r.Sources {
+		if s := &r.Sources[i]; s.Notice != "" {
+			out = append(out, sourceName(s, Folder(r))+": "+Sentence(s.Notice))
+		}
+	}
+	if !r.CheckedAt.IsZero() {
+		out = append(out, "The input has no timestamps, so certificate dates were compared with the current time.")
+	}
 	filtered := r.Excerpt != nil && r.Excerpt.Filtered || hasLimit(r, diagnosis.WarningsAlone)
 	if filtered && len(r.Inconclusive) == 0 {
 		out = append(out, "The input has only warnings and errors. Complete logs give a more reliable answer.")
@@ -24,7 +32,7 @@ func (a *Answer) limits(r *diagnosis.Result) []string {
 		case diagnosis.LogNotGiven, diagnosis.MemberUnreachable, diagnosis.WarningsAlone, diagnosis.ShortExcerpt,
 			diagnosis.MostlyUnparsed: // reported in other words
 		default:
-			if u.Limit() && (r.Verdict != diagnosis.Problem || u.ID == diagnosis.NewerRelease) {
+			if u.Limit() && (r.Verdict != diagnosis.Problem || u.ID == diagnosis.NewerRelease || u.ID == diagnosis.NotCollected) {
 				out = append(out, Sentence(a.Clock.rewriteTimestamps(u.Reason)))
 			}
 		}

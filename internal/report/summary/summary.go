@@ -64,6 +64,7 @@ func Of(r *diagnosis.Result) *Answer {
 		if len(found) > 1 {
 			a.listFindings(r, found)
 		}
+		a.Notes = append(a.Notes, ruledOutNote(a.Finding)...)
 		a.Notes = append(a.Notes, recoveredNote(r, a.Finding)...)
 	case r.Verdict == diagnosis.Healthy:
 		a.describeHealthy(r)
@@ -114,7 +115,7 @@ func About(r *diagnosis.Result, d *diagnosis.Diagnosis) *Answer {
 		severity += ", unconfirmed"
 	}
 	a.Aside = join(" · ", severity, unnamedNodes(d), a.Clock.When(d))
-	a.Why = a.Clock.rewriteTimestamps(paragraph(d.Summary, d.Cause, d.Caveat))
+	a.Why = a.Clock.rewriteTimestamps(paragraph(d.Summary, d.EstablishedCause(), d.Caveat))
 	if a.Mark == Over {
 		a.Prevent = d.Prevention
 	}
@@ -134,6 +135,20 @@ func Title(d *diagnosis.Diagnosis) string {
 		return "Resolved: " + d.Title
 	}
 	return d.Title
+}
+
+// ruledOutNote names the possible causes of d that evidence files exclude.
+func ruledOutNote(d *diagnosis.Diagnosis) []string {
+	var titles []string
+	for _, c := range d.RuledOut {
+		if quoted := `"` + c.Title + `"`; !slices.Contains(titles, quoted) {
+			titles = append(titles, quoted)
+		}
+	}
+	if len(titles) == 0 {
+		return nil
+	}
+	return []string{"Ruled out by the evidence files: " + textutil.And(titles) + "."}
 }
 
 // unnamedNodes lists the nodes of d, unless its headline already names them.
@@ -186,11 +201,22 @@ func (a *Answer) listFindings(r *diagnosis.Result, found []*diagnosis.Diagnosis)
 
 // scope describes what was analyzed: "3 controllers · 22 Nov 20:07 to 20:08 · 1,146 lines".
 func (a *Answer) scope(r *diagnosis.Result) string {
-	lines := 0
+	lines, files := 0, 0
 	for i := range r.Sources {
-		lines += r.Sources[i].Lines
+		if s := &r.Sources[i]; s.Evidence {
+			files++
+		} else {
+			lines += s.Lines
+		}
 	}
-	return join(" · ", describeNodes(r), a.Clock.logSpan(r), textutil.Count(lines, "line", "lines"))
+	var parts []string
+	if files < len(r.Sources) {
+		parts = []string{describeNodes(r), a.Clock.logSpan(r), textutil.Count(lines, "line", "lines")}
+	}
+	if files > 0 {
+		parts = append(parts, textutil.Count(files, "evidence file", "evidence files"))
+	}
+	return join(" · ", parts...)
 }
 
 // describeNodes counts the nodes by kind, as in "3 controllers, 2 routers". A single node is named instead.
