@@ -134,11 +134,12 @@ func (c *candidate) encloses(inner *candidate) bool {
 	if c.depth < 0 || inner.depth != c.depth {
 		return c.depth >= 0 && inner.depth > c.depth
 	}
-	first := slices.IndexFunc(c.parts, func(p string) bool { return p != "" })
-	_, rest, _ := strings.Cut(c.value, c.parts[first])
-	if first == len(c.parts)-1 && !strings.HasPrefix(rest, ": ") && !strings.HasPrefix(rest, " (") {
-		return false
+	_, end, _ := find(c.value, c.parts)
+	if after := c.value[end:]; strings.HasPrefix(after, ": ") || strings.HasPrefix(after, " (") {
+		end = len(c.value)
 	}
+	first := slices.IndexFunc(c.parts, func(p string) bool { return p != "" })
+	_, rest, _ := strings.Cut(c.value[:end], c.parts[first])
 	// If c itself spells out the inner text, c is the more specific of the two.
 	return within(rest, inner.parts, false) && !within(strings.Join(c.parts, "%s"), inner.parts, false)
 }
@@ -239,10 +240,12 @@ func (x *explanation) wraps(outer, inner *candidate) bool {
 	return outer.encloses(inner) && x.specific(inner) && x.set.Signatures[outer.signature].Severity != diagnosis.Info
 }
 
-// specific reports whether a statement names a cause by itself, wherever it is quoted.
+// specific reports whether a statement names a cause by itself. That of another program counts only if the program is
+// a server, whose errors reach its clients; otherwise the same words are more likely a coincidence.
 func (x *explanation) specific(c *candidate) bool {
 	sig := x.set.Signatures[c.signature]
-	return !c.weak && !c.short && !sig.Vague && sig.Severity != diagnosis.Info
+	quotable := x.set.writes(c.program, x.Program) || c.program == "controller" || c.program == "router"
+	return quotable && !c.weak && !c.short && !sig.Vague && sig.Severity != diagnosis.Info
 }
 
 // fits says how well a statement that stands in a record explains it, 0 for not at all.

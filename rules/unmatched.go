@@ -259,8 +259,8 @@ func (u Unmatched) finding(g *unknown, nodes []diagnosis.Node, verb string) diag
 		d.Severity = diagnosis.Warning
 	}
 	var sentences []string
-	if f.Operation != "" {
-		sentences = append(sentences, fmt.Sprintf(`The message is "%s".`, strings.TrimSuffix(f.Operation, ".")))
+	if operation := strings.TrimSuffix(f.Operation, "."); operation != "" && operation != "An error occurred" {
+		sentences = append(sentences, fmt.Sprintf(`The failed operation was logged as "%s".`, operation))
 	}
 	if len(f.Error) > maxHeadlineError {
 		sentences = append(sentences, fmt.Sprintf(`The full error is "%s".`, strings.TrimSuffix(f.Error, ".")))

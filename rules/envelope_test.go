@@ -1,0 +1,73 @@
+package rules
+
+import (
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+)
+
+// TestMatch_SpecificErrorBeatsEnvelope embeds every specific error of the pack in the messages of its program that can
+// carry an error, both at the end of the message and in the error field. With -short, it uses a sample of the envelopes.
+func TestMatch_SpecificErrorBeatsEnvelope(t *testing.T) {
+	set := loadPack(t)
+	type message struct {
+		sig  *Signature
+		text *Text
+		*event.Event
+	}
+	var specifics []message
+	envelopes := map[string][]message{}
+	for _, sig := range set.Signatures {
+		for i := range sig.Texts {
+			text := &sig.Texts[i]
+			e := written(sig, text)
+			m := set.Meaning(e)
+			if sig.Defect != nil || sig.Severity == diagnosis.Info || text.Level != "" || !m.named() || m.Signature != sig {
+				continue
+			}
+			if strings.HasSuffix(text.Text, ": %s") || strings.HasSuffix(text.Text, ": %v") {
+				envelopes[sig.Program] = append(envelopes[sig.Program], message{sig, text, e})
+			} else if !sig.Vague && !text.Weak && len(sig.When) == 0 && text.constant() >= shortText {
+				specifics = append(specifics, message{sig, text, e})
+			}
+		}
+	}
+	random, pairs := rand.New(rand.NewPCG(39, 1)), 0
+	for _, inner := range specifics {
+		for _, outer := range envelopes[inner.sig.Program] {
+			// An envelope that spells out the inner text is itself the more specific rule.
+			if testing.Short() && random.IntN(30) > 0 || within(outer.Msg, inner.text.parts(), false) {
+				continue
+			}
+			inMessage, inField := *outer.Event, *outer.Event
+			inMessage.Msg = strings.TrimSuffix(outer.Msg, "x7") + inner.Msg
+			inField.Fields = []event.Field{{Key: "error", Value: inner.Msg}}
+			for _, e := range []*event.Event{&inMessage, &inField} {
+				pairs++
+				e.Text = outer.Msg + " " + inner.Msg
+				if got := set.Meaning(e).Signature; got != inner.sig && got.Defect == nil {
+					t.Errorf("%q in %q (fields: %d): got %s, want %s", inner.Msg, outer.Msg, len(e.Fields), got.ID, inner.sig.ID)
+				}
+			}
+		}
+	}
+	t.Logf("%d combinations", pairs)
+	if pairs < 1000 {
+		t.Errorf("only %d combinations", pairs)
+	}
+}
+
+func TestMatch_CLIRulesStayWithTheCLI(t *testing.T) {
+	set := loadPack(t)
+	for program, want := range map[string]bool{"cli": true, "zrok": false, "router": false, "edge-tunnel": false} {
+		const text = "The authentication request failed"
+		e := &event.Event{Level: event.LevelError, Program: program, Msg: "kettle is cold", Text: text}
+		e.Add("error", text)
+		if m := set.Meaning(e); (m.named() && m.Signature.ID == "cli-login-refused") != want {
+			t.Errorf("%s: CLI rule applies: got %v, want %v", program, !want, want)
+		}
+	}
+}
