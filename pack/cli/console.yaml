@@ -99,7 +99,7 @@ signatures:
     title: MFA (TOTP) code was rejected
     category: commands
     severity: error
-    program: cli
+    program: common
     attempt: give a second factor
     texts:
       - An invalid token/code was provided # controller/apierror/messages.go
@@ -129,7 +129,7 @@ signatures:
     title: MFA request does not match the identity's enrollment state
     category: commands
     severity: warning
-    program: cli
+    program: common
     attempt: give a second factor
     texts:
       - An MFA record already exists, try removing it # controller/apierror/messages.go

@@ -5,7 +5,7 @@ signatures:
     title: Enrollment token is invalid or already used
     category: commands
     severity: error
-    program: cli
+    program: common
     attempt: enrol a device
     texts:
       - The supplied token is not valid # controller/apierror/messages.go
@@ -41,7 +41,7 @@ signatures:
     title: Enrollment token has expired
     category: commands
     severity: error
-    program: cli
+    program: common
     attempt: enrol a device
     texts:
       - The window for this enrollment has expired # controller/apierror/messages.go
@@ -70,7 +70,7 @@ signatures:
     title: 'Enrollment failed: token signature is invalid'
     category: commands
     severity: error
-    program: cli
+    program: common
     attempt: enrol a device
     texts:
       - 'failed to parse JWT: token signature is invalid: %s' # ziti/enroll/enroll_identity.go
@@ -105,7 +105,7 @@ signatures:
     title: Device cannot reach the controller to enroll
     category: commands
     severity: error
-    program: cli
+    program: common
     attempt: enrol a device
     texts:
       - 'failed to parse JWT: token is unverifiable: error while executing keyfunc: could not retrieve token URL certificate: %s' # ziti/enroll/enroll_identity.go
@@ -138,7 +138,7 @@ signatures:
     title: 'Enrollment failed: controller returned no CAs'
     category: commands
     severity: error
-    program: cli
+    program: common
     attempt: enrol a device
     texts:
       - expected 1 or more CAs from controller, got 0 # sdk-golang/enroll/enroll.go
@@ -238,7 +238,7 @@ signatures:
     title: Controller rejected a third-party CA enrollment certificate
     category: commands
     severity: error
-    program: cli
+    program: common
     attempt: enrol a device with its own certificate
     texts:
       - certificate failed to validate against CA # controller/apierror/messages.go
@@ -279,7 +279,7 @@ signatures:
     title: Identity or certificate is already enrolled
     category: commands
     severity: warning
-    program: cli
+    program: common
     attempt: enrol a device
     texts:
       - the provided identity has already been enrolled # sdk-golang/enroll/enroll.go
@@ -301,7 +301,7 @@ signatures:
     title: Controller does not allow this enrollment method
     category: commands
     severity: error
-    program: cli
+    program: common
     attempt: enrol through an identity provider
     texts:
       - The configuration does not allow this enrollment # controller/apierror/messages.go, from 2.0.0
@@ -325,7 +325,7 @@ signatures:
     title: Router enrollment token cannot enroll an identity
     category: commands
     severity: warning
-    program: cli
+    program: common
     attempt: enrol a device
     texts:
       - enrollment method 'erott' is not supported # sdk-golang/enroll/enroll.go
@@ -343,7 +343,7 @@ signatures:
     title: Controller could not process the enrollment CSR
     category: commands
     severity: error
-    program: cli
+    program: common
     attempt: enrol a device
     texts:
       - The supplied csr could not be processed # controller/apierror/messages.go

@@ -106,12 +106,13 @@ signatures:
     title: Tunneler did not respond to an IPC command
     category: commands
     severity: error
-    program: cli
+    program: edge-tunnel
     attempt: check or watch the network
     texts:
       - 'failed to connect to pipe: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - 'failed to write to pipe: %s' # likewise
       - 'failed to read from pipe: %s' # likewise
+      - 'failed to connect: -%d/%s' # likewise
       - 'cmd socket connect: %s' # likewise, on Linux and macOS
     meaning: >-
       Commands such as `ziti-edge-tunnel tunnel_status` need a response from the tunneler running on the same host.
@@ -337,3 +338,19 @@ signatures:
       - do: "Locate the database: the configured `db` path, or `ctrl-ha.db` in a cluster's `dataDir`."
         command: ls -l {.datadir|the cluster.dataDir path}
         machine: the controller's host
+
+  - id: cli-oidc-issuer-mismatch
+    title: External JWT signer's issuer does not match the identity provider's
+    category: commands
+    severity: error
+    program: cli
+    texts:
+      - error creating relyingParty issuer does not match # ziti ops verify ext-jwt-signer oidc, v2.0.3 oidc.go:365
+    meaning: >-
+      The issuer in the provider's discovery document must equal the configured URL exactly. The usual difference is a
+      trailing slash.
+    steps:
+      - do: Look up the issuer that the identity provider announces.
+        command: curl -s {.url|the provider's URL}/.well-known/openid-configuration | jq .issuer
+      - do: Compare it with the signer's `issuer` and `externalAuthUrl`, and correct those.
+        command: ziti edge list ext-jwt-signers -j

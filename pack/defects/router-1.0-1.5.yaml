@@ -137,7 +137,7 @@ signatures:
     severity: error
     program: router
     texts:
-      - 'provided a token with invalid audience ''%s'', expected: %s or %s'
+      - 'provided a token with invalid audience ''%s'', expected: %s'
     defect: {issue: openziti/ziti#2374, fixed: [1.1.10]}
     meaning: The router requires both accepted audiences instead of either one.
     steps:

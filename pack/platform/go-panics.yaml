@@ -16,10 +16,9 @@ signatures:
       - {frames: '.(*enrollEdgeRouterAction).enrollEdgeRouter'}
       - {frames: {regex: '^github\.com/openziti/ziti/(v2/)?(ziti/run\.\(\*(Controller|Router)Action\)\.Run|ziti/(controller|router)\.run|controller\.\(\*Controller\)\.Run|controller\.NewController|controller/server\.NewController)(\n|$)'}}
     effect: panicked
-    capture: {crash: {shared: crash}, why: {shared: why}}
+    capture: {crash: {shared: crash}}
     meaning: >-
-      {why|The process hit an unhandled error}. It exited with status 2 after a panic in {crash.words|the first
-      OpenZiti function below `panic:`}.
+      The panic occurred in {crash.function|the first OpenZiti function below `panic:`}.
     causes:
       - The process hit a bug, which may be fixed in a later version.
     steps:
@@ -179,6 +178,7 @@ signatures:
     title: Process exited after logging a panic-level error
     category: process
     severity: critical
+    vague: true
     when:
       - {msg: {prefix: 'panic: (*logrus.Entry) 0x'}}
     effect: panicked

@@ -38,10 +38,9 @@ signatures:
     unless:
       - {text: out of memory}
     effect: panicked
-    capture: {crash: {shared: crash}, why: {shared: why}}
+    capture: {crash: {shared: crash}}
     meaning: >-
-      {why|The Go runtime hit an unrecoverable error}. The process exited with status 2 in {crash.words|the first
-      OpenZiti function below `fatal error:`}.
+      The Go runtime stopped the process in {crash.function|the first OpenZiti function below `fatal error:`}.
     causes:
       - cause: A bug caused concurrent access to a map.
         if: {text: [concurrent map]}
@@ -213,7 +212,7 @@ signatures:
         level: [error, fatal, panic]
     capture: {crash: {shared: crash}, minutes: [{field: msg, regex: ', (\d+) minutes'}]}
     meaning: >-
-      A goroutine has been waiting for {minutes|many} minutes in {crash.words|the function shown in the stack trace},
+      A goroutine has been waiting for {minutes|many} minutes in {crash.function|the function shown in the stack trace},
       which should return almost immediately.
     causes:
       - The process hit a deadlock bug, which may be fixed in a later version.
@@ -249,7 +248,7 @@ signatures:
       - {msg: panic caught by timeout next}
     capture: {crash: {shared: crash}}
     meaning: >-
-      A request panicked in {crash.words|the function shown in the stack trace} and returned an empty HTTP 500
+      A request panicked in {crash.function|the function shown in the stack trace} and returned an empty HTTP 500
       response. The controller recovered.
     causes:
       - cause: This type of request triggers a controller bug.
@@ -273,7 +272,7 @@ signatures:
     frames: [debugz.GenerateLocalStack, panic(]
     capture: {crash: {shared: crash}}
     meaning: >-
-      A request panicked in {crash.words|the function shown in the stack trace} and returned an empty HTTP 500
+      A request panicked in {crash.function|the function shown in the stack trace} and returned an empty HTTP 500
       response. The controller recovered.
     causes:
       - This type of request triggers a controller bug, which may be fixed in a later version.

@@ -42,7 +42,7 @@ signatures:
       - {msg: {regex: '^#\d+ +(?:0x|\w+ \()'}, level: [error, fatal, panic], frames: {regex: '(?m)^(?:ziti|tlsuv|tunnel|um|uv_mbed)\w*_'}, hint: '#0  '}
     capture: {crash: {shared: crash}}
     meaning: >-
-      An invalid memory access or failed assertion occurred in {crash.words|the function shown in the stack trace}.
+      An invalid memory access or failed assertion occurred in {crash.function|the function shown in the stack trace}.
     causes:
       - The process hit a bug, which may be fixed in a later version.
     steps:
@@ -258,8 +258,7 @@ diagnoses:
     kind: fault
     severity: critical
     summary: >-
-      {end.why|The process hit an unhandled error}. The panic occurred in {end.crash.words|the first OpenZiti function
-      of the stack trace}.
+      The panic occurred in {end.crash.function|the first OpenZiti function of the stack trace}.
     cause: This is probably an OpenZiti bug, and may be fixed in a later version.
     remedy:
       - do: Check whether the process has restarted.

@@ -12,7 +12,7 @@ signatures:
       - 'could not retrieve token URL certificate: %s' # sdk-golang ziti/enroll/enroll.go:129
     capture: [cause]
     meaning: >-
-      `ziti router enroll` exited without making changes; the `cause` field gives the reason. Verification uses the
+      `ziti router enroll` exited without making changes. Verification uses the
       controller's certificate, so it also fails when the controller is unreachable.
     causes:
       - cause: The enrollment token has expired.
@@ -33,6 +33,7 @@ signatures:
         command: curl -k https://{.host}:{.port}/version
         machine: the router's host
         stage: connect
+        if: {not-text: token is expired}
       - do: Check the system clock.
         command: timedatectl
         machine: the router's host
@@ -42,7 +43,9 @@ signatures:
         danger: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
-      - do: If the token has expired, issue a new one.
+        if: {not-text: token is expired}
+      - do: Issue a new enrollment token, and enroll with it before it expires.
+        if: {text: token is expired}
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
         danger: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
 

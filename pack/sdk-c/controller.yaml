@@ -63,7 +63,7 @@ signatures:
       - Ziti controller init failed # ziti-sdk-c/library/ziti.c, older releases
       - empty endpoints map # ziti-sdk-c/library/ziti_ctrl.c
       - empty new controller list # ziti-sdk-c/library/ziti_ctrl.c
-      - 'failed to get list of HA controllers: %s' # ziti-sdk-c/library/ziti_ctrl.c
+      - {text: 'failed to get list of HA controllers: %s', weak: true} # ziti-sdk-c/library/ziti_ctrl.c
       - failed to list HA controllers %s/%s # ziti-sdk-c/library/ziti.c
     capture: [controller, path]
     normal: This is expected for a minute or two after startup, sleep or a network change.

@@ -9,7 +9,7 @@ programs: # whose lines also stand in the logs of which others; * is all
   controller: cli # a command repeats what the controller answered
   sdk-c: edge-tunnel
   edge-tunnel: sdk-c
-  cli: controller router tunnel zrok edge-tunnel sdk-c
+  zrok: cli # a relative path such as cmd/zrok/share.go looks like that of the ziti CLI
 
 told: # what steps may ask for, {host} and the like, and a line's own words tell; in commands that look and change nothing
   looks: [nc, ping, getent, nslookup, openssl, curl, ls, ss, ip, df, findmnt, namei, fuser, grep, head, tail, sort, wc, jq, ziti edge list, ziti fabric list, ziti edge policy-advisor]

@@ -101,6 +101,7 @@ reasons:
     whose: target
     texts:
       - cluster has no leader
+      - ClusterHasNoLeaderError
     meaning: >-
       Electing a leader requires a quorum of more than half of the voters. Until then, writes fail, but existing
       circuits keep working.

@@ -10,6 +10,9 @@ reasons:
       - could not open a new TTY
       - inappropriate ioctl for device
     meaning: The command needs a terminal, but it was started without one, as under a service manager or in a container.
+    causes:
+      - cause: '`zrok share` or `zrok access` was started without `--headless`.'
+        if: {program: zrok}
     steps:
       - do: Start `zrok share` and `zrok access` with `--headless`.
         if: {program: zrok}

@@ -157,6 +157,7 @@ reasons:
         check: find out when it last logged in.
     steps:
       - do: Wait a minute for the client to refresh its token.
+        if: {not-text: [enroll, enrollment]}
       - do: If the error persists, compare the clocks.
         command: timedatectl
         machine: both hosts

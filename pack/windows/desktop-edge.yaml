@@ -121,7 +121,7 @@ signatures:
   - id: tunneler-started-by-hand-on-windows
     title: Tunneler was not started as a Windows service
     category: clients
-    severity: warning
+    severity: info
     program: edge-tunnel
     attempt: start a tunneler
     texts:

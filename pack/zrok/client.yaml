@@ -5,7 +5,7 @@ signatures:
     title: 'zrok enable failed: unauthorized'
     category: commands
     severity: error
-    program: cli
+    program: zrok
     attempt: share with zrok
     texts:
       - '[POST /enable][401] enableUnauthorized' # zrok, rest_client_zrok
@@ -32,7 +32,7 @@ signatures:
     category: commands
     severity: error
     vague: true
-    program: cli
+    program: zrok
     attempt: share with zrok
     texts:
       - there was a problem enabling your environment! # zrok/cmd/zrok2/enable.go
@@ -46,7 +46,7 @@ signatures:
     title: zrok environment is already enabled
     category: commands
     severity: info
-    program: cli
+    program: zrok
     attempt: share with zrok
     texts:
       - you already have an enabled environment # zrok/cmd/zrok2/enable.go
@@ -69,7 +69,7 @@ signatures:
     title: zrok client version check failed
     category: commands
     severity: error
-    program: cli
+    program: zrok
     attempt: share with zrok
     texts:
       - client version error accessing api endpoint '%s' # zrok/environment/env_v0_4/api.go, from 1.0.1
@@ -98,7 +98,7 @@ signatures:
     title: zrok agent is not running
     category: commands
     severity: warning
-    program: cli
+    program: zrok
     attempt: share with zrok
     texts:
       - error connecting to agent # zrok/cmd/zrok2/agentStatus.go, from 1.0.1
@@ -118,7 +118,7 @@ signatures:
     title: zrok invitation request failed
     category: commands
     severity: warning
-    program: cli
+    program: zrok
     attempt: share with zrok
     texts:
       - is not currently accepting new users # zrok/cmd/zrok2/invite.go
@@ -134,7 +134,7 @@ signatures:
     title: zrok share target is missing or invalid
     category: commands
     severity: warning
-    program: cli
+    program: zrok
     attempt: share with zrok
     texts:
       - invalid target endpoint URL # zrok/cmd/zrok2/util.go
