@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
@@ -15,7 +16,7 @@ func (s *Set) assemble(sv *solver, a *answer) *diagnosis.Diagnosis {
 	d := &diagnosis.Diagnosis{ID: dg.ID, Title: dg.Title, Cause: strings.TrimSpace(dg.Cause), Prevention: strings.TrimSpace(dg.Prevention),
 		Nodes: []string{}, Remediation: []diagnosis.Step{}, Confirm: []diagnosis.Confirm{}, Rivals: append([]diagnosis.Rival{}, dg.Rivals.Get()...),
 		Explains: []string{}, References: append([]string{}, dg.References...)}
-	d.Happened(a.times()...)
+	d.SetOccurrences(a.times()...)
 	if d.Status == "" {
 		d.Status = diagnosis.UnknownStatus // no line has a time
 	}
@@ -26,13 +27,33 @@ func (s *Set) assemble(sv *solver, a *answer) *diagnosis.Diagnosis {
 		d.Severity = best.way.Severity
 	}
 	if best.way.Kind == "transient" || best.way.Kind == "" && dg.Kind == "transient" {
-		d.Role = diagnosis.Transient
-		d.Healed()
+		d.MarkTransient()
+	} else if dg.Retried != nil && sv.briefAndRare(d, dg.Retried.Limit.Duration) {
+		d.MarkTransient()
+		d.Severity = diagnosis.Info
 	}
 	sv.blame(d, sols)
 	s.prove(sv, d, a, sols)
 	s.tell(sv, d, dg, best)
 	return d
+}
+
+// maxBriefPerDay is how many brief occurrences of a diagnosis in a day are not yet a problem.
+const maxBriefPerDay = 4
+
+// briefAndRare reports whether every occurrence of d recovered within limit, there were few of them, and the logs
+// continue long enough to show that.
+func (s *solver) briefAndRare(d *diagnosis.Diagnosis, limit time.Duration) bool {
+	if limit == 0 || d.Status != diagnosis.Over || s.c.End == nil || s.c.End("").Sub(d.Until.Time) < settleTime {
+		return false
+	}
+	for i, o := range d.Occurrences {
+		if o.Status != diagnosis.Over || o.End().Sub(o.From.Time) > limit ||
+			i >= maxBriefPerDay && o.From.Sub(d.Occurrences[i-maxBriefPerDay].From.Time) < day {
+			return false
+		}
+	}
+	return true
 }
 
 // bestOf gives the surest solution of the time that a diagnosis speaks of.

@@ -32,7 +32,7 @@ func (s *Set) answered(sv *solver, all []*telling, says map[line]*Signature) []*
 				answer.nodes[m.Node] = append(answer.nodes[m.Node], m)
 			}
 		}
-		if answer.look(sv); slices.ContainsFunc(all, func(t *telling) bool { return t.causeAmong([]*telling{answer}) != nil }) {
+		if answer.judge(sv); slices.ContainsFunc(all, func(t *telling) bool { return t.causeAmong([]*telling{answer}) != nil }) {
 			out = append(out, answer)
 		}
 	}

@@ -151,24 +151,13 @@ func (b burst) urgency() int {
 // urgency ranks a finding among those that began at other times.
 func (t *telling) urgency() int {
 	n := 10 * t.Severity.Rank()
-	if t.status() == diagnosis.Over {
+	if t.past {
 		n -= 100
 	}
 	if t.certain() {
 		n += 50
 	}
 	return n
-}
-
-// status says how it stands in the end.
-func (t *telling) status() diagnosis.Status {
-	status := diagnosis.Over
-	for _, place := range t.places {
-		if n := len(place); n > 0 && place[n-1].Status != diagnosis.Over {
-			status = place[n-1].Status
-		}
-	}
-	return status
 }
 
 // origin ranks findings of one burst. A controller decides what routers and clients are then refused, so its word comes first.

@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/event/effect"
 )
 
 // A line can be the answer. What no diagnosis accounts for is a finding of its own, unless its harmless circumstances were seen:
@@ -15,25 +16,32 @@ import (
 //	matches ─► the signature that says most of each line ─► not accounted for ─► not harmless ─► when, and does it go on? ─► finding
 type telling struct {
 	*Signature
-	set    *Set
-	nodes  map[string][]*event.Match
-	all    []*event.Match // that are trouble, in order
-	reason *Reason
-	places [][]diagnosis.Occurrence
-	stack  *event.Match // below the last line, if that is the head of one
-	asked  bool         // a controller's line that another program's failure comes with
+	set     *Set
+	nodes   map[string][]*event.Match
+	all     []*event.Match // that are trouble, in order
+	reason  *Reason
+	places  [][]diagnosis.Occurrence
+	brief   []episode    // that recovered, and are not part of the finding
+	latest  *problem     // the last problem that consists of several episodes
+	past    bool         // it has recovered or is stale
+	retried bool         // its lines were judged by episode
+	stack   *event.Match // below the last line, if that is the head of one
+	asked   bool         // a controller's line that another program's failure comes with
 
 	cause    *telling     // that a vague one is an echo of
 	defect   *Signature   // a known defect that leaves the same lines, if the release has it
 	possible []*Signature // known defects that do, if the release is not known
 }
 
-// findings gives what single lines say is wrong, the one that matters most first.
-func (s *Set) findings(sv *solver, found map[string]*diagnosis.Diagnosis) []diagnosis.Diagnosis {
+// findings returns the findings that rest on a single kind of line, most important first, together with their source
+// by id. It also returns the brief episodes that are not findings.
+func (s *Set) findings(sv *solver, found map[string]*diagnosis.Diagnosis) ([]diagnosis.Diagnosis, map[string]*telling, []episode) {
 	s.dropForeign(sv, found)
 	says := s.mostSaid(sv)
 	heads := headsOfStacks(sv, says)
 	known := sv.accounted(s, found)
+	sv.expected = newExpectations(sv, found)
+	var brief []episode
 	var all []*telling
 	for _, id := range sortedKeys(sv.byID) {
 		sig := s.byID[id]
@@ -41,8 +49,9 @@ func (s *Set) findings(sv *solver, found map[string]*diagnosis.Diagnosis) []diag
 			continue
 		}
 		t := &telling{Signature: sig, set: s, nodes: map[string][]*event.Match{}}
+		overrides := sig.certain() || s.revealsCause(sig, sv.byID[id], found)
 		for _, m := range sv.byID[id] {
-			if says[lineOf(m)] == sig && (sig.certain() || !known.has(m)) {
+			if says[lineOf(m)] == sig && (overrides || !known.has(m)) {
 				head := heads[lineOf(m)]
 				if head != nil {
 					t.stack = m
@@ -50,14 +59,18 @@ func (s *Set) findings(sv *solver, found map[string]*diagnosis.Diagnosis) []diag
 				t.nodes[m.Node] = append(t.nodes[m.Node], cmp.Or(head, m))
 			}
 		}
-		if t.look(sv); len(t.all) > 0 && !t.healed(found) && !t.shown(found) {
+		t.judge(sv)
+		brief = append(brief, t.brief...)
+		if len(t.all) > 0 && !t.shown(found) {
 			t.mayBe(sv)
 			all = append(all, t)
 		}
 	}
 	all = append(all, s.answered(sv, all, says)...)
 	var out []diagnosis.Diagnosis
+	byID := map[string]*telling{}
 	for _, t := range causesFirst(all) {
+		byID[t.ID] = t
 		d := t.diagnosis(sv)
 		switch {
 		case t.certain():
@@ -76,7 +89,26 @@ func (s *Set) findings(sv *solver, found map[string]*diagnosis.Diagnosis) []diag
 	if !slices.ContainsFunc(sortedKeys(found), func(id string) bool { return isCause(found[id]) }) && len(out) > 0 {
 		out[0].Role = diagnosis.RootCause
 	}
-	return out
+	return out, byID, brief
+}
+
+// revealsCause reports whether ms, the lines of sig, name the root cause of a diagnosis that only describes its effect,
+// as an expired certificate does for a link that is down.
+func (s *Set) revealsCause(sig *Signature, ms []*event.Match, found map[string]*diagnosis.Diagnosis) bool {
+	for id := range found {
+		if slices.Contains(s.diagByID[id].Needs, sig.Attempt) {
+			t := &telling{Signature: sig, set: s, all: ms}
+			t.findReason()
+			return t.decisive()
+		}
+	}
+	return false
+}
+
+// decisive reports whether the finding's error identifies a root cause, unlike a timeout or a refused connection.
+func (t *telling) decisive() bool {
+	list := t.set.repeated.Decisive
+	return t.reason != nil && !t.Vague && (slices.Contains(list, t.reason.ID) || slices.Contains(list, t.reason.Whose))
 }
 
 // shown says whether a vague line belongs to a diagnosis, be that as vague: "it crashed" is said once. So do the lines of what a
@@ -114,23 +146,6 @@ func (s *Set) dropForeign(sv *solver, found map[string]*diagnosis.Diagnosis) {
 			delete(found, id)
 		}
 	}
-}
-
-// healed says whether what is tried again and again failed only while something else happened that healed by itself, such as a
-// planned restart.
-func (t *telling) healed(found map[string]*diagnosis.Diagnosis) bool {
-	if !slices.Contains(t.set.repeated.Attempts, t.Attempt) {
-		return false
-	}
-	for _, id := range sortedKeys(found) {
-		d := found[id]
-		if d.Role == diagnosis.Transient && !slices.ContainsFunc(t.all, func(m *event.Match) bool {
-			return m.At.Before(d.First.Add(-meanwhile)) || m.LastAt.After(d.Last.Add(meanwhile))
-		}) {
-			return true
-		}
-	}
-	return false
 }
 
 // isCause says whether a diagnosis is one that a reader is alarmed by, and no consequence.
@@ -206,43 +221,65 @@ func headsOfStacks(sv *solver, says map[line]*Signature) map[line]*event.Match {
 	return heads
 }
 
-// look leaves the matches that mean trouble, and works out when it was there.
-func (t *telling) look(sv *solver) {
-	var works []string
-	if a := t.set.attempts[t.Attempt]; a != nil {
-		works = a.Works
-	}
+// judge keeps the matches that are problems and works out their occurrences.
+func (t *telling) judge(sv *solver) {
+	policy := t.set.retryPolicy(t.Signature)
 	for _, node := range sortedKeys(t.nodes) {
-		ms := t.nodes[node]
+		fatal := slices.SortedStableFunc(slices.Values(t.nodes[node]), byTime)
+		var retried []*event.Match
 		if !t.asked {
-			ms = sv.troubles(t.set, t.Signature, ms)
+			retried, fatal = sv.classify(t.set, t.Signature, fatal)
 		}
-		if len(ms) == 0 {
-			continue
+		if len(retried) > 0 {
+			t.retried = true
+			t.addRetried(sv, policy, retried)
 		}
-		t.all = append(t.all, ms...)
-		var seen []diagnosis.Seen
-		for _, m := range ms {
-			if !m.At.IsZero() {
-				seen = append(seen, diagnosis.Seen{From: m.At, To: m.LastAt})
+		if len(fatal) > 0 {
+			var works []time.Time
+			if a := t.set.attempts[t.Attempt]; a != nil {
+				works = sv.moments(a.Works, nil)[node]
 			}
+			_, end := sv.extent(node)
+			t.all = append(t.all, fatal...)
+			t.places = append(t.places, persistent(failuresOf(fatal), works, len(works) > 0, end))
 		}
-		_, end := sv.extent(node)
-		var well []time.Time
-		for _, id := range works {
-			for _, m := range sv.byID[id] {
-				if m.Node == node {
-					well = append(well, m.At)
-				}
-			}
-		}
-		t.places = append(t.places, diagnosis.Occurrences(seen, well, len(well) > 0, end))
 	}
-	slices.SortStableFunc(t.all, func(a, b *event.Match) int { return a.At.Compare(b.At) })
+	slices.SortStableFunc(t.all, byTime)
 	if len(t.all) > 0 {
 		t.findReason()
+		var d diagnosis.Diagnosis
+		t.setStatus(&d, sv)
+		t.past = d.Past()
 	}
 }
+
+// addRetried adds the problems among the retried failures of one node.
+func (t *telling) addRetried(sv *solver, policy *retryPolicy, ms []*event.Match) {
+	for n := len(ms); len(ms) > 0 && ms[0].At.IsZero(); ms = ms[1:] {
+		if !policy.harmlessUntimed(sv, ms[0], n) {
+			t.all = append(t.all, ms[0])
+		}
+	}
+	if len(ms) == 0 {
+		return
+	}
+	subjects, brief := policy.judge(sv, ms, sv.expected.explains)
+	t.brief = append(t.brief, brief...)
+	for _, problems := range subjects {
+		var place []diagnosis.Occurrence
+		for i := range problems {
+			p := &problems[i]
+			t.all = append(t.all, p.lines...)
+			place = append(place, p.occurrence(p.status))
+			if p.pattern != "" && (t.latest == nil || p.last.After(t.latest.last)) {
+				t.latest = p
+			}
+		}
+		t.places = append(t.places, place)
+	}
+}
+
+func byTime(a, b *event.Match) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.Seq, b.Seq)) }
 
 // diagnosis builds the finding: its text, evidence, nodes and times.
 func (t *telling) diagnosis(sv *solver) diagnosis.Diagnosis {
@@ -256,6 +293,20 @@ func (t *telling) diagnosis(sv *solver) diagnosis.Diagnosis {
 	d.Nodes = slices.Compact(d.Nodes)
 	d.Evidence = t.set.evidence(t.all, nil)
 	d.First, d.Last = diagnosis.Time{Time: t.all[0].At}, diagnosis.Time{Time: t.all[len(t.all)-1].LastAt}
-	d.Happened(t.places...)
+	t.setStatus(&d, sv)
+	if p := t.latest; p != nil && !p.last.Before(d.From.Time) {
+		d.Pattern, d.Summary = p.pattern, p.sentence(t.set.retryPolicy(t.Signature).subject)+" "+d.Summary
+	}
 	return d
+}
+
+// setStatus sets the occurrences and the status of d.
+func (t *telling) setStatus(d *diagnosis.Diagnosis, sv *solver) {
+	d.SetOccurrences(t.places...)
+	// Damage that is logged once does not go away with time. A crash does, since the log continues.
+	lasting := t.Severity == diagnosis.Critical && t.Effect != effect.Panicked && len(t.Frames) == 0
+	d.Stale = d.Status == diagnosis.UnknownStatus && !lasting && !slices.ContainsFunc(t.all, func(m *event.Match) bool {
+		_, end := sv.extent(m.Node)
+		return m.At.IsZero() || end.Sub(m.LastAt) < staleAfter
+	})
 }

@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -9,43 +10,56 @@ import (
 	"zlog/internal/event"
 )
 
-// Circumstance is when a line means no trouble. All that it says must hold.
+// Circumstance is a condition under which a line is harmless. All of its fields must hold. Times, Lasts and Works are
+// the older way to write a Retry.
 type Circumstance struct {
-	Times   int      `yaml:"times"`   // seen no more than so many times on this node
-	In      Span     `yaml:"in"`      // within this timespan; in all, if none is given
-	Lasts   Span     `yaml:"lasts"`   // came for no longer than this, with half an hour before and behind without one
-	Start   Span     `yaml:"start"`   // so soon after the program started
-	Stop    Span     `yaml:"stop"`    // so soon before the program ended, or after it was told to
-	Restart Span     `yaml:"restart"` // so near to the start or the end of any program whose log is here
+	Times   int      `yaml:"times"`   // logged at most this many times on the node
+	In      Span     `yaml:"in"`      // within this time; by default, in the whole log
+	Lasts   Span     `yaml:"lasts"`   // the episode lasts at most this long
+	Start   Span     `yaml:"start"`   // within this time after the program started
+	Stop    Span     `yaml:"stop"`    // within this time of the program's shutdown
+	Restart Span     `yaml:"restart"` // within this time of the start or shutdown of any program in the input
 	Then    []string `yaml:"then"`    // one of these signatures follows on the same node
-	After   []string `yaml:"after"`   // one of these came before
-	Without []string `yaml:"without"` // none of these follows
-	Within  Span     `yaml:"within"`  // so soon
-	Works   Span     `yaml:"works"`   // what was attempted works again so soon
-	Same    []string `yaml:"same"`    // captures: of the lines that are counted, or follow, only those with the same values count
-	When    *Test    `yaml:"when"`    // the record holds this
+	After   []string `yaml:"after"`   // one of these signatures precedes it
+	Without []string `yaml:"without"` // none of these signatures follows
+	Within  Span     `yaml:"within"`  // the time limit for then, after and without
+	Works   Span     `yaml:"works"`   // the attempt succeeds within this time
+	Same    []string `yaml:"same"`    // captures that must have the same values in the lines that count
+	When    *Test    `yaml:"when"`    // a test of the record
 }
 
-// apart is how long nothing came between two times that something came.
-const apart = 30 * time.Minute
+// timed reports whether c depends on the episode that a line belongs to.
+func (c *Circumstance) timed() bool {
+	return c.Times > 0 || c.Lasts.Duration > 0 || c.Works.Duration > 0
+}
 
-// repeated has the attempts that are made again and again, and when it is ordinary that one fails. It holds for the signatures of
-// these attempts that say nothing of their own.
+// repeated holds the defaults for failures that programs or people retry.
 type repeated struct {
-	Attempts []string       `yaml:"attempts"`
-	Harmless []Circumstance `yaml:"harmless"`
+	Attempts []string       `yaml:"attempts"`  // the attempts whose signatures get these defaults, unless they have their own
+	Harmless []Circumstance `yaml:"harmless"`  // the default for harmless
+	Retried  *Retry         `yaml:"retried"`   // the default for retried
+	OnDemand []string       `yaml:"on-demand"` // attempts that are made only when a client or user asks
+	Decisive []string       `yaml:"decisive"`  // reasons, by id or by whose, that identify the root cause of an incident
 }
 
-// circumstancesOf gives when a signature's lines mean no trouble.
+// usesDefaults reports whether the defaults of s.repeated apply to sig.
+func (s *Set) usesDefaults(sig *Signature) bool {
+	return len(sig.Harmless) == 0 && sig.Retried == nil && slices.Contains(s.repeated.Attempts, sig.Attempt)
+}
+
+// circumstancesOf returns the conditions under which the lines of sig are harmless.
 func (s *Set) circumstancesOf(sig *Signature) []Circumstance {
-	if len(sig.Harmless) == 0 && slices.Contains(s.repeated.Attempts, sig.Attempt) {
+	if s.usesDefaults(sig) {
 		return s.repeated.Harmless
 	}
 	return sig.Harmless
 }
 
-// circumstances checks that what the circumstances of a signature name is there.
+// circumstances checks that the signatures and captures named by harmless and retried exist.
 func (c *checker) circumstances(sig *Signature) {
+	if r := sig.Retried; r != nil {
+		c.retry(sig, r)
+	}
 	for i := range sig.Harmless {
 		x := &sig.Harmless[i]
 		for _, id := range slices.Concat(x.Then, x.After, x.Without) {
@@ -64,6 +78,23 @@ func (c *checker) circumstances(sig *Signature) {
 	}
 }
 
+func (c *checker) retry(sig *Signature, r *Retry) {
+	for _, id := range r.Success {
+		if c.set.byID[id] == nil {
+			c.fail(sig.pos, sig.ID, "retried: success: no signature %q%s", id, didYouMean(id, c.set.byID))
+		}
+	}
+	for _, name := range r.Subject {
+		// An override may replace the captures of a built-in signature, which then has no subject.
+		if len(sig.files) == 1 && !slices.ContainsFunc(sig.Capture, func(of Capture) bool { return of.Name == name }) {
+			c.fail(sig.pos, sig.ID, "retried: subject: the signature does not capture %q", name)
+		}
+	}
+	if a := c.set.attempts[sig.Attempt]; r.Once && len(r.Success) == 0 && (a == nil || len(a.Works) == 0) {
+		c.fail(sig.pos, sig.ID, "retried: once: nothing can end an episode; list the signatures that do in success")
+	}
+}
+
 // harmlessMark is the capture that says which circumstances' tests a record met: their numbers, with a blank behind each.
 const harmlessMark = "harmless"
 
@@ -78,174 +109,67 @@ func (sig *Signature) circumstances(e *event.Event) string {
 	return out
 }
 
-// troubles leaves out the matches of a signature on one node that mean no trouble in their circumstances.
-func (s *solver) troubles(set *Set, sig *Signature, ms []*event.Match) []*event.Match {
-	ms = slices.Clone(ms)
-	slices.SortStableFunc(ms, func(a, b *event.Match) int { return a.At.Compare(b.At) })
-	harmless := make([]bool, len(ms))
+// classify drops the matches of one signature on one node that are harmless in their circumstances. It splits the
+// rest into failures that are judged by episode and failures that are a problem on their own. Both are in order.
+func (s *solver) classify(set *Set, sig *Signature, ms []*event.Match) (retried, fatal []*event.Match) {
 	all := set.circumstancesOf(sig)
+	holds := make([]func(*event.Match) bool, len(all))
 	for i := range all {
-		c := &all[i]
-		holds := s.circumstance(set, sig, c, ms)
-		for j, m := range ms {
-			met := c.When == nil || strings.Contains(" "+m.Capture(harmlessMark), " "+strconv.Itoa(i)+" ")
-			harmless[j] = harmless[j] || met && holds(j)
+		holds[i] = s.circumstance(&all[i], i)
+	}
+	allRetried := set.retryOf(sig) != nil && !slices.ContainsFunc(all, func(c Circumstance) bool { return c.timed() })
+	for _, m := range ms {
+		harmless, timed := false, allRetried
+		for i := range all {
+			if holds[i](m) {
+				timed, harmless = timed || all[i].timed(), harmless || !all[i].timed()
+			}
+		}
+		switch {
+		case harmless:
+		case timed:
+			retried = append(retried, m)
+		default:
+			fatal = append(fatal, m)
 		}
 	}
-	var out []*event.Match
-	for i, m := range ms {
-		if !harmless[i] {
-			out = append(out, m)
-		}
-	}
-	return out
+	return retried, fatal
 }
 
-// circumstance gives what tells of which of the matches alike of a node a circumstance holds, but for its test of the record.
-func (s *solver) circumstance(set *Set, sig *Signature, c *Circumstance, ms []*event.Match) func(int) bool {
-	var all []func(int) bool
-	ask := func(ids []string, same []string, from, to time.Duration) {
+// circumstance returns a function that reports whether c, the nth circumstance of its signature, holds for a match.
+// It ignores the timed fields of c.
+func (s *solver) circumstance(c *Circumstance, n int) func(*event.Match) bool {
+	var all []func(*event.Match) bool
+	near := func(want bool, ids, same []string, from, to time.Duration) {
 		when := s.moments(ids, same)
-		all = append(all, func(i int) bool {
-			return between(when[valuesOf(ms[i], same)], ms[i].At.Add(from), ms[i].LastAt.Add(to))
+		all = append(all, func(m *event.Match) bool {
+			return between(when[valuesOf(m, same)], m.At.Add(from), m.LastAt.Add(to)) == want
 		})
 	}
-	within := c.Within.Duration
-	if within == 0 {
-		within = 1 << 62
+	within := cmp.Or(c.Within.Duration, 1<<62)
+	if mark := " " + strconv.Itoa(n) + " "; c.When != nil {
+		all = append(all, func(m *event.Match) bool { return strings.Contains(" "+m.Capture(harmlessMark), mark) })
 	}
 	if len(c.Then) > 0 {
-		ask(c.Then, c.Same, 0, within)
-	}
-	if c.Works.Duration > 0 {
-		var works []string
-		if a := set.attempts[sig.Attempt]; a != nil {
-			works = a.Works
-		}
-		ask(works, c.Same, 0, c.Works.Duration)
-		proved, passed := all[len(all)-1], s.passed(ms, c.Works.Duration)
-		all[len(all)-1] = func(i int) bool { return proved(i) || passed[i] }
+		near(true, c.Then, c.Same, 0, within)
 	}
 	if len(c.After) > 0 {
-		ask(c.After, c.Same, -within, 0)
-	}
-	if c.Start.Duration > 0 {
-		ask([]string{"effect:started", "effect:starting", "effect:begins"}, nil, -c.Start.Duration, 0)
-	}
-	if c.Stop.Duration > 0 {
-		ask([]string{"effect:stopping", "effect:stopped", "effect:ends"}, nil, -c.Stop.Duration, c.Stop.Duration)
-	}
-	if c.Restart.Duration > 0 {
-		when := s.turns()
-		all = append(all, func(i int) bool {
-			return between(when, ms[i].At.Add(-c.Restart.Duration), ms[i].LastAt.Add(c.Restart.Duration))
-		})
+		near(true, c.After, c.Same, -within, 0)
 	}
 	if len(c.Without) > 0 {
-		ask(c.Without, c.Same, 0, within)
-		follows := all[len(all)-1]
-		all[len(all)-1] = func(i int) bool { return !follows(i) }
+		near(false, c.Without, c.Same, 0, within)
 	}
-	proved := len(all) > 0 && len(c.Without) == 0
-	if c.Times > 0 || c.Lasts.Duration > 0 {
-		few := s.few(c, ms, proved)
-		all = append(all, func(i int) bool { return few[i] })
+	if c.Start.Duration > 0 {
+		near(true, []string{"effect:started", "effect:starting", "effect:begins"}, nil, -c.Start.Duration, 0)
 	}
-	return func(i int) bool {
-		return !slices.ContainsFunc(all, func(holds func(int) bool) bool { return !holds(i) })
+	if c.Stop.Duration > 0 {
+		near(true, []string{"effect:stopping", "effect:stopped", "effect:ends"}, nil, -c.Stop.Duration, c.Stop.Duration)
 	}
-}
-
-// few says of which matches alike of a node, in order, there are as few, and for as short a time, as a circumstance says. Where nothing
-// else proves that all went well the log must show it: of a short extract nobody can say that a line is rare.
-func (s *solver) few(c *Circumstance, ms []*event.Match, proved bool) []bool {
-	out := make([]bool, len(ms))
-	var from, to time.Time
-	if len(ms) > 0 {
-		from, to = s.extent(ms[0].Node)
+	if d := c.Restart.Duration; d > 0 {
+		all = append(all, func(m *event.Match) bool { return between(s.turns(), m.At.Add(-d), m.LastAt.Add(d)) })
 	}
-	groups := map[string][]int{}
-	for i, m := range ms {
-		v := valuesOf(m, c.Same)
-		groups[v] = append(groups[v], i)
-	}
-	proved = proved || len(outbreaks(ms, nil)) > often // it had gone by itself so often, and will this time
-	for _, of := range groups {
-		for _, one := range outbreaks(ms, of) {
-			last := ms[one[len(one)-1]].LastAt
-			short := c.Lasts.Duration == 0 || last.Sub(ms[one[0]].At) <= c.Lasts.Duration && (proved || to.Sub(last) >= c.Lasts.Duration)
-			for _, i := range one {
-				out[i] = short
-			}
-		}
-		if c.Times > 0 {
-			rare := proved || to.Sub(from) >= c.In.Duration && to.Sub(ms[of[len(of)-1]].LastAt) >= c.In.Duration/10
-			tooMany(ms, of, c, func(i int) { out[i] = false })
-			if !rare {
-				for _, i := range of {
-					out[i] = false
-				}
-			}
-		}
-	}
-	for i, m := range ms { // of lines without a time nobody can say how long they came
-		out[i] = out[i] && (!m.At.IsZero() || c.Lasts.Duration == 0 && c.In.Duration == 0)
-	}
-	return out
-}
-
-// passed says which matches alike of a node came for a short time only, where the log lacks what would prove that it works again:
-// somebody took the warnings and errors out of it, or the program writes no others.
-func (s *solver) passed(ms []*event.Match, short time.Duration) []bool {
-	out := make([]bool, len(ms))
-	if len(ms) == 0 || !s.c.Loud {
-		return out
-	}
-	_, end := s.extent(ms[0].Node)
-	all := outbreaks(ms, nil)
-	for _, one := range all {
-		first, last := ms[one[0]].At, ms[one[len(one)-1]].LastAt
-		for _, i := range one {
-			out[i] = !last.IsZero() && last.Sub(first) <= short && (end.Sub(last) > apart || len(all) > often)
-		}
-	}
-	return out
-}
-
-// outbreaks cuts some of the matches, in order, or all for nil, into the times that they came, with a while between in which none did.
-func outbreaks(ms []*event.Match, of []int) [][]int {
-	if of == nil {
-		for i := range ms {
-			of = append(of, i)
-		}
-	}
-	var out [][]int
-	for i, at := range of {
-		if i == 0 || ms[at].At.Sub(ms[of[i-1]].LastAt) > apart {
-			out = append(out, nil)
-		}
-		out[len(out)-1] = append(out[len(out)-1], at)
-	}
-	return out
-}
-
-// often is how many times something must have gone by itself before the same is expected of the last one.
-const often = 3
-
-// tooMany names the matches that stand in a span with more than a circumstance allows.
-func tooMany(ms []*event.Match, of []int, c *Circumstance, name func(int)) {
-	first, named, count := 0, 0, 0
-	for i := range of {
-		count += ms[of[i]].Count
-		for c.In.Duration > 0 && ms[of[i]].LastAt.Sub(ms[of[first]].At) > c.In.Duration && first < i {
-			count -= ms[of[first]].Count
-			first++
-		}
-		if count > c.Times {
-			for named = max(named, first); named <= i; named++ {
-				name(of[named])
-			}
-		}
+	return func(m *event.Match) bool {
+		return !slices.ContainsFunc(all, func(holds func(*event.Match) bool) bool { return !holds(m) })
 	}
 }
 

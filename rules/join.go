@@ -18,6 +18,7 @@ func Join(all []Finding) Finding {
 	signatures, unclear := map[string]int{}, map[string][]string{}
 	for _, f := range all {
 		out.Diagnoses = append(out.Diagnoses, f.Diagnoses...)
+		out.Interruptions = out.Interruptions.Merge(f.Interruptions)
 		for _, s := range f.Signatures {
 			if i, known := signatures[s.ID]; known {
 				out.Signatures[i] = both(out.Signatures[i], s)

@@ -57,6 +57,9 @@ func (s *Set) renew() {
 		}
 	}
 	for _, sig := range s.byID {
+		if sig.Retried != nil {
+			now(&sig.Retried.Success)
+		}
 		for i := range sig.Harmless {
 			c := &sig.Harmless[i]
 			now(&c.Then)

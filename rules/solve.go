@@ -37,23 +37,25 @@ const (
 
 // solver looks for the choices of nodes and matches for which a way holds.
 type solver struct {
-	c        *Case
-	byID     map[string][]*event.Match
-	byEffect map[string][]*event.Match         // see effects
-	spans    map[string][2]time.Time           // see extent
-	lasts    map[string][]time.Time            // by a signature's folded runs, see lasting
-	byLine   map[line][]suspect                // see suspects
-	when     map[string]map[string][]time.Time // see moments
-	turned   []time.Time                       // see turns
-	nodes    map[string]diagnosis.Node
-	of       int // how many ways there are, of all diagnoses
-	way      *Way
-	found    []*solution
-	most     int                           // solutions until the match at hand has had its share
-	tries    int                           // that are left
-	looks    int                           // that are left
-	missing  []string                      // why absence could not be told
-	owned    map[line]*diagnosis.Diagnosis // that accounts for the line
+	c          *Case
+	byID       map[string][]*event.Match
+	byEffect   map[string][]*event.Match         // see effects
+	spans      map[string][2]time.Time           // see extent
+	lasts      map[string][]time.Time            // by a signature's folded runs, see lasting
+	byLine     map[line][]suspect                // see suspects
+	when       map[string]map[string][]time.Time // see moments
+	turned     []time.Time                       // see turns
+	lifecycles map[string]*lifecycle             // see lifecycle
+	expected   *expectations
+	nodes      map[string]diagnosis.Node
+	of         int // how many ways there are, of all diagnoses
+	way        *Way
+	found      []*solution
+	most       int                           // solutions until the match at hand has had its share
+	tries      int                           // that are left
+	looks      int                           // that are left
+	missing    []string                      // why absence could not be told
+	owned      map[line]*diagnosis.Diagnosis // that accounts for the line
 
 	explain bool        // keep how far the search came, for Explain
 	reach   int         // number of the farthest step that was tried
@@ -143,8 +145,9 @@ func (s *solver) step(i int, a *solution) {
 	together := i > 0 && i == len(s.way.Steps)-1 && !st.names(a)
 	try := func(m *event.Match) bool {
 		if together {
-			alike = append(alike, m)
-			return len(alike) < s.most-len(s.found)
+			// Of too many, keep the first ones and the last, which shows how long the trouble lasted.
+			alike = append(alike[:min(len(alike), max(1, s.most-len(s.found)-1))], m)
+			return len(alike) < s.most-len(s.found) || s.looks > mostLooks/2
 		}
 		if i == 0 {
 			s.share(s.firsts(st))
@@ -422,7 +425,7 @@ func bouts(ms []*event.Match, st *Step) [][]*event.Match {
 	for i, m := range ms {
 		count += m.Count
 		nodes[m.Node] = true
-		if i > begin && m.At.Sub(last) > diagnosis.Anew {
+		if i > begin && m.At.Sub(last) > unrelatedGap {
 			out = append(out, ms[begin:i])
 			begin = i
 		}

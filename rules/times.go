@@ -122,17 +122,27 @@ func (a *solution) extent() (from, to time.Time) {
 // in says whether a solution is of one of the times that its diagnosis happened.
 func (a *solution) in(o diagnosis.Occurrence) bool { return o.Meets(a.extent()) }
 
-// times gives when the trouble was there.
-func (p *subject) times() []diagnosis.Occurrence {
-	var seen []diagnosis.Seen
+// occurrences returns the occurrences of dg for this subject.
+func (p *subject) occurrences(dg *Diagnosis) []diagnosis.Occurrence {
+	var failures []episode
 	for _, a := range p.sols {
-		if from, to := a.extent(); !from.IsZero() {
-			seen = append(seen, diagnosis.Seen{From: from, To: to})
+		from, last := a.extent()
+		if from.IsZero() {
+			continue
 		}
+		e := episode{from: from, last: last}
+		for i := 0; dg.Retried != nil && i < len(a.seen); i++ {
+			e.lines = append(e.lines, underlying(a.seen[i])...)
+		}
+		failures = append(failures, e)
 	}
-	well := make([]time.Time, len(p.well))
+	slices.SortStableFunc(failures, byStart)
+	successes := make([]time.Time, len(p.well))
 	for i, m := range p.well {
-		well[i] = m.At
+		successes[i] = m.At
 	}
-	return diagnosis.Occurrences(seen, well, p.shows, p.end)
+	if dg.Retried != nil && !dg.Retried.Once {
+		return recurring(failures, successes, p.end)
+	}
+	return persistent(failures, successes, p.shows, p.end)
 }

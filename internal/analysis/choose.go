@@ -13,7 +13,7 @@ import (
 func (a *Run) choose(r *diagnosis.Result) {
 	kept := []diagnosis.Diagnosis{}
 	for _, d := range r.Diagnoses {
-		if wanted(d.ID, a.Only, a.Skip) && onNode(d.Nodes, a.Node) && !(a.Ongoing && d.Status == diagnosis.Over) {
+		if wanted(d.ID, a.Only, a.Skip) && onNode(d.Nodes, a.Node) && !(a.Ongoing && !d.Current(r.Diagnoses)) {
 			kept = append(kept, d)
 		}
 	}

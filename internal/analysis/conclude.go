@@ -30,6 +30,7 @@ func (x *Reading) conclude(all []diagnosis.Source) *Outcome {
 		}
 	}
 	r.Diagnoses, r.Signatures, r.NotAssessable = f.Diagnoses, f.Signatures, f.NotAssessable
+	r.Interruptions = f.Interruptions
 	x.addUnmatched(r)
 	if r.Excerpt = x.excerpt(all); r.Excerpt != nil {
 		qualifyFindings(a.Rules, r.Diagnoses)

@@ -5,67 +5,14 @@ import (
 	"time"
 )
 
-// Seen is when a line shows that something is wrong, or from when until when lines alike do.
-type Seen struct{ From, To time.Time }
+// relapse is how soon a failure must return after a recovery to count as the same occurrence. A process in a restart
+// loop is briefly healthy after every start.
+const relapse = 5 * time.Minute
 
-const (
-	// soon is within what time trouble that comes back after a recovery is still the same: a process that starts again and
-	// again is well for a while each time.
-	soon = 5 * time.Minute
-	// Anew is after what pause trouble came anew, where no line would show a recovery. What is tried again every hour is one
-	// trouble.
-	Anew = 90 * time.Minute
-)
-
-// Occurrences tells apart how often something happened at one place, a node or the link between two: from the times at which
-// lines show it, and the times at which lines show that all is well again. Neither need be in order.
-//
-//	seen     ····x··xx·x············x···x····
-//	well     ·|············|·············|··|
-//	         ····[———————————over]··[—over]··
-//
-// shows says whether the logs would show a recovery, until end, when they end. If not, silence proves nothing.
-func Occurrences(seen []Seen, well []time.Time, shows bool, end time.Time) []Occurrence {
-	seen, well = slices.Clone(seen), slices.Clone(well)
-	slices.SortFunc(seen, func(a, b Seen) int { return a.From.Compare(b.From) })
-	slices.SortFunc(well, time.Time.Compare)
-	var out []Occurrence
-	for _, s := range seen {
-		if n := len(out); n > 0 {
-			o := &out[n-1]
-			if o.close(well, s.From); o.Status == Over && s.From.Sub(o.Until.Time) <= soon ||
-				o.Status != Over && (shows || s.From.Sub(o.Last.Time) <= Anew) {
-				if s.To.After(o.Last.Time) {
-					o.Last.Time = s.To
-				}
-				o.Until, o.Status = Time{}, UnknownStatus
-				continue
-			}
-		}
-		out = append(out, Occurrence{From: Time{s.From}, Last: Time{s.To}, Status: UnknownStatus})
-	}
-	if n := len(out); n > 0 {
-		o := &out[n-1]
-		if o.close(well, time.Time{}); o.Status != Over && (shows || end.Sub(o.Last.Time) <= Anew) {
-			o.Status = Ongoing
-		}
-	}
-	return out
-}
-
-// close ends an occurrence with the first recovery since it was seen last, if that comes before it was seen again; the zero time
-// stands for never. In a log that counts whole seconds both may bear one time.
-func (o *Occurrence) close(well []time.Time, again time.Time) {
-	i, _ := slices.BinarySearchFunc(well, o.Last.Time, time.Time.Compare)
-	if i < len(well) && (again.IsZero() || well[i].Before(again)) {
-		o.Until, o.Status = Time{well[i]}, Over
-	}
-}
-
-// Happened sets when a diagnosis happened, and whether it goes on, from its occurrences at each place. What happened at several
-// places at one time is one occurrence. From, Until and Status are those of the last one that goes on, else of the last of which
-// it is not known, else of the last.
-func (d *Diagnosis) Happened(places ...[]Occurrence) {
+// SetOccurrences sets d's occurrences, status and times from the occurrences at each place (a node, or a subject on a
+// node). Each place's occurrences must be in order. Occurrences that overlap are merged. Status is the worst final
+// status of any place; From and Until are those of the last occurrence with that status.
+func (d *Diagnosis) SetOccurrences(places ...[]Occurrence) {
 	d.Occurrences, d.Status = nil, ""
 	all := slices.Concat(places...)
 	if len(all) == 0 {
@@ -73,27 +20,30 @@ func (d *Diagnosis) Happened(places ...[]Occurrence) {
 	}
 	slices.SortStableFunc(all, func(a, b Occurrence) int { return a.From.Compare(b.From.Time) })
 	for _, o := range all {
-		if n := len(d.Occurrences); n > 0 && d.Occurrences[n-1].Meets(o.From.Add(-soon), o.From.Time) {
-			d.Occurrences[n-1].join(o)
+		if n := len(d.Occurrences); n > 0 && d.Occurrences[n-1].Meets(o.From.Add(-relapse), o.From.Time) {
+			d.Occurrences[n-1].merge(o)
 			continue
 		}
 		d.Occurrences = append(d.Occurrences, o)
 	}
-	state := Over // the worst of how it stands at each place
-	for _, os := range places {
-		if n := len(os); n > 0 {
-			state = worse(state, os[n-1].Status)
+	status := Over
+	for _, place := range places {
+		if n := len(place); n > 0 {
+			status = worse(status, place[n-1].Status)
 		}
 	}
+	d.Status = status
+	last := d.Occurrences[len(d.Occurrences)-1]
 	for _, o := range d.Occurrences {
-		if o.Status == state {
-			d.From, d.Until, d.Status = o.From, o.Until, o.Status
+		if o.Status == status {
+			last = o
 		}
 	}
+	d.From, d.Until, d.Status = last.From, last.Until, last.Status
 }
 
-// Healed says of a diagnosis of what heals by itself that it did: each time it is over with the last line that shows it.
-func (d *Diagnosis) Healed() {
+// MarkTransient records that d recovered automatically. Occurrences without a recovery end with their last line.
+func (d *Diagnosis) MarkTransient() {
 	for i := range d.Occurrences {
 		o := &d.Occurrences[i]
 		if o.Until.IsZero() {
@@ -101,16 +51,24 @@ func (d *Diagnosis) Healed() {
 		}
 		o.Status, d.From, d.Until = Over, o.From, o.Until
 	}
-	d.Status = Over
+	d.Role, d.Status = Transient, Over
 }
 
-// Meets says whether it was there at some time between two, both included.
+// End returns the time of the recovery or, if there is none, of the last line.
+func (o *Occurrence) End() time.Time {
+	if o.Until.After(o.Last.Time) {
+		return o.Until.Time
+	}
+	return o.Last.Time
+}
+
+// Meets reports whether o overlaps the closed interval [from, to]. An ongoing occurrence has no end.
 func (o *Occurrence) Meets(from, to time.Time) bool {
-	return !to.Before(o.From.Time) && (o.Status == Ongoing || !from.After(o.Last.Time) || !from.After(o.Until.Time))
+	return !to.Before(o.From.Time) && (o.Status == Ongoing || !from.After(o.End()))
 }
 
-// join makes one occurrence of two that touch.
-func (o *Occurrence) join(p Occurrence) {
+// merge extends o with p, which starts no earlier.
+func (o *Occurrence) merge(p Occurrence) {
 	if p.Last.After(o.Last.Time) {
 		o.Last = p.Last
 	}
@@ -121,7 +79,7 @@ func (o *Occurrence) join(p Occurrence) {
 	}
 }
 
-// worse gives the state of which more is to be feared.
+// worse returns the more serious of two statuses.
 func worse(a, b Status) Status {
 	for _, s := range []Status{Ongoing, UnknownStatus} {
 		if a == s || b == s {

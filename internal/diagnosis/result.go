@@ -24,23 +24,24 @@ const (
 
 // Result is the whole answer. No slice in it is ever nil, and every slice is in a defined order.
 type Result struct {
-	Schema        string       `json:"schema"`
-	Zlog          Tool         `json:"zlog"`
-	Verdict       Verdict      `json:"verdict"`
-	Story         []Moment     `json:"story"`
-	Untold        int          `json:"untold,omitempty"` // moments that the story leaves out
-	Sources       []Source     `json:"sources"`
-	Nodes         []Node       `json:"nodes"`
-	Clusters      []Cluster    `json:"clusters,omitempty"` // where the logs are of several; each is judged by itself
-	Diagnoses     []Diagnosis  `json:"diagnoses"`
-	Signatures    []Signature  `json:"signatures"`
-	NotAssessable []Unassessed `json:"not_assessable"`
-	Unrecognised  []Unknown    `json:"unrecognised"`
-	Wanted        []Wanted     `json:"wanted"`
-	Hidden        Hidden       `json:"hidden"`
-	Asked         Question     `json:"asked"`
-	Timeline      Timeline     `json:"timeline"`
-	Redaction     *Redaction   `json:"redaction,omitempty"` // nil if nothing was asked to be taken out
+	Schema        string         `json:"schema"`
+	Zlog          Tool           `json:"zlog"`
+	Verdict       Verdict        `json:"verdict"`
+	Story         []Moment       `json:"story"`
+	Untold        int            `json:"untold,omitempty"` // moments that the story leaves out
+	Sources       []Source       `json:"sources"`
+	Nodes         []Node         `json:"nodes"`
+	Clusters      []Cluster      `json:"clusters,omitempty"` // where the logs are of several; each is judged by itself
+	Diagnoses     []Diagnosis    `json:"diagnoses"`
+	Signatures    []Signature    `json:"signatures"`
+	NotAssessable []Unassessed   `json:"not_assessable"`
+	Unrecognised  []Unknown      `json:"unrecognised"`
+	Wanted        []Wanted       `json:"wanted"`
+	Hidden        Hidden         `json:"hidden"`
+	Asked         Question       `json:"asked"`
+	Timeline      Timeline       `json:"timeline"`
+	Interruptions *Interruptions `json:"interruptions,omitempty"` // nil if there were none
+	Redaction     *Redaction     `json:"redaction,omitempty"`     // nil if nothing was asked to be taken out
 
 	// CheckedAt is set if certificate dates were compared with the current time, because the input has no time.
 	CheckedAt Time `json:"checked_at,omitzero"`
@@ -243,6 +244,8 @@ type Diagnosis struct {
 	From        Time         `json:"from,omitzero"`  // when the trouble began; First is of the evidence
 	Until       Time         `json:"until,omitzero"` // when it was over; none while it goes on, or if that is not known
 	Occurrences []Occurrence `json:"occurrences,omitempty"`
+	Stale       bool         `json:"stale,omitempty"`   // the status is unknown, but the log continues for a day without it
+	Pattern     Pattern      `json:"pattern,omitempty"` // how brief failures add up to it
 	Cluster     string       `json:"cluster,omitempty"` // name of the one in Result.Clusters
 	Defect      *Defect      `json:"defect,omitempty"`  // of OpenZiti, where it is a known one
 
@@ -268,7 +271,7 @@ type RuledOut struct {
 // Status says whether what a diagnosis tells still goes on when the logs end.
 type Status string
 
-// The states. Silence proves nothing: only a line that shows the recovery makes a diagnosis over.
+// The statuses. A success line ends a failure. Silence ends only one that is logged for as long as it lasts.
 const (
 	Ongoing       Status = "ongoing"
 	Over          Status = "over"

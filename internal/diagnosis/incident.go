@@ -1,0 +1,96 @@
+package diagnosis
+
+import (
+	"slices"
+	"time"
+)
+
+// Pattern is the way in which brief failures add up to a problem.
+type Pattern string
+
+// The patterns. docs/design/episodes.md has their thresholds.
+const (
+	Frequent   Pattern = "frequent"   // many episodes within an hour
+	Widespread Pattern = "widespread" // continuous failures across many subjects
+	Periodic   Pattern = "periodic"   // a scheduled request fails every time
+	Rising     Pattern = "rising"     // a lasting increase over the log's earlier rate
+)
+
+// Interruptions summarizes the brief failures that recovered and therefore are not findings. Failures that overlap in
+// time count as one interruption.
+type Interruptions struct {
+	Count      int      `json:"count"`
+	LongestMS  int64    `json:"longest_ms"`
+	First      Time     `json:"first"`
+	Last       Time     `json:"last"`
+	Signatures []string `json:"signatures"`
+}
+
+// Longest returns the duration of the longest interruption.
+func (i *Interruptions) Longest() time.Duration { return time.Duration(i.LongestMS) * time.Millisecond }
+
+// Merge returns the summary of both i and o, either of which may be nil.
+func (i *Interruptions) Merge(o *Interruptions) *Interruptions {
+	if i == nil {
+		return o
+	}
+	if o == nil {
+		return i
+	}
+	ids := slices.Concat(i.Signatures, o.Signatures)
+	slices.Sort(ids)
+	sum := &Interruptions{i.Count + o.Count, max(i.LongestMS, o.LongestMS), i.First, i.Last, slices.Compact(ids)}
+	if o.First.Before(i.First.Time) {
+		sum.First = o.First
+	}
+	if o.Last.After(i.Last.Time) {
+		sum.Last = o.Last
+	}
+	return sum
+}
+
+// Past reports whether d has recovered or is stale.
+func (d *Diagnosis) Past() bool { return d.Status == Over || d.Stale }
+
+// Alarming reports whether d is a problem, as opposed to information or a transient event.
+func (d *Diagnosis) Alarming() bool {
+	return d.Role != Transient && d.Severity.Rank() >= Warning.Rank()
+}
+
+// Duration returns the total time covered by d's occurrences.
+func (d *Diagnosis) Duration() time.Duration {
+	var total time.Duration
+	for _, o := range d.Occurrences {
+		total += o.End().Sub(o.From.Time)
+	}
+	return total
+}
+
+// Current reports whether d or one of its consequences among all is still a problem when the logs end.
+func (d *Diagnosis) Current(all []Diagnosis) bool {
+	return !d.Past() || slices.ContainsFunc(all, func(c Diagnosis) bool {
+		return c.ExplainedBy == d.ID && c.Cluster == d.Cluster && c.Alarming() && c.Status == Ongoing
+	})
+}
+
+// Incidents returns the finding that leads each incident, in report order. Consequences, transient events and
+// information are left out.
+func (r *Result) Incidents() (current, earlier []*Diagnosis) {
+	for i := range r.Diagnoses {
+		switch d := &r.Diagnoses[i]; {
+		case !d.Alarming() || d.Role == Consequence && r.explained(d):
+		case d.Current(r.Diagnoses):
+			current = append(current, d)
+		default:
+			earlier = append(earlier, d)
+		}
+	}
+	return current, earlier
+}
+
+// explained reports whether the cause of d is in the report. Filters such as --only may have removed it.
+func (r *Result) explained(d *Diagnosis) bool {
+	return slices.ContainsFunc(r.Diagnoses, func(c Diagnosis) bool {
+		return c.ID == d.ExplainedBy && c.Cluster == d.Cluster && c.Alarming()
+	})
+}

@@ -1,0 +1,143 @@
+package rules
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event/effect"
+)
+
+// interval is a closed span of time.
+type interval struct{ from, to time.Time }
+
+// lifecycle records when a node's program was running.
+type lifecycle struct {
+	starts []time.Time // in order
+	idle   []interval  // when it was stopped or its host was asleep; in order and disjoint
+}
+
+// minSleep is how long the log of a client must pause before its host is assumed to have been asleep.
+const minSleep = 15 * time.Minute
+
+// lifecycle returns the starts and pauses of a node.
+func (s *solver) lifecycle(node string) *lifecycle {
+	if s.lifecycles == nil {
+		s.lifecycles = s.findLifecycles()
+	}
+	return cmp.Or(s.lifecycles[node], &lifecycle{})
+}
+
+func (s *solver) findLifecycles() map[string]*lifecycle {
+	all, stopped := map[string]*lifecycle{}, map[string]time.Time{}
+	for _, m := range s.c.Matches {
+		if m.At.IsZero() || m.Effect == "" && m.Silence < minSleep {
+			continue
+		}
+		l := all[m.Node]
+		if l == nil {
+			l = &lifecycle{}
+			all[m.Node] = l
+		}
+		switch m.Effect {
+		case effect.Stopping, effect.Stopped, effect.RouterStopping:
+			stopped[m.Node] = cmp.Or(stopped[m.Node], m.At)
+		case effect.Starting, effect.Started, effect.RouterStarting:
+			l.starts = append(l.starts, m.At)
+			l.addIdle(cmp.Or(stopped[m.Node], m.At.Add(-m.Silence)), m.At)
+			delete(stopped, m.Node)
+		default:
+			if kind := s.nodes[m.Node].Kind; m.Silence >= minSleep && (kind == diagnosis.Tunneler || kind == diagnosis.Client) {
+				l.addIdle(m.At.Add(-m.Silence), m.At)
+			}
+		}
+	}
+	return all
+}
+
+func (l *lifecycle) addIdle(from, to time.Time) {
+	if n := len(l.idle); n > 0 {
+		from = later(from, l.idle[n-1].to)
+	}
+	if to.After(from) {
+		l.idle = append(l.idle, interval{from, to})
+	}
+}
+
+// idleBetween returns how long the program did not run between two times.
+func (l *lifecycle) idleBetween(from, to time.Time) time.Duration {
+	var total time.Duration
+	i, _ := slices.BinarySearchFunc(l.idle, from, func(v interval, t time.Time) int { return v.to.Compare(t) })
+	for _, v := range l.idle[i:] {
+		if !v.from.Before(to) {
+			break
+		}
+		total += min(v.to.Sub(from), to.Sub(from)) - max(0, v.from.Sub(from))
+	}
+	return total
+}
+
+// expectations are the times at which failures are side effects of an expected event.
+type expectations struct {
+	sv       *solver
+	events   []interval            // short transient events, which explain any retried failure
+	restarts map[string][]interval // by node; they explain failures to reach that node, however long they take
+}
+
+// maxSideEffect is how long a transient event may last and still explain failures that do not name its node.
+const maxSideEffect = 30 * time.Minute
+
+func newExpectations(sv *solver, found map[string]*diagnosis.Diagnosis) *expectations {
+	x := &expectations{sv: sv, restarts: map[string][]interval{}}
+	around := func(from, to time.Time) interval { return interval{from.Add(-meanwhile), to.Add(meanwhile)} }
+	for _, d := range found {
+		for _, o := range d.Occurrences {
+			if d.Role == diagnosis.Transient && o.End().Sub(o.From.Time) <= maxSideEffect {
+				x.events = append(x.events, around(o.From.Time, o.End()))
+			}
+		}
+	}
+	for _, f := range sv.byID["fact:restart"] {
+		x.restarts[f.Node] = append(x.restarts[f.Node], around(f.At, f.LastAt))
+	}
+	return x
+}
+
+// explains reports whether e lies entirely within an expected event.
+func (x *expectations) explains(e *episode) bool {
+	contains := func(v interval) bool { return !e.from.Before(v.from) && !later(e.last, e.until).After(v.to) }
+	if slices.ContainsFunc(x.events, contains) {
+		return true
+	}
+	if x.sv.c.Whose == nil || len(e.lines) == 0 || len(x.restarts) == 0 {
+		return false
+	}
+	peer := cmp.Or(x.sv.c.Whose(e.lines[0].Capture("address")), x.sv.c.Whose(e.lines[0].Capture("peer")))
+	return peer != "" && slices.ContainsFunc(x.restarts[peer], contains)
+}
+
+// summarize returns the summary of brief episodes, or nil if there are none. Isolated lines are not interruptions.
+func summarize(brief []episode) *diagnosis.Interruptions {
+	var sum *diagnosis.Interruptions
+	brief = slices.DeleteFunc(brief, func(e episode) bool { return e.end == stillOpen && e.last.Equal(e.from) })
+	for i := range brief {
+		brief[i].last = later(brief[i].last, brief[i].until)
+	}
+	slices.SortStableFunc(brief, byStart)
+	for _, run := range runs(brief, 0) {
+		e := merged(run)
+		if e.last.Sub(e.from) < time.Second {
+			continue
+		}
+		one := &diagnosis.Interruptions{Count: 1, LongestMS: e.last.Sub(e.from).Milliseconds(),
+			First: diagnosis.Time{Time: e.from}, Last: diagnosis.Time{Time: e.last}}
+		for _, m := range e.lines {
+			one.Signatures = append(one.Signatures, m.Signature)
+		}
+		slices.Sort(one.Signatures)
+		one.Signatures = slices.Compact(one.Signatures)
+		sum = sum.Merge(one)
+	}
+	return sum
+}

@@ -1,0 +1,188 @@
+package rules
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"zlog/internal/diagnosis"
+)
+
+const (
+	// together is how close the starts of two findings on one node must be for them to be one incident.
+	together = 5 * time.Minute
+	// staleAfter is how long a log must continue without a message before that message is no longer a current problem.
+	staleAfter = day
+)
+
+// A member is a finding with what is needed to place it in an incident.
+type member struct {
+	*diagnosis.Diagnosis
+	finding  *telling // nil for a diagnosis that combines several lines
+	needs    []string // attempts that must succeed for this not to happen
+	subjects []string // the peers, routers and services that its lines name
+}
+
+// subjectCaptures are the captures that name a peer, router, link or service.
+var subjectCaptures = []string{"address", "peer", "routerId", "linkId", "service", "serviceId"}
+
+// linkIncidents makes each finding that belongs to another's incident a consequence of it. ds must be ranked.
+func (s *Set) linkIncidents(ds []diagnosis.Diagnosis, findings map[string]*telling) {
+	var all []*member
+	for i := range ds {
+		if d := &ds[i]; d.Alarming() && len(d.Occurrences) > 0 {
+			all = append(all, s.member(d, findings[d.ID]))
+		}
+	}
+	// Known dependencies decide first. Of findings that merely coincide, the one that ranks higher leads.
+	for _, related := range []func(cause, effect int) bool{
+		func(cause, effect int) bool { return all[cause].causes(all[effect]) },
+		func(cause, effect int) bool { return cause < effect && all[cause].accompanies(all[effect]) },
+	} {
+		for e, effect := range all {
+			for c, cause := range all {
+				if c != e && cause.Role != diagnosis.Consequence && effect.Role != diagnosis.Consequence &&
+					related(c, e) && cause.spans(effect) {
+					cause.adopt(effect, ds)
+				}
+			}
+		}
+	}
+}
+
+func (s *Set) member(d *diagnosis.Diagnosis, t *telling) *member {
+	m := &member{Diagnosis: d, finding: t}
+	if t == nil {
+		m.needs = s.diagByID[d.ID].Needs
+		return m
+	}
+	if a := s.attempts[t.Attempt]; a != nil {
+		m.needs = a.Needs
+	}
+	for _, line := range few(t.all) {
+		for _, name := range subjectCaptures {
+			if v := line.Capture(name); v != "" {
+				m.subjects = append(m.subjects, v)
+			}
+		}
+	}
+	return m
+}
+
+// causes reports whether effect depends on the operation that fails in m.
+func (m *member) causes(effect *member) bool {
+	if m.finding == nil || !intersects(m.Nodes, effect.Nodes) {
+		return false
+	}
+	needed := slices.Contains(effect.needs, m.finding.Attempt)
+	if effect.finding == nil { // a diagnosis says more than a line, unless the line names the root cause
+		return needed && m.finding.decisive()
+	}
+	if !effect.finding.retried || effect.finding.decisive() && !needed {
+		return false
+	}
+	return needed && !m.finding.Vague || m.finding.decisive() && m.startsWith(effect)
+}
+
+// accompanies reports whether effect is about the same subject as m, or started with m on the same node.
+func (m *member) accompanies(effect *member) bool {
+	if effect.finding == nil || effect.finding.certain() {
+		return false
+	}
+	return intersects(m.subjects, effect.subjects) || intersects(m.Nodes, effect.Nodes) && m.startsWith(effect)
+}
+
+// startsWith reports whether each occurrence of o started at about the same time as one of m.
+func (m *member) startsWith(o *member) bool {
+	return !slices.ContainsFunc(o.Occurrences, func(x diagnosis.Occurrence) bool {
+		return !slices.ContainsFunc(m.Occurrences, func(y diagnosis.Occurrence) bool {
+			// A failure that depends on demand shows some time after its cause.
+			return x.From.Sub(y.From.Time).Abs() <= max(together, y.End().Sub(y.From.Time)/10)
+		})
+	})
+}
+
+// spans reports whether m was present during every occurrence of effect. A past problem cannot explain an ongoing one.
+func (m *member) spans(effect *member) bool {
+	return covers(m.Diagnosis, effect.Diagnosis) && !(m.Past() && effect.Status == diagnosis.Ongoing)
+}
+
+// adopt makes effect and its consequences consequences of m.
+func (m *member) adopt(effect *member, all []diagnosis.Diagnosis) {
+	if effect.Role == diagnosis.RootCause {
+		m.Role = diagnosis.RootCause
+	}
+	for i := range all {
+		if d := &all[i]; d.ExplainedBy == effect.ID && d.Role == diagnosis.Consequence {
+			d.ExplainedBy, m.Explains = m.ID, append(m.Explains, d.ID)
+			effect.Explains = slices.DeleteFunc(effect.Explains, func(id string) bool { return id == d.ID })
+		}
+	}
+	effect.Role, effect.ExplainedBy = diagnosis.Consequence, m.ID
+	m.Explains = append(m.Explains, effect.ID)
+}
+
+func intersects(a, b []string) bool {
+	return slices.ContainsFunc(a, func(v string) bool { return slices.Contains(b, v) })
+}
+
+// The sections of a report, in order.
+const (
+	ongoingSection = iota
+	unresolvedSection
+	earlierSection
+	infoSection
+	consequenceSection
+	transientSection
+)
+
+func section(d *diagnosis.Diagnosis, all []diagnosis.Diagnosis) int {
+	switch {
+	case d.Role == diagnosis.Transient:
+		return transientSection
+	case d.Role == diagnosis.Consequence:
+		return consequenceSection
+	case !d.Alarming():
+		return infoSection
+	case !d.Current(all):
+		return earlierSection
+	case d.Status == diagnosis.UnknownStatus:
+		return unresolvedSection
+	}
+	return ongoingSection
+}
+
+// impact weighs a past incident by its severity and duration. A brief critical incident outweighs hours of warnings.
+func impact(d *diagnosis.Diagnosis) float64 {
+	weight := map[diagnosis.Severity]float64{diagnosis.Warning: 1, diagnosis.Error: 4, diagnosis.Critical: 100}
+	return weight[d.Severity] * (d.Duration() + together).Minutes()
+}
+
+// rank sorts findings into report order: current problems, earlier incidents by impact, information, consequences and
+// transient events. Within a section, root causes come first, then the most severe, most certain and oldest.
+func rank(ds []diagnosis.Diagnosis) {
+	type key struct{ id, cluster string }
+	sections := map[key]int{}
+	for i := range ds {
+		sections[key{ds[i].ID, ds[i].Cluster}] = section(&ds[i], ds)
+	}
+	contributes := func(d *diagnosis.Diagnosis) int {
+		if d.Role == diagnosis.RootCause {
+			return 0
+		}
+		return 1
+	}
+	slices.SortStableFunc(ds, func(a, b diagnosis.Diagnosis) int {
+		in := sections[key{a.ID, a.Cluster}]
+		order := cmp.Compare(in, sections[key{b.ID, b.Cluster}])
+		if order == 0 && in == earlierSection {
+			order = cmp.Compare(impact(&b), impact(&a))
+		}
+		return cmp.Or(order,
+			cmp.Compare(contributes(&a), contributes(&b)),
+			cmp.Compare(b.Severity.Rank(), a.Severity.Rank()),
+			cmp.Compare(b.Confidence.Rank(), a.Confidence.Rank()),
+			a.First.Compare(b.First.Time),
+			cmp.Compare(a.ID, b.ID))
+	})
+}

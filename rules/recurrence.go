@@ -1,0 +1,216 @@
+package rules
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
+)
+
+// Thresholds at which brief episodes add up to a problem.
+const (
+	flapsPerHour    = 8 // episodes of one subject
+	unprovenPerHour = 4 // episodes of one subject that no success line ended
+	// maxChance is the probability below which a cluster of episodes is not attributed to the background rate.
+	maxChance = 0.02
+
+	minWidespreadLines = 10
+	minPeriodicRuns    = 5
+	minRisingEpisodes  = 20
+	// rateFactor is how many times higher than elsewhere in the log a rate must be to count as a change.
+	rateFactor = 8
+	// demandBaseline is long enough to include a working day, so that a Monday is not compared with a weekend.
+	demandBaseline = 3 * day
+
+	day = 24 * time.Hour
+)
+
+// frequent reports whether a series has too many episodes within an hour. total is the number of the subject's
+// episodes in the whole log; those outside the series set the background rate.
+func (j *retryJudge) frequent(series []episode, total int) bool {
+	span := series[len(series)-1].last.Sub(series[0].from)
+	if span <= j.limit {
+		return false
+	}
+	most, first, unproven := 0, 0, 0
+	for i, e := range series {
+		if e.end != bySuccess {
+			unproven++
+		}
+		for ; e.from.Sub(series[first].from) > time.Hour; first++ {
+			if series[first].end != bySuccess {
+				unproven--
+			}
+		}
+		if n := i - first + 1; n >= flapsPerHour || unproven >= unprovenPerHour {
+			most = max(most, n)
+		}
+	}
+	if most == 0 {
+		return false
+	}
+	others := float64(total - len(series))
+	rate := others / max(1, (j.end.Sub(j.begin)-span).Hours())
+	// Any of the other episodes could have been the first of such a cluster.
+	return others*poissonTail(rate, most-1) < maxChance || most >= 2*flapsPerHour
+}
+
+// poissonTail returns the probability of at least n events when mean are expected.
+func poissonTail(mean float64, n int) float64 {
+	below, term := 0.0, math.Exp(-mean)
+	for k := range n {
+		below += term
+		term *= mean / float64(k+1)
+	}
+	return 1 - below
+}
+
+// widespread finds runs in which many subjects fail briefly, one after another, at a rate well above that of the rest
+// of the log. It returns those and the remaining episodes.
+func (j *retryJudge) widespread(episodes []episode) (problems []problem, brief []episode) {
+	for _, run := range runs(episodes, retryGap) {
+		all := merged(run)
+		span := all.last.Sub(all.from)
+		rest := j.end.Sub(j.begin) - span
+		if len(run) < minWidespreadLines || span <= j.limit || rest < span || !j.significant(&all) ||
+			float64(len(run))/span.Hours() < rateFactor*float64(len(episodes)-len(run))/rest.Hours() {
+			brief = append(brief, run...)
+			continue
+		}
+		p := problem{episode: all, pattern: diagnosis.Widespread, count: len(run)}
+		j.settle(&p)
+		problems = append(problems, p)
+	}
+	return problems, brief
+}
+
+// slow finds a problem among the brief episodes of one subject that shows only over hours or days. It returns that
+// problem, if any, and the remaining episodes.
+func (j *retryJudge) slow(episodes []episode) ([]problem, []episode) {
+	if chain, period := j.periodic(episodes); chain != nil {
+		rest := slices.DeleteFunc(slices.Clone(episodes), func(e episode) bool {
+			_, found := slices.BinarySearchFunc(chain, e, byStart)
+			return found
+		})
+		return []problem{{episode: merged(chain), pattern: diagnosis.Periodic, count: len(chain), period: period}}, rest
+	}
+	if i := j.rising(episodes); i >= 0 {
+		return []problem{{episode: merged(episodes[i:]), pattern: diagnosis.Rising, count: len(episodes) - i}}, episodes[:i]
+	}
+	return nil, episodes
+}
+
+// periodic returns the episodes of a scheduled request that fails every time, and their period.
+//
+// Regular maintenance also causes failures on a schedule. It differs in that a success line follows, or else in that
+// it has always been there and hits a varying number of requests.
+func (j *retryJudge) periodic(episodes []episode) ([]episode, time.Duration) {
+	unproven := slices.DeleteFunc(slices.Clone(episodes), func(e episode) bool { return e.end == bySuccess })
+	if !j.onDemand || len(unproven) < minPeriodicRuns {
+		return nil, 0
+	}
+	var intervals []time.Duration
+	for i := 1; i < len(unproven); i++ {
+		intervals = append(intervals, unproven[i].from.Sub(unproven[i-1].from))
+	}
+	slices.Sort(intervals)
+	for _, period := range []time.Duration{intervals[len(intervals)/2].Round(time.Minute), day} {
+		chain, among := longestChain(unproven, period)
+		if len(chain) < minPeriodicRuns || 2*len(chain) < among {
+			continue
+		}
+		isNew := chain[0].from.Sub(j.begin) > 2*period
+		identical := !slices.ContainsFunc(chain, func(e episode) bool { return len(e.lines) != len(chain[0].lines) })
+		// What is within the noise rate and has always been there is a probe or a poll, not a failing job.
+		if isNew || identical && j.noise == nil {
+			return chain, period
+		}
+	}
+	return nil, 0
+}
+
+// longestChain returns the longest sequence of episodes that start one period apart, and the number of all episodes
+// from its first to its last. A daily chain may skip a weekend.
+func longestChain(episodes []episode, period time.Duration) (chain []episode, among int) {
+	if period < settleTime {
+		return nil, 0
+	}
+	tolerance := min(max(period/50, time.Minute), 10*time.Minute)
+	steps := 1
+	if (period - day).Abs() <= tolerance {
+		steps = 3
+	}
+	length, previous := make([]int, len(episodes)), make([]int, len(episodes))
+	best := 0
+	for i, e := range episodes {
+		length[i], previous[i] = 1, -1
+		for step := 1; step <= steps && previous[i] < 0; step++ {
+			want := e.from.Add(-time.Duration(step) * period)
+			k, _ := slices.BinarySearchFunc(episodes, episode{from: want.Add(-tolerance)}, byStart)
+			if k < i && episodes[k].from.Sub(want) <= tolerance {
+				length[i], previous[i] = length[k]+1, k
+			}
+		}
+		if length[i] >= length[best] {
+			best = i
+		}
+	}
+	for i := best; i >= 0; i = previous[i] {
+		chain, among = append(chain, episodes[i]), best-i+1
+	}
+	slices.Reverse(chain)
+	return chain, among
+}
+
+// rising returns the index of the episode from which the rate stays far above the log's earlier rate, or -1.
+func (j *retryJudge) rising(episodes []episode) int {
+	best, bestScore := -1, 0.0
+	for i := 0; i+minRisingEpisodes <= len(episodes); i++ {
+		before := episodes[i].from.Sub(j.begin)
+		after := episodes[len(episodes)-1].last.Sub(episodes[i].from)
+		if before <= 0 || after <= time.Hour || j.onDemand && before < demandBaseline {
+			continue
+		}
+		n := float64(len(episodes) - i)
+		rate, earlier := n/after.Hours(), float64(i+1)/before.Hours()
+		if rate < rateFactor*earlier || rate*day.Hours() < rateFactor {
+			continue
+		}
+		// The change point with the highest likelihood.
+		if score := n*math.Log(rate) + float64(i)*math.Log(earlier); best < 0 || score > bestScore {
+			best, bestScore = i, score
+		}
+	}
+	return best
+}
+
+// sentence describes the recurrence that makes p a problem, or returns "" if there is none. captures are the names of
+// the subject's captures.
+func (p *problem) sentence(captures []string) string {
+	span := textutil.Duration(p.last.Sub(p.from))
+	subject := ""
+	// Tokens and session IDs identify a subject, but mean nothing to a reader and may be secret.
+	if names := strings.ToLower(strings.Join(captures, " ")); p.subject != "" &&
+		!strings.Contains(names, "token") && !strings.Contains(names, "session") {
+		subject = " (" + textutil.Clip(p.subject, 100) + ")"
+	}
+	switch p.pattern {
+	case diagnosis.Frequent:
+		return fmt.Sprintf("The failure recurred %d times in %s%s.", p.count, span, subject)
+	case diagnosis.Widespread:
+		return fmt.Sprintf("There were %d separate failures in %s, far more than in the rest of the log.", p.count, span)
+	case diagnosis.Rising:
+		return fmt.Sprintf("The failure recurred %d times in %s, far more often than before%s.", p.count, span, subject)
+	case diagnosis.Periodic:
+		when := "every " + textutil.Duration(p.period)
+		if (p.period - day).Abs() <= 10*time.Minute {
+			when = "daily at " + p.from.UTC().Format("15:04") + " UTC"
+		}
+		return fmt.Sprintf("The failure recurred %s, %d times, which suggests a scheduled job%s.", when, p.count, subject)
+	}
+	return ""
+}
