@@ -57,18 +57,19 @@ func (b *Builder) count(source string, n int) {
 
 // stream is what one writer wrote into one source, in the order written.
 type stream struct {
-	key     streamKey
-	called  string // the source that root is of; see stem
-	root    string
-	matches []*event.Match
-	applied []apply
-	failed  map[uint64]bool  // indexes whose application failed
-	runs    map[string]*fold // by signature and captures
-	life    int              // how many lines of a start were kept: a run of matches alike ends with the process that wrote it
-	around  bool             // its source holds no record: what runs the program speaks
-	counted bool             // the last start was not kept but only counted, so what follows belongs to no process that is known
-	first   time.Time
-	last    time.Time
+	key          streamKey
+	called       string // the source that root is of; see stem
+	root         string
+	matches      []*event.Match
+	applied      []apply
+	failed       map[uint64]bool  // indexes whose application failed
+	runs         map[string]*fold // by signature and captures
+	perSignature map[string]int   // the number of kept matches
+	life         int              // how many lines of a start were kept: a run of matches alike ends with the process that wrote it
+	around       bool             // its source holds no record: what runs the program speaks
+	counted      bool             // the last start was not kept but only counted, so what follows belongs to no process that is known
+	first        time.Time
+	last         time.Time
 }
 
 // apply is one applied raft entry, kept small and without pointers, of which the collector would have to look at every one:
@@ -101,12 +102,15 @@ type fold struct {
 }
 
 const (
-	foldSpan = time.Minute
-	foldKeep = 12      // matches alike that are kept within foldSpan; more only raise the count of the last
-	mostKept = 10_000  // matches of a log, after which fewer of each kind are kept
-	allKept  = 100_000 // matches of all logs, after which a log keeps few of its own
-	ownKept  = 1_000   // which are these
-	mostRuns = 4_000   // runs of matches alike that are remembered of a stream
+	foldSpan    = time.Minute
+	foldKeep    = 12              // matches alike that are kept within foldSpan; more only raise the count of the last
+	mostKept    = 10_000          // matches of a log, after which fewer of each kind are kept
+	allKept     = 100_000         // matches of all logs, after which a log keeps few of its own
+	ownKept     = 1_000           // which are these
+	rareKept    = 500             // a signature with fewer kept matches in a stream is rare
+	reserveKept = 50_000          // matches of a log, after which even rare signatures and new episodes only count
+	foldPause   = 2 * time.Minute // the shortest pause that separates episodes
+	mostRuns    = 4_000           // runs of matches alike that are remembered of a stream
 )
 
 // MostApplied is how many applied entries of a source are kept: the first ones.
@@ -142,10 +146,7 @@ func (b *Builder) Add(m *event.Match) {
 	if m.Effect == effect.ApplyFailed && len(s.failed) < MostApplied {
 		s.failed[number(m.Capture("index"))] = true
 	}
-	kept := len(s.matches)
-	if b.kept > allKept && kept > ownKept {
-		kept = 2*mostKept + 1
-	}
+	kept := b.pressure(s, m.Signature)
 	f := b.fold(s, m, kept > mostKept)
 	if f.life != s.life && !starts(m.Effect) && !s.counted && kept <= mostKept {
 		f.since, f.kept = m.Time, 0
@@ -158,7 +159,9 @@ func (b *Builder) Add(m *event.Match) {
 	if kept > 2*mostKept {
 		span = math.MaxInt64 // whatever comes now only counts
 	}
-	if since := m.Time.Sub(f.since).Abs(); since > span {
+	// A line that follows a pause begins a new episode, which must not be folded into an earlier one.
+	resumes := f.last != nil && m.Time.Sub(f.last.Last) > foldPause && b.hasReserve(s)
+	if since := m.Time.Sub(f.since).Abs(); since > span || resumes {
 		f.since, f.kept = m.Time, 0
 	}
 	if f.last != nil && (f.kept >= keep || s.counted && !starts(m.Effect)) {
@@ -176,6 +179,25 @@ func (b *Builder) Add(m *event.Match) {
 	f.last = m
 	b.kept++
 	s.matches = append(s.matches, m)
+	s.perSignature[m.Signature]++
+}
+
+// pressure returns the number of kept matches that decides how tightly the next match of a signature is folded. Rare
+// signatures are exempt, so that weeks of one noisy line do not blur the times of the lines that matter.
+func (b *Builder) pressure(s *stream, signature string) int {
+	kept := len(s.matches)
+	switch {
+	case b.kept > allKept && kept > ownKept:
+		return 2*mostKept + 1
+	case kept > mostKept && s.perSignature[signature] < rareKept && b.hasReserve(s):
+		return mostKept
+	}
+	return kept
+}
+
+// hasReserve reports whether s may keep matches beyond its usual share.
+func (b *Builder) hasReserve(s *stream) bool {
+	return len(s.matches) < reserveKept && b.kept <= allKept
 }
 
 // fold gives the run of matches alike that a match belongs to: of one signature and, unless too much is kept already,
@@ -230,7 +252,7 @@ func (b *Builder) stream(source, name string) *stream {
 	}
 	s := b.streams[k]
 	if s == nil {
-		s = &stream{key: k, runs: map[string]*fold{}, failed: map[uint64]bool{}}
+		s = &stream{key: k, runs: map[string]*fold{}, failed: map[uint64]bool{}, perSignature: map[string]int{}}
 		b.streams[k] = s
 		b.order = append(b.order, s)
 	}

@@ -288,6 +288,64 @@ func (s *Story) changes() {
 			}
 		}
 	}
+	s.slowFlapping(unwanted)
+}
+
+// Leadership flaps slowly if it changes unplanned at least slowFlaps times within slowFlapWindow. A nightly backup
+// that stalls the leader causes one or two elections a day.
+const (
+	slowFlaps      = 6
+	slowFlapWindow = 24 * time.Hour
+)
+
+// slowFlapping adds one flapping fact for each period in which leadership changed too often over hours or days.
+// changes are the unplanned leader changes, in order.
+func (s *Story) slowFlapping(changes []*event.Match) {
+	// A burst of elections is one event here. Bursts are reported as flapping on their own.
+	var events []*event.Match
+	for i, c := range changes {
+		if i == 0 || c.At.Sub(changes[i-1].At) > 5*time.Minute {
+			events = append(events, c)
+		}
+	}
+	tooMany := func(i int) bool {
+		return i+slowFlaps <= len(events) && events[i+slowFlaps-1].At.Sub(events[i].At) <= slowFlapWindow
+	}
+	for i := 0; i < len(events); i++ {
+		if !tooMany(i) {
+			continue
+		}
+		first := i
+		for tooMany(i + 1) {
+			i++
+		}
+		i += slowFlaps - 1
+		period := withoutStragglers(events[first : i+1])
+		var because []*event.Match
+		for _, c := range slices.Backward(period) {
+			because = append(because, c.Because...)
+		}
+		begin, end := period[0], period[len(period)-1]
+		every := end.At.Sub(begin.At) / time.Duration(len(period)-1)
+		captures := []event.Field{{Key: "times", Value: itoa(len(period))}, {Key: "every", Value: spell(every.Round(time.Minute))}}
+		lasts(s.fact("flapping", end.Node, begin.At, captures, because...), end.At)
+	}
+}
+
+// withoutStragglers removes the changes at either end that are much further from the rest than is typical.
+func withoutStragglers(changes []*event.Match) []*event.Match {
+	var gaps []time.Duration
+	for i := 1; i < len(changes); i++ {
+		gaps = append(gaps, changes[i].At.Sub(changes[i-1].At))
+	}
+	limit := 4 * slices.Sorted(slices.Values(gaps))[len(gaps)/2]
+	for gaps[0] > limit {
+		changes, gaps = changes[1:], gaps[1:]
+	}
+	for gaps[len(gaps)-1] > limit {
+		changes, gaps = changes[:len(changes)-1], gaps[:len(gaps)-1]
+	}
+	return changes
 }
 
 // reignBefore gives the reign before one in the same cluster, nil for the first.

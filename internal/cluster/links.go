@@ -151,6 +151,10 @@ func (s *Story) outages(n *Node) []*outage {
 	return n.outages
 }
 
+// maxRedialPause is longer than any pause between two attempts to reach a peer that is down. A longer silence ends an
+// outage.
+const maxRedialPause = 15 * time.Minute
+
 func (s *Story) findOutages(n *Node) []*outage {
 	open := map[string]*outage{}
 	out := []*outage{}
@@ -162,7 +166,10 @@ func (s *Story) findOutages(n *Node) []*outage {
 	}
 	shut := func(id string, at time.Time, by *event.Match) {
 		if o := open[id]; o != nil {
-			o.to, o.shut = at, by
+			// Raft logs no recovery after a stall, so a much later connection does not date the end.
+			if by == nil || o.refused+o.timeouts > 0 || at.Sub(o.to) <= maxRedialPause {
+				o.to, o.shut = at, by
+			}
 			out = append(out, o)
 			delete(open, id)
 		}
@@ -180,6 +187,9 @@ func (s *Story) findOutages(n *Node) []*outage {
 		case effect.ContactMissed, effect.Unreachable:
 			if id == "" || id == n.ID { // itself, at the address that it had before
 				continue
+			}
+			if o := open[id]; o != nil && m.At.Sub(o.to) > maxRedialPause {
+				shut(id, o.to, nil)
 			}
 			o := open[id]
 			if o == nil {
