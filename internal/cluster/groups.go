@@ -47,8 +47,8 @@ func (s sets) joinByName(logs []*log, names func(*log) []string) {
 type group struct {
 	logs     []*log
 	clusters []string
-	founded  []string
-	lists    bool // it tells of members
+	founded  map[string]bool // the times of its bootstraps
+	lists    bool            // it tells of members
 }
 
 func groupsOf(logs []*log, s sets) []*group {
@@ -72,7 +72,10 @@ func (g *group) take(l *log) {
 		add(&g.clusters, c)
 	}
 	for _, f := range l.founded {
-		add(&g.founded, f)
+		if g.founded == nil {
+			g.founded = map[string]bool{}
+		}
+		g.founded[f] = true
 	}
 	g.lists = g.lists || l.tookPart()
 }
@@ -144,9 +147,13 @@ func (g *group) disagree() bool {
 
 func (g *group) gather(of func(*log) []string) []string {
 	var out []string
+	seen := map[string]bool{"": true}
 	for _, l := range g.logs {
 		for _, s := range of(l) {
-			add(&out, s)
+			if !seen[s] {
+				seen[s] = true
+				out = append(out, s)
+			}
 		}
 	}
 	return out

@@ -91,6 +91,10 @@ func (b *Builder) Forget(most int, hold func(source string, line int) bool) {
 	b.kept = 0
 	for _, s := range b.order {
 		s.matches = slices.DeleteFunc(s.matches, func(m *event.Match) bool { return gone[m] })
+		clear(s.perSignature)
+		for _, m := range s.matches {
+			s.perSignature[m.Signature]++
+		}
 		clear(s.runs)
 		b.kept += len(s.matches)
 	}

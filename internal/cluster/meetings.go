@@ -25,8 +25,11 @@ func (g *group) parted() []*group {
 // joinByRefusal joins a controller with those of the cluster that it refused: they did meet.
 func (g *group) joinByRefusal(s sets) {
 	for i, l := range g.logs {
+		if len(l.refused) == 0 {
+			continue
+		}
 		for k, o := range g.logs {
-			if len(l.refused) > 0 && inBoth(l.refused, o.clusters) {
+			if inBoth(l.refused, o.clusters) {
 				s.join(i, k)
 			}
 		}
@@ -136,7 +139,10 @@ func (l *log) met() []*event.Match {
 	return out
 }
 
-// merged joins groups that have a key in common and that nothing tells apart, the nearest in time first.
+// maxCandidates limits how many earlier groups with the same key a group is compared with, which keeps time linear.
+const maxCandidates = 256
+
+// merged joins groups that share a key and that nothing distinguishes, preferring the nearest in time.
 func merged(parts []*group, keys func(*group) []string) []*group {
 	by := map[string][]*group{}
 	var out []*group
@@ -158,7 +164,7 @@ func merged(parts []*group, keys func(*group) []string) []*group {
 		}
 		for _, k := range keys(p) {
 			if !slices.Contains(by[k], best) {
-				by[k] = append(by[k], best)
+				by[k] = append(by[k][max(0, len(by[k])-maxCandidates):], best)
 			}
 		}
 	}

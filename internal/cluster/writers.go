@@ -14,20 +14,21 @@ type log struct {
 	dir      string
 	first    time.Time
 	last     time.Time
-	ids      []string // the writer's own
-	at       []string // its own addresses
-	clusters []string // whose ids it has for its own
-	refused  []string // clusters whose members it met
-	founded  []string // when it founded one
-	names    []string // what it names: controllers, addresses, clusters, each with what it is before it
-	members  []string // "id at address" of other controllers
-	lists    bool     // it has a list of members
-	starts   bool     // it shows the start of a controller
-	whole    bool     // it has a controller's own lines, not those of raft alone
-	blank    bool     // whose storage was empty when it was first opened
-	waits    bool     // it waited to be told of its cluster
-	follows  bool     // it had a leader
-	index    uint64   // the last raft entry that it applied
+	ids      []string        // the writer's own
+	at       []string        // its own addresses
+	clusters []string        // whose ids it has for its own
+	refused  []string        // clusters whose members it met
+	founded  []string        // when it founded one
+	names    []string        // what it names: controllers, addresses, clusters, each with what it is before it
+	named    map[string]bool // the set of names
+	members  []string        // "id at address" of other controllers
+	lists    bool            // it has a list of members
+	starts   bool            // it shows the start of a controller
+	whole    bool            // it has a controller's own lines, not those of raft alone
+	blank    bool            // whose storage was empty when it was first opened
+	waits    bool            // it waited to be told of its cluster
+	follows  bool            // it had a leader
+	index    uint64          // the last raft entry that it applied
 }
 
 // readLogs gathers what each log tells of who belongs to whom.
@@ -40,12 +41,17 @@ func readLogs(parts []*stream) []*log {
 		p := place{stem, st.key.name, ids[st]}
 		l := by[p]
 		if l == nil {
-			l = &log{dir: path.Dir(strings.ReplaceAll(stem, `\`, "/"))}
+			l = &log{dir: path.Dir(strings.ReplaceAll(stem, `\`, "/")), named: map[string]bool{}}
 			by[p] = l
 			out = append(out, l)
 		}
 		l.own(ids[st], "")
 		l.read(st, known)
+	}
+	for _, l := range out {
+		for _, at := range l.founded {
+			l.name("founded ", strings.Join(l.ids, " ")+" "+at)
+		}
 	}
 	return out
 }
@@ -74,7 +80,7 @@ func (l *log) read(st *stream, known map[string][]server) {
 			add(&l.clusters, m.Capture("ours"))
 			add(&l.refused, m.Capture("theirs"))
 		case effect.Founded:
-			add(&l.founded, m.Time.UTC().Format(time.RFC3339Nano))
+			l.founded = append(l.founded, m.Time.UTC().Format(time.RFC3339Nano))
 		}
 		l.follows = l.follows || m.Effect == effect.BecameFollower && m.Capture("leader") != ""
 		l.own("", m.Capture("self"))
@@ -120,9 +126,6 @@ func (l *log) read(st *stream, known map[string][]server) {
 			l.name("cluster ", c)
 		}
 	}
-	for _, f := range l.founded {
-		l.name("founded ", strings.Join(l.ids, " ")+" "+f)
-	}
 }
 
 // own notes what the writer calls itself.
@@ -134,8 +137,9 @@ func (l *log) own(id, address string) {
 }
 
 func (l *log) name(kind, what string) {
-	if what != "" {
-		add(&l.names, kind+what)
+	if name := kind + what; what != "" && !l.named[name] {
+		l.named[name] = true
+		l.names = append(l.names, name)
 	}
 }
 
