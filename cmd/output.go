@@ -18,7 +18,7 @@ import (
 	"zlog/internal/textutil"
 )
 
-// kinds are the reports that -o knows. A new kind is one line here.
+// kinds maps each report format of -o to its writer.
 var kinds = map[string]func(io.Writer, report.Page, report.TextOptions) error{
 	"html":     func(w io.Writer, p report.Page, _ report.TextOptions) error { return report.HTML(w, p) },
 	"json":     func(w io.Writer, p report.Page, _ report.TextOptions) error { return report.JSON(w, p.Result) },
@@ -31,30 +31,30 @@ var kinds = map[string]func(io.Writer, report.Page, report.TextOptions) error{
 // sharedText is the layout of a text report that is meant to be shared.
 var sharedText = report.TextOptions{Width: 100, Verbose: true}
 
-// kindNames gives the kinds in order.
+// kindNames returns the sorted names of the report formats.
 func kindNames() []string { return slices.Sorted(maps.Keys(kinds)) }
 
-// fileEndings tell a kind from the name of its file.
+// fileEndings maps file extensions to formats.
 var fileEndings = map[string]string{".html": "html", ".htm": "html", ".md": "markdown", ".markdown": "markdown", ".json": "json", ".sarif": "sarif",
 	".xml": "junit", ".junit": "junit", ".txt": "text", ".text": "text", ".svg": "svg"}
 
-// output is one -o: a kind and where it goes, "" for standard output.
+// output is one value of -o: a format and a file, which is empty for standard output.
 type output struct{ kind, file string }
 
-// outputs are the values of -o, which every command takes alike: a kind, a file whose ending tells the kind, or KIND=FILE.
+// outputs collects the values of -o: FORMAT, FORMAT=FILE, or a file whose extension implies the format.
 type outputs struct {
 	kinds  []string // that the command has
 	usual  string   // without -o; "" if it must be there
 	values []string
 }
 
-// outputFlag adds -o, and its other spellings: --json, and --format, which help does not show.
+// outputFlag adds -o and its hidden aliases --json and --format.
 func outputFlag(c *cobra.Command, usual string, kinds ...string) *outputs {
 	o := &outputs{kinds: kinds, usual: usual}
 	f := c.Flags()
-	f.VarP(outputValue{o, ""}, "output", "o", "`KIND` "+list(kinds)+"; or a file, such as "+exampleFile(kinds))
-	f.Var(outputValue{o, ""}, "format", "the same as --output")
-	f.Var(outputValue{o, "json"}, "json", "the same as -o json")
+	f.VarP(outputValue{o, ""}, "output", "o", "`FORMAT` "+list(kinds)+", or a file such as "+exampleFile(kinds))
+	f.Var(outputValue{o, ""}, "format", "alias for --output")
+	f.Var(outputValue{o, "json"}, "json", "alias for -o json")
 	f.Lookup("json").NoOptDefVal = "true"
 	hide(f, "format", "json")
 	heading(f, forShowing, "output")
@@ -71,14 +71,14 @@ func exampleFile(kinds []string) string {
 	return "out.json"
 }
 
-// outputValue is a flag that adds a value to outputs: what it is set to, or always the same.
+// outputValue is a flag value that appends to outputs: its argument, or kind if that is set.
 type outputValue struct {
 	of   *outputs
 	kind string
 }
 
 func (v outputValue) String() string { return "" }
-func (v outputValue) Type() string   { return "KIND" }
+func (v outputValue) Type() string   { return "FORMAT" }
 
 func (v outputValue) Set(s string) error {
 	switch {
@@ -92,7 +92,7 @@ func (v outputValue) Set(s string) error {
 	return nil
 }
 
-// complete offers the kinds, and after KIND= the files.
+// complete suggests formats, and file names after FORMAT=.
 func (o *outputs) complete(_ *cobra.Command, _ []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	kind, file, named := strings.Cut(typed, "=")
 	if !named {
@@ -101,7 +101,7 @@ func (o *outputs) complete(_ *cobra.Command, _ []string, typed string) ([]cobra.
 	return completePaths(kind+"=", file)
 }
 
-// parse reads the values. Standard output and each file take one kind.
+// parse validates the values. No two may share a destination.
 func (o *outputs) parse() ([]output, error) {
 	values := o.values
 	if len(values) == 0 && o.usual != "" {
@@ -119,7 +119,8 @@ func (o *outputs) parse() ([]output, error) {
 			key = filepath.Clean(key)
 		}
 		if other, ok := taken[key]; ok && key == "" {
-			return nil, fmt.Errorf("-o %s and -o %s both write to standard output; give one a file: -o %s=FILE", other, v, out.kind)
+			return nil, fmt.Errorf("-o %s and -o %s both write to standard output; send one to a file with -o %s=FILE",
+				other, v, out.kind)
 		} else if ok {
 			return nil, fmt.Errorf("-o %s and -o %s write to the same file", other, v)
 		}
@@ -136,7 +137,7 @@ func (o *outputs) one(v string) (output, error) {
 	}
 	if slices.Contains(o.kinds, kind) {
 		if named && file == "" {
-			return output{}, fmt.Errorf("-o %s: no file after =", v)
+			return output{}, fmt.Errorf("-o %s: missing file name after =", v)
 		}
 		if file == "-" {
 			file = ""
@@ -150,12 +151,13 @@ func (o *outputs) one(v string) (output, error) {
 		return output{}, fmt.Errorf("-o %s: want %s", v, list(o.kinds))
 	}
 	if end := filepath.Ext(v); end != "" && !named {
-		return output{}, fmt.Errorf("-o %s: a file's ending tells its kind, and %s tells none; want one such as report.html, or KIND=FILE", v, end)
+		return output{}, fmt.Errorf("-o %s: unknown file extension %s; use a name such as %s, or FORMAT=FILE",
+			v, end, exampleFile(o.kinds))
 	}
-	return output{}, fmt.Errorf("-o %s: unknown kind %q; want %s, or KIND=FILE", v, kind, list(o.kinds))
+	return output{}, fmt.Errorf("-o %s: unknown format %q; want %s, or FORMAT=FILE", v, kind, list(o.kinds))
 }
 
-// outputs reads -o before a command reads anything, and notes the files for apart.
+// outputs parses -o and registers its files with the overwrite check. Call it before reading input.
 func (e *env) outputs(o *outputs) ([]output, error) {
 	outs, err := o.parse()
 	for _, out := range outs {
@@ -164,7 +166,7 @@ func (e *env) outputs(o *outputs) ([]output, error) {
 	return outs, err
 }
 
-// captured is standard output while what a command prints is gathered. It is as wide and as colourful as where that goes.
+// captured buffers a command's output. It has the width and color support of its destination.
 type captured struct {
 	bytes.Buffer
 	to    io.Writer // nil for a file
@@ -182,23 +184,24 @@ func (c *captured) escaped() []byte {
 	return b.Bytes()
 }
 
-// deliver lets make print each output to e.out, and brings it to where it belongs: a file is there whole or not at all.
-func (e *env) deliver(outs []output, make func(kind string) error) error {
+// deliver calls render for each output with e.out redirected to a buffer, then writes the buffer to its destination.
+// Files are written atomically.
+func (e *env) deliver(outs []output, render func(kind string) error) error {
 	var failed []error
 	for _, o := range outs {
-		failed = append(failed, e.deliverOne(o, make))
+		failed = append(failed, e.deliverOne(o, render))
 	}
 	return errors.Join(failed...)
 }
 
-func (e *env) deliverOne(o output, make func(kind string) error) error {
+func (e *env) deliverOne(o output, render func(kind string) error) error {
 	out := e.out
 	c := &captured{to: out}
 	if o.file != "" {
 		c.to = nil
 	}
 	e.out = c
-	err := make(o.kind)
+	err := render(o.kind)
 	e.out = out
 	switch {
 	case err != nil:
@@ -211,12 +214,12 @@ func (e *env) deliverOne(o output, make func(kind string) error) error {
 	return e.print(c.Bytes())
 }
 
-// text prints what has one kind alone, for people.
+// text prints output that has only a text format.
 func (e *env) text(print func() error) error {
 	return e.deliver([]output{{kind: "text"}}, func(string) error { return print() })
 }
 
-// printEither prints a value as JSON or for people, as -o says.
+// printEither prints v as JSON or calls people to print it as text, as -o selects.
 func (e *env) printEither(o *outputs, v any, people func() error) error {
 	outs, err := e.outputs(o)
 	if err != nil {
@@ -225,7 +228,7 @@ func (e *env) printEither(o *outputs, v any, people func() error) error {
 	return e.either(outs, v, people)
 }
 
-// either prints a value as JSON or for people.
+// either is printEither for outputs that are already parsed.
 func (e *env) either(outs []output, v any, people func() error) error {
 	return e.deliver(outs, func(kind string) error {
 		if kind == "json" {
@@ -235,15 +238,15 @@ func (e *env) either(outs []output, v any, people func() error) error {
 	})
 }
 
-// written says on a terminal where something went, if it did.
+// written confirms on a terminal that a file was written, unless err is set. It returns err.
 func (e *env) written(file, how string, err error) error {
 	if err == nil && isTTY(e.err) {
-		fmt.Fprintf(e.err, "written to %s%s\n", report.Safe(file), how)
+		fmt.Fprintf(e.err, "Wrote %s%s\n", textutil.Escape(file), how)
 	}
 	return err
 }
 
-// headline gives a terminal the answer in a line, if all reports go into files.
+// headline prints the headline on a terminal if all reports go to files.
 func (e *env) headline(outs []output, r *diagnosis.Result) error {
 	if !isTTY(e.err) || slices.ContainsFunc(outs, func(o output) bool { return o.file == "" }) {
 		return nil
@@ -251,10 +254,10 @@ func (e *env) headline(outs []output, r *diagnosis.Result) error {
 	return report.Text(unescaped(e.err), r, report.TextOptions{Quiet: true, Width: columns(e.err), Color: e.wantsColor(e.err), ASCII: plainSigns()})
 }
 
-// unbroken is the width of a headline for another program: grep, or what sends it on, takes a line.
+// unbroken is a width that keeps a piped headline on one line.
 const unbroken = 1 << 20
 
-// writeReports makes the reports of a diagnosis.
+// writeReports writes the unredacted reports of a diagnosis.
 func (e *env) writeReports(outs []output, r *diagnosis.Result, t report.TextOptions) error {
 	if err := e.headline(outs, r); err != nil {
 		return err
@@ -270,7 +273,7 @@ func (e *env) writeReports(outs []output, r *diagnosis.Result, t report.TextOpti
 		return nil
 	})
 	if err == nil && isTTY(e.err) && slices.ContainsFunc(outs, func(o output) bool { return o.file != "" }) {
-		fmt.Fprintln(e.err, "not redacted; zlog report makes reports to hand over")
+		fmt.Fprintln(e.err, "This output is not redacted. To create a report for sharing, use zlog report.")
 	}
 	return err
 }

@@ -45,6 +45,7 @@ func TestLevels_CommandsAndOneTimeCodes(t *testing.T) {
 		`openssl rsa -passin pass:Cedar2Tram -in k.pem`:                                               "Cedar2Tram",
 		`(1)[ 1.0]   DEBUG x:ipc.c:1 on_cmd() cmd <{"Command":"SubmitMFA","Data":{"Code":"408116"}}>`: "408116",
 		`{"level":"info","msg":"mfa","body":"{\"code\":\"QX4TZB\"}"}`:                                 "QX4TZB",
+		"login \x1b[01;31m\x1b[Kpassword\x1b[m\x1b[K=Heron3Kettle":                                    "Heron3Kettle",
 	} {
 		for _, mode := range []Mode{Secrets, Standard, Strict} {
 			if out := redactLines(t, mode, []string{in})[0]; strings.Contains(out, secret) {

@@ -3,19 +3,26 @@ package report
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
+	"time"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
 )
 
-// Checklist tells what whoever gets the ticket will ask for, and whether it is there.
+var otherKinds = []diagnosis.Kind{diagnosis.Router, diagnosis.Tunneler, diagnosis.Client}
+
+// Checklist lists what support may ask for, and whether the logs already provide it.
 func Checklist(r *diagnosis.Result) []diagnosis.Asked {
 	from, to := logBegin(r), logEnd(r)
 	window := ""
 	if from.Year() > 1970 {
-		window = fmt.Sprintf(` --since "%s UTC" --until "%s UTC"`, from.UTC().Format("2006-01-02 15:04:05"), to.UTC().Format("2006-01-02 15:04:05"))
+		window = fmt.Sprintf(` --since "%s UTC" --until "%s UTC"`,
+			from.UTC().Format(time.DateTime), to.UTC().Format(time.DateTime))
 	}
-	logs := diagnosis.Asked{What: "logs of every member over the whole incident", State: "present", Command: "journalctl -u ziti-controller -o cat" + window + " > NODE.log"}
+	logs := diagnosis.Asked{What: "logs from every node, covering the whole incident", State: "present",
+		Command: "journalctl -u ziti-controller -o cat" + window + " > NODE.log"}
 	var lacks []string
 	for _, w := range r.Wanted {
 		lacks = append(lacks, w.What)
@@ -30,13 +37,14 @@ func Checklist(r *diagnosis.Result) []diagnosis.Asked {
 	}
 	switch {
 	case len(r.Nodes) == 0:
-		logs.State, logs.Says = "missing", "no node's log was understood"
+		logs.State, logs.Says = "missing", "no log could be parsed"
 	case len(lacks) > 0:
 		logs.State, logs.Says = "partly", "missing: "+strings.Join(lacks, "; ")
 	default:
-		logs.Says = fmt.Sprintf("%d %s, and no other member is spoken of", len(r.Nodes), plural(len(r.Nodes), "node", "nodes"))
+		logs.Says = textutil.Count(len(r.Nodes), "node", "nodes") + "; the logs mention no others"
 	}
-	versions := diagnosis.Asked{What: "versions before and after", State: "present", Command: "ziti version; ziti agent controller version"}
+	versions := diagnosis.Asked{What: "OpenZiti versions", State: "present",
+		Command: "ziti version; ziti agent controller version"}
 	var known, unknown []string
 	for _, n := range r.Nodes {
 		if n.Version == "" {
@@ -48,14 +56,16 @@ func Checklist(r *diagnosis.Result) []diagnosis.Asked {
 	versions.Says = strings.Join(known, ", ")
 	switch {
 	case len(known) == 0:
-		versions.State, versions.Says = "missing", "no log has the line that a controller starts with"
+		versions.State, versions.Says = "missing", "no log includes a startup message"
 	case len(unknown) > 0:
 		versions.State = "partly"
-		versions.Says += "; not seen: " + strings.Join(unknown, ", ")
+		versions.Says += "; unknown: " + strings.Join(unknown, ", ")
 	}
-	raftLog := diagnosis.Asked{What: "raft.logFile, if one is configured", State: "missing", Says: "raft's own lines are not among the logs, unless they are in the controllers'",
-		Command: "grep -n -A3 'raft:\\|logFile' CONTROLLER.yml   # then copy that file: it is truncated at every start"}
-	dump := diagnosis.Asked{What: "a stack dump, if a controller is stuck", State: "missing", Says: "none is among the logs", Command: "ziti agent stack > stack-NODE.txt"}
+	raftLog := diagnosis.Asked{What: "the Raft log file, if raft.logFile is configured", State: "missing",
+		Says:    "no separate Raft log was provided",
+		Command: "grep -n -A3 'raft:\\|logFile' CONTROLLER.yml   # copy that file before a restart truncates it"}
+	dump := diagnosis.Asked{What: "a stack dump, if a controller hangs", State: "missing",
+		Says: "the logs contain none", Command: "ziti agent stack > stack-NODE.txt"}
 	for _, s := range r.Sources {
 		if strings.Contains(s.Format, "hclog") {
 			raftLog.State, raftLog.Says = "present", s.Name
@@ -66,33 +76,42 @@ func Checklist(r *diagnosis.Result) []diagnosis.Asked {
 			dump.State, dump.Says = "present", s.Title
 		}
 	}
-	return []diagnosis.Asked{
+	asked := []diagnosis.Asked{
 		logs,
-		{What: "the members as the leader sees them", State: "missing", Says: "logs do not hold it", Command: "ziti agent cluster list   # on the leader"},
+		{What: "the cluster member list", State: "missing", Says: "logs do not contain it",
+			Command: "ziti agent cluster list   # on the leader"},
 		versions,
-		{What: "how the certificates were made", State: "missing", Says: "logs do not hold it",
-			Command: "openssl x509 -in SERVER.cert -noout -issuer -subject -dates -ext subjectAltName   # on every node; never send a key"},
+		{What: "certificate details", State: "missing", Says: "logs do not contain them",
+			Command: "openssl x509 -in SERVER.cert -noout -issuer -subject -dates -ext subjectAltName" +
+				"   # on every node; never send a private key"},
 		raftLog,
 		dump,
 	}
+	mayBeController := func(n diagnosis.Node) bool { return !slices.Contains(otherKinds, n.Kind) }
+	if len(r.Nodes) > 0 && !slices.ContainsFunc(r.Nodes, mayBeController) { // the rest applies only to controllers
+		return []diagnosis.Asked{logs, versions}
+	}
+	return asked
 }
 
-// ChecklistMarkdown writes the checklist for people.
+// ChecklistMarkdown writes a bundle's contents and checklist.
 func ChecklistMarkdown(w io.Writer, m *diagnosis.Manifest) error {
 	md := &markdown{}
-	md.f("# What is in this ticket\n\n")
-	md.f("| File | What it is |\n| --- | --- |\n")
+	md.f("# Bundle contents\n\n")
+	md.f("| File | Description |\n| --- | --- |\n")
 	for _, f := range m.Files {
 		what := "report"
 		switch {
 		case f.Source != "" && m.Logs == "whole":
 			what = fmt.Sprintf("log of %s, %d lines", cell(show(f.Node)), f.Lines)
 		case f.Source != "":
-			what = fmt.Sprintf("log of %s, %d of %d lines; those left out are blank, so line numbers are those of the log", cell(show(f.Node)), f.Kept, f.Lines)
+			what = fmt.Sprintf("log of %s, %d of %d lines; omitted lines are blank to preserve line numbers",
+				cell(show(f.Node)), f.Kept, f.Lines)
 		}
 		md.f("| %s | %s |\n", cell(show(f.Name)), what)
 	}
-	md.f("\nCheck it with `zlog bundle verify`, and read it with `zlog diagnose`.\n\n# What support will ask for\n\n")
+	md.f("\nCheck the bundle with `zlog bundle verify`, and analyze it with `zlog diagnose`.\n\n")
+	md.f("# What support may ask for\n\n")
 	for _, a := range m.Asked {
 		box := " "
 		if a.State == "present" {
@@ -107,36 +126,29 @@ func ChecklistMarkdown(w io.Writer, m *diagnosis.Manifest) error {
 	return err
 }
 
-// Attached writes below a Markdown report which file goes with it, and what that file lacks.
+// Attached writes the note that follows the Markdown report in an issue: which archive is attached, and what it lacks.
 func Attached(w io.Writer, name string, size int64, m *diagnosis.Manifest) error {
 	var b strings.Builder
 	lines, kept := 0, 0
 	for _, f := range m.Files {
 		lines, kept = lines+f.Lines, kept+f.Kept
 	}
-	fmt.Fprintf(&b, "\n**Attached:** `%s` (%s), for `zlog diagnose`: ", strings.ReplaceAll(name, "`", "'"), fileSize(size))
+	fmt.Fprintf(&b, "\n**Attached:** `%s` (%s), which `zlog diagnose` can read. ",
+		strings.ReplaceAll(name, "`", "'"), textutil.Size(size))
 	if kept >= lines {
-		fmt.Fprintf(&b, "all %s lines of the logs.", thousands(int64(lines)))
+		fmt.Fprintf(&b, "It contains all %s log lines.", thousands(int64(lines)))
 	} else {
-		fmt.Fprintf(&b, "%s of %s lines of the logs, those that matter.", thousands(int64(kept)), thousands(int64(lines)))
+		fmt.Fprintf(&b, "It contains the %s most relevant of %s log lines.", thousands(int64(kept)), thousands(int64(lines)))
 		if m.Why != "" {
-			fmt.Fprintf(&b, " Why not all: %s.", inline(m.Why))
+			fmt.Fprintf(&b, " It was reduced because %s.", inline(m.Why))
 		}
 	}
 	b.WriteString("\n")
 	for _, a := range m.Asked {
 		if a.State != "present" {
-			fmt.Fprintf(&b, "- Not here: %s\n", inline(a.What))
+			fmt.Fprintf(&b, "- Not included: %s\n", inline(a.What))
 		}
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
-}
-
-// fileSize writes a size as file managers do.
-func fileSize(n int64) string {
-	if n < 1_000_000 {
-		return fmt.Sprintf("%d KB", (n+999)/1000)
-	}
-	return fmt.Sprintf("%.1f MB", float64(n)/1e6)
 }

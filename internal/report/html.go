@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"crypto/sha256"
 	_ "embed"
 	"encoding/base64"
@@ -14,6 +15,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
 )
 
 //go:embed page/page.html
@@ -25,21 +27,23 @@ var pageCSS string
 //go:embed page/script.js
 var pageJS string
 
-// pageTemplate is parsed at its first use; its texts are ours.
+// pageTemplate is parsed on first use, to keep startup fast.
 var pageTemplate = sync.OnceValue(func() *template.Template {
 	return template.Must(template.New("page").Funcs(template.FuncMap{
-		"iso":    func(t diagnosis.Time) string { return timeText(t, "2006-01-02T15:04:05.000Z") },
-		"stamp":  dateTime,
-		"dated":  func(t diagnosis.Time) bool { return !t.IsZero() && summary.Dated(t) },
-		"num":    func(n int) string { return counted(n) },
-		"plural": plural,
-		"split":  codeParts,
-		"odd":    func(n int) bool { return n%2 == 1 },
-		"join":   func(s []string) string { return strings.Join(s, ", ") },
+		"iso":      func(t diagnosis.Time) string { return timeText(t, "2006-01-02T15:04:05.000Z") },
+		"stamp":    dateTime,
+		"dated":    func(t diagnosis.Time) bool { return !t.IsZero() && summary.Dated(t) },
+		"num":      textutil.Thousands[int],
+		"plural":   textutil.Plural,
+		"sentence": summary.Sentence,
+		"split":    codeParts,
+		"odd":      func(n int) bool { return n%2 == 1 },
+		"join":     func(s []string) string { return strings.Join(s, ", ") },
 	}).Parse(pageHTML))
 })
 
-// codeParts splits a text of the rules at its backticks: each second part is code. One without a partner is a sign like others.
+// codeParts splits rule text at its backticks, so that every second part is code. Text with an unmatched backtick is
+// returned whole.
 func codeParts(s string) []string {
 	parts := strings.Split(s, "`")
 	if len(parts)%2 == 0 {
@@ -55,7 +59,7 @@ func timeText(t diagnosis.Time, layout string) string {
 	return t.UTC().Format(layout)
 }
 
-// htmlPage is what the template shows.
+// htmlPage is the data of the page template.
 type htmlPage struct {
 	R                                              *diagnosis.Result
 	A                                              *summary.Answer
@@ -73,16 +77,18 @@ type htmlPage struct {
 	Unclear                                        []diagnosis.Unassessed
 	StoryCap, SourcesCap, UnknownCap, SignatureCap string
 	DiagnosesCap                                   string
+	FindingRef                                     string // anchor of the finding that the header describes
+	Unredacted                                     string
 }
 
-// pageRow is one of several findings; Ref leads to it.
+// pageRow is an entry in the list of findings. Ref is the anchor of its details.
 type pageRow struct {
 	summary.Row
 	Class, Mark, Ref string
 	Number           int
 }
 
-// pageProof is a line that proves the answer. To leads to it among the evidence.
+// pageProof is a line of evidence in the header. To is the anchor of the same line in the details.
 type pageProof struct {
 	Ref, To, At, Time, Says string
 }
@@ -94,7 +100,7 @@ type pageUnknown struct {
 	At, Says string
 }
 
-// pageDiagnosis is a diagnosis with its evidence: the first lines in sight, the others folded.
+// pageDiagnosis is a diagnosis with its evidence, split into visible and collapsed lines.
 type pageDiagnosis struct {
 	diagnosis.Diagnosis
 	Ref, Head, When, RoleSays, EvidenceCap string
@@ -105,26 +111,28 @@ type pageDiagnosis struct {
 type pageEvidence struct {
 	diagnosis.Evidence
 	Ref, At, Clock string
-	Saying         string // what the line says, in a few words
 	Text           string // the readable part of the record
 	Context        []diagnosis.ContextLine
 }
 
-// inSight is how many lines of evidence stand open.
-const inSight = 8
+// expandedEvidence is the number of evidence lines that are visible without a click.
+const expandedEvidence = 8
 
-// HTML writes the report as one page that stands alone: no network, no file beside it, and all in sight without a script.
-// A policy in the page lets only the page's own script and style run, so that log lines can never act, and html/template
-// escapes them for where they stand.
+// HTML writes the report as a self-contained page that needs no network and is readable without JavaScript. Log text is
+// escaped by html/template, and a content security policy allows only the page's own script and style.
 func HTML(w io.Writer, p Page) error {
 	r, err := clean(p.Result)
 	if err != nil {
 		return err
 	}
-	a, pl := answerOf(r), newPlaces(r)
-	//nolint:gosec // both are the page's own, embedded at build time
-	v := htmlPage{R: r, A: a, CSS: template.CSS(pageCSS), JS: template.JS(pageJS), Span: logSpan(r), Zones: zones(r), StandIns: standIns(r), Unclear: unclear(r)}
-	v.CSP = fmt.Sprintf("default-src 'none'; style-src '%s'; script-src '%s'; base-uri 'none'; form-action 'none'", hashOf(pageCSS), hashOf(pageJS))
+	a, pl := summary.Of(r), newPlaces(r)
+	v := htmlPage{
+		R: r, A: a, Span: logSpan(r), Zones: zones(r), Unclear: unclear(r), FindingRef: refOf(r, a.Finding),
+		StandIns: aliasNote(r), Unredacted: unredactedWarning(r),
+		CSS: template.CSS(pageCSS), JS: template.JS(pageJS), //nolint:gosec // embedded at build time
+	}
+	v.CSP = fmt.Sprintf("default-src 'none'; style-src '%s'; script-src '%s'; base-uri 'none'; form-action 'none'",
+		hashOf(pageCSS), hashOf(pageJS))
 	v.Class, v.Mark = markOf(a.Mark)
 	if made := p.Made; made.IsZero() {
 		v.Made = dateTime(diagnosis.Time{Time: logEnd(r)})
@@ -145,36 +153,44 @@ func HTML(w io.Writer, p Page) error {
 }
 
 func markOf(m summary.Mark) (class, mark string) {
-	return map[summary.Mark]string{summary.Wrong: "wrong", summary.Over: "over", summary.Unclear: "unclear", summary.Well: "well"}[m], strings.TrimSpace(marks[m].text)
+	classes := map[summary.Mark]string{
+		summary.Wrong: "wrong", summary.Over: "over", summary.Unclear: "unclear", summary.Well: "well",
+	}
+	return classes[m], strings.TrimSpace(marks[m].text)
 }
 
-// refOf names the part of the page that is about a diagnosis.
+// refOf returns the anchor of d's details.
 func refOf(r *diagnosis.Result, d *diagnosis.Diagnosis) string {
-	for i := range r.Diagnoses {
-		if &r.Diagnoses[i] == d {
-			return fmt.Sprintf("d%d", i+1)
-		}
+	if i := slices.Index(allDiagnoses(r), d); i >= 0 {
+		return fmt.Sprintf("d%d", i+1)
 	}
 	return "diagnoses"
 }
 
-// diagnoses parts what the answer is about from what follows from it or healed by itself, and gives each its evidence.
+// diagnoses fills in the main findings and the other diagnoses, each with its evidence.
 func (v *htmlPage) diagnoses(p Page, r *diagnosis.Result, a *summary.Answer, pl *places) {
 	contexts := map[string][]diagnosis.ContextLine{}
 	for _, c := range p.Contexts {
 		contexts[place(show(c.Source), c.Line)] = c.Lines
 	}
-	found := summary.Findings(r)
+	found := mainFindings(r, a)
 	page := func(d *diagnosis.Diagnosis) pageDiagnosis {
-		pd := pageDiagnosis{Diagnosis: *d, Ref: refOf(r, d), Head: summary.Title(d), When: a.Clock.When(d), RoleSays: roleSays(d.Role)}
+		pd := pageDiagnosis{
+			Diagnosis: *d, Ref: refOf(r, d), Head: summary.Title(d), When: a.Clock.When(d), RoleSays: roleName(d.Role),
+		}
 		evidence := slices.Clone(d.Evidence[:min(len(d.Evidence), mostEvidence)])
-		slices.SortStableFunc(evidence, func(a, b diagnosis.Evidence) int { return align(a.Time, a.Node, r).Compare(align(b.Time, b.Node, r)) })
+		slices.SortStableFunc(evidence, func(a, b diagnosis.Evidence) int {
+			return pl.common(a.Node, a.Time).Compare(pl.common(b.Node, b.Time))
+		})
 		for j, e := range evidence {
-			pe := pageEvidence{Evidence: e, Saying: saying(e), Text: Message(e.Text), Ref: fmt.Sprintf("%se%d", pd.Ref, j+1), At: pl.at(e.Source, e.Line), Clock: pl.time(e.Time)}
+			pe := pageEvidence{
+				Evidence: e, Text: cmp.Or(Message(e.Text), e.Says), Ref: fmt.Sprintf("%se%d", pd.Ref, j+1),
+				At: pl.at(e.Source, e.Line), Clock: pl.time(e.Time),
+			}
 			for _, l := range contexts[place(e.Source, e.Line)] {
 				pe.Context = append(pe.Context, diagnosis.ContextLine{Number: l.Number, Text: show(l.Text)})
 			}
-			if j < inSight {
+			if j < expandedEvidence {
 				pd.Shown = append(pd.Shown, pe)
 			} else {
 				pd.More = append(pd.More, pe)
@@ -190,15 +206,15 @@ func (v *htmlPage) diagnoses(p Page, r *diagnosis.Result, a *summary.Answer, pl 
 		}
 		v.Findings = append(v.Findings, pd)
 	}
-	for i := range r.Diagnoses {
-		if d := &r.Diagnoses[i]; !slices.Contains(found, d) && len(v.Findings)+len(v.Others) < mostDiagnoses {
+	for _, d := range allDiagnoses(r) {
+		if !slices.Contains(found, d) && len(v.Findings)+len(v.Others) < mostDiagnoses {
 			v.Others = append(v.Others, page(d))
 		}
 	}
-	v.DiagnosesCap = capped(len(r.Diagnoses), len(v.Findings)+len(v.Others), "diagnoses")
+	v.DiagnosesCap = capped(len(allDiagnoses(r)), len(v.Findings)+len(v.Others), "findings")
 }
 
-// proof gives the lines that the answer rests on, each leading to where it stands among the evidence.
+// proof fills in the header's evidence, linking each line to its details.
 func (v *htmlPage) proof(a *summary.Answer, pl *places) {
 	to := map[string]string{}
 	if len(v.Findings) > 0 {
@@ -216,7 +232,7 @@ func (v *htmlPage) proof(a *summary.Answer, pl *places) {
 	}
 }
 
-// rest fills in what stands below the diagnoses.
+// rest fills in the sections that follow the findings.
 func (v *htmlPage) rest(r *diagnosis.Result, pl *places) {
 	for _, m := range r.Story[:min(len(r.Story), mostMoments)] {
 		at := ""
@@ -233,18 +249,18 @@ func (v *htmlPage) rest(r *diagnosis.Result, pl *places) {
 	}
 	v.Sources = r.Sources[:min(len(r.Sources), mostSources)]
 	v.Signatures = r.Signatures[:min(len(r.Signatures), mostSignatures)]
-	v.StoryCap = capped(len(r.Story), len(v.Story), "moments")
+	v.StoryCap = capped(len(r.Story), len(v.Story), "events")
 	if r.Untold > 0 {
-		v.StoryCap = strings.TrimSpace(v.StoryCap + " " + count(r.Untold, "more moment", "more moments") + " between these: zlog timeline.")
+		v.StoryCap = strings.TrimSpace(v.StoryCap + " " + omittedEvents(r.Untold))
 	}
 	v.SourcesCap = capped(len(r.Sources), len(v.Sources), "sources")
-	v.UnknownCap = capped(len(r.Unrecognised), len(v.Unknown), "kinds of lines")
-	v.SignatureCap = capped(len(r.Signatures), len(v.Signatures), "kinds of lines")
+	v.UnknownCap = capped(len(r.Unrecognised), len(v.Unknown), "message types")
+	v.SignatureCap = capped(len(r.Signatures), len(v.Signatures), "message types")
 }
 
 func place(source string, line int) string { return fmt.Sprintf("%s\x00%d", source, line) }
 
-// hashOf gives the source expression of the policy that allows exactly this text.
+// hashOf returns the CSP source expression that allows exactly s.
 func hashOf(s string) string {
 	sum := sha256.Sum256([]byte(s))
 	return "sha256-" + base64.StdEncoding.EncodeToString(sum[:])

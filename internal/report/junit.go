@@ -8,18 +8,19 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
 )
 
-// junitNote is what a failure, an error or a skipped test says. Jenkins shows the attribute and GitLab the text of the element
-// alone, so both have it.
+// junitNote is the message of a failure, an error or a skipped test. Jenkins shows only the attribute and GitLab only
+// the element text, so both contain it.
 type junitNote struct {
 	Message string `xml:"message,attr"`
 	Type    string `xml:"type,attr,omitempty"`
 	Text    string `xml:",chardata"`
 }
 
-// junitCase has no attribute `file`: GitLab would link it to a file of the repository, which a log is not, and the schema by which
-// Jenkins' xUnit plugin refuses reports does not know it. The text names the log and the line.
+// junitCase has no file attribute: GitLab would link it to the repository, and the schema of Jenkins' xUnit plugin
+// rejects it. The text names the log and the line instead.
 type junitCase struct {
 	Class   string     `xml:"classname,attr"`
 	Name    string     `xml:"name,attr"`
@@ -40,9 +41,8 @@ type junitSuite struct {
 	Cases    []junitCase `xml:"testcase"`
 }
 
-// JUnit writes the diagnoses as JUnit test cases: one from warning up fails, one below passes with what it says as
-// output. What could not be read or judged is an error, errors that nobody explained are a skipped test, and so are a
-// diagnosis that could be neither made nor ruled out, and one that a file hides.
+// JUnit writes each diagnosis as a test case, which fails at severity warning or above. Unreadable or insufficient
+// input is an error. Unrecognized errors, undecided diagnoses and ignored findings are skipped tests.
 func JUnit(w io.Writer, r *diagnosis.Result) error {
 	s := &junitSuite{Name: "zlog", Cases: []junitCase{}}
 	if end := (diagnosis.Time{Time: logEnd(r)}); summary.Dated(end) {
@@ -50,7 +50,7 @@ func JUnit(w io.Writer, r *diagnosis.Result) error {
 	}
 	for i := range r.Sources {
 		src := &r.Sources[i]
-		c := junitCase{Class: "zlog.sources", Name: Safe(src.Name)}
+		c := junitCase{Class: "zlog.sources", Name: textutil.Escape(src.Name)}
 		if src.Name == "-" {
 			c.Name = stdin
 		}
@@ -96,19 +96,20 @@ func (s *junitSuite) count() {
 	}
 }
 
-// junitSays puts a message where both readers look, and more below it.
+// junitSays returns a note with message in both the attribute and the text, and more in the text only.
 func junitSays(message, kind, more string) *junitNote {
 	message = firstText(message)
 	return &junitNote{Message: message, Type: kind, Text: strings.TrimSpace(message + "\n" + more)}
 }
 
-// junitUnclear is the test whether zlog can say anything at all.
+// junitUnclear returns the test case for a result without a verdict. Its name must not change, because CI systems track
+// tests by name.
 func junitUnclear(a *summary.Answer) junitCase {
 	c := junitCase{Class: "zlog.verdict", Name: "the logs can be judged"}
 	var more strings.Builder
 	more.WriteString(show(a.Why))
 	for _, u := range a.Unknown {
-		fmt.Fprintf(&more, "\n%d × %s:%d %s", u.Count, Safe(u.Source), u.Line, Safe(clipText(u.Text)))
+		fmt.Fprintf(&more, "\n%d × %s:%d %s", u.Count, textutil.Escape(u.Source), u.Line, textutil.Escape(clipText(u.Text)))
 	}
 	if len(a.Unknown) > 0 {
 		c.Skipped = junitSays(a.Head, "", more.String())
@@ -118,7 +119,7 @@ func junitUnclear(a *summary.Answer) junitCase {
 	return c
 }
 
-// junitUnassessed makes one test of what cannot be judged for one reason, of however many logs: of tests of one name GitLab shows the first.
+// junitUnassessed returns one test case per ID, because GitLab shows only the first of several with the same name.
 func junitUnassessed(all []diagnosis.Unassessed) []junitCase {
 	var ids []string
 	reasons := map[string][]string{}
@@ -135,42 +136,42 @@ func junitUnassessed(all []diagnosis.Unassessed) []junitCase {
 	return cases
 }
 
-// junitHidden is a finding that a file keeps out of the report, or makes less of: nobody may take it for passed.
+// junitHidden returns a skipped test for a finding that was ignored or downgraded, so that it does not count as passed.
 func junitHidden(h *diagnosis.HiddenFinding) junitCase {
 	says := "hidden by " + h.File
 	if h.ShownAs != "" {
-		says = fmt.Sprintf("%s makes %s of %s", h.File, h.ShownAs, h.Severity)
+		says = fmt.Sprintf("%s changes the severity from %s to %s", h.File, h.Severity, h.ShownAs)
 	}
-	c := junitCase{Class: "zlog.hidden." + h.ID, Name: Safe(h.Title), Skipped: junitSays(says, "", "--no-ignore shows it")}
+	c := junitCase{Class: "zlog.hidden." + h.ID, Name: textutil.Escape(h.Title), Skipped: junitSays(says, "", "Run with --no-ignore to show it.")}
 	if len(h.Nodes) > 0 {
-		c.Name += " (" + Safe(strings.Join(h.Nodes, ", ")) + ")"
+		c.Name += " (" + textutil.Escape(strings.Join(h.Nodes, ", ")) + ")"
 	}
 	return c
 }
 
 func junitDiagnosis(d *diagnosis.Diagnosis) junitCase {
-	c := junitCase{Class: "zlog." + d.ID, Name: Safe(summary.Title(d))}
+	c := junitCase{Class: "zlog." + d.ID, Name: textutil.Escape(summary.Title(d))}
 	if len(d.Nodes) > 0 {
-		c.Name += " (" + Safe(strings.Join(d.Nodes, ", ")) + ")"
+		c.Name += " (" + textutil.Escape(strings.Join(d.Nodes, ", ")) + ")"
 	}
 	if d.Severity.Rank() >= diagnosis.Warning.Rank() {
-		c.Failure = junitSays(firstText(d.Summary, d.Title), string(d.Severity), tell(d))
+		c.Failure = junitSays(firstText(d.Summary, d.Title), string(d.Severity), junitDetails(d))
 	} else {
-		c.Out = junitSays(firstText(d.Summary, d.Title), "", tell(d)).Text
+		c.Out = junitSays(firstText(d.Summary, d.Title), "", junitDetails(d)).Text
 	}
 	return c
 }
 
-// tell is a diagnosis in a few plain lines.
-func tell(d *diagnosis.Diagnosis) string {
+// junitDetails returns the cause, steps and evidence of d as plain text.
+func junitDetails(d *diagnosis.Diagnosis) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s\n\n", show(d.Cause))
 	if steps := remedy(*d); steps != "" {
-		fmt.Fprintf(&b, "What to do:\n%s\n\n", steps)
+		fmt.Fprintf(&b, "Next steps:\n%s\n\n", steps)
 	}
 	for _, e := range d.Evidence[:min(len(d.Evidence), mostEvidence)] {
-		fmt.Fprintf(&b, "%s:%d %s\n", Safe(e.Source), e.Line, Safe(clipText(e.Text)))
+		fmt.Fprintf(&b, "%s:%d %s\n", textutil.Escape(e.Source), e.Line, textutil.Escape(clipText(e.Text)))
 	}
-	fmt.Fprintf(&b, "\n%s, %s, %s", d.Severity, roleSays(d.Role), d.Confidence)
+	fmt.Fprintf(&b, "\n%s, %s, %s", d.Severity, roleName(d.Role), d.Confidence)
 	return b.String()
 }

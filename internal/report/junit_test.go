@@ -25,7 +25,7 @@ func junitOf(t *testing.T, r *diagnosis.Result) junitSuite {
 
 func TestWhatCannotBeJudgedIsNotGreen(t *testing.T) {
 	nothing := &diagnosis.Result{Verdict: diagnosis.NotAssessable, Sources: []diagnosis.Source{{Name: "a.txt", Lines: 1, Unparsed: 1}}}
-	if s := junitOf(t, nothing); s.Errors != 1 || !strings.Contains(s.Cases[1].Error.Text, "no log record that zlog knows") {
+	if s := junitOf(t, nothing); s.Errors != 1 || !strings.Contains(s.Cases[1].Error.Text, "No log records recognized") {
 		t.Errorf("%+v", s)
 	}
 	unknown := &diagnosis.Result{Verdict: diagnosis.NotAssessable, Sources: []diagnosis.Source{{Name: "a.log", Lines: 9, Events: 9, Format: "pfxlog-json"}},

@@ -3,13 +3,15 @@ package report
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
 )
 
-// What a Markdown report holds at most; GitHub takes 65,536 letters in a comment.
+// Limits of a Markdown report. GitHub accepts 65,536 characters in a comment.
 const (
 	mdDiagnoses = 12
 	mdEvidence  = 8
@@ -19,27 +21,28 @@ const (
 	mdMost      = 60_000
 )
 
-// Markdown writes the report so that it can be pasted into an issue or a forum: first the answer, then each diagnosis with
-// folded evidence, commands in fences. Nothing in a log line ends a fence, a table or a fold, or becomes markup.
+// Markdown writes the report for an issue or a forum post. Log text can never become markup, or end a code block, a
+// table or a collapsed section.
 func Markdown(w io.Writer, p Page) error {
 	r, err := clean(p.Result)
 	if err != nil {
 		return err
 	}
-	a := answerOf(r)
+	a := summary.Of(r)
 	m := &markdown{pl: newPlaces(r)}
-	m.answer(a)
-	m.f("%s\n\n", madeFrom(r))
-	if s := standIns(r); s != "" {
-		m.f("%s\n\n", inline(s))
+	m.answer(r, a)
+	m.end("the summary")
+	all := allDiagnoses(r)
+	if i := slices.Index(all, a.Finding); i > 0 { // its details continue the summary
+		all = slices.Insert(slices.Delete(all, i, i+1), 0, a.Finding)
 	}
-	m.end("the answer")
-	for i := range r.Diagnoses[:min(len(r.Diagnoses), mdDiagnoses)] {
-		m.diagnosis(&r.Diagnoses[i])
+	for _, d := range all[:min(len(all), mdDiagnoses)] {
+		if d != a.Finding {
+			m.introduce(d)
+		}
+		m.details(d)
 	}
-	if s := capped(len(r.Diagnoses), mdDiagnoses, "diagnoses"); s != "" {
-		m.f("%s\n\n", s)
-	}
+	m.paragraph(capped(len(all), mdDiagnoses, "findings"))
 	m.nodes(r.Nodes)
 	m.story(r.Story, r.Untold)
 	m.rest(r)
@@ -47,7 +50,7 @@ func Markdown(w io.Writer, p Page) error {
 	return err
 }
 
-// madeFrom says in a line which logs a report is of, and what made it.
+// madeFrom returns a line with the time range, the zlog version and the redaction level.
 func madeFrom(r *diagnosis.Result) string {
 	var out []string
 	if s := logSpan(r); s != "" {
@@ -55,7 +58,7 @@ func madeFrom(r *diagnosis.Result) string {
 	}
 	out = append(out, "zlog "+inline(r.Zlog.Version))
 	if r.Redaction != nil {
-		out = append(out, "redacted: "+r.Redaction.Mode)
+		out = append(out, "redaction: "+r.Redaction.Mode)
 	}
 	return strings.Join(out, " · ")
 }
@@ -66,7 +69,7 @@ type markdown struct {
 	sections []mdSection
 }
 
-// mdSection is a part of a report. It may be cut behind each.
+// mdSection marks a point at which the report may be cut.
 type mdSection struct {
 	name string
 	end  int
@@ -76,7 +79,7 @@ func (m *markdown) f(s string, args ...any) { fmt.Fprintf(&m.b, s, args...) }
 
 func (m *markdown) end(name string) { m.sections = append(m.sections, mdSection{name, m.b.Len()}) }
 
-// cut gives the report, without its last sections if it is too long for a comment, and says which are missing.
+// cut returns the report. If it is too long for a comment, its last sections are replaced by a list of their names.
 func (m *markdown) cut() string {
 	out := m.b.String()
 	if len(out) <= mdMost {
@@ -94,70 +97,60 @@ func (m *markdown) cut() string {
 	if n := len(missing); n > 6 {
 		missing = append(missing[:5], fmt.Sprintf("%d more", n-5))
 	}
-	return out[:at] + "\nCut here to fit into a comment. Missing: " + list(missing) + "; the HTML and JSON reports have it all.\n"
+	return out[:at] + "\nThis report was shortened to fit into a comment. Omitted: " + list(missing) +
+		". The HTML and JSON reports are complete.\n"
 }
 
-// marksInText are how things stand, for those who cannot see colours either.
-var marksInText = map[summary.Mark]string{summary.Wrong: "❌", summary.Over: "🟡", summary.Unclear: "❔", summary.Well: "✅"}
+// marksInText differ in shape as well as color.
+var marksInText = map[summary.Mark]string{
+	summary.Wrong: "❌", summary.Over: "🟡", summary.Unclear: "❔", summary.Well: "✅",
+}
 
-// answer writes what the first page of a terminal has.
-func (m *markdown) answer(a *summary.Answer) {
+// paragraph writes each non-empty text as a paragraph of prose.
+func (m *markdown) paragraph(texts ...string) {
+	for _, s := range texts {
+		if s != "" {
+			m.f("%s\n\n", prose(s))
+		}
+	}
+}
+
+// answer writes the headline, the cause and the main evidence.
+func (m *markdown) answer(r *diagnosis.Result, a *summary.Answer) {
 	m.f("## %s %s\n\n", marksInText[a.Mark], inline(a.Head))
+	if warning := unredactedWarning(r); warning != "" {
+		m.f("> **Not redacted.** %s\n\n", prose(warning))
+	}
 	if a.Aside != "" {
-		m.f("**%s**\n\n", inline(a.Aside+utc(a.Aside)))
+		m.f("**%s**", inline(a.Aside+utc(a.Aside)))
+		if a.Finding != nil {
+			m.f(" · `%s`", a.Finding.ID)
+		}
+		m.f("\n\n")
 	}
-	for _, n := range append(append([]string{}, a.Hidden...), a.Notes...) {
-		m.f("%s\n\n", inline(n))
-	}
-	for _, r := range a.List {
-		m.f("- %s %s: %s\n", marksInText[r.Mark], inline(r.When), inline(r.Says))
+	m.paragraph(slices.Concat(a.Alerts, a.Hidden)...)
+	for _, row := range a.List {
+		m.f("- %s %s: %s\n", marksInText[row.Mark], inline(row.When), inline(row.Says))
 	}
 	if len(a.List) > 0 {
 		m.f("\n")
 	}
-	if a.Why != "" {
-		m.f("%s\n\n", inline(a.Why))
-	}
+	m.paragraph(a.Why)
 	m.proof(a)
-	if a.First != nil {
-		lead := a.Lead()
-		do := a.First.Do
-		if of := a.First.Releases(); of != "" {
-			do += " (" + of + ")"
-		}
-		m.f("**%s:** %s\n\n", inline(lead), inline(do))
-		if a.First.Danger != "" {
-			m.f("**DANGER:** %s\n\n", inline(sentence(a.First.Danger)))
-		}
-		if a.First.Command != "" {
-			m.fence(a.First.Command, "", "sh")
-		}
-		if a.More > 0 {
-			m.f("Then %s, below.\n\n", count(a.More, "more step", "more steps"))
-		}
-	}
-	if a.Prevent != "" {
-		m.f("To keep it from coming back: %s\n\n", inline(a.Prevent))
-	}
-	for _, n := range a.Doubts {
-		m.f("%s\n\n", inline(n))
+	m.paragraph(slices.Concat(a.Notes, a.Doubts)...)
+	m.f("%s\n\n", madeFrom(r))
+	m.paragraph(aliasNote(r))
+	if a.Finding == nil {
+		m.steps(a.Steps)
 	}
 }
 
-// utc says in which zone the times of a text are, if there are any.
-func utc(text string) string {
-	if strings.Contains(text, ":") {
-		return " · UTC"
-	}
-	return ""
-}
-
-// proof lists the lines that show it, and those that nobody explained.
+// proof writes the main evidence and the unrecognized errors as a table.
 func (m *markdown) proof(a *summary.Answer) {
 	if len(a.Proof)+len(a.Unknown) == 0 {
 		return
 	}
-	m.f("| Line | Time (UTC) | What it shows |\n| --- | --- | --- |\n")
+	m.f("| Line | Time (UTC) | Message |\n| --- | --- | --- |\n")
 	for _, l := range a.Proof {
 		at := ""
 		if l.Source != "" {
@@ -166,18 +159,29 @@ func (m *markdown) proof(a *summary.Answer) {
 		m.f("| %s | %s | %s |\n", cell(at), cell(a.Clock.At(l.Time)), cell(m.pl.proof(&l)))
 	}
 	for _, u := range a.Unknown[:min(len(a.Unknown), mdUnknown)] {
-		m.f("| %s | %s | %s (%s) |\n", cell(m.pl.at(u.Source, u.Line)), cell(a.Clock.At(u.First)), cell(Message(u.Text)), count(u.Count, "time", "times"))
+		m.f("| %s | %s | %s ×%s |\n",
+			cell(m.pl.at(u.Source, u.Line)), cell(a.Clock.At(u.First)), cell(Message(u.Text)), textutil.Thousands(u.Count))
 	}
 	m.f("\n")
+}
+
+// utc returns a time zone suffix if text contains a time.
+func utc(text string) string {
+	if strings.Contains(text, ":") {
+		return " · UTC"
+	}
+	return ""
 }
 
 func (m *markdown) nodes(nodes []diagnosis.Node) {
 	if len(nodes) == 0 {
 		return
 	}
-	m.f("| Node | At the end | Address | Version | Starts | Clock off by |\n| --- | --- | --- | --- | ---: | ---: |\n")
+	m.f("| Node | Last state | Address | Version | Starts | Clock offset |\n")
+	m.f("| --- | --- | --- | --- | ---: | ---: |\n")
 	for _, n := range nodes {
-		m.f("| %s | %s | %s | %s | %d | %d ms |\n", cell(n.Name), cell(n.LastState), cell(n.Address), cell(n.Version), n.Starts, n.ClockOffsetMS)
+		m.f("| %s | %s | %s | %s | %d | %d ms |\n",
+			cell(n.Name), cell(n.LastState), cell(n.Address), cell(n.Version), n.Starts, n.ClockOffsetMS)
 	}
 	m.f("\n")
 	m.end("the nodes")
@@ -187,13 +191,13 @@ func (m *markdown) story(story []diagnosis.Moment, untold int) {
 	if len(story) == 0 {
 		return
 	}
-	m.fold("What happened", func() {
-		m.f("| Time (UTC) | Node | What |\n| --- | --- | --- |\n")
+	m.fold("Events", func() {
+		m.f("| Time (UTC) | Node | Event |\n| --- | --- | --- |\n")
 		left := len(story) - mdMoments
 		for i, s := range story {
-			if left > 0 && i >= mdMoments/2 && i < mdMoments/2+left { // the end tells how it stands
+			if left > 0 && i >= mdMoments/2 && i < mdMoments/2+left { // keep the first and last events
 				if i == mdMoments/2 {
-					m.f("| … | | %d more, in the JSON report |\n", left)
+					m.f("| … | | %d more in the JSON report |\n", left)
 				}
 				continue
 			}
@@ -201,78 +205,83 @@ func (m *markdown) story(story []diagnosis.Moment, untold int) {
 		}
 		m.f("\n")
 		if untold > 0 {
-			m.f("%s between these: `zlog timeline`\n\n", count(untold, "more moment", "more moments"))
+			m.paragraph(omittedEvents(untold))
 		}
 	})
 }
 
-// diagnosis writes all that is known of one diagnosis.
-func (m *markdown) diagnosis(d *diagnosis.Diagnosis) {
+// introduce writes the heading, status and cause of a diagnosis.
+func (m *markdown) introduce(d *diagnosis.Diagnosis) {
 	m.f("### %s\n\n", inline(summary.Title(d)))
-	var facts []string
+	facts := []string{string(d.Severity), roleName(d.Role), string(d.Confidence)}
 	if len(d.Nodes) > 0 {
 		facts = append(facts, inline(strings.Join(d.Nodes, ", ")))
 	}
 	if when := m.pl.clock.When(d); when != "" {
-		facts = append(facts, inline(when)+" UTC")
+		facts = append(facts, inline(when+utc(when)))
 	}
-	m.f("%s\n\n%s\n\n", strings.Join(append(facts, roleSays(d.Role), string(d.Severity), string(d.Confidence), "`"+d.ID+"`"), " · "), inline(sentence(d.Summary)))
-	if d.Cause != "" && d.Cause != d.Summary {
-		m.f("**Why:** %s\n\n", inline(d.Cause))
-	}
+	m.f("%s · `%s`\n\n", strings.Join(facts, " · "), d.ID)
+	m.paragraph(slices.Compact([]string{sentence(d.Summary), sentence(d.Cause), d.Caveat})...)
+}
+
+// details writes the steps, alternatives and evidence of a diagnosis.
+func (m *markdown) details(d *diagnosis.Diagnosis) {
 	m.steps(d.Remediation)
+	if len(d.Confirm) > 0 {
+		m.f("**How to confirm** (these commands make no changes)\n\n")
+	}
 	for _, c := range d.Confirm {
-		m.f("**To confirm it**, this only reads:\n\n")
 		m.fence(c.Command, "", "sh")
 		if c.Expect != "" {
-			m.f("expect: %s\n\n", inline(c.Expect))
+			m.f("Expected: %s\n\n", prose(c.Expect))
 		}
 	}
 	if len(d.Rivals) > 0 {
-		m.f("**Other explanations, and what would show them**\n\n")
-		for _, r := range d.Rivals {
-			m.f("- %s: %s\n", inline(strings.TrimSuffix(r.Cause, ".")), inline(sentence(r.Tell)))
+		m.f("**Other possible causes**\n\n")
+		for i, r := range d.Rivals {
+			m.f("%d. %s", i+1, prose(sentence(r.Cause)))
+			if r.Tell != "" {
+				m.f(" Check: %s", prose(sentence(r.Tell)))
+			}
+			m.f("\n")
 		}
 		m.f("\n")
 	}
 	if d.Prevention != "" {
-		m.f("**To prevent it:** %s\n\n", inline(d.Prevention))
+		m.f("**Prevention:** %s\n\n", prose(d.Prevention))
 	}
 	if len(d.References) > 0 {
-		m.f("**Read more:** %s\n\n", links(d.References))
+		m.f("**References:** %s\n\n", links(d.References))
 	}
 	m.evidence(d)
-	m.end(d.Title)
+	m.end(inline(d.Title))
 }
 
 func (m *markdown) steps(steps []diagnosis.Step) {
 	if len(steps) == 0 {
 		return
 	}
-	m.f("**What to do**\n\n")
+	m.f("**Next steps**\n\n")
 	for i, s := range steps {
-		m.f("%d. %s\n", i+1, inline(s.Says()))
+		marker := fmt.Sprintf("%d. ", i+1)
+		indent := strings.Repeat(" ", len(marker)) // anything less would end the list item
+		m.f("%s%s\n\n", marker, prose(s.Says()))
 		if s.Danger != "" {
-			m.f("\n   **DANGER:** %s\n", inline(sentence(s.Danger)))
+			m.f("%s**Warning:** %s\n\n", indent, prose(sentence(s.Danger)))
 		}
 		if s.Command != "" {
-			m.f("\n")
-			m.fence(s.Command, "   ", "sh")
+			m.fence(s.Command, indent, "sh")
 		}
 	}
-	m.f("\n")
 }
 
 func (m *markdown) evidence(d *diagnosis.Diagnosis) {
 	if len(d.Evidence) > 0 {
-		m.fold(fmt.Sprintf("Evidence (%d %s)", len(d.Evidence), plural(len(d.Evidence), "line", "lines")), func() {
+		m.fold("Evidence ("+textutil.Count(len(d.Evidence), "line", "lines")+")", func() {
 			for _, e := range d.Evidence[:min(len(d.Evidence), mdEvidence)] {
 				m.f("%s %s, %s", inline(m.pl.time(e.Time)), inline(e.Node), inline(m.pl.at(e.Source, e.Line)))
 				if e.Count > 1 {
-					m.f(", %d times", e.Count)
-				}
-				if e.Says != "" {
-					m.f(": %s", inline(e.Says))
+					m.f(" ×%s", textutil.Thousands(e.Count))
 				}
 				m.f("\n\n")
 				m.fence(clipText(e.Text), "", "text")
@@ -284,36 +293,37 @@ func (m *markdown) evidence(d *diagnosis.Diagnosis) {
 	}
 }
 
-// rest tells what was read, what is missing, and what no rule knows.
+// rest writes the unrecognized messages, the missing data and the sources.
 func (m *markdown) rest(r *diagnosis.Result) {
 	if n := len(r.Unrecognised); n > 0 {
-		m.fold(fmt.Sprintf("Warnings and errors that no rule knows (%d)", n), func() {
+		m.fold(fmt.Sprintf("Unrecognized warnings and errors (%d)", n), func() {
 			for _, u := range r.Unrecognised[:min(n, mdUnknown)] {
 				m.f("%d × %s, %s\n\n", u.Count, u.Level, inline(m.pl.at(u.Source, u.Line)))
 				m.fence(clipText(u.Text), "", "text")
 			}
-			if s := capped(n, mdUnknown, "kinds of lines"); s != "" {
+			if s := capped(n, mdUnknown, "message types"); s != "" {
 				m.f("%s\n\n", s)
 			}
 		})
 	}
 	if len(r.Wanted)+len(r.NotAssessable) > 0 {
-		m.fold("What is missing", func() {
+		m.fold("Missing data", func() {
 			for _, w := range r.Wanted {
-				m.f("- %s: %s\n", inline(w.What), inline(w.Why))
+				m.f("- %s: %s\n", prose(w.What), prose(w.Why))
 			}
 			for _, n := range unclear(r) {
-				m.f("- `%s` could be neither found nor ruled out: %s\n", n.ID, inline(n.Reason))
+				m.f("- `%s` could not be confirmed or ruled out: %s\n", n.ID, prose(n.Reason))
 			}
 			m.f("\n")
 		})
 	}
-	m.fold("What was read", func() {
-		m.f("| Source | Node | Format | Lines | Not understood | From | To |\n| --- | --- | --- | ---: | ---: | --- | --- |\n")
+	m.fold("Sources", func() {
+		m.f("| Source | Node | Format | Lines | Unparsed | From | To |\n")
+		m.f("| --- | --- | --- | ---: | ---: | --- | --- |\n")
 		for _, s := range r.Sources[:min(len(r.Sources), mostSources)] {
 			form := s.Format
 			if s.Error != "" {
-				form = "not read: " + s.Error
+				form = "read error: " + s.Error
 			}
 			m.f("| %s | %s | %s | %d | %d | %s | %s |\n", cell(s.Name), cell(s.Node), cell(form), s.Lines, s.Unparsed,
 				cell(dateTime(s.First)), cell(dateTime(s.Last)))

@@ -69,7 +69,7 @@ func TestMarkdownKeepsItsStructure(t *testing.T) {
 	want, _ := shapeOf(t, markdownOf(t, plain))
 	got, html := shapeOf(t, hostileOut)
 	for k, n := range got {
-		if k != "Text" && k != "String" && k != "TextBlock" && n != want[k] {
+		if k != "Text" && k != "String" && k != "TextBlock" && k != "CodeSpan" && n != want[k] {
 			t.Errorf("%d × %s, a report of plain texts has %d", n, k, want[k])
 		}
 	}
@@ -106,7 +106,7 @@ func TestMarkdownFitsIntoAComment(t *testing.T) {
 		}
 	}
 	out := markdownOf(t, r)
-	if len(out) > 65_000 || !bytes.Contains(out, []byte("Cut here to fit into a comment. Missing: ")) {
+	if len(out) > 65_000 || !bytes.Contains(out, []byte("shortened to fit into a comment")) {
 		t.Errorf("%d bytes", len(out))
 	}
 	for _, l := range summary.Of(r).Proof {
@@ -163,5 +163,23 @@ func TestMarkdownTellsNobody(t *testing.T) {
 	}
 	if found := regexp.MustCompile(`@\w+|#\d+`).FindString(html.UnescapeString(text)); found != "" {
 		t.Errorf("it mentions %s", found)
+	}
+}
+
+func TestMarkdown_StepsStayInOneList(t *testing.T) {
+	d := finding("x", diagnosis.Ongoing, 1)
+	d.Remediation = nil
+	for range 12 {
+		d.Remediation = append(d.Remediation, diagnosis.Step{Do: "Check `a_b`.", Danger: "Data loss.", Command: "true"})
+	}
+	var b bytes.Buffer
+	r := &diagnosis.Result{Verdict: diagnosis.Problem, Diagnoses: []diagnosis.Diagnosis{d}}
+	if err := goldmark.Convert(markdownOf(t, r), &b); err != nil {
+		t.Fatal(err)
+	}
+	const item = "<li>\n<p>Check <code>a_b</code>.</p>\n<p><strong>Warning:</strong> Data loss.</p>\n" +
+		"<pre><code class=\"language-sh\">true\n</code></pre>\n</li>\n"
+	if !strings.Contains(b.String(), "<ol>\n"+strings.Repeat(item, 12)+"</ol>") {
+		t.Errorf("the steps are not one list of 12 complete items:\n%s", b.String())
 	}
 }

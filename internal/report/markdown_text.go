@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// links writes references; those to the web are links.
+// links formats references. Only https URLs become links.
 func links(all []string) string {
 	var out []string
 	for _, r := range all {
@@ -19,7 +19,7 @@ func links(all []string) string {
 	return strings.Join(out, " · ")
 }
 
-// fence writes a block of code between fences that are longer than any run of backticks in it.
+// fence writes a code block whose fences are longer than any run of backticks in text.
 func (m *markdown) fence(text, indent, lang string) {
 	longest, run := 2, 0
 	for _, c := range text {
@@ -38,16 +38,15 @@ func (m *markdown) fence(text, indent, lang string) {
 	m.f("%s%s\n\n", indent, mark)
 }
 
-// inline writes a text so that it is nothing but text: what Markdown or HTML would take for markup is escaped, and
-// names and numbers of GitHub's (@user, #7) do not become links, by which people are told: it looks for them when all else is text again,
-// so a space without width parts them.
+// inline escapes s so that it renders as plain text. GitHub finds mentions (@user, #7) after unescaping and notifies
+// their targets, so those are broken with a zero-width space.
 func inline(s string) string {
 	var b strings.Builder
 	for i, c := range s {
 		switch c {
 		case '\n', '\r':
 			b.WriteByte(' ')
-		case '\\', '`', '*', '_', '{', '}', '[', ']', '(', ')', '+', '!', '|', '~', '>', '$', '=':
+		case '\\', '`', '*', '_', '[', ']', '|', '~', '>', '$':
 			b.WriteByte('\\')
 			b.WriteRune(c)
 		case '<':
@@ -58,8 +57,8 @@ func inline(s string) string {
 			b.WriteString("&#64;&#8203;")
 		case '#':
 			b.WriteString(`\#&#8203;`)
-		case '-', '.': // a list, a rule, a heading's underline, at the start of a line alone
-			if strings.TrimSpace(s[:i]) == "" || c == '.' && strings.Trim(s[:i], "0123456789 ") == "" {
+		case '-', '+', '=', '.', ')': // markup only at the start of a line: a list, a rule or a heading's underline
+			if strings.TrimLeft(s[:i], "0123456789 \n\r") == "" {
 				b.WriteByte('\\')
 			}
 			b.WriteRune(c)
@@ -76,7 +75,23 @@ func inline(s string) string {
 	return b.String()
 }
 
-// cell is inline for a table's cell.
+// prose is like inline, but keeps the `code spans` of text written by a rule.
+func prose(s string) string {
+	if strings.Contains(s, "``") {
+		return inline(s)
+	}
+	parts := codeParts(s)
+	for i, part := range parts {
+		if i%2 == 0 {
+			parts[i] = inline(part)
+		} else {
+			parts[i] = "`" + strings.NewReplacer("\n", " ", "\r", " ").Replace(part) + "`"
+		}
+	}
+	return strings.Join(parts, "")
+}
+
+// cell is inline for a table cell.
 func cell(s string) string {
 	if strings.TrimSpace(s) == "" {
 		return "–"
@@ -88,5 +103,5 @@ func clipText(s string) string {
 	if len(s) <= mdLine {
 		return s
 	}
-	return strings.ToValidUTF8(s[:mdLine], "") + fmt.Sprintf(" … (%d bytes more)", len(s)-mdLine)
+	return strings.ToValidUTF8(s[:mdLine], "") + fmt.Sprintf(" … (%d more bytes)", len(s)-mdLine)
 }

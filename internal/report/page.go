@@ -10,18 +10,18 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
 )
 
-// Page is what a report for people is made from: the result, what stands around the evidence, and the time that the
-// report bears. The zero time stands for the last time in the logs, so that the same logs give the same bytes.
+// Page is the input of a report. A zero Made means the last time in the logs, which keeps reports reproducible.
 type Page struct {
 	Result   *diagnosis.Result
 	Contexts []diagnosis.Context
 	Made     time.Time
-	Folder   string // that was left out of the sources' names
+	Folder   string // the common directory that was removed from source names
 }
 
-// What a page holds at most. What is left out is said on the page, and is in the JSON report.
+// Limits of a page. A page states what it omits, and the JSON report has everything.
 const (
 	mostDiagnoses  = 60
 	mostEvidence   = 25 // of one diagnosis
@@ -33,11 +33,7 @@ const (
 	mostText       = 4 << 10 // bytes of one line
 )
 
-// answerOf returns the answer that opens a page.
-func answerOf(r *diagnosis.Result) *summary.Answer { return summary.Of(r) }
-
-// clean copies a result with every text made fit to be shown: line feeds stay, all else that acts on its surroundings
-// becomes visible, and very long texts are cut.
+// clean returns a copy of r in which every string has passed through show.
 func clean(r *diagnosis.Result) (*diagnosis.Result, error) {
 	data, err := json.Marshal(r)
 	if err != nil {
@@ -75,7 +71,8 @@ func cleanValue(v reflect.Value) {
 	}
 }
 
-// show makes a text fit to be shown in a page. Lines stay lines, and tabs are blanks.
+// show prepares untrusted text for a page: it keeps newlines, expands tabs, escapes other control characters and
+// truncates very long text.
 func show(s string) string {
 	cut := 0
 	if len(s) > mostText {
@@ -95,12 +92,12 @@ func show(s string) string {
 		s = Safe(s)
 	}
 	if cut > 0 {
-		s += fmt.Sprintf(" … (%d bytes more)", cut)
+		s += fmt.Sprintf(" … (%d more bytes)", cut)
 	}
 	return s
 }
 
-// saying is what a line of evidence says in a few words: its signature's title, else the begin of what is shown of it.
+// saying returns a short label for a line of evidence: its signature's title, or else the start of its text.
 func saying(e diagnosis.Evidence) string {
 	if e.Says == "" && e.Text != "" {
 		return Clip(e.Text, 120)
@@ -108,20 +105,10 @@ func saying(e diagnosis.Evidence) string {
 	return firstText(e.Says, e.Signature)
 }
 
-func roleSays(r diagnosis.Role) string {
-	switch r {
-	case diagnosis.RootCause:
-		return "root cause"
-	case diagnosis.Transient:
-		return "healed by itself"
-	}
-	return string(r)
-}
-
-// logEnd is the last time in the logs, of those that have a date if there are any.
+// logEnd returns the last time in the logs, preferring times that have a date.
 func logEnd(r *diagnosis.Result) time.Time { _, end := logEnds(r); return end }
 
-// logBegin is the first time in the logs, of those that have a date if there are any.
+// logBegin returns the first time in the logs, preferring times that have a date.
 func logBegin(r *diagnosis.Result) time.Time { begin, _ := logEnds(r); return begin }
 
 func logEnds(r *diagnosis.Result) (begin, end time.Time) {
@@ -145,7 +132,7 @@ func logEnds(r *diagnosis.Result) (begin, end time.Time) {
 	return begin, end
 }
 
-// logSpan says from when to when the logs go, "" if they bear no time.
+// logSpan formats the time range of the logs, or returns "" if they have no timestamps.
 func logSpan(r *diagnosis.Result) string {
 	begin, end := logEnds(r)
 	if begin.IsZero() {
@@ -158,19 +145,37 @@ func logSpan(r *diagnosis.Result) string {
 	return from + " to " + to + " UTC"
 }
 
-// counted writes a number with spaces between the thousands.
-func counted[N int | int64](n N) string {
-	s := fmt.Sprint(n)
-	for i := len(s) - 3; i > 0; i -= 3 {
-		s = s[:i] + "\u202f" + s[i:]
-	}
-	return s
-}
-
-// capped says what a page leaves out, "" for nothing.
+// capped returns a note that a list is incomplete, or "" if everything is shown.
 func capped(all, shown int, what string) string {
 	if all <= shown {
 		return ""
 	}
-	return fmt.Sprintf("%d of %d %s are shown; the JSON report has them all.", shown, all, what)
+	return fmt.Sprintf("Showing %d of %d %s. The JSON report has all of them.", shown, all, what)
+}
+
+// omittedEvents returns a note about n events that the result's story leaves out.
+func omittedEvents(n int) string {
+	return "Run zlog timeline to see " + textutil.Count(n, "more event", "more events") + "."
+}
+
+func roleName(r diagnosis.Role) string { return strings.ReplaceAll(string(r), "-", " ") }
+
+// allDiagnoses returns r's diagnoses, followed by its inconclusive ones.
+func allDiagnoses(r *diagnosis.Result) []*diagnosis.Diagnosis {
+	var all []*diagnosis.Diagnosis
+	for _, list := range [][]diagnosis.Diagnosis{r.Diagnoses, r.Inconclusive} {
+		for i := range list {
+			all = append(all, &list[i])
+		}
+	}
+	return all
+}
+
+// mainFindings returns the diagnoses that a report features: the problems, or else the subject of the answer, if any.
+func mainFindings(r *diagnosis.Result, a *summary.Answer) []*diagnosis.Diagnosis {
+	found := summary.Findings(r)
+	if len(found) == 0 && a.Finding != nil {
+		found = append(found, a.Finding)
+	}
+	return found
 }

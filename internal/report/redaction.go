@@ -2,20 +2,21 @@ package report
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"zlog/internal/diagnosis"
 )
 
-// mostTaken is for how many sources a report without a table says what was taken out of each.
+// mostTaken limits the number of sources that takenOut lists.
 const mostTaken = 12
 
-// takenOut says what redaction took out: how much of each class in all, and by source, "" and nil if nothing was to be.
+// takenOut summarizes what was redacted, in total and by source. It returns zero values for an unredacted report.
 func takenOut(x *diagnosis.Redaction) (all string, by []string) {
 	if x == nil || x.Mode == "off" {
 		return "", nil
 	}
-	all = fmt.Sprintf("Taken out (%s): %s", x.Mode, classes(x.Classes))
+	all = fmt.Sprintf("Redacted (%s): %s", x.Mode, classes(x.Classes))
 	if len(x.Sources) > 1 {
 		for _, s := range x.Sources[:min(len(x.Sources), mostTaken)] {
 			by = append(by, fmt.Sprintf("%s: %s", show(s.Name), classes(s.Classes)))
@@ -38,17 +39,22 @@ func classes(all []diagnosis.ClassCount) string {
 	return strings.Join(parts, ", ")
 }
 
-// standIns tells whoever copies a command that its names and addresses may not be the real ones, "" if they are.
-func standIns(r *diagnosis.Result) string {
-	if r.Redaction == nil || len(r.Redaction.Classes) == 0 {
+// aliasNote returns a note that commands may contain aliases, or "" if they cannot.
+func aliasNote(r *diagnosis.Result) string {
+	hasCommand := func(d *diagnosis.Diagnosis) bool {
+		return slices.ContainsFunc(d.Remediation, func(s diagnosis.Step) bool { return s.Command != "" })
+	}
+	if r.Redaction == nil || len(r.Redaction.Classes) == 0 || !slices.ContainsFunc(allDiagnoses(r), hasCommand) {
 		return ""
 	}
-	for i := range r.Diagnoses {
-		for _, s := range r.Diagnoses[i].Remediation {
-			if s.Command != "" {
-				return "Addresses and names such as ip-2 stand for the real ones, in commands too: put yours in."
-			}
-		}
+	return "Names such as host-2 and net-1.ip-3 are aliases. Substitute the real values before running a command."
+}
+
+// unredactedWarning returns the warning that opens an unredacted report, or "" if r is redacted.
+func unredactedWarning(r *diagnosis.Result) string {
+	if r.Redaction != nil && r.Redaction.Mode != "off" {
+		return ""
 	}
-	return ""
+	return "This report may contain passwords, tokens, addresses and names. " +
+		"To create one for sharing, run `zlog report` with the default redaction level."
 }

@@ -17,7 +17,7 @@ func TestReportsSayWhatWasTakenOut(t *testing.T) {
 	r.Redaction = &diagnosis.Redaction{Mode: "standard", Classes: []diagnosis.ClassCount{{Class: "secret", Count: 41}, {Class: "ip", Count: 7}},
 		Sources: []diagnosis.RedactedSource{{Name: "one.log", Classes: count("secret", 41)}, {Name: "two.log", Classes: count("ip", 7)}, {Name: "three.log"}}}
 	var text bytes.Buffer
-	if err := Text(&text, r, TextOptions{Width: 100}); err != nil {
+	if err := Text(&text, r, TextOptions{Width: 100, Verbose: true}); err != nil {
 		t.Fatal(err)
 	}
 	for kind, out := range map[string]string{"text": text.String(), "markdown": string(markdownOf(t, r))} {
@@ -36,5 +36,18 @@ func TestReportsSayWhatWasTakenOut(t *testing.T) {
 	r.Redaction.Mode = "off"
 	if all, by := takenOut(r.Redaction); all != "" || by != nil {
 		t.Errorf("nothing is redacted, and yet %q %q", all, by)
+	}
+}
+
+func TestReports_WarnWhenNotRedacted(t *testing.T) {
+	for redaction, want := range map[*diagnosis.Redaction]bool{nil: true, {Mode: "off"}: true, {Mode: "standard"}: false} {
+		r := result(t, "quorum-loss")
+		r.Redaction = redaction
+		_, page, _ := strings.Cut(pageOf(t, Page{Result: r}), "</h1>")
+		for format, out := range map[string]string{"HTML": page, "Markdown": string(markdownOf(t, r))} {
+			if got := strings.Contains(out[:400], "Not redacted."); got != want {
+				t.Errorf("%s with redaction %v: warning at the top = %t, want %t", format, redaction, got, want)
+			}
+		}
 	}
 }

@@ -3,7 +3,6 @@ package report
 import (
 	"crypto/sha256"
 	"encoding/hex"
-	"encoding/json"
 	"fmt"
 	"io"
 	"net/url"
@@ -13,13 +12,13 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
 )
 
 type object = map[string]any
 
-// SARIF writes the diagnoses as SARIF 2.1.0, for code scanning pages and pipelines: a rule and a result for each
-// diagnosis, its evidence as locations. A rule says the same whatever the logs; what these logs call for stands in the
-// result. It has what GitHub's pages on SARIF support ask for.
+// SARIF writes the diagnoses as SARIF 2.1.0, with the properties that GitHub code scanning requires. Each diagnosis
+// becomes a rule and a result, and its evidence becomes the result's locations.
 func SARIF(w io.Writer, p Page) error {
 	r := p.Result
 	rules, results := []object{}, []object{}
@@ -48,18 +47,17 @@ func SARIF(w io.Writer, p Page) error {
 		"columnKind":  "utf16CodeUnits", "results": results,
 		"properties": object{"verdict": r.Verdict},
 	}
-	enc := json.NewEncoder(w)
-	enc.SetIndent("", "  ")
-	return enc.Encode(object{"$schema": "https://json.schemastore.org/sarif-2.1.0.json", "version": "2.1.0", "runs": []object{run}})
+	const schema = "https://json.schemastore.org/sarif-2.1.0.json"
+	return Encode(w, object{"$schema": schema, "version": "2.1.0", "runs": []object{run}}, "  ")
 }
 
 func sarifRule(d *diagnosis.Diagnosis) object {
 	help := []string{firstText(d.Cause, d.Title)}
 	for _, v := range d.Rivals {
-		help = append(help, "It could also be: "+show(v.Cause)+". "+show(sentence(v.Tell)))
+		help = append(help, "Another possible cause: "+show(sentence(v.Cause))+" Check: "+show(sentence(v.Tell)))
 	}
 	if d.Prevention != "" {
-		help = append(help, "To prevent it: "+show(d.Prevention))
+		help = append(help, "Prevention: "+show(d.Prevention))
 	}
 	rule := object{"id": d.ID, "shortDescription": object{"text": firstText(d.Title)}, "fullDescription": object{"text": firstText(d.Cause, d.Title)},
 		"help": object{"text": strings.Join(help, "\n\n")}, "defaultConfiguration": object{"level": sarifLevel(d.Severity)},
@@ -70,8 +68,7 @@ func sarifRule(d *diagnosis.Diagnosis) object {
 	return rule
 }
 
-// sarifNotes says what keeps the run from being a success, what could not be read or that nothing can be said, what files hide, and that logs are
-// from a release that zlog does not know.
+// sarifNotes returns the run's notifications, and whether it succeeded. A run fails if input is unreadable or insufficient.
 func sarifNotes(r *diagnosis.Result) (notes []object, ok bool) {
 	notes, ok = []object{}, true
 	note := func(level, text string) {
@@ -101,7 +98,7 @@ func sarifNotes(r *diagnosis.Result) (notes []object, ok bool) {
 	return notes, ok
 }
 
-// sarif knows the files that locations lie in.
+// sarif holds the sources that locations refer to.
 type sarif struct {
 	folder  string
 	sources map[string]*diagnosis.Source
@@ -113,7 +110,7 @@ func (s *sarif) result(d *diagnosis.Diagnosis) object {
 		e := &d.Evidence[i]
 		l := object{"physicalLocation": object{"artifactLocation": object{"uri": uri(s.folder, e.Source)}, "region": s.region(e)}, "message": plainText(saying(*e))}
 		if e.Node != "" {
-			l["logicalLocations"] = []object{{"name": Safe(e.Node), "kind": "resource"}}
+			l["logicalLocations"] = []object{{"name": textutil.Escape(e.Node), "kind": "resource"}}
 		}
 		if i == 0 {
 			locations = append(locations, l)
@@ -124,17 +121,17 @@ func (s *sarif) result(d *diagnosis.Diagnosis) object {
 	}
 	text := firstText(d.Summary, d.Title)
 	if steps := remedy(*d); steps != "" {
-		text = sentence(text) + "\n\nWhat to do:\n" + steps
+		text = sentence(text) + "\n\nNext steps:\n" + steps
 	}
 	return object{"ruleId": d.ID, "level": sarifLevel(d.Severity), "kind": "fail", "message": plainText(text),
 		"locations": locations, "relatedLocations": related, "occurrenceCount": max(d.Count, 1),
 		"properties": object{"role": d.Role, "confidence": d.Confidence, "nodes": d.Nodes, "severity": d.Severity}}
 }
 
-// plainText makes a text a message without links: in one of SARIF's, what a log says in the form [click](http://…) would be a link.
+// plainText returns a SARIF message in which log text such as [click](http://…) does not become a link.
 func plainText(text string) object { return object{"text": strings.ReplaceAll(text, "](", "] (")} }
 
-// region is the whole of a line: to its end where the record is the line, else to the start of the next.
+// region returns the region of e's whole line. If the line's length is unknown, it ends at the start of the next line.
 func (s *sarif) region(e *diagnosis.Evidence) object {
 	line := max(e.Line, 1)
 	src := s.sources[e.Source]
@@ -145,7 +142,7 @@ func (s *sarif) region(e *diagnosis.Evidence) object {
 	return object{"startLine": line, "startColumn": 1, "endLine": line, "endColumn": len(utf16.Encode([]rune(e.Text))) + 1, "snippet": object{"text": e.Text}}
 }
 
-// fingerprint tells one finding from another over several runs: by what it is and the first line that shows it.
+// fingerprint identifies a finding across runs by its ID and its first line of evidence.
 func fingerprint(d *diagnosis.Diagnosis) string {
 	text := d.ID
 	if len(d.Evidence) > 0 {
@@ -165,7 +162,7 @@ func sarifLevel(s diagnosis.Severity) string {
 	return "note"
 }
 
-// firstText gives the first that is not empty, fit to be shown.
+// firstText returns the first non-empty text, prepared by show.
 func firstText(all ...string) string {
 	for _, s := range all {
 		if s != "" {
@@ -175,13 +172,13 @@ func firstText(all ...string) string {
 	return "-"
 }
 
-// remedy lists the steps in plain lines, each with its machine, releases and danger.
+// remedy formats the steps of d as plain text.
 func remedy(d diagnosis.Diagnosis) string {
 	var b strings.Builder
 	for i, s := range d.Remediation {
 		fmt.Fprintf(&b, "%d. %s\n", i+1, show(s.Says()))
 		if s.Danger != "" {
-			fmt.Fprintf(&b, "   DANGER: %s\n", show(sentence(s.Danger)))
+			fmt.Fprintf(&b, "   Warning: %s\n", show(sentence(s.Danger)))
 		}
 		if s.Command != "" {
 			fmt.Fprintf(&b, "   %s\n", strings.ReplaceAll(show(s.Command), "\n", "\n   "))
@@ -190,7 +187,7 @@ func remedy(d diagnosis.Diagnosis) string {
 	return strings.TrimSpace(b.String())
 }
 
-// uri names a source as GitHub finds it: below the root of the repository, or where it lies on this machine.
+// uri returns the URI of a source: relative to the repository root if its path is relative, and a file URI otherwise.
 func uri(folder, name string) string {
 	if name == "-" {
 		return stdin

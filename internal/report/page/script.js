@@ -1,5 +1,5 @@
 "use strict";
-// All is in sight without this: it copies commands, and opens what a link leads to.
+// The page is readable without this script, which only copies commands and expands link targets.
 (function(){
 var all=function(s){return Array.prototype.slice.call(document.querySelectorAll(s))},live=document.getElementById("live");
 all("button.copy").forEach(function(b){b.hidden=false;b.addEventListener("click",function(){
