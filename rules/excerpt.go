@@ -1,7 +1,9 @@
 package rules
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
@@ -38,24 +40,29 @@ func (s *Set) Symptoms(matches []*event.Match) []diagnosis.Diagnosis {
 	}
 	var symptoms []diagnosis.Diagnosis
 	for _, id := range sortedKeys(bySignature) {
-		symptoms = append(symptoms, s.describeSymptom(s.byID[id], bySignature[id]))
+		d := s.describeSymptom(s.byID[id], bySignature[id])
+		if p := premises[id]; p.required {
+			d.Cause = strings.TrimSpace(d.Cause + " It is also a symptom of " + p.fault.ID + ".")
+		}
+		symptoms = append(symptoms, d)
 	}
 	slices.SortStableFunc(symptoms, func(a, b diagnosis.Diagnosis) int {
-		if by := b.Severity.Rank() - a.Severity.Rank(); by != 0 {
-			return by
-		}
-		return b.Count - a.Count
+		return cmp.Or(
+			cmp.Compare(premises[b.ID].weight(), premises[a.ID].weight()),
+			cmp.Compare(b.Severity.Rank(), a.Severity.Rank()),
+			a.First.Compare(b.First.Time))
 	})
 	return symptoms
 }
 
-func (s *Set) isSymptom(sig *Signature, m *event.Match, premises map[string]bool) bool {
+func (s *Set) isSymptom(sig *Signature, m *event.Match, premises map[string]premise) bool {
+	_, isPremise := premises[sig.ID]
 	switch {
 	case m.Level != event.LevelUnknown && m.Level < event.LevelWarning:
 		return false
 	case sig.Severity == diagnosis.Info:
-		return premises[sig.ID] && m.Level != event.LevelUnknown
-	case sig.finds() && !premises[sig.ID]:
+		return isPremise && m.Level != event.LevelUnknown
+	case sig.finds() && !isPremise:
 		return slices.ContainsFunc(s.circumstancesOf(sig), func(c Circumstance) bool {
 			return c.Times > 0 && c.In.Duration == 0 || len(c.Without) > 0
 		})
@@ -63,21 +70,38 @@ func (s *Set) isSymptom(sig *Signature, m *event.Match, premises map[string]bool
 	return true
 }
 
-// faultPremises returns the signatures that some diagnosis of a fault requires or accounts for.
-func (s *Set) faultPremises() map[string]bool {
-	premises := map[string]bool{}
+// premise is the role of a signature in the diagnosis of a fault.
+type premise struct {
+	fault    *Diagnosis
+	required bool // the diagnosis depends on the signature, rather than only accounting for it
+}
+
+// weight orders premises by how much their lines suggest a serious fault.
+func (p premise) weight() int {
+	if !p.required {
+		return -1
+	}
+	return p.fault.Severity.Rank()
+}
+
+// faultPremises returns the most significant role of each signature that the diagnosis of some fault uses.
+func (s *Set) faultPremises() map[string]premise {
+	premises := map[string]premise{}
+	add := func(ids []string, p premise) {
+		for _, id := range ids {
+			if old, ok := premises[id]; !ok || p.weight() > old.weight() {
+				premises[id] = p
+			}
+		}
+	}
 	for _, dg := range s.Diagnoses {
 		if dg.Kind == "transient" || dg.Severity == diagnosis.Info {
 			continue
 		}
-		for _, id := range dg.Shows {
-			premises[id] = true
-		}
+		add(dg.Shows, premise{fault: dg})
 		for i := range dg.When {
 			for j := range dg.When[i].Steps {
-				for _, id := range dg.When[i].Steps[j].See {
-					premises[id] = true
-				}
+				add(dg.When[i].Steps[j].See, premise{fault: dg, required: true})
 			}
 		}
 	}

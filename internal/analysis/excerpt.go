@@ -47,29 +47,30 @@ func (r *Reading) excerpt(sources []diagnosis.Source) *diagnosis.Excerpt {
 	return x
 }
 
-const restartCaveat = "These messages also occur during an ordinary restart or leader change. " +
+const restartCaveat = "Healthy systems log this too, for example during a restart. " +
 	"The excerpt is too short to rule that out."
 
-// qualifyFindings lowers the confidence of findings that rest only on messages that healthy systems log too, and
-// withdraws the claim that a single line shows an ongoing problem.
+// qualifyFindings lowers the confidence of findings that rest only on messages that healthy systems log too. Neither
+// such a finding nor a single line shows that a problem is ongoing.
 func qualifyFindings(set *rules.Set, findings []diagnosis.Diagnosis) {
 	for i := range findings {
 		d := &findings[i]
-		if d.SeenOnce() {
-			d.Status = diagnosis.UnknownStatus
-			for j := range d.Occurrences {
-				d.Occurrences[j].Status = diagnosis.UnknownStatus
-			}
-		}
-		if d.Severity == diagnosis.Info || d.Role == diagnosis.Transient || d.Confidence == diagnosis.Possible {
-			continue
-		}
+		brief := d.Last.Sub(d.First.Time) < settleTime
 		conclusive := slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool {
 			return !set.CanBeHarmless(e.Signature)
 		})
 		// A critical finding combines messages in a way that no restart does, even if each one is harmless alone.
-		if !conclusive && d.Last.Sub(d.First.Time) < settleTime && d.Severity != diagnosis.Critical {
+		ordinary := d.Severity != diagnosis.Info && d.Severity != diagnosis.Critical && d.Role != diagnosis.Transient
+		if ordinary && brief && !conclusive {
 			d.Confidence, d.Caveat = diagnosis.Possible, restartCaveat
+		}
+		if d.Status == diagnosis.Ongoing && (d.SeenOnce() || brief && d.Confidence == diagnosis.Possible) {
+			d.Status = diagnosis.UnknownStatus
+			for j := range d.Occurrences {
+				if d.Occurrences[j].Status == diagnosis.Ongoing {
+					d.Occurrences[j].Status = diagnosis.UnknownStatus
+				}
+			}
 		}
 	}
 }

@@ -55,11 +55,15 @@ func (r *Reading) asPasted(rec *recorder, sources []diagnosis.Source, strict *Ou
 	recognized := map[string]int{}
 	for i := range rec.events {
 		e := &rec.events[i]
-		if e.Loose && len(matcher.Match(e)) == 0 {
+		switch {
+		case !e.Loose:
+		case len(matcher.Match(e)) == 0:
 			e.Loose = false
 			if e.Loose = len(matcher.Match(e)) == 0; !e.Loose {
 				recognized[e.Source]++
 			}
+		case records == 0: // the strict match is all there is to go on
+			recognized[e.Source]++
 		}
 		again.Take(e)
 	}
@@ -87,6 +91,9 @@ func (r *Reading) asPasted(rec *recorder, sources []diagnosis.Source, strict *Ou
 	}
 	if found && pasted.Result.Verdict != diagnosis.Problem {
 		return strict
+	}
+	if records == 0 && pasted.Result.Verdict == diagnosis.Healthy { // text alone cannot show that all is well
+		pasted.Result.Verdict, pasted.Undecided = diagnosis.NotAssessable, true
 	}
 	return pasted
 }

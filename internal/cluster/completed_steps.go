@@ -2,19 +2,38 @@ package cluster
 
 import (
 	"slices"
+	"time"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/event"
 	"zlog/internal/event/effect"
 )
 
-// DropCompletedSteps deletes the steps that remove a member whose removal the logs already show.
+// DropCompletedSteps deletes the steps that the logs show to be done already: the removal of a member, or the whole
+// procedure if the member was reset and that resolved the finding.
 func (s *Story) DropCompletedSteps(findings []diagnosis.Diagnosis) {
-	for i := range findings {
+	wasReset := map[string]bool{}
+	for i := range findings { // causes come before their consequences
 		d := &findings[i]
+		resets := wasReset[d.ExplainedBy] || slices.ContainsFunc(d.Remediation, func(step diagnosis.Step) bool {
+			return step.Takes == diagnosis.TakesData
+		})
+		if resets && d.Status == diagnosis.Over && s.rejoinedEmptyAt(d.Until.Time) {
+			d.Remediation, wasReset[d.ID] = []diagnosis.Step{}, true
+			continue
+		}
 		d.Remediation = slices.DeleteFunc(d.Remediation, func(step diagnosis.Step) bool {
 			return step.Takes == diagnosis.TakesVote && step.Member != "" && s.isRemoved(step.Member)
 		})
 	}
+}
+
+// rejoinedEmptyAt reports whether a leader found a member's Raft log empty at the given time. The follower logs this
+// as last index 0, and the leader as next index 1.
+func (s *Story) rejoinedEmptyAt(at time.Time) bool {
+	return slices.ContainsFunc(s.Matches, func(m *event.Match) bool {
+		return m.At.Equal(at) && (m.Effect == effect.LogShort && m.Capture("last") == "0" || m.Capture("next") == "1")
+	})
 }
 
 // isRemoved reports whether the last membership change concerning a member, given by name or ID, removed it.

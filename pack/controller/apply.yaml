@@ -364,7 +364,7 @@ diagnoses:
     title: API clients are creating entities with duplicate names
     kind: client
     severity: info
-    summary: 'The cluster is healthy. Create requests rejected for a duplicate name: {count}.'
+    summary: 'Create requests rejected for a duplicate name: {count}.'
     cause: Clients are creating the same entity twice, or concurrently through different controllers.
     remedy:
       - do: Change the client to check whether the entity exists before creating it.

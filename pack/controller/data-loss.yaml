@@ -168,6 +168,11 @@ diagnoses:
       - cause: Every member logged the same error.
         tell: that would indicate an invalid request, with all databases still consistent.
     references: ["https://github.com/openziti/ziti/issues/2221"]
+    over: # one of the two members rejoins with an empty Raft log
+      - {see: raft-prev-log-not-found, at: node, where: {last: "0"}}
+      - {see: raft-append-rejected, where: {peer: $node.id, next: "1"}}
+      - {see: raft-append-rejected, where: {peer: $conflict.other, next: "1"}}
+      - {see: raft-append-rejected, where: {peer: $failure.other, next: "1"}}
     when:
       - confidence: certain
         blame: [node]
