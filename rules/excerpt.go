@@ -12,7 +12,8 @@ import (
 // CanBeHarmless reports whether healthy systems log a signature's lines too, for example during a restart.
 func (s *Set) CanBeHarmless(id string) bool {
 	sig := s.byID[id]
-	return sig != nil && (sig.Severity == diagnosis.Info || !sig.finds() || len(s.circumstancesOf(sig)) > 0)
+	return sig != nil && (sig.Severity == diagnosis.Info || !sig.finds() || len(s.circumstancesOf(sig)) > 0 ||
+		s.retryOf(sig) != nil)
 }
 
 // Symptoms returns, for each signature, a description of the matches that may be symptoms of a fault although they

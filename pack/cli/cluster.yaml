@@ -38,7 +38,7 @@ signatures:
     attempt: set up a new controller
     texts:
       - the Ziti Edge has not been initialized via 'ziti controller edge init', no default admin exists # controller/server/controller.go
-    harmless: [{works: 10m}]
+    retried: {limit: 10m, once: true}
     meaning: The database has no administrator, so no one can log in. A standalone controller exits at this point.
     causes:
       - cause: The controller is new and its setup was not completed.

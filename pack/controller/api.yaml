@@ -140,8 +140,7 @@ signatures:
     when:
       - {error: {is: request not found}, level: [warning, error, fatal, panic]}
       - {oidc_error.parent: request not found, level: [warning, error, fatal, panic]}
-    harmless:
-      - {lasts: 10m}
+    retried: {limit: 10m}
     meaning: >-
       OIDC flow state is held in one controller's memory. The client's next request reached a different controller, or
       the original one restarted.
@@ -213,8 +212,7 @@ signatures:
       - {msg: 'invalid audience, expected an instance of'}
       - {msg: 'invalid token type, expected'}
     normal: This is harmless when a single client sends the wrong token, such as a refresh token.
-    harmless:
-      - {lasts: 10m}
+    retried: {limit: 10m}
     meaning: This cluster signed the token, but it is not valid for this request.
     causes:
       - A client sent a refresh or service token instead of an access token.

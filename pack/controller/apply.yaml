@@ -96,7 +96,7 @@ signatures:
     normal: This is harmless if every member logs it and the error concerns the request instead of the disk.
     harmless:
       - {when: {error: {not: {regex: 'no space|input/output|read-only file|permission denied|quota|mmap|too large|not open'}}}}
-      - {lasts: 1m}
+    retried: {}
     meaning: >-
       A committed change could not be written to this controller's database and will not be retried. If other members
       applied the same `index`, this controller's data has diverged.
@@ -248,8 +248,7 @@ signatures:
       - {msg: 'validation of terminator failed, shared identity belongs to different identity'}
     capture: [terminatorIdentity, existingIdentity, instanceId, terminatorId, siblingId]
     normal: This is expected for a few minutes after a re-enrollment.
-    harmless:
-      - {lasts: 10m}
+    retried: {limit: 10m}
     meaning: >-
       Another identity already hosts this addressable service with the same `instanceId`, so the controller rejected
       the bind.

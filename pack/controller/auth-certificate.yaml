@@ -15,8 +15,7 @@ signatures:
       - error verifying client certificate # controller/model/authenticator_mod_cert.go, until 1.6.1
     capture: [changeContext]
     normal: This is expected on a public API when the source address is not one of your devices.
-    harmless:
-      - {lasts: 10m}
+    retried: {limit: 10m}
     meaning: >-
       The certificate does not chain to any CA enabled for authentication. This check ignores the client certificate's
       dates, so `expired` in the error refers to the CA named at its end.
@@ -71,8 +70,7 @@ signatures:
     normal: >-
       This is expected after an identity is deliberately deleted, because the device retries for as long as it has the
       identity file.
-    harmless:
-      - {lasts: 10m, same: [fingerprint]}
+    retried: {limit: 10m, subject: [fingerprint]}
     meaning: >-
       The certificate is trusted, but no identity on this network has it. `fingerprint` is its SHA-1 hash, in lower
       case without colons.
@@ -115,8 +113,7 @@ signatures:
     texts:
       - failed to find identity by externalId # controller/model/authenticator_mod_cert.go
     capture: [externalId, changeContext]
-    harmless:
-      - {lasts: 10m, same: [externalId]}
+    retried: {limit: 10m, subject: [externalId]}
     meaning: No identity has the external ID extracted from this third-party CA certificate.
     causes:
       - cause: The identity has not been created or enrolled.
@@ -232,8 +229,7 @@ signatures:
       - error obtaining client certificates # controller/model/authenticator_mod_cert.go
       - could not read edge router by fingerprint %s # controller/model/authenticator_mod_cert.go
     capture: [changeContext]
-    harmless:
-      - {lasts: 5m}
+    retried: {}
     meaning: >-
       The request came through an edge router's `edge.apiProxy`, but the controller rejected the router or the client
       certificate it forwarded.

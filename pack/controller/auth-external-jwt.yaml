@@ -86,7 +86,7 @@ signatures:
     harmless:
       - {when: {error: token is expired}}
       - {when: {error: token is malformed}}
-      - {lasts: 5m}
+    retried: {}
     meaning: The controller rejected the token issued by the identity provider. The `error` field gives the reason.
     causes:
       - cause: No identity has the user's external ID.
@@ -156,8 +156,7 @@ signatures:
       - expected claims id was not a string or was empty # controller/model/authenticator_mod_ext_jwt.go, older releases
     capture: [externalId, identityId, authMethod, authenticatorId]
     normal: This is expected for users who have a provider account but no access to the network.
-    harmless:
-      - {lasts: 10m, same: [externalId]}
+    retried: {limit: 10m, subject: [externalId]}
     meaning: >-
       The credentials are valid but do not map to an identity. When `authMethod` is ext-jwt, `externalId` is the
       user's ID at the identity provider.
@@ -201,8 +200,7 @@ signatures:
       - could not resolve signer cert/jwks # controller/model/authenticator_mod_ext_jwt.go, until 1.7.2
     capture: [name, id, jwksEndpoint, issuer, tokenIssuerName, extJwtSignerName]
     normal: During a brief provider or network outage, expect one message per authentication until it recovers.
-    harmless:
-      - {lasts: 10m}
+    retried: {limit: 10m}
     meaning: >-
       Cached signing keys still work. Authentication through this provider will fail after a controller restart, a
       signer update or a key rotation.
@@ -289,8 +287,7 @@ signatures:
       - {text: "invalid issuer", file: controller/model/authenticator_mod_ext_jwt.go} # older releases
       - issuer in claims was not a string # controller/model/authenticator_mod_ext_jwt.go, older releases
     capture: [issuer, kid, knownIssuers, kids]
-    harmless:
-      - {lasts: 1m, same: [issuer, kid]}
+    retried: {subject: [issuer, kid]}
     meaning: The controller rejected the token because its `iss` claim must match a signer's issuer exactly.
     causes:
       - cause: The issuers differ by a trailing slash, URL scheme, letter case or realm.
@@ -388,8 +385,7 @@ signatures:
       - {text: kid is empty, file: controller/model/token_provider_cache.go} # from 2.0.0
     capture: [method]
     normal: This is harmless when the tokens come from scanners.
-    harmless:
-      - {lasts: 1m}
+    retried: {}
     meaning: Without a `kid` header, the controller cannot select a key to verify the token.
     causes:
       - cause: The identity provider or custom signer omits `kid`.

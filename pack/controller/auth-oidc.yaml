@@ -14,8 +14,7 @@ signatures:
       - encountered a candidate but no verification result was found # controller/model/authenticator_mod_ext_jwt.go, from 2.0.0
       - encountered a candidate but no token issuer was found # controller/model/authenticator_mod_ext_jwt.go, from 2.0.0
     capture: [authMethod]
-    harmless:
-      - {lasts: 10m}
+    retried: {limit: 10m}
     meaning: >-
       Primary authentication succeeded, but the controller rejected the additional token that the auth policy
       requires.
@@ -47,8 +46,7 @@ signatures:
     texts:
       - identity mismatch, the primary identity did not match the secondary # controller/model/authenticator_mod_ext_jwt.go, from 2.0.0
     capture: [authMethod]
-    harmless:
-      - {lasts: 10m}
+    retried: {limit: 10m}
     meaning: The device authenticated as one identity, but the user's token maps to another.
     causes:
       - cause: The user is logged in to the wrong account at the provider.
@@ -80,8 +78,7 @@ signatures:
       - error on controller update, could not update controller token issuer # controller/model/token_provider_cache.go, from 2.0.0
       - error loading controllers as token issuers # controller/model/token_provider_cache.go, from 2.0.0
     capture: [id, name]
-    harmless:
-      - {lasts: 2m}
+    retried: {}
     meaning: >-
       This controller has no certificate for the peer, so it rejects that peer's API sessions. Clients that switch
       controllers must re-authenticate or will fail.
@@ -122,7 +119,7 @@ signatures:
     harmless:
       - {when: {text: expired}}
       - {when: {text: revoked}}
-      - {lasts: 10m}
+    retried: {limit: 10m}
     meaning: >-
       The reason is at the end of the `oidc_error` message, which is not in JSON format and does not identify the
       client.
@@ -221,8 +218,8 @@ signatures:
     capture: [tokenId]
     normal: A few messages are expected during a leader change.
     harmless:
-      - {lasts: 2m}
       - {stop: 30s}
+    retried: {}
     meaning: The token was exchanged for a new one, but its revocation was not saved. It remains valid until it expires.
     causes:
       - cause: The cluster has no leader, or the database is rejecting writes.
@@ -259,8 +256,7 @@ signatures:
       - 'OIDC cert PoP failed: client certificate does not match any bound fingerprint or SPIFFE ID' # controller/env/security_ctx.go, from 2.0.0
     capture: [fingerprint]
     normal: A single failure is harmless if the client re-authenticates automatically.
-    harmless:
-      - {lasts: 5m, same: [fingerprint]}
+    retried: {subject: [fingerprint]}
     meaning: >-
       The API session is bound to a certificate, but the request presented no valid matching one, so the controller
       returned `401`.

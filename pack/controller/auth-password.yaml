@@ -12,8 +12,7 @@ signatures:
       - could not authenticate, password does not match # controller/model/authenticator_mod_updb.go, from 1.6.2
     capture: [username, identityId, authenticatorId, authPolicyId]
     normal: One or two failures followed by a successful login are harmless.
-    harmless:
-      - {lasts: 10m, same: [username]}
+    retried: {limit: 10m, subject: [username]}
     meaning: >-
       The username exists, but the password is wrong. Each failure counts toward a lockout if the auth policy sets a
       limit, which `default` does not.
@@ -49,9 +48,7 @@ signatures:
       - could not authenticate, authenticator lookup returned nil # controller/model/authenticator_mod_updb.go
     capture: [username]
     normal: This is expected when scanners guess usernames on a public API.
-    harmless:
-      - {times: 20, in: 1h, same: [username]}
-      - {lasts: 10m, same: [username]}
+    retried: {limit: 10m, subject: [username], noise: 20}
     meaning: No authenticator on this network has that username. The `error` field is always null for this message.
     causes:
       - cause: The username is misspelled or belongs to a different network.

@@ -10,8 +10,7 @@ signatures:
     texts:
       - matching fingerprint not found for connect # controller/handler_edge_ctrl/common.go, until 1.4.2
     capture: [sessionId, operation, apiSessionFingerprints, clientFingerprints]
-    harmless:
-      - {lasts: 1m, same: [sessionId]}
+    retried: {subject: [sessionId]}
     meaning: The client connected to the router with a certificate that is not associated with its API session.
     causes:
       - cause: The client renewed its certificate after authenticating.
@@ -62,8 +61,7 @@ signatures:
       - 'edge router %s may not be used for service %s by identity %s: %s' # controller/handler_edge_ctrl/common.go, from 2.1.0-pre2
     capture: [routerId, operation, error]
     normal: This is expected briefly while policies are being created. A router's tunneler retries after 2 to 3 minutes.
-    harmless:
-      - {lasts: 5m, same: [error]}
+    retried: {subject: [error]}
     meaning: >-
       The identity is not allowed to use the service through this router. Despite the wording `invalid edge router for
       session`, the session is not at fault. Versions 2.1.0 and later report the missing policy for sessionless
@@ -247,8 +245,7 @@ signatures:
       - identity does not have dial access to service # controller/handler_edge_ctrl/create_circuit_v3.go, from 2.0.0-pre8
     capture: [routerId, requestedIdentityId, apiSessionIdentityId, identityId, serviceId, operation, error]
     normal: This is expected for a few seconds after a policy change.
-    harmless:
-      - {lasts: 2m, same: [identityId, serviceId]}
+    retried: {subject: [identityId, serviceId]}
     meaning: >-
       The router authorized the dial locally, but the controller rejected the API session or found no Dial policy.
     causes:
@@ -281,7 +278,7 @@ signatures:
     normal: This is expected while the controller shuts down.
     harmless:
       - {stop: 30s}
-      - {lasts: 1m}
+    retried: {}
     meaning: >-
       The policy lookup failed, so the controller rejected the dial or bind. The policies themselves are not at fault.
     causes:

@@ -12,8 +12,8 @@ signatures:
     capture: [error, routerId, operation, token]
     normal: This is expected for a few seconds after the hosting application or its router restarts.
     harmless:
-      - {lasts: 5m, same: [error]}
       - {after: [dial-router-disconnected], within: 2m} # its host connects to another router
+    retried: {subject: [error]}
     meaning: >-
       No router, tunneler or application is currently hosting the service, so dials fail. The message identifies the
       service by ID.
@@ -59,8 +59,7 @@ signatures:
       - service %s has no terminators for instanceId %s # controller/network/network.go
     capture: [error, routerId, operation, token]
     normal: This is expected while the requested host restarts.
-    harmless:
-      - {lasts: 5m, same: [error]}
+    retried: {subject: [error]}
     meaning: >-
       The service is hosted, but not under the instance ID that the client dialed. An empty ID means that the client
       specified none, while every terminator has one.
@@ -102,8 +101,7 @@ signatures:
       - router with id=%s on terminator with id=%s for service name=%s is not online # controller/network/network.go
     capture: [error, routerId, operation, token]
     normal: This is expected during a router or controller restart, until the router reconnects.
-    harmless:
-      - {lasts: 5m, same: [error]}
+    retried: {subject: [error]}
     meaning: Every terminator for the service is on a router that is not connected to this controller, so dials fail.
     causes:
       - cause: The terminating router is down or has lost its control channel.
@@ -147,8 +145,7 @@ signatures:
       - not routable (!srcR||!dstR) # controller/network/network_path.go
     capture: [error, routerId, operation, token]
     normal: This is expected for a few seconds after a router or link comes up.
-    harmless:
-      - {lasts: 5m, same: [error]}
+    retried: {subject: [error]}
     meaning: >-
       The initiating and terminating routers are online, but no path of links connects them, so dials fail. The error
       lists one pair of router IDs per terminating router.
@@ -191,8 +188,7 @@ signatures:
       - no link from r/%s to r/%s # controller/network/network.go
     capture: [error, routerId, operation, token]
     normal: A single failure is expected when a router restarts.
-    harmless:
-      - {lasts: 2m}
+    retried: {}
     meaning: The controller lost a link between choosing the path and using it. It does not retry the dial.
     causes:
       - cause: A router restart or network interruption dropped the link at that moment.
@@ -240,8 +236,7 @@ signatures:
       - {text: responded with error, weak: true} # controller/handler_edge_ctrl/common.go
     capture: [routerId, operation, token, error, terminatorId, serviceId, service]
     normal: Occasional messages are expected while hosting applications or routers restart.
-    harmless:
-      - {lasts: 5m, same: [error]}
+    retried: {subject: [error]}
     meaning: >-
       The `error` field gives the reason and `operation` identifies the request, such as `create.circuit` for a dial.
       A `tunnel.` prefix means the router's own tunneler. A `terminatorId` with no `operation` means a client's bind.
@@ -263,8 +258,7 @@ signatures:
       - service not found # controller/handler_edge_ctrl/common.go
     capture: [serviceId, serviceName, sessionId, apiSessionId, operation, router, error, token]
     normal: This is expected for a few seconds after a service or policy change.
-    harmless:
-      - {lasts: 5m, same: [serviceId, token]}
+    retried: {subject: [serviceId, token]}
     meaning: >-
       The requested service does not exist. For connect-v2 dials and router tunneler binds, the error can also mean
       that the identity lacks access.
@@ -302,8 +296,7 @@ signatures:
     normal: >-
       One message per client is expected after a policy change. If it persists, ziti-edge-tunnel and the desktop and
       mobile clients may need a restart.
-    harmless:
-      - {lasts: 2m, same: [token]}
+    retried: {subject: [token]}
     meaning: The client's session for this service was deleted, has expired or belongs to a different API session.
     causes:
       - cause: A policy or posture check briefly removed the client's access, which deleted its sessions.
@@ -343,8 +336,7 @@ signatures:
       - invalid api session # controller/handler_edge_ctrl/errors.go
     capture: [operation, error, token]
     normal: One message per client is expected after a controller restarts with a new database.
-    harmless:
-      - {lasts: 5m, same: [token]}
+    retried: {subject: [token]}
     meaning: The controller has no record of the client's API session, so the client must re-authenticate.
     causes:
       - cause: The API session expired or was removed by an identity change or `ziti edge delete api-session`.

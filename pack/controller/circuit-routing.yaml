@@ -16,7 +16,7 @@ signatures:
     normal: The retry succeeded if no `circuit creation failed after` message follows for the same `circuitId`.
     harmless:
       - {without: [circuit-retries-exceeded], within: 2m, same: [circuitId]}
-      - {lasts: 5m}
+    retried: {}
     meaning: >-
       The router in `[r/…]` could not set up its part of the circuit, for the reason in the innermost parentheses. The
       controller makes two attempts by default (`network.createCircuitRetries`) and may choose another terminator.
@@ -44,8 +44,7 @@ signatures:
       - timeout creating routes for [s/%s] # controller/network/routesender.go
     capture: [circuitId, serviceId, serviceName, sessionId, attemptNumber, error]
     normal: A single timeout is expected when a router goes down.
-    harmless:
-      - {lasts: 2m}
+    retried: {}
     meaning: A router on the path did not confirm its route within `network.routeTimeoutSeconds` (10 by default).
     causes:
       - cause: >-
@@ -157,8 +156,7 @@ signatures:
       - error sending route message # controller/network/network.go
     capture: [routerId, circuitId, sessionId, serviceId, attemptNumber, timeout, error]
     normal: A single failure is expected when a router disconnects.
-    harmless:
-      - {lasts: 2m}
+    retried: {}
     meaning: >-
       The route could not be sent within a few seconds. `error sending route message` can also mean that the router
       received it but did not respond in time.
@@ -195,8 +193,7 @@ signatures:
       - failed to send error response # controller/handler_edge_ctrl/common.go
     capture: [token, routerId, serviceId, service, sendError, error]
     normal: A single failure next to a `disconnected` message is expected.
-    harmless:
-      - {lasts: 2m, same: [routerId]}
+    retried: {subject: [routerId]}
     meaning: The control channel closed before the result of a dial could be delivered, so the client times out.
     causes:
       - cause: The router disconnected while the dial was in progress.

@@ -94,8 +94,7 @@ signatures:
       - enrollment failed, fingerprint already in use # controller/model/enrollment_mod_ca.go
     capture: [fingerprint, subMethod]
     normal: This is harmless if the device is working.
-    harmless:
-      - {lasts: 1m}
+    retried: {}
     meaning: An existing identity is already enrolled with this certificate.
     causes:
       - cause: The device enrolled a second time.
@@ -291,8 +290,7 @@ signatures:
     texts:
       - duplicate identity found for external id %s # controller/model/enrollment_mod_token.go, from 2.0.0
     normal: This is harmless if the user can authenticate.
-    harmless:
-      - {lasts: 10m}
+    retried: {limit: 10m}
     meaning: The user tried to enroll again, but an identity already has the logged external ID.
     causes:
       - cause: The user is setting up a second device or has reinstalled the client.

@@ -108,6 +108,7 @@ diagnoses:
     resolved-headline: Raft leadership flapped {flap.times} times and has stabilized
     kind: fault
     severity: error
+    retried: {}
     summary: The leader changed {flap.times} times, about every {flap.every}, and writes stop during each election.
     cause: Repeated elections point to network problems, a stalling host or timeouts that are too short.
     remedy:
@@ -261,6 +262,7 @@ diagnoses:
     program: any
     kind: fault
     severity: warning
+    retried: {limit: 30s, once: true}
     summary: '{node} logged nothing and was unreachable for {pause.for}, then resumed without restarting.'
     cause: >-
       Typical causes are a suspended or migrated VM, a slow disk, memory pressure or a debugger. To peers, a stall

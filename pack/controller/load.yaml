@@ -193,6 +193,7 @@ diagnoses:
     title: Controller is rate-limiting writes
     kind: fault
     severity: warning
+    retried: {}
     summary: '{node} rejected {count} data model updates because its queue was full.'
     cause: Clients are writing faster than Raft can commit, because of a bulk job or a slow disk or quorum.
     remedy:

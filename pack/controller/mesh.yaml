@@ -179,6 +179,7 @@ signatures:
     title: Connection to a peer controller timed out
     category: mesh
     severity: warning
+    retried: {limit: 10m, subject: [address], success: [peer-connected]}
     when:
       - error: {regex: 'error dialing peer .*(i/o timeout|deadline exceeded)'}
         hint: "error dialing peer "
@@ -247,6 +248,7 @@ signatures:
     title: No route to the peer controller's host
     category: mesh
     severity: warning
+    retried: {limit: 10m, subject: [address], success: [peer-connected]}
     when:
       - {error: no route to host}
       - {error: network is unreachable}
@@ -278,6 +280,7 @@ signatures:
     title: Peer controller's hostname does not resolve
     category: mesh
     severity: warning
+    retried: {limit: 10m, subject: [address], success: [peer-connected]}
     when:
       - {error: no such host}
       - msg: {regex: 'unable to dial tls:.*no such host'}

@@ -63,7 +63,7 @@ signatures:
     harmless:
       - {when: {text: database not open}}
       - {stop: 30s}
-      - {lasts: 1m}
+    retried: {}
     meaning: >-
       A completed cleanup task, such as deleting an API session's service sessions, could not be removed from the
       queue. It repeats continuously, flooding the log and consuming a CPU core.
@@ -95,8 +95,7 @@ signatures:
     texts:
       - error sending message to service bus # controller/events/servicebus_logger.go, from 1.7.0
     capture: [body, destination, status_code]
-    harmless:
-      - {lasts: 1m}
+    retried: {}
     meaning: >-
       The controller retries the same event indefinitely with no delay, flooding the log with copies of `body`. Later
       events queue up and are eventually dropped.
@@ -211,8 +210,7 @@ signatures:
       - could not find strategy %s on service %s for terminator %s while deleting terminator # controller/db/terminator_store.go
       - could not find service %s for terminator %s while deleting # controller/db/terminator_store.go
     normal: A single message is expected when a service and its terminators are deleted concurrently.
-    harmless:
-      - {lasts: 1m}
+    retried: {}
     meaning: An entity refers to another that does not exist. The requested change was still applied.
     causes:
       - cause: An earlier version or a database repair left inconsistent data.
@@ -362,8 +360,7 @@ signatures:
       - logging queue full, message drop summary # foundation logging/handler.go:273, from 2.1.0-pre1
       - 'logging: downstream handler error: %s' # foundation logging, from 2.1.0-pre1
     capture: [info, debug, trace, since, drain_errors]
-    harmless:
-      - {lasts: 5m}
+    retried: {}
     meaning: >-
       The process is logging faster than its output can accept, so the log is incomplete for this period. The fields
       count dropped messages by level. By default, only `info` and below are dropped.
@@ -440,7 +437,7 @@ signatures:
       routers retry.
     harmless:
       - {start: 10m, when: {text: server too busy}}
-      - {lasts: 5m, same: [operation]}
+    retried: {subject: [operation]}
     meaning: >-
       The message shows the channel (`agent`, `ctrl` or `mgmt`), the operation and, in parentheses, the reason that
       the caller also received.

@@ -110,8 +110,7 @@ signatures:
     harmless:
       - {when: {error: already present}}
       - {when: {error: channel closed}}
-      - {works: 10m, lasts: 10m, same: [address]}
-      - {lasts: 5m, same: [address]}
+    retried: {limit: 10m, subject: [address]}
     meaning: This controller has no working connection to another cluster member and keeps retrying.
     causes:
       - cause: The peer is stopped or still starting.
@@ -151,7 +150,7 @@ signatures:
     normal: A single failure is expected during an election, or with `bucket not found` when a new cluster first starts.
     harmless:
       - {when: {error: bucket not found, index: 1}}
-      - {lasts: 2m}
+    retried: {}
     meaning: >-
       The cluster keeps working. The ID is retried at the next leader change and the list at the next membership
       change. Until then, a restart reverts this controller to its old member list.
@@ -183,8 +182,7 @@ signatures:
       both dialed simultaneously.
     harmless:
       - {when: {error: already present}}
-      - {works: 10m, lasts: 10m}
-      - {lasts: 5m, same: [address]}
+    retried: {limit: 10m, subject: [address]}
     meaning: The member at `address` is unreachable. The controller retries with a backoff of 1 second to 1 minute.
     causes:
       - cause: The peer is stopped or still starting.
@@ -229,8 +227,7 @@ signatures:
       peer: [channelId, {shared: peer}]
       address: {shared: address}
     normal: This is expected when the peer restarts.
-    harmless:
-      - {works: 10m, lasts: 10m}
+    retried: {limit: 10m, once: true}
     meaning: >-
       The peer did not respond within the heartbeat timeout, so this controller closed the connection and will
       reconnect.
@@ -261,8 +258,7 @@ signatures:
     texts:
       - connection didn't provide id '%s' or address '%s', closing connection # controller/raft/mesh/mesh.go
       - can't decode version from returned from dialing peer # controller/raft/mesh/mesh.go
-    harmless:
-      - {lasts: 1m}
+    retried: {}
     meaning: Every controller sends these values when it connects, so the connection was closed.
     causes:
       - cause: The peer runs a much older controller version.
@@ -288,7 +284,7 @@ signatures:
     normal: This is expected just before a new cluster is initialized.
     harmless:
       - {start: 10m}
-      - {lasts: 10m}
+    retried: {limit: 10m}
     meaning: A router connected or requested the controller list, but this clustered controller has no members yet.
     causes:
       - cause: The controller has not been initialized or added to a cluster.

@@ -10,8 +10,7 @@ signatures:
       - {msg: certificate signed by unknown authority}
     unless:
       - {msg: {regex: ', Attempt \d+$'}} # a command's, see cli-request-fails
-    harmless:
-      - {lasts: 10m}
+    retried: {limit: 10m}
     meaning: >-
       The certificate does not chain to any CA in this process's `identity.ca` bundle. The rejected peer logs only
       `handshake failed` with `remote error: tls: bad certificate`.

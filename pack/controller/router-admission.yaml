@@ -24,8 +24,7 @@ signatures:
       router: [router, routerId, {field: msg, regex: 'routerId: ([^)\s]+)'}, {field: error, regex: '^router with id (\S+) not found$'}]
       operation: operation
       error: error
-    harmless:
-      - {lasts: 2m, same: [routerId]}
+    retried: {subject: [routerId]}
     meaning: >-
       The router's ID is not in the controller's database. The router cannot connect, so the services it hosts are
       unreachable.
@@ -169,8 +168,7 @@ signatures:
       routerName: routerName
       router: [routerId, {field: msg, regex: 'already connected id: ([^,)\s]+)'}, {field: error, regex: 'already connected id: ([^,)\s]+)'}]
     normal: This is expected for a minute after a dropped connection or a quick router restart.
-    harmless:
-      - {works: 2m, lasts: 2m, same: [routerId]}
+    retried: {subject: [routerId], once: true}
     meaning: >-
       The controller still holds a control channel for this router ID. It rejects new connections for one minute after
       the last one (`network.routerConnectChurnLimit`), then lets them replace the old channel.
@@ -209,8 +207,7 @@ signatures:
     texts:
       - failed to queue connection accept # channel classic_listener.go, from 5.0
     normal: This is expected during shutdown.
-    harmless:
-      - {lasts: 2m}
+    retried: {}
     meaning: >-
       Too many connections arrived at the same time, or the process is shutting down. The rejected peer will retry.
     causes:
@@ -244,8 +241,7 @@ signatures:
       - error while closing control channel connection # controller/handler_ctrl/bind.go
     capture: [channelId, channelType]
     normal: One occurrence is expected when a router's host is powered off.
-    harmless:
-      - {lasts: 2m}
+    retried: {}
     meaning: >-
       The controller closed the control channel after 30 seconds without a response. Services hosted on the router
       cannot be dialed until it reconnects.
@@ -283,9 +279,9 @@ signatures:
       This is expected when the router or controller restarts, or when an old connection closes after the router has
       reconnected.
     harmless:
-      - {works: 10m, lasts: 10m, same: [routerId]}
       - {after: [router-connects-a-second-time, router-accepted], within: 1m, same: [routerId]}
       - {stop: 30s}
+    retried: {limit: 10m, subject: [routerId], once: true}
     meaning: >-
       The router's control channel closed. The controller reroutes circuits around it and treats its terminators as
       offline. Circuits that start or end at the router may drop.
@@ -317,8 +313,7 @@ signatures:
       - controller does not support JWT format legacy sessions, use with controller versions 2.0+ # router/handler_ctrl/bind.go, from 2.0.0-pre1
     capture: [ctrlId]
     normal: This is expected during a rolling cluster upgrade, provided the router has a 2.x controller.
-    harmless:
-      - {lasts: 1h}
+    retried: {limit: 1h}
     meaning: >-
       The router was upgraded ahead of the controller in `ctrlId` and cannot work with it. Without at least one 2.x
       controller, the router serves no clients.
@@ -362,9 +357,7 @@ signatures:
       - error closing underlay after multi channel creation failure # controller/handler_ctrl/dialer.go, from 2.0.0-pre4
     capture: [routerId, address, retryDelay, nextDial, component, error]
     normal: This is expected while the router restarts.
-    harmless:
-      - {works: 10m, lasts: 10m, same: [routerId]}
-      - {lasts: 10m, same: [routerId]}
+    retried: {limit: 10m, subject: [routerId]}
     meaning: >-
       In 2.0 and later, the controller dials routers that have a control channel listener. This dial failed and will
       be retried with backoff.
@@ -405,9 +398,7 @@ signatures:
       - unable to unmarshall router metadata value # controller/handler_ctrl/accept.go, until 1.8.0-pre5
     capture: [routerId, version, error]
     normal: One occurrence is expected after a dropped connection.
-    harmless:
-      - {works: 2m, lasts: 2m}
-      - {lasts: 2m}
+    retried: {}
     meaning: The router passed the initial checks, but channel setup failed or its listener details could not be parsed.
     causes:
       - cause: The router already has an active connection and will redial.

@@ -12,7 +12,7 @@ signatures:
     normal: This is harmless if the error is `not found`.
     harmless:
       - {when: {text: not found}}
-      - {lasts: 1m}
+    retried: {}
     meaning: >-
       A router reported that the terminator's binding is missing from its config. The controller could not save the
       `failed` precedence, so it still routes clients there.
@@ -166,10 +166,10 @@ signatures:
       name: [{field: error, regex: "^the value '([^']+)' for 'name'"}]
     normal: A few of these are expected around a leader change, join, startup or shutdown.
     harmless:
-      - {lasts: 2m}
       - {start: 2m}
       - {stop: 30s}
       - {after: [raft-entering-leader, raft-entering-follower], within: 1m}
+    retried: {}
     meaning: Clients and routers may receive a stale address, certificate or online status for one controller.
     causes:
       - cause: Leadership was changing or the controller was stopping, and the next leader will repeat the update.

@@ -16,9 +16,7 @@ signatures:
       - attempting to start synchronization with edge router, but it has disconnected # controller/sync_strats/sync_instant.go
     capture: [routerName, routerId, routerChannelIsOpen]
     normal: One occurrence per reconnect is expected.
-    harmless:
-      - {works: 2m, same: [routerId]}
-      - {lasts: 2m, same: [routerId]}
+    retried: {subject: [routerId]}
     meaning: >-
       The router disconnected or stopped responding during setup. The controller does not advertise it to clients
       until the exchange succeeds.
@@ -48,9 +46,7 @@ signatures:
       - could not determine edge-router membership for subscribing router, dropping subscribe # controller/sync_strats/sync_instant.go, from 2.1.0
     capture: [routerName, routerId]
     normal: This is harmless if the router reconnects immediately.
-    harmless:
-      - {works: 2m, same: [routerId]}
-      - {lasts: 2m, same: [routerId]}
+    retried: {subject: [routerId]}
     meaning: >-
       The message arrived after the controller had stopped tracking that connection. Unless the router reconnects, it
       may appear online without being advertised to clients.
@@ -110,8 +106,8 @@ signatures:
     capture: [routerId, currentIndex]
     normal: One or two occurrences are expected when a router disconnects.
     harmless:
-      - {lasts: 2m, same: [routerId]}
       - {stop: 30s}
+    retried: {subject: [routerId]}
     meaning: >-
       The router missed identity, service or policy changes and is enforcing stale policies. New identities may be
       denied, and revoked ones may retain access.
@@ -149,7 +145,7 @@ signatures:
     normal: This is harmless if the error is `not found` or the router is disconnecting.
     harmless:
       - {when: {text: not found}}
-      - {lasts: 2m, same: [routerId]}
+    retried: {subject: [routerId]}
     meaning: >-
       The router is missing some or all API sessions and rejects those clients until they re-authenticate. OIDC
       clients are unaffected.
@@ -245,8 +241,7 @@ signatures:
       - router verification failed # controller/handler_ctrl/verify_router.go
     capture: [routerId, error]
     normal: This is expected for a few seconds around a certificate renewal.
-    harmless:
-      - {lasts: 2m}
+    retried: {}
     meaning: >-
       A router asked the controller to verify its link peer. Verification failed, so the link was not established.
     causes:
@@ -288,9 +283,7 @@ signatures:
       - 'could not send enrollment verification response, channel error: %s' # controller/handler_edge_ctrl/extend_enrollment_verify.go
     capture: [routerId, routerName, fingerprint, channel, error]
     normal: This is expected while the cluster has no leader.
-    harmless:
-      - {works: 1h}
-      - {lasts: 10m, same: [routerId]}
+    retried: {limit: 1h, subject: [routerId]}
     meaning: >-
       The controller could not extend the router's enrollment. Renewal attempts start one week before expiry; if the
       certificate expires, the router is locked out until it is re-enrolled.
@@ -326,8 +319,7 @@ signatures:
       - failed to check if router exists # controller/network/router_messaging.go, from 0.32.1
     capture: [routerId, notifyRouterId, error]
     normal: This is expected when a router disconnects.
-    harmless:
-      - {lasts: 5m}
+    retried: {}
     meaning: >-
       The router was not notified that a peer connected, disconnected or changed address. Links to that peer may be
       missing until a retry succeeds.
@@ -378,7 +370,7 @@ signatures:
     harmless:
       - {when: {text: database not open}}
       - {stop: 30s}
-      - {lasts: 1m}
+    retried: {}
     meaning: If this persists, API sessions will expire while clients are still using them.
     causes:
       - cause: The database is not writable or has a write backlog.
@@ -406,8 +398,7 @@ signatures:
       - 'failed to parse last update time: %s' # controller/handler_edge_ctrl/list_tunnel_services.go
     capture: [router, service, error]
     normal: This is expected when a router disconnects.
-    harmless:
-      - {lasts: 5m}
+    retried: {}
     meaning: >-
       The tunneler in a 1.x router received no response to its service list request and keeps using its previous list.
     causes:

@@ -33,8 +33,7 @@ signatures:
       - loading session by id resulted in an error # controller/internal/routes/authenticate_router.go
       - failed to create security token # controller/internal/routes/authenticate_router.go, from 2.0.0
     capture: [cause]
-    harmless:
-      - {lasts: 1m}
+    retried: {}
     meaning: Authentication succeeded, but the API session could not be read back, so the client receives HTTP 401.
     causes:
       - cause: The database is failing.
@@ -61,7 +60,7 @@ signatures:
     harmless:
       - {when: {text: database not open}}
       - {stop: 30s}
-      - {lasts: 2m}
+    retried: {}
     meaning: Idle API sessions remain valid until the cleanup, which runs every 5 seconds, succeeds.
     causes:
       - cause: The database is closed or rejecting writes.
@@ -155,7 +154,7 @@ signatures:
     harmless:
       - {when: {text: not found}}
       - {stop: 30s}
-      - {lasts: 1m}
+    retried: {}
     meaning: Devices that no longer pass a posture check kept their sessions during this enforcement run.
     causes:
       - cause: The session had already ended.

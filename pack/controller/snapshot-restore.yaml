@@ -132,6 +132,7 @@ diagnoses:
     title: Follower is stuck in a Raft snapshot install loop
     kind: fault
     severity: error
+    retried: {}
     summary: '{node} received a snapshot {count} times without catching up.'
     cause: >-
       It exits after each install (silently, with status 0, in 1.1) and restarts with no progress, so the leader

@@ -144,8 +144,8 @@ signatures:
       - {error: not handler for requested protocols}
       - {msg: not handler for requested protocols}
     harmless:
-      - {lasts: 10m}
       - {when: {text: 'protocols [h2'}}
+    retried: {limit: 10m}
     meaning: >-
       The client requested a protocol that this port does not serve. Routers and peer controllers request `ziti-ctrl`;
       API clients request `h2` or `http/1.1`.
@@ -170,6 +170,7 @@ diagnoses:
     program: any
     kind: fault
     severity: error
+    retried: {}
     summary: Clients repeatedly abort the TLS handshake after receiving {node}'s certificate.
     cause: It may be expired, issued by a different CA or missing a SAN. Only the clients' logs show which.
     remedy:

@@ -117,6 +117,7 @@ diagnoses:
     resolved-headline: The cluster was read-only for {duration} while controller versions differed
     kind: fault
     severity: warning
+    retried: {limit: 1h, once: true}
     summary: '{node} entered read-only mode after connecting to a peer with a different version.'
     cause: Writes are blocked while versions differ, so that no controller receives a command it does not support.
     remedy:

@@ -130,6 +130,7 @@ diagnoses:
     program: any
     kind: fault
     severity: error
+    needs: [connect to an edge router, call the controller's API]
     summary: >-
       Dials to {dial.service} have failed since {dial.since|the start of the logs} because {dial.client|the client} is
       not connected to an edge router that it can use for them. {dial.whom}

@@ -30,6 +30,7 @@ diagnoses:
     program: any
     kind: fault
     severity: error
+    needs: [connect to a controller]
     summary: >-
       Dials to {dial.service} have failed since {dial.since|the start of the logs} because circuit requests from
       {dial.router|the initiating router} get no response. {dial.whom}
@@ -153,6 +154,7 @@ diagnoses:
     program: any
     kind: fault
     severity: error
+    needs: [build a link]
     summary: >-
       The link from {link.from|one router} to {link.to|another} dropped at {link.since} and cannot be re-established.
       {link.cut| }

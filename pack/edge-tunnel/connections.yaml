@@ -51,8 +51,7 @@ signatures:
       - 'crypto failed: %s' # sdk-golang/ziti/edge/impl, until 0.13
     capture: [ctx, connId, marker, service]
     normal: One failure is expected after changing the service's encryption setting.
-    harmless:
-      - {lasts: 1m, same: [service]}
+    retried: {subject: [service]}
     meaning: The client and the hosting application could not negotiate encryption, so the connection was closed.
     causes:
       - cause: >-
@@ -253,9 +252,7 @@ signatures:
       - 'ziti_write failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
       - 'ziti_write to %s failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
     normal: Isolated messages are expected when a client or server closes its connection.
-    harmless:
-      - {lasts: 5m}
-      - {times: 10, in: 1h}
+    retried: {noise: 10}
     meaning: >-
       One inbound connection could not be bridged to the backend server, or broke mid-transfer. The service is still
       hosted.

@@ -226,9 +226,7 @@ signatures:
       - upstream address[%s] is not IP format # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c
     capture: [server]
     normal: This is expected during a network change.
-    harmless:
-      - {then: [client-reached-controller, client-reached-router], within: 10m}
-      - {lasts: 5m}
+    retried: {limit: 10m, success: [client-reached-controller, client-reached-router]}
     meaning: Queries for non-Ziti names are forwarded upstream, so ordinary DNS resolution may fail on this host.
     causes:
       - cause: The host is offline.
@@ -254,8 +252,7 @@ signatures:
       - 'failed to write proxy resolve request[%s]: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c
       - 'proxy resolve write failed: %s/%s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c
     capture: [domain]
-    harmless:
-      - {lasts: 5m, same: [domain]}
+    retried: {subject: [domain]}
     meaning: >-
       MX, SRV and TXT queries are resolved by the service's hosting tunneler, which is unreachable. Address lookups
       are unaffected.
@@ -308,7 +305,7 @@ signatures:
     harmless:
       - {when: {text: completed successfully}}
       - {start: 1m}
-      - {lasts: 5m}
+    retried: {}
     meaning: >-
       Intercepted traffic may bypass the tunneler, or a controller or router inside an intercepted range may be
       unreachable. If `cmd{…}` shows `resolvectl`, `systemd-resolve` or `busctl`, the failure concerns DNS instead.

@@ -14,8 +14,7 @@ signatures:
       - 'hosted_service[%s] incoming connection failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.22.13
     capture: [service, reason]
     normal: This is expected after intentionally revoking Bind access or disabling the identity.
-    harmless:
-      - {then: [client-reached-controller], within: 5m}
+    retried: {success: [client-reached-controller], once: true}
     meaning: Clients cannot reach the service through this tunneler.
     causes:
       - cause: The identity has no Bind access, or the service was deleted.
@@ -57,9 +56,7 @@ signatures:
     normal: >-
       One failure is expected around re-authentication or a controller restart. A lone `failed to list routers` with a
       not-found error only means that the controller is older than the client.
-    harmless:
-      - {then: [client-reached-controller], within: 5m}
-      - {lasts: 5m, same: [service]}
+    retried: {subject: [service], success: [client-reached-controller]}
     meaning: The controller issued no session, so the service cannot be bound. Established connections are unaffected.
     causes:
       - cause: Bind access was revoked, or the API session ended.
@@ -92,9 +89,7 @@ signatures:
       - 'binding failed: %s/%s' # ziti-sdk-c/library/bind.c, from 0.33.0
     capture: [ctx, connId, service, router]
     normal: This is expected around router and controller restarts.
-    harmless:
-      - {then: [client-reached-router], within: 10m}
-      - {lasts: 5m, same: [service]}
+    retried: {limit: 10m, subject: [service], success: [client-reached-router]}
     meaning: The service stays reachable through its other routers (three by default), unless they all reject the bind.
     causes:
       - cause: The router is disconnected from the controller or out of sync with it.
@@ -134,8 +129,7 @@ signatures:
       - 'connect hosted service %s to %s failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 0.15
       - 'client failed to connect to hosted service %s: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 0.15
     capture: [service, client, address]
-    harmless:
-      - {lasts: 5m, same: [address]}
+    retried: {subject: [address]}
     meaning: The dial reached the hosting tunneler, so the overlay and policies are working. Only the last hop failed.
     causes:
       - cause: The server is down or listening on a different address or port.
@@ -182,8 +176,7 @@ signatures:
       - 'hosted_service[%s], client[%s]: getaddrinfo(%s) failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - 'hosted_service[%s],getaddrinfo(%s,%s) failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
     capture: [service, client, address]
-    harmless:
-      - {lasts: 5m, same: [address]}
+    retried: {subject: [address]}
     meaning: >-
       The DNS lookup failed on the hosting side, so the dial was rejected. In 1.14.7 and later, this message applies
       only to UDP.

@@ -13,7 +13,7 @@ signatures:
     normal: This is expected when the identity is disabled or the tunneler stops.
     harmless:
       - {stop: 1m}
-      - {then: [story-service-hosted, story-service-intercepted], within: 5m, same: [service]}
+    retried: {subject: [service], success: [story-service-hosted, story-service-intercepted], once: true}
     meaning: The tunneler has stopped intercepting or hosting the service.
     causes:
       - cause: A policy, role attribute or posture check changed.

@@ -232,9 +232,7 @@ signatures:
       - 'error during individual posture response submission (%s) %s' # ziti-sdk-c/library/posture.c, until 1.3
     capture: [ctx, code]
     normal: This is expected around sleep and re-authentication.
-    harmless:
-      - {then: [client-reached-controller], within: 10m}
-      - {lasts: 5m}
+    retried: {limit: 10m, success: [client-reached-controller]}
     meaning: >-
       The controller has no current process, domain, MAC address or wake data for the device. Services with posture
       checks may be denied until it does.

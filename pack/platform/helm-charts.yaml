@@ -192,8 +192,7 @@ signatures:
       - failed calling webhook "webhook.cert-manager.io" # kube-apiserver 1.31
       - failed calling webhook "trust.cert-manager.io" # kube-apiserver 1.31
     normal: This is expected for the first minute after installing cert-manager.
-    harmless:
-      - {lasts: 5m}
+    retried: {}
     meaning: Kubernetes could not validate a resource, so Helm stopped. The release may be incomplete.
     causes:
       - cause: cert-manager is still starting.
@@ -216,8 +215,7 @@ signatures:
     texts:
       - configmap "%s-ctrl-plane-cas" not found # helm-charts ziti-controller/templates/ca-bundle.yaml
     normal: This is expected for a minute or two during the first installation.
-    harmless:
-      - {lasts: 5m}
+    retried: {}
     meaning: >-
       trust-manager publishes this CA bundle once all certificates are issued. The controller and zrok cannot start
       without it.
@@ -255,8 +253,7 @@ signatures:
       - 'Bundle source was not found: %s' # trust-manager 0.14 pkg/bundle/bundle.go:155
       - bundle source was not found # trust-manager 0.14 pkg/bundle/bundle.go:142
     normal: This is expected for a minute during the first installation.
-    harmless:
-      - {lasts: 5m}
+    retried: {}
     meaning: >-
       The controller's certificate is not in the trust namespace, so the CA bundle is neither created nor updated.
     causes:
@@ -282,8 +279,7 @@ signatures:
       - secret "%s-identity-secret" not found # helm-charts ziti-controller/templates/deployment.yaml
       - secret "%s-edge-signer-secret" not found # helm-charts ziti-controller/templates/deployment.yaml
     normal: This is expected for a minute during the first installation.
-    harmless:
-      - {lasts: 5m}
+    retried: {}
     meaning: cert-manager has not issued the certificate. The pod starts automatically once all of its secrets exist.
     causes:
       - cause: cert-manager is not running.
@@ -313,8 +309,7 @@ signatures:
       - Referenced "ClusterIssuer" not found # cert-manager 1.16 certificaterequests/sync.go:94
       - 'Error getting keypair for CA issuer: %s' # cert-manager 1.16 issuer/ca/setup.go:37
     normal: This is expected for a minute during the first installation.
-    harmless:
-      - {lasts: 5m}
+    retried: {}
     meaning: No certificates can be issued or renewed. Existing ones work until they expire.
     causes:
       - cause: The chain is still being issued, starting with the root and the signer.

@@ -107,8 +107,7 @@ signatures:
     texts:
       - pod has unbound immediate PersistentVolumeClaims # kubernetes 1.31
       - no persistent volumes available for this claim and no storage class is set # kubernetes 1.31
-    harmless:
-      - {lasts: 2m}
+    retried: {}
     meaning: No volume has been provisioned for the claim, so the pod cannot be scheduled.
     causes:
       - cause: The cluster has no default storage class.
@@ -149,8 +148,7 @@ signatures:
     texts:
       - Multi-Attach error for volume "%s # kubernetes 1.31
     normal: This is expected for a few minutes after a pod moves between nodes.
-    harmless:
-      - {lasts: 10m}
+    retried: {limit: 10m}
     meaning: The volume supports only one node at a time, so the new pod waits for the old one to release it.
     causes:
       - cause: The old pod is still terminating.
@@ -181,8 +179,7 @@ signatures:
       - '0/%s nodes are available: %s' # kubernetes 1.31 scheduler/framework/types.go:384
       - node(s) had volume node affinity conflict # kubernetes 1.31
       - node(s) didn't have free ports for the requested pod ports # kubernetes 1.31
-    harmless:
-      - {lasts: 5m}
+    retried: {}
     meaning: No node meets the pod's requirements, so it stays Pending.
     causes:
       - cause: The nodes have insufficient memory or CPU.
@@ -327,8 +324,7 @@ signatures:
       - 'not ready: cluster marker missing: %s' # helm-charts ziti-controller/templates/configmap.yaml:141
       - 'ERROR: ziti admin login failed after timeout' # helm-charts ziti-controller/templates/configmap.yaml:65
     normal: This is expected for a few minutes on first startup.
-    harmless:
-      - {lasts: 10m}
+    retried: {limit: 10m}
     meaning: >-
       The `cluster-init` container has not finished creating the admin user, so the pod receives no traffic. It runs
       once per pod start and does not retry.
@@ -363,8 +359,7 @@ signatures:
       - 'not ready: ctrl plane TLS handshake failed on %s' # helm-charts ziti-controller/templates/configmap.yaml:175
       - 'not ready: mgmt API TLS handshake failed on %s' # helm-charts ziti-controller/templates/configmap.yaml:185
     normal: This is expected for the first minute after startup.
-    harmless:
-      - {lasts: 3m}
+    retried: {}
     meaning: The controller is still starting or failed to start, so Kubernetes sends it no traffic.
     causes:
       - cause: The controller is migrating its database or waiting for other members.

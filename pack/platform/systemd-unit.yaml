@@ -261,8 +261,7 @@ signatures:
       - changed on disk. Run 'systemctl daemon-reload' to reload units # systemd
       - changed on disk, the version systemd has loaded is outdated # systemd 252
     normal: This is expected during a package upgrade, which reloads systemd when it finishes.
-    harmless:
-      - {lasts: 5m}
+    retried: {}
     meaning: systemd is still using the previously loaded version of the unit.
     causes:
       - cause: A package upgrade or manual edit changed the unit.
@@ -361,8 +360,7 @@ signatures:
     texts:
       - State 'stop-sigterm' timed out. Killing. # systemd 252
     normal: One occurrence is harmless, and a controller's database survives it.
-    harmless:
-      - {lasts: 1m}
+    retried: {}
     meaning: The process was still running when the timeout, usually 90 seconds, expired.
     causes:
       - cause: The process was busy or hung.

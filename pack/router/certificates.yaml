@@ -6,6 +6,7 @@ signatures:
     title: Router certificate has expired
     category: routers
     severity: critical
+    retried: {}
     program: router
     attempt: renew a certificate
     texts:
@@ -71,8 +72,7 @@ signatures:
       - 'could not send enrollment extension request, error: %s' # router/state/certchecker.go
       - cannot send enrollment extension request, no controller is available, waited %s for a control channel, waiting %s to try again # router/state/certchecker.go
     normal: '`no controller is available` is expected while the only controller restarts.'
-    harmless:
-      - {works: 1h}
+    retried: {limit: 1h, once: true}
     meaning: >-
       The router renews during its certificate's last week, and at every startup with `--extend`, as in the Linux
       package. If renewal is still failing at expiry, the router is locked out until it is re-enrolled.
@@ -126,8 +126,7 @@ signatures:
       - error during enrollment extension, verification reply resulted in an error # router/state/extendEnrollmentCerts.go
     capture: [channel, fingerprint, replyCode, replyMessage, error]
     normal: Isolated failures are harmless if `enrollment extension done` follows.
-    harmless:
-      - {works: 1h}
+    retried: {limit: 1h, once: true}
     meaning: >-
       The controller's response was unusable, or it did not confirm the new certificate. The router keeps using the
       old one until it expires.

@@ -13,7 +13,7 @@ signatures:
     normal: A failed `health.event` is expected while a hosting application stops.
     harmless:
       - {when: {operation: health.event}}
-      - {lasts: 5m, same: [operation]}
+    retried: {subject: [operation]}
     meaning: >-
       The request in `operation` (`health.event`, `tunnel.health.event` or `tunnel.create.terminator`) failed for the
       reason in `error`.
@@ -38,8 +38,7 @@ signatures:
       - error sending smart route update to router # controller/network/network.go
     capture: [circuitId, linkId, routerId, attempt, error]
     normal: This is expected when a router stops or restarts, for circuits that start or end there.
-    harmless:
-      - {lasts: 5m}
+    retried: {}
     meaning: >-
       The circuit lost its path, and there was no alternate or a router rejected it. After `error rerouting circuit,
       removing`, or `error re-routing circuit` on attempt 1, the client must reconnect. Other reroute errors are
@@ -77,8 +76,8 @@ signatures:
     capture: [ctrlId, circuitId, error]
     normal: This is expected while a controller restarts.
     harmless:
-      - {lasts: 10m, same: [ctrlId]}
       - {stop: 30s}
+    retried: {limit: 10m, subject: [ctrlId]}
     meaning: >-
       The router has no control channel to the controller that owns the circuits. Dead circuits remain listed until it
       reconnects.
@@ -103,8 +102,7 @@ signatures:
     texts:
       - crypto failed on msg of size=%s, headers=%s # router/xgress_common/connection.go
     capture: [error]
-    harmless:
-      - {lasts: 1m}
+    retried: {}
     meaning: The affected end-to-end encrypted connection was closed.
     causes:
       - cause: Data was lost or reordered in transit, or the client's SDK has a bug.

@@ -25,6 +25,7 @@ diagnoses:
     program: any
     kind: fault
     severity: warning
+    retried: {}
     summary: '{node} rejected router {unknown.router}, which is not enrolled or presented a different certificate.'
     cause: The router was deleted or recreated, had its certificate replaced, or belongs to a different network.
     remedy:
@@ -123,6 +124,7 @@ diagnoses:
     program: any
     kind: fault
     severity: warning
+    retried: {}
     summary: '{node} disconnects from a controller and reconnects every few minutes.'
     cause: >-
       Likely causes are a firewall, load balancer or VPN timeout, packet loss, or a second host using the same
@@ -161,6 +163,7 @@ diagnoses:
     program: any
     kind: fault
     severity: warning
+    retried: {}
     summary: Router connections to {node} dropped {count} times.
     cause: >-
       Many routers dropping together points to the controller or its network. One router alternating between two

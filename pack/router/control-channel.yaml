@@ -148,8 +148,7 @@ signatures:
     capture: [startupTimeout, everConnected, connectedCount]
     normal: One or two occurrences are expected while the only controller restarts.
     finding: true
-    harmless:
-      - {works: 5m}
+    retried: {once: true}
     meaning: >-
       No control channel came up within `ctrl.startupTimeout` (30 seconds). The router keeps restarting and stays
       unavailable until a controller accepts it.

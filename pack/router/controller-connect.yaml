@@ -17,9 +17,7 @@ signatures:
     normal: >-
       This is expected while a controller restarts. If it persists in an HA cluster, circuits created by the
       unreachable controller cannot use this router.
-    harmless:
-      - {works: 10m, lasts: 10m}
-      - {lasts: 5m, same: [_context]} # one controller after the other is updated
+    retried: {limit: 10m, subject: [_context]}
     meaning: >-
       The control channel could not be established, and the router is retrying with a backoff of up to 5 minutes. With
       no controller connected, existing circuits keep working, but new ones cannot use this router.
@@ -122,8 +120,7 @@ signatures:
       - error closing unresponsive control channel # router/env/ctrl.go, from 2.1.0-pre2
     capture: [address, timeSinceLastResponse, error]
     normal: One occurrence is expected when a controller's host goes down.
-    harmless:
-      - {works: 10m, lasts: 10m}
+    retried: {limit: 10m, once: true}
     meaning: >-
       After 30 seconds without a response (`ctrl.heartbeats.closeUnresponsiveTimeout`), the router closes the control
       channel and reconnects. Until then, it cannot carry new circuits unless another controller is connected.

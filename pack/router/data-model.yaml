@@ -21,9 +21,7 @@ signatures:
     normal: >-
       Isolated occurrences are harmless. In 1.8 and earlier, the two variants ending in `message` and `state` appear
       only during shutdown.
-    harmless:
-      - {times: 5, in: 1h}
-      - {lasts: 2m}
+    retried: {noise: 5}
     meaning: >-
       The router missed an update to services, identities or policies. Until it resyncs, its clients may not see new
       services or may keep access that was revoked.
@@ -57,8 +55,7 @@ signatures:
       - could not load router model from file [%s] # router/state/manager.go, from 0.32.0-alpha-1
     capture: [error]
     normal: This is harmless if `finished processing full router data model state` follows.
-    harmless:
-      - {works: 10m}
+    retried: {limit: 10m, once: true}
     meaning: >-
       The router started with an empty data model. Clients cannot use this router until a controller sends it the full
       model.
@@ -92,7 +89,7 @@ signatures:
     normal: Occasional bursts are expected when clients return after being offline.
     harmless:
       - {when: {error: token is expired}}
-      - {lasts: 5m}
+    retried: {}
     meaning: >-
       JWT validation failed, so the client could not connect. The router retries validation for 5 seconds, and one
       attempt can log this a dozen times or more.
@@ -137,9 +134,7 @@ signatures:
       - 'sync headers not present (old controller) or only partial present(error), treating as legacy: %s' # router/state/apiSessionAdded.go
     capture: [error, strategy]
     normal: One occurrence after a reconnect is harmless if `finished synchronizing api sessions` follows.
-    harmless:
-      - {then: [router-got-logins], within: 10m}
-      - {lasts: 5m}
+    retried: {limit: 10m, success: [router-got-logins]}
     meaning: >-
       The controller's list of legacy API sessions did not arrive in full within 20 seconds, or used an unsupported
       format. The router may reject clients with legacy API sessions until the sync completes.
@@ -237,7 +232,7 @@ signatures:
     normal: This is expected for a few seconds after startup or while a controller restarts.
     harmless:
       - {start: 1m}
-      - {lasts: 5m}
+    retried: {}
     meaning: >-
       With no control channel, the router could not determine the network's root CA. The client may be rejected with
       `invalid client certificate for api session`.
@@ -298,8 +293,7 @@ signatures:
       - 'received unknown posture response type: no fields updated, type: %s' # router/posture/checks.go, from 1.7.0
     capture: [error]
     normal: Isolated occurrences are harmless if the user can reach the service.
-    harmless:
-      - {lasts: 5m}
+    retried: {}
     meaning: >-
       The router could not use a client's TOTP token or other posture response. On this router, the client cannot
       reach services that require that posture check.
@@ -376,9 +370,7 @@ signatures:
       - identity not found while checking for subscription initialization # common/router_data_model.go, from 2.0.0
     capture: [identityId, serviceId, policyId, servicePolicyId, postureCheckId, configId]
     normal: Isolated occurrences are expected while services, policies or configs are being deleted.
-    harmless:
-      - {times: 5, in: 1h}
-      - {lasts: 2m}
+    retried: {noise: 5}
     meaning: >-
       The model references an entity that it does not contain, or an update arrived out of order. Clients on this
       router may be missing a service or its configs.

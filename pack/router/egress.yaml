@@ -11,8 +11,7 @@ signatures:
       - {text: failure while handling route update, weak: true} # router/handler_ctrl/route.go
     capture: [circuitId, attempt, attemptNumber, binding, destination, serviceId, sessionId, apiSessionId, context, error]
     normal: This is harmless if the controller's retry succeeds, and expected while the backend server restarts.
-    harmless:
-      - {lasts: 5m, same: [destination]}
+    retried: {subject: [destination]}
     meaning: >-
       The router could not connect a circuit to a service that it terminates or, if no binding is logged, forward the
       circuit to the next hop. The `error` field gives the reason.
@@ -51,8 +50,7 @@ signatures:
     normal: >-
       Occasional failures are expected after a hosting application or router restarts, and the dial may still succeed
       on another terminator.
-    harmless:
-      - {lasts: 5m, same: [destination]}
+    retried: {subject: [destination]}
     meaning: >-
       The terminator's host is no longer connected to this router. The controller deletes the terminator and tries
       another one.
@@ -81,8 +79,7 @@ signatures:
     texts:
       - 'failed to establish connection with terminator address %s. error: (%s)' # router/xgress_edge/dialer.go
     capture: [circuitId, destination, terminatorAddress, bindConnId, connId, serviceId, sessionId, error]
-    harmless:
-      - {lasts: 5m, same: [destination]}
+    retried: {subject: [destination]}
     meaning: The dial reached the application that hosts the service, which returned the error in parentheses.
     causes:
       - cause: A Go tunneler (ziti tunnel or zrok) could not reach the backend server.
@@ -121,8 +118,7 @@ signatures:
     texts:
       - rejected by application # ziti-sdk-c/library/connect.c
     capture: [circuitId, destination, serviceId, sessionId, error]
-    harmless:
-      - {lasts: 5m, same: [destination]}
+    retried: {subject: [destination]}
     meaning: >-
       A C SDK application, such as ziti-edge-tunnel or a desktop or mobile tunneler, closed the connection during
       setup. For a tunneler, this almost always means that it could not reach the backend server.
@@ -154,9 +150,7 @@ signatures:
     texts:
       - 'error creating route for [c/%s]: timeout waiting for message reply' # router/xgress_edge/dialer.go
     capture: [circuitId, destination, serviceId, sessionId, error]
-    harmless:
-      - {lasts: 5m, same: [destination]}
-      - {times: 10, in: 1h}
+    retried: {subject: [destination], noise: 10}
     meaning: The router forwarded the dial to the hosting application but received no reply within 5 seconds.
     causes:
       - cause: The application's host is asleep or offline, and the router has not detected it yet.
@@ -188,8 +182,7 @@ signatures:
       - 'error creating route for [c/%s]: dial %s' # router/handler_ctrl/route.go
     capture: [circuitId, binding, destination, serviceId, sessionId, error]
     normal: This is expected while the backend server restarts, provided that later dials succeed.
-    harmless:
-      - {lasts: 5m, same: [destination]}
+    retried: {subject: [destination]}
     meaning: >-
       The router hosts this service through its built-in tunneler or a static terminator, and its connection to the
       backend failed. The address and the system error follow `dial` in the message.
@@ -314,8 +307,7 @@ signatures:
       - failed to notify of invalid link # router/forwarder/faulter.go
     capture: [circuitId, ctrlId, linkId, error]
     normal: Isolated occurrences are expected just after a link fails.
-    harmless:
-      - {lasts: 5m, same: [linkId]}
+    retried: {subject: [linkId]}
     meaning: >-
       The controller chose a link that this router has already closed. The router reports the fault, and the
       controller removes the link and tries an alternate path.
@@ -345,8 +337,7 @@ signatures:
     texts:
       - error queuing route processing to pool # router/handler_ctrl/route.go
     capture: [circuitId, attempt, binding, destination, serviceId, error]
-    harmless:
-      - {lasts: 1m}
+    retried: {}
     meaning: The router dropped a route request without responding, so the controller times out creating the circuit.
     causes:
       - cause: Unresponsive backend servers are tying up the dial workers.
@@ -379,8 +370,8 @@ signatures:
     capture: [circuitId, attempt, binding, destination, error]
     normal: One occurrence is expected while the controller restarts.
     harmless:
-      - {lasts: 5m}
       - {stop: 30s}
+    retried: {}
     meaning: The router processed a route request, but the controller never received the result.
     causes:
       - cause: The control channel is down or congested.

@@ -252,8 +252,7 @@ signatures:
     texts:
       - waiting for https://%s # quickstart/docker/image/ziti-cli-functions.sh
     normal: This is expected for about a minute on first startup, provided that an address is shown.
-    harmless:
-      - {lasts: 5m}
+    retried: {}
     meaning: >-
       The entrypoint script polls the controller every few seconds and does not enroll or start the router until it
       responds. If no address follows `https://`, the script waits indefinitely.

@@ -11,9 +11,7 @@ signatures:
       - xgress circuit not started in time, closing # sdk-golang/xgress/xgress.go, from 1.6.0
     capture: [xgress]
     normal: Isolated occurrences are harmless.
-    harmless:
-      - {times: 10, in: 1h}
-      - {lasts: 5m}
+    retried: {noise: 10}
     meaning: The terminating side waited 3 minutes for the client's first message, then closed the circuit.
     causes:
       - cause: The client gave up or exited during the dial, which is common when dials are slow.
@@ -39,8 +37,7 @@ signatures:
       - {text: failed to dial fabric, weak: true} # router/xgress_edge/listener.go
     capture: [connId, identityId, token, service, ctrlId, src, error]
     normal: Occasional failures are expected while hosting applications restart.
-    harmless:
-      - {lasts: 5m, same: [service, token]}
+    retried: {subject: [service, token]}
     meaning: >-
       The controller rejected or could not create a circuit for an SDK client or the router's built-in tunneler. The
       client receives the reason shown in `error`.
@@ -74,8 +71,7 @@ signatures:
     normal: This is expected for a few seconds after the router starts and, in 2.x, while its only controller restarts.
     harmless:
       - {start: 1m}
-      - {then: [router-reached-controller], within: 10m}
-      - {lasts: 2m}
+    retried: {limit: 10m, success: [router-reached-controller]}
     meaning: >-
       The dial failed because the router has not connected to any controller since startup, or not to the one that
       authenticated the client.
@@ -125,8 +121,7 @@ signatures:
       - {text: service not found by id, file: common/router_data_model.go} # from 0.32.0-alpha-1
     capture: [connId, identityId, error]
     normal: This is expected for a few seconds after the identity, service or policy is created.
-    harmless:
-      - {lasts: 5m, same: [identityId]}
+    retried: {subject: [identityId]}
     meaning: >-
       In 2.0 and later, the router enforces service policies for OIDC clients itself. It denied this client's dial or
       bind.
@@ -171,8 +166,7 @@ signatures:
       - no such service session token # router/xgress_edge/listener.go, from 1.7.0
     capture: [connId, identityId]
     normal: One occurrence per client is expected after an upgrade.
-    harmless:
-      - {lasts: 5m, same: [identityId]}
+    retried: {subject: [identityId]}
     meaning: >-
       In 2.0 and later, the router validates the service session token itself. This token was invalid or unknown, so
       the request failed.
@@ -244,8 +238,7 @@ signatures:
       - 'no api session found for token [%s], fingerprint: [%s], subjects [%s]' # router/xgress_edge/connections.go
     capture: [error]
     normal: A burst is expected after the controller or router restarts.
-    harmless:
-      - {lasts: 5m, same: [error]}
+    retried: {subject: [error]}
     meaning: >-
       The router found no API session for the client's token and closed the connection. The message may contain the
       token, so redact it before sharing.
@@ -339,8 +332,7 @@ signatures:
       - failure creating circuit # router/xgress_router/request.go
       - failed to send CircuitRequest message (%s) # router/xgress_router/request.go
       - unexpected controller response to circuit request, response content type [%s] # router/xgress_router/request.go
-    harmless:
-      - {lasts: 5m}
+    retried: {}
     meaning: >-
       A client connected to a `proxy`, `proxy_udp` or `transport` listener, but the router could not create a circuit
       to the configured service.

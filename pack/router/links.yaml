@@ -43,8 +43,7 @@ signatures:
     normal: >-
       This is expected while the peer restarts. If the two routers can reach each other through a third, dials still
       succeed over a longer path.
-    harmless:
-      - {works: 10m, lasts: 10m}
+    retried: {limit: 10m, once: true}
     meaning: >-
       The link dial to a peer router failed; `key` identifies the peer as DIALER->tls:ROUTERID->LISTENER. Retries,
       counted in `iteration`, back off from 5 seconds to 5 minutes, or to 1 hour while the peer is offline.
@@ -106,8 +105,7 @@ signatures:
     normal: >-
       This is expected when the peer loses power or connectivity. A link that was already replaced can log it about 30
       times.
-    harmless:
-      - {lasts: 2m}
+    retried: {subject: [channelId]}
     meaning: >-
       The peer router has not responded for 30 seconds, and the link closes after a minute
       (`link.heartbeats.closeUnresponsiveTimeout`). Its circuits stall until then, and are rerouted if an alternate
@@ -138,8 +136,7 @@ signatures:
       - {text: error while closing link, file: router/handler_link/error.go, level: error}
     capture: [linkId, routerId, error]
     normal: One occurrence is expected each time the peer router restarts.
-    harmless:
-      - {works: 10m, lasts: 10m}
+    retried: {limit: 10m, once: true}
     meaning: >-
       An active link closed with an error. The controller reroutes its circuits if an alternate path exists, and the
       dialing router redials immediately.
@@ -167,8 +164,7 @@ signatures:
       - 'received a link dial meant for a different router: ''%s'', closing connection' # router/xlink_transport/connect.go, from 1.7.0
     capture: [routerId, dialedRouterId]
     normal: This is expected for a few minutes after addresses are reassigned.
-    harmless:
-      - {lasts: 10m}
+    retried: {limit: 10m}
     meaning: >-
       A peer dialed the router in `dialedRouterId` but reached this one (`routerId`). The dial was rejected, so the
       intended link is not established.
@@ -213,9 +209,7 @@ signatures:
       - error closing link after accept error # router/xlink_transport/dialer.go
     capture: [error, linkId, routerId, routerVersion, connId]
     normal: This is expected for a few seconds while either router or the controller starts.
-    harmless:
-      - {works: 10m, lasts: 10m}
-      - {lasts: 2m}
+    retried: {limit: 10m}
     meaning: >-
       A peer router dialed this one, but link setup failed. The router must verify each dialing peer with a controller
       before it accepts the link.
@@ -251,7 +245,7 @@ signatures:
     normal: In 2.1 and later, `failed to send` is harmless unless `gave up` follows.
     harmless:
       - {when: {msg: failed to send router links on reconnect}, without: [link-news-not-sent-by-router], within: 10m}
-      - {lasts: 1m}
+    retried: {}
     meaning: >-
       The controller in `ctrlId` has a stale link table, so it may ignore working links or route over dead ones until
       the next reconnect. The router tries once in 2.0 and earlier; later versions log `gave up` after three attempts.
@@ -278,7 +272,7 @@ signatures:
     normal: This is expected for a few minutes after startup in a large network.
     harmless:
       - {start: 10m}
-      - {lasts: 5m}
+    retried: {}
     meaning: Too many link dials are in progress, so this one was deferred and will be retried.
     causes:
       - cause: Dials to many slow or unreachable routers are piling up.

@@ -94,9 +94,7 @@ signatures:
       - error generating ctrl listener hello headers # router/router.go, from 2.0.0-pre4
     capture: [error]
     normal: One occurrence is expected after a dropped connection.
-    harmless:
-      - {works: 10m}
-      - {lasts: 2m}
+    retried: {limit: 10m}
     meaning: >-
       A controller dialed this router's `ctrl.listeners` port (2.0 and later), but the connection was not accepted.
     causes:
@@ -119,9 +117,7 @@ signatures:
       - could not unmarshal server hello # router/state/hello.go
     capture: [error]
     normal: This is harmless if the connection dropped and `received server hello, replying` follows.
-    harmless:
-      - {works: 2m}
-      - {lasts: 1m}
+    retried: {}
     meaning: >-
       The controller did not receive the router's advertised edge addresses, so it may not offer this router to
       clients.
@@ -364,7 +360,7 @@ signatures:
     normal: This is expected whenever a controller restarts.
     harmless:
       - {when: {msg: currently subscribed controller has changed}}
-      - {works: 10m, lasts: 10m}
+    retried: {limit: 10m, once: true}
     meaning: >-
       The connection to the controller in `ctrlId` closed or changed, and the router reconnects automatically. Until
       then, it cannot carry new circuits unless another controller is connected.

@@ -14,8 +14,7 @@ signatures:
     normal: This is expected for a few seconds after the controller or router restarts.
     harmless:
       - {start: 1m}
-      - {then: [router-reached-controller], within: 10m}
-      - {lasts: 2m}
+    retried: {limit: 10m, success: [router-reached-controller]}
     meaning: >-
       The control channel is down or, with `channel too busy`, congested. The router retries automatically; until
       then, the bind does not take effect.
@@ -48,8 +47,7 @@ signatures:
       - controller rejected create terminator, will retry on the next scan (in 2-3 minutes) # router/xgress_edge_tunnel/hosted.go, from 2.1.0-pre2
     capture: [routerId, terminatorId, service, result, errorCode, error]
     normal: One occurrence is expected while policies are being created.
-    harmless:
-      - {lasts: 5m, same: [service]}
+    retried: {subject: [service]}
     meaning: >-
       The router's built-in tunneler cannot host the service, for the reason in `error`. It retries every 2 to 3
       minutes.
@@ -132,7 +130,7 @@ signatures:
     normal: '`terminator not found` is expected when a hosting application disconnects.'
     harmless:
       - {when: {text: terminator not found}}
-      - {lasts: 5m}
+    retried: {}
     meaning: >-
       The controller rejected an update or deletion because the terminator does not exist or belongs to another
       router.
@@ -165,8 +163,8 @@ signatures:
     capture: [terminatorId, ctrlId, error]
     normal: This is expected for a few minutes after many hosting applications restart.
     harmless:
-      - {lasts: 10m}
       - {stop: 30s}
+    retried: {limit: 10m}
     meaning: >-
       A hosting application disconnected, but the request to delete its terminator failed. Dials can be routed to the
       dead terminator until a retry succeeds.
@@ -258,8 +256,7 @@ signatures:
       - could not find api session for channel, unable to process bind message # router/xgress_edge/hosted.go, from 0.32.0-alpha-1
     capture: [connId, routerId, error]
     normal: One occurrence per hosting application is expected after an upgrade.
-    harmless:
-      - {lasts: 5m}
+    retried: {}
     meaning: The router could not validate the hosting application's session, so it did not create a terminator.
     causes:
       - cause: The token has expired or belongs to an earlier API session.
@@ -288,7 +285,7 @@ signatures:
     normal: '`edge channel closed` only means that the hosting application disconnected.'
     harmless:
       - {when: {msg: edge channel closed while setting up terminator}}
-      - {lasts: 5m}
+    retried: {}
     meaning: >-
       The bind failed, and the hosting application received the reason in `error`. Routers on 1.x use this legacy
       method only with very old controllers.
@@ -319,9 +316,8 @@ signatures:
     capture: [service, routerId, terminatorId, ctrlId, error]
     normal: This is expected while the controller restarts.
     harmless:
-      - {then: [router-reached-controller], within: 10m}
-      - {lasts: 5m}
       - {stop: 30s}
+    retried: {limit: 10m, success: [router-reached-controller]}
     meaning: The 1.x built-in tunneler's request to the controller failed, so its services may be unavailable.
     causes:
       - cause: Tunneling is not enabled for the router, or its identity was deleted.
@@ -361,7 +357,7 @@ signatures:
       `processUpdateBind`, it is harmless only while the application is disconnecting.
     harmless:
       - {when: {msg: 'failed to update bind, no listener found', func: processHealthEvent}}
-      - {lasts: 5m}
+    retried: {}
     meaning: >-
       A cost, precedence or health update from a hosting application did not reach the controller. Dials still use the
       previous values.

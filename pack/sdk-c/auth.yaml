@@ -13,8 +13,7 @@ signatures:
       - 'auth error: The authentication request failed' # ziti-sdk-c/library/ziti.c, from 1.1.0
     capture: [controller]
     normal: One occurrence is expected during re-authentication.
-    harmless:
-      - {works: 10m}
+    retried: {limit: 10m, once: true}
     meaning: The controller rejected the identity's certificate. By design, it reports the reason only in its own log.
     causes:
       - cause: The identity was deleted or disabled.
@@ -74,8 +73,8 @@ signatures:
       A burst is expected during re-authentication if `ziti_ctx[NAME] connected to controller` follows within seconds.
       `context is disabled` is expected for disabled identities.
     harmless:
-      - {works: 10m}
       - {when: {text: context is disabled}}
+    retried: {limit: 10m, once: true}
     meaning: The identity has no API session, so none of its services are available.
     causes:
       - cause: The controller is down or unreachable; the identity is not at fault.
@@ -141,9 +140,7 @@ signatures:
       - 'failed to get api session: %s/%s' # ziti-sdk-c/library/ziti.c, from 1.11.7
     capture: [ctx, controller]
     normal: A burst is expected about once a night or after sleep.
-    harmless:
-      - {works: 10m}
-      - {lasts: 2m}
+    retried: {limit: 10m}
     meaning: >-
       A periodic request for services, edge routers or identity data failed. `UNAUTHORIZED` means that the API session
       is no longer valid, and the client re-authenticates.
@@ -174,9 +171,7 @@ signatures:
       - no API session # ziti-sdk-c/library/ziti_ctrl.c, from 0.26.17
     capture: [controller]
     normal: A few occurrences are expected during authentication.
-    harmless:
-      - {works: 5m}
-      - {lasts: 1m}
+    retried: {}
     meaning: >-
       The client tried to call the controller while unauthenticated. If this repeats every few seconds, the client is
       failing to re-authenticate.
@@ -220,9 +215,7 @@ signatures:
       - canceling stale in-flight token refresh to force a new attempt # ziti-sdk-c/library/ext_oidc.c, from 1.18.5
     capture: [ctx, attempt]
     normal: Occasional failures are expected after sleep.
-    harmless:
-      - {works: 10m}
-      - {lasts: 5m}
+    retried: {limit: 10m}
     meaning: The client retries with backoff, and re-authenticates if the session expires first.
     causes:
       - cause: The controller or identity provider is unreachable, which shows as a negative error code.
@@ -282,8 +275,7 @@ signatures:
     capture: [identity]
     normal: >-
       This is harmless if `authorization successful` follows immediately, meaning that a stored token was still valid.
-    harmless:
-      - {then: [client-logged-in-by-browser], within: 1h}
+    retried: {limit: 1h, success: [client-logged-in-by-browser], once: true}
     meaning: The identity has no services until the user logs in to the identity provider in a browser.
     causes:
       - cause: This is the first login, or the provider's token expired and could not be refreshed.
@@ -306,8 +298,7 @@ signatures:
       - 'no code parameter found: %s' # ziti-sdk-c/library/ext_oidc.c, from 1.1.0
       - 'ztx[%s/%s] authorization flow cannot continue: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 1.3.5
     capture: [identity, ctx, provider]
-    harmless:
-      - {then: [client-logged-in-by-browser], within: 10m}
+    retried: {limit: 10m, success: [client-logged-in-by-browser], once: true}
     meaning: The browser login did not complete, so the identity has no services.
     causes:
       - cause: The user did not finish logging in, or the browser could not reach the client's local callback port.
@@ -397,8 +388,7 @@ signatures:
       - 'oidc[internal] invalid OIDC config: %s and %s are required' # ziti-sdk-c/library/oidc.c
     capture: [url, code]
     normal: One occurrence is expected while a controller restarts.
-    harmless:
-      - {works: 10m}
+    retried: {limit: 10m, once: true}
     meaning: The controller advertises OIDC, but discovery failed at the logged URL. The identity cannot authenticate.
     causes:
       - cause: The URL is unreachable from the client, or a proxy does not forward `/oidc` to the controller.

@@ -10,8 +10,7 @@ signatures:
     texts:
       - {text: failed to authenticate, file: ziti-sdk-c/library/errors.c} # from 0.33.0
     normal: A burst is expected during re-authentication if `ziti_ctx[NAME] connected to controller` follows.
-    harmless:
-      - {then: [client-reached-controller], within: 5m}
+    retried: {success: [client-reached-controller], once: true}
     meaning: >-
       The controller returned INVALID_AUTH, UNAUTHORIZED or REQUIRES_CERT_AUTH because it rejected the credentials or
       the API session expired (error -14).
@@ -49,9 +48,7 @@ signatures:
       - not authorized # ziti-sdk-c/library/errors.c, from 0.33.0
       - Not Authorized # ziti-sdk-c/includes/ziti/error_defs.h, until 0.32.8
     normal: A burst is expected during re-authentication.
-    harmless:
-      - {then: [client-reached-controller], within: 5m}
-      - {lasts: 2m}
+    retried: {success: [client-reached-controller]}
     meaning: The client closes its edge router connections until it re-authenticates (error -15).
     causes:
       - cause: The API session expired, and the client is re-authenticating.
@@ -74,8 +71,7 @@ signatures:
     texts:
       - failed posture check # ziti-sdk-c/library/errors.c
     normal: This is expected for a minute after sleep, until the device reports its posture again.
-    harmless:
-      - {lasts: 5m}
+    retried: {}
     meaning: The service policy requires a posture check that this device does not pass (error -25).
     causes:
       - cause: An MFA, process, OS version, domain or MAC address check failed.
@@ -148,8 +144,7 @@ signatures:
     texts:
       - entity no longer exists or is no longer accessible # ziti-sdk-c/library/errors.c, from 0.22.4
     normal: One occurrence is expected after a policy change, and the client retries.
-    harmless:
-      - {lasts: 2m}
+    retried: {}
     meaning: The entity was deleted or is no longer visible to this identity (error -29).
     causes:
       - cause: The entity was deleted or recreated, or a policy changed.
@@ -384,9 +379,7 @@ signatures:
     texts:
       - API session is invalid # ziti-sdk-c/library/errors.c, from 1.11.8
     normal: One occurrence is expected after sleep, a controller restart or a session refresh.
-    harmless:
-      - {then: [client-reached-controller, client-reached-router], within: 5m}
-      - {lasts: 2m}
+    retried: {success: [client-reached-controller, client-reached-router]}
     meaning: >-
       The client closes the connection and reconnects with its current API session (ZITI_API_SESSION_INVALID, error
       -42).

@@ -11,9 +11,7 @@ signatures:
       - ziti controller is not available # ziti-sdk-c/library/errors.c, from 0.33.0
       - Ziti Controller is not available # ziti-sdk-c/includes/ziti/error_defs.h, until 0.32.8
     normal: This is expected for a minute after startup or sleep.
-    harmless:
-      - {then: [client-reached-controller], within: 10m}
-      - {lasts: 2m}
+    retried: {limit: 10m, success: [client-reached-controller]}
     meaning: The client did not get a usable response from the controller (error -16).
     causes:
       - cause: The network or controller is down, the address is wrong or the TLS handshake failed.
@@ -35,8 +33,7 @@ signatures:
     texts:
       - ziti edge router is not available # ziti-sdk-c/library/errors.c, from 0.33.0
       - Ziti Edge Router is not available # ziti-sdk-c/includes/ziti/error_defs.h, until 0.32.8
-    harmless:
-      - {then: [client-reached-router], within: 5m}
+    retried: {success: [client-reached-router], once: true}
     meaning: The identity has no usable edge router for this service (NO_EDGE_ROUTERS_AVAILABLE, error -17).
     causes:
       - cause: No online router is allowed by both an edge router policy and a service edge router policy.
@@ -106,8 +103,7 @@ signatures:
       - operation did not complete in time # ziti-sdk-c/library/errors.c, from 0.33.0
       - Operation did not complete in time # ziti-sdk-c/includes/ziti/error_defs.h, until 0.32.8
     normal: One timeout after sleep or a network change is harmless if the next attempt succeeds.
-    harmless:
-      - {lasts: 5m}
+    retried: {}
     meaning: The client received no response before its deadline (error -20).
     causes:
       - cause: The client was not connected to any edge router.
@@ -132,9 +128,7 @@ signatures:
       - connection to edge router terminated # ziti-sdk-c/library/errors.c, from 0.33.0
       - Connection to edge router terminated # ziti-sdk-c/includes/ziti/error_defs.h, until 0.32.8
     normal: This is expected after sleep or a planned restart.
-    harmless:
-      - {then: [client-reached-router], within: 10m}
-      - {lasts: 2m}
+    retried: {limit: 10m, success: [client-reached-router]}
     meaning: The connection to the edge router closed unexpectedly (error -21).
     causes:
       - cause: The router restarted, the network changed or the TLS handshake failed.
@@ -152,9 +146,7 @@ signatures:
     texts:
       - {text: invalid state, file: ziti-sdk-c/library/errors.c}
     normal: This is expected during startup or re-authentication.
-    harmless:
-      - {then: [client-reached-controller], within: 5m}
-      - {lasts: 2m}
+    retried: {success: [client-reached-controller]}
     meaning: The identity was not authenticated at the time, or the application used a closed connection (error -22).
     causes:
       - cause: The API session was lost, or authentication has not finished.
@@ -201,8 +193,7 @@ signatures:
     texts:
       - connection is closed # ziti-sdk-c/library/errors.c
     normal: For an established connection, this is a normal close.
-    harmless:
-      - {lasts: 5m}
+    retried: {}
     meaning: The edge router or the hosting application rejected the dial (error -24).
     causes:
       - cause: The dial failed for the reason given after `reason=` in the preceding line.
@@ -248,8 +239,7 @@ signatures:
     program: sdk-c
     texts:
       - 'WTF: programming error' # ziti-sdk-c/library/errors.c
-    harmless:
-      - {lasts: 1m}
+    retried: {}
     meaning: >-
       The SDK reports any error code that it does not recognize as `WTF: programming error` (error -111). This is
       usually an ordinary rejection rather than a bug.

@@ -16,9 +16,7 @@ signatures:
       - 'failed to get controller version: %s/software caused connection abort' # ziti-sdk-c/library/ziti.c, from 1.1.0
     capture: [controller, path]
     normal: This is expected for a minute or two after startup, sleep or a network change.
-    harmless:
-      - {works: 10m}
-      - {lasts: 5m}
+    retried: {limit: 10m}
     meaning: >-
       The controller's port is reachable, but the handshake was aborted, usually because the client does not trust the
       certificate. The client cannot authenticate or enroll.
@@ -68,9 +66,8 @@ signatures:
     capture: [controller, path]
     normal: This is expected for a minute or two after startup, sleep or a network change.
     harmless:
-      - {works: 10m}
       - {then: [client-reached-router], within: 1m} # the network is back
-      - {lasts: 5m}
+    retried: {limit: 10m}
     meaning: >-
       An API request received no response. Existing connections keep working, but authentication, new sessions and
       service updates must wait; at startup, no services are available.
@@ -118,9 +115,7 @@ signatures:
     normal: >-
       This is harmless if requests succeed within a minute or two. With a single controller, it follows every failed
       request.
-    harmless:
-      - {works: 10m}
-      - {lasts: 5m}
+    retried: {limit: 10m}
     meaning: None of the known controllers responded, so the client cannot authenticate or refresh its sessions.
     causes:
       - cause: The client's network is down, in which case all of its identities are affected.
@@ -170,9 +165,7 @@ signatures:
       - 'openssl: write[%s] error: %s' # tlsuv/src/openssl/engine.c
       - 'openssl read: %s' # tlsuv/src/openssl/engine.c
     capture: [host]
-    harmless:
-      - {works: 10m}
-      - {lasts: 2m}
+    retried: {limit: 10m}
     meaning: >-
       The client could not establish a TLS connection. This message gives the root cause; later ones report only an
       aborted connection.
@@ -219,8 +212,7 @@ signatures:
     texts:
       - 'unmapped error code: %s' # ziti-sdk-c/library/ziti_ctrl.c
     capture: [code]
-    harmless:
-      - {lasts: 1m}
+    retried: {}
     meaning: >-
       The controller rejected a request with a code that the SDK does not recognize. Later messages misleadingly
       report it as `WTF: programming error`.
@@ -290,9 +282,7 @@ signatures:
       - unexpected JSON token near '%s' # ziti-sdk-c/library/model_support.c, until 0.36
       - 'failed to parse incoming message: %s' # ziti-sdk-c/library/channel.c
     capture: [controller, path]
-    harmless:
-      - {works: 10m}
-      - {lasts: 5m}
+    retried: {limit: 10m}
     meaning: The response is not valid controller API output, so the request failed.
     causes:
       - cause: A proxy, load balancer or captive portal responded instead of the controller.

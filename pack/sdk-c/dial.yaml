@@ -14,9 +14,7 @@ signatures:
       - ziti_dial failed # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c
     capture: [reason]
     normal: This is expected for a few seconds after sleep or a network change, provided that later dials succeed.
-    harmless:
-      - {then: [client-reached-router], within: 5m}
-      - {lasts: 5m}
+    retried: {success: [client-reached-router]}
     meaning: >-
       An intercepted connection could not reach its service. This message has only the error code; the preceding C SDK
       message names the service and the reason.
@@ -58,8 +56,7 @@ signatures:
       - failed to connect, reason=service %s has no terminators for instanceId %s # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, marker, service, serviceId]
     normal: This is expected for a few seconds after the hosting application or its router restarts.
-    harmless:
-      - {lasts: 5m, same: [service, serviceId]}
+    retried: {subject: [service, serviceId]}
     meaning: No identity is currently hosting the service, or none is bound under the requested instance ID.
     causes:
       - cause: The hosting tunneler or application is stopped, unauthenticated or not connected to a router.
@@ -104,8 +101,7 @@ signatures:
       - failed to connect, reason=service %s has no online terminators for instanceId %s # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, marker, service, serviceId]
     normal: This is expected for a few seconds while a router or the controller restarts.
-    harmless:
-      - {lasts: 5m, same: [service, serviceId]}
+    retried: {subject: [service, serviceId]}
     meaning: The service has terminators, but all of their routers are disconnected from the controller.
     causes:
       - cause: The terminating router is down or has lost its control channel.
@@ -131,8 +127,7 @@ signatures:
       - failed to connect, reason=exceeded maximum [%s] retries creating circuit [c/%s] (%s) # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, marker, service, circuitId, routerId]
     normal: One occurrence is expected just after a hosting application disconnects.
-    harmless:
-      - {lasts: 5m, same: [service]}
+    retried: {subject: [service]}
     meaning: >-
       The controller found a terminator and a path, but every attempt to create the circuit failed. The final error
       appears in parentheses.
@@ -172,8 +167,7 @@ signatures:
       - failed to connect, reason=no controller available, cannot create circuit # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, marker, service]
     normal: One or two failures are expected while a controller restarts.
-    harmless:
-      - {lasts: 5m}
+    retried: {}
     meaning: >-
       The router accepted the dial but could not get a circuit created. The client's network and policies are not at
       fault.
@@ -208,8 +202,7 @@ signatures:
       - 'failed to connect, reason=%s policies failed: %s' # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, marker, service, policy]
     normal: This is expected for a few seconds after a policy is created, because routers receive it later than clients.
-    harmless:
-      - {lasts: 5m, same: [service]}
+    retried: {subject: [service]}
     meaning: >-
       The edge router rejected the dial because the identity has no Dial policy for the service, or the device fails
       that policy's posture checks.
@@ -245,8 +238,7 @@ signatures:
       - failed to connect after %s retries # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, marker, service]
     normal: One occurrence is expected after a policy change.
-    harmless:
-      - {lasts: 2m, same: [service]}
+    retried: {subject: [service]}
     meaning: >-
       The client's cached session for the service was revoked by a policy change, a posture change or the end of its
       API session.
@@ -283,8 +275,7 @@ signatures:
     normal: This is expected for a few seconds after startup or sleep.
     harmless:
       - {start: 1m}
-      - {then: [client-reached-router], within: 5m}
-      - {lasts: 5m}
+    retried: {success: [client-reached-router]}
     meaning: The client was not connected to any edge router that is allowed to carry this service.
     causes:
       - cause: The routers are unreachable from the client, as shown by a preceding `failed to connect to ER[…]`.
@@ -317,8 +308,7 @@ signatures:
       - failed to establish connection to service[%s] in %ss on ch[%s] # ziti-sdk-c/library/connect.c, from 0.36.1
       - failed to establish connection in %sms on ch[%s] # ziti-sdk-c/library/connect.c, from 0.26.15, until 0.35.2
     capture: [ctx, connId, marker, service, channel]
-    harmless:
-      - {lasts: 5m, same: [service]}
+    retried: {subject: [service]}
     meaning: >-
       The client sent the dial to an edge router but got no reply within 10 seconds, or the intercept config's
       `connectTimeoutSeconds`.
@@ -351,9 +341,7 @@ signatures:
       - ziti context is not authenticated, cannot connect to service[%s] # ziti-sdk-c/library/connect.c, from 0.23.0
     capture: [ctx, connId, service]
     normal: This is expected during startup, after sleep or while re-authenticating.
-    harmless:
-      - {then: [client-reached-controller], within: 5m}
-      - {lasts: 2m}
+    retried: {success: [client-reached-controller]}
     meaning: The identity had no API session when it dialed the service.
     causes:
       - cause: The API session expired, or the controller is unreachable.
@@ -405,7 +393,7 @@ signatures:
     normal: A single UNAUTHORIZED is expected during re-authentication.
     harmless:
       - {when: {text: UNAUTHORIZED}, then: [client-reached-controller], within: 5m}
-      - {lasts: 5m, same: [service]}
+    retried: {subject: [service]}
     meaning: >-
       The client needs a service session before it can dial, and its request to the controller failed with the logged
       error code.

@@ -18,8 +18,7 @@ signatures:
       - ziti context is not authenticated, delaying re-connect # ziti-sdk-c/library/channel.c, older releases
     capture: [router, channel]
     normal: This is expected for routers that serve other sites. Retries back off to 160 seconds.
-    harmless:
-      - {works: 10m}
+    retried: {limit: 10m, subject: [channel], once: true}
     meaning: The connection to this router failed. Traffic uses other edge routers if any are available.
     causes:
       - cause: The router is down, or its edge port is blocked.
@@ -56,8 +55,7 @@ signatures:
       - 'TLS read %s(%s)' # tlsuv/src/tls_link.c
       - 'openssl read[%s]: %s/%s' # tlsuv/src/openssl/engine.c
     normal: This is expected after sleep, a network change or a planned restart.
-    harmless:
-      - {works: 10m}
+    retried: {limit: 10m, once: true}
     meaning: >-
       An established connection to a controller or edge router closed. This message gives the reason, and the
       following ones identify the connection.
@@ -76,8 +74,7 @@ signatures:
       - {text: 'ztx[%s] router %s disconnected', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
     capture: [router, channel, identity]
     normal: This is expected after sleep, a network change or a planned restart.
-    harmless:
-      - {works: 10m, times: 20, in: 1h}
+    retried: {limit: 10m, subject: [channel], once: true}
     meaning: All service connections that used this router were dropped.
     causes:
       - cause: If other clients disconnected at the same time, the router stopped or restarted.
@@ -100,8 +97,7 @@ signatures:
       - failed to receive Hello response due to %s(%s) # ziti-sdk-c/library/channel.c
     capture: [router, channel]
     normal: This is expected after sleep, a network change or a router restart.
-    harmless:
-      - {works: 10m}
+    retried: {limit: 10m, once: true}
     meaning: The client reached the router, but the connection closed before the router accepted its API session.
     causes:
       - cause: The router was restarting, or the client's network changed.
@@ -126,8 +122,7 @@ signatures:
       - api session invalidated, while connecting # ziti-sdk-c/library/channel.c, from 0.26.5
     capture: [router, channel]
     normal: One occurrence is expected just after authentication or a controller restart.
-    harmless:
-      - {works: 10m}
+    retried: {limit: 10m, once: true}
     meaning: The client cannot use any service through this router.
     causes:
       - cause: The router has not synced the API session because it is lagging or has lost its control channel.
@@ -158,8 +153,7 @@ signatures:
       - no read/write traffic on channel since before latency probe was sent, closing channel # ziti-sdk-c/library/channel.c, from 0.31.1
     capture: [channel]
     normal: One occurrence is expected after sleep.
-    harmless:
-      - {works: 10m, times: 20, in: 1h}
+    retried: {limit: 10m, once: true}
     meaning: A latency probe went unanswered, so the client closed the connection and is reconnecting.
     causes:
       - cause: A firewall or NAT device dropped the idle connection.
@@ -182,9 +176,7 @@ signatures:
       - write delay = %s q=%s qs=%s # ziti-sdk-c/library/channel.c, from 0.31.1
     capture: [channel]
     normal: An isolated occurrence is expected during a large transfer.
-    harmless:
-      - {times: 5, in: 1h}
-      - {lasts: 5m}
+    retried: {noise: 5}
     meaning: Outgoing data was queued for more than a second.
     causes:
       - cause: The network path to the router is congested or losing packets.

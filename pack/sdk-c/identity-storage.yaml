@@ -155,8 +155,7 @@ signatures:
       - posture state was nil, no posture data has been sent # router/posture/errors.go
     capture: [identityId, serviceId]
     normal: This is expected for a few seconds after the client connects to the router.
-    harmless:
-      - {lasts: 1m}
+    retried: {}
     meaning: >-
       In 2.0 and later, routers evaluate posture checks themselves. This router never received the client's posture
       data, so it denies access even if the device complies.
@@ -216,8 +215,7 @@ signatures:
     attempt: give a second factor
     texts:
       - no auth request in progress # ziti-sdk-c/library/oidc.c
-    harmless:
-      - {works: 5m}
+    retried: {once: true}
     meaning: >-
       The client discarded the code. If an MFA posture check needed it, the router never receives it and the service
       stays blocked.
@@ -280,8 +278,7 @@ signatures:
       - 'failed to accept callback connection: %s' # ziti-sdk-c/library/ext_oidc.c
       - 'failed to set socket to blocking: %s' # ziti-sdk-c/library/ext_oidc.c
       - 'failed to write HTTP resp: %s' # ziti-sdk-c/library/ext_oidc.c
-    harmless:
-      - {works: 10m}
+    retried: {limit: 10m, once: true}
     meaning: The browser could not deliver the login result to the client on local port 20314.
     causes:
       - cause: Another process is using port 20314, or a local firewall blocks it.
@@ -303,8 +300,7 @@ signatures:
       - failed to init/dial connection # ziti-sdk-c/library/zitilib/zl_connect.c
       - failed to init bridge handle # ziti-sdk-c/library/zitilib/zl_connect.c
       - 'ziti handle[%s] not found' # ziti-sdk-c/library/zitilib/zl_connect.c
-    harmless:
-      - {lasts: 2m}
+    retried: {}
     meaning: The SDK embedded in an application, such as a Python or Node.js one, could not set up the connection.
     causes:
       - cause: The service does not exist, or the identity is not allowed to dial it.

@@ -74,8 +74,7 @@ signatures:
       - not requesting session cert, auth_state is %s # ziti-sdk-c/library/session_certs.c
     capture: [ctx]
     normal: One failure is harmless if `successfully verified extended cert` appears after a later authentication.
-    harmless:
-      - {works: 24h}
+    retried: {limit: 24h, once: true}
     meaning: >-
       Renewal starts 30 days before expiry or at the controller's request, and this attempt failed. The current
       certificate still works.
@@ -168,8 +167,7 @@ signatures:
       - failed to set session cert # ziti-sdk-c/library/session_certs.c, from 0.34.0
       - current session cert already expired # ziti-sdk-c/library/session_certs.c, from 1.11.4
     capture: [ctx]
-    harmless:
-      - {works: 10m}
+    retried: {limit: 10m, once: true}
     meaning: >-
       An identity without its own certificate needs a short-lived one to connect to edge routers. The client is
       authenticated but cannot reach any service.

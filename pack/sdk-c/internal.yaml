@@ -123,9 +123,7 @@ signatures:
       - 'ztx[%s] failed to get session from ctrl[%s] CONTROLLER_UNAVAILABLE[%s] %s' # ziti-sdk-c/library/ziti.c, until 0.26
       - 'failed to login: CONTROLLER_UNAVAILABLE[%s](%s)' # ziti-sdk-c/library/ziti.c, until 0.20
       - 'failed to get controller version from %s' # ziti-sdk-c/library/ziti.c, until 0.20
-    harmless:
-      - {works: 5m}
-      - {lasts: 2m}
+    retried: {}
     meaning: >-
       A call to a controller found no connection, or lost it. Open connections to services go on; logins and new services wait.
     causes:
@@ -182,8 +180,7 @@ signatures:
       - 'failed to %s, reason=%s' # ziti-sdk-c/library/connect.c, until 0.30
       - 'failed to bind [%s/%s]' # ziti-sdk-c/library/connect.c, until 0.30
     capture: [ctx, connId]
-    harmless:
-      - {lasts: 5m}
+    retried: {}
     meaning: The router or the hosting side refused the connection; the words after `reason=` are theirs.
     causes:
       - cause: the host of the service could not reach the server behind it

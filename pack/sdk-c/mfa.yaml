@@ -51,8 +51,7 @@ signatures:
     normal: >-
       This is expected at every startup when MFA is enabled. On an unattended host, it means that the identity has an
       auth policy meant for people.
-    harmless:
-      - {works: 1h}
+    retried: {limit: 1h, once: true}
     meaning: >-
       The API session is only partially authenticated. The identity has no services until the user submits a code or
       enrolls in MFA.
@@ -107,9 +106,7 @@ signatures:
       - 'invalid MFA token provided, exiting' # ziti-sdk-c/programs/ziti-prox-c/proxy.c
       - 'no mfa token provided, exiting' # ziti-sdk-c/programs/ziti-prox-c/proxy.c
     capture: [ctx, code]
-    harmless:
-      - {works: 10m}
-      - {lasts: 5m}
+    retried: {limit: 10m}
     meaning: The client could not verify a TOTP code or complete MFA enrollment.
     causes:
       - cause: The code was mistyped or has expired, or the authenticator device's clock is wrong.

@@ -21,9 +21,7 @@ signatures:
       - session create failure not recoverable, not retrying # sdk-golang/ziti/ziti.go, older releases
     capture: [error]
     normal: A few failures are expected while controllers restart or after sleep.
-    harmless:
-      - {works: 10m}
-      - {lasts: 10m}
+    retried: {limit: 10m}
     meaning: >-
       The identity has no API session, so it has no services, and its edge router connections were closed. The client
       retries automatically; `ziti tunnel` does so every 30 seconds until its first success.
@@ -123,8 +121,7 @@ signatures:
       - failed to load controller information, trying again in 5s # sdk-golang/edge-apis/client_edge_client.go, from 1.4.0
     capture: [error]
     normal: This is expected for a minute or two after sleep or a controller restart.
-    harmless:
-      - {lasts: 10m}
+    retried: {limit: 10m}
     meaning: >-
       Service and policy changes are delayed until a retry succeeds. Existing connections keep working while the API
       session is valid.
@@ -152,9 +149,7 @@ signatures:
     severity: warning
     program: sdk
     attempt: renew a login
-    harmless:
-      - {lasts: 10m}
-      - {works: 10m}
+    retried: {limit: 10m}
     texts:
       - {text: 'unable to refresh apiSession, error type %s, will retry', level: info} # sdk-golang/ziti/ziti.go, from 1.2.0
       - {text: 'unable to refresh apiSession, will retry', level: info} # sdk-golang/ziti/ziti.go, until 1.1.2
@@ -180,8 +175,7 @@ signatures:
       - 'failed to update token on ER %s: %s' # sdk-golang/ziti/ziti.go, from 1.2.6
     capture: [error]
     normal: One occurrence is expected when a router has just stopped.
-    harmless:
-      - {lasts: 2m}
+    retried: {}
     meaning: >-
       The routers named in `error` did not acknowledge the refreshed token within 10 seconds. A router that keeps the
       old token drops the client's connections when it expires, and the client then reconnects.
@@ -205,9 +199,7 @@ signatures:
       - latency timeout after [%s] # sdk-golang/ziti/ziti.go
       - no read traffic on channel since before latency probe was sent, closing channel # sdk-golang/ziti/ziti.go
     normal: This is expected after sleep or a network change.
-    harmless:
-      - {times: 3, in: 1h}
-      - {lasts: 2m}
+    retried: {noise: 3}
     meaning: >-
       The router did not answer the client's probe. If `closing channel` follows, all connections through that router
       were dropped and must be redialed.
@@ -233,8 +225,7 @@ signatures:
     texts:
       - 'UNAUTHORIZED: The request could not be completed. The session is not authorized or the credentials are invalid' # edge-api/rest_util, foundation/errorz/messages.go
     normal: One occurrence is expected during re-authentication.
-    harmless:
-      - {lasts: 1m}
+    retried: {}
     meaning: The controller returned UNAUTHORIZED, and the client will re-authenticate automatically.
     causes:
       - cause: The API session expired while the device was asleep or offline.
@@ -261,7 +252,7 @@ signatures:
     normal: One occurrence is harmless if no failed dial follows.
     harmless:
       - {without: [tunnel-dial-failed], within: 1m}
-      - {lasts: 1m}
+    retried: {}
     meaning: The request for a Dial or Bind session failed. The SDK retries for a while before failing the dial or bind.
     causes:
       - cause: The identity has no Dial or Bind policy for the service, or the service was recreated.

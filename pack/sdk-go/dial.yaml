@@ -16,8 +16,7 @@ signatures:
     normal: >-
       This is expected for up to 5 minutes after access is granted. `ziti tunnel proxy` must be restarted to see new
       services.
-    harmless:
-      - {lasts: 5m}
+    retried: {}
     meaning: The service is not in the identity's service list, so the identity cannot dial or bind it.
     causes:
       - cause: No Dial or Bind policy links the identity to the service.
@@ -50,8 +49,7 @@ signatures:
       - address [%s:%s:%s] is not intercepted by any ziti context # sdk-golang/ziti/dialer.go
       - no service for address[%s:%s:%s] # sdk-golang/ziti/ziti.go
     capture: [error]
-    harmless:
-      - {lasts: 1m}
+    retried: {}
     meaning: >-
       None of the application's identities has a service whose intercept config matches this protocol, hostname and
       port.
@@ -81,8 +79,7 @@ signatures:
       - session invalid for service # sdk-golang/ziti/edge/conn_error.go, from 2.0.0-pre4
     capture: [error]
     normal: One `session invalid` is expected after a controller or router restart.
-    harmless:
-      - {lasts: 1m}
+    retried: {}
     meaning: The router denied the request because of a missing policy, a failed posture check or an invalid session.
     causes:
       - cause: The service policy was just removed.
@@ -125,7 +122,7 @@ signatures:
     normal: One occurrence is expected just after startup.
     harmless:
       - {start: 1m}
-      - {lasts: 2m}
+    retried: {}
     meaning: >-
       The dial failed because no allowed edge router is online, or none connected before the dial timeout, 5 seconds
       by default.
@@ -162,9 +159,7 @@ signatures:
     when: # the message is nothing but the error: sdk-golang/ziti/ziti.go
       - {func: .connectEdgeRouter, level: error, msg: {not: failed to parse url}}
     capture: {router: router}
-    harmless:
-      - {works: 5m}
-      - {lasts: 2m, same: [router]}
+    retried: {subject: [router]}
     meaning: >-
       The client is authenticated, but its connection to this router failed. With no router connected, it cannot dial
       or host, even though its services or zrok shares appear to exist.
@@ -201,8 +196,7 @@ signatures:
     attempt: call the controller's API
     texts:
       - 'error listing controllers, continuing with %s default configured controller' # sdk-golang/edge-apis/clients.go
-    harmless:
-      - {works: 5m}
+    retried: {once: true}
     meaning: >-
       The client falls back to the controllers in its identity file, which is harmless with a single controller. If it
       gets a `401` and other requests fail too, the problem is authentication.

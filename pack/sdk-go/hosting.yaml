@@ -64,8 +64,7 @@ signatures:
       - {text: router indicated need to restart hosting, level: info} # sdk-golang/ziti/ziti.go, from 1.4.0
     capture: [service, serviceName, router, routerName, connId, errorCode, retryHint, error]
     normal: This is expected for about a minute during restarts.
-    harmless:
-      - {lasts: 5m}
+    retried: {}
     meaning: >-
       The SDK keeps retrying on this and other routers. Clients are unaffected if the service has a terminator on
       another router.
@@ -141,8 +140,7 @@ signatures:
       - no listener for conn id [%s] # sdk-golang/ziti/edge/msg_mux.go, from 2.0.0-pre4
     capture: [connId, parentConnId, circuitId, marker, error]
     normal: This is expected for a minute after a restart or a permission change.
-    harmless:
-      - {lasts: 5m}
+    retried: {}
     meaning: >-
       The client receives the same error. `invalid token` and `no listener` mean that the dial used a terminator that
       the application has since replaced or closed.
@@ -202,7 +200,7 @@ signatures:
     normal: Isolated occurrences are expected when an application stops while connecting.
     harmless:
       - {when: {error: connection closed}}
-      - {lasts: 1m}
+    retried: {}
     meaning: >-
       Key exchange or decryption failed between the client and the hosting application. Only this connection was
       dropped.

@@ -71,8 +71,7 @@ signatures:
       - 'token exchange failed with status %s' # sdk-golang/edge-apis/clients_shared.go
       - 'failed to refresh services: %s' # sdk-golang/ziti/ziti.go
     capture: [error]
-    harmless:
-      - {works: 5m}
+    retried: {once: true}
     meaning: The controller rejected the identity or was unreachable. The message includes the underlying error.
     steps:
       - do: If the message gives no reason, read the controller's log at that time.
@@ -135,8 +134,7 @@ signatures:
       - error while creating totp token after authenticate # sdk-golang/ziti/ziti.go, from 1.2.9
     capture: [error]
     normal: Isolated occurrences are expected during restarts.
-    harmless:
-      - {lasts: 5m}
+    retried: {}
     meaning: >-
       Services with posture checks may be denied until the controller or router receives the data. The client retries
       every 10 seconds.

@@ -35,13 +35,13 @@ attempts:
   - {attempt: give a member of the cluster fresh data, cannot: cannot reset and rejoin the cluster}
   - {attempt: put a cluster back to a copy, cannot: cannot restore a backup}
   - {attempt: bring back a cluster that has lost its majority, cannot: cannot recover from quorum loss}
-  - {attempt: log in, cannot: cannot authenticate, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
+  - {attempt: log in, cannot: cannot authenticate, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted], needs: [call the controller's API]}
   - {attempt: log in with a password, cannot: cannot authenticate with a password}
   - {attempt: log in with a certificate, cannot: cannot authenticate with its certificate, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
   - {attempt: log in through an identity provider, cannot: cannot authenticate with its identity provider, works: [client-logged-in-by-browser, client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
   - {attempt: load an identity provider, cannot: cannot load an external JWT signer's keys}
   - {attempt: give a second factor, cannot: cannot complete MFA, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
-  - {attempt: renew a login, cannot: cannot refresh its API session, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
+  - {attempt: renew a login, cannot: cannot refresh its API session, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted], needs: [call the controller's API]}
   - {attempt: keep a login alive, cannot: cannot keep an API session alive}
   - {attempt: take access away, cannot: cannot revoke access}
   - {attempt: check the state of a device, cannot: cannot complete a posture check}
@@ -53,20 +53,20 @@ attempts:
   - {attempt: open a TLS connection, cannot: cannot establish a TLS connection, works: [client-reached-controller, client-reached-router, router-reached-controller]}
   - {attempt: keep a TLS connection, cannot: lost a TLS connection to a controller or router, works: [client-reached-controller, client-reached-router]}
   - {attempt: connect to a controller, cannot: cannot connect to its controller, works: [router-accepted, router-reached-controller, router-side-reconnected]}
-  - {attempt: keep a connection to a controller, cannot: lost its control channel, works: [router-accepted, router-reached-controller, router-side-reconnected]}
+  - {attempt: keep a connection to a controller, cannot: lost its control channel, works: [router-accepted, router-reached-controller, router-side-reconnected], needs: [connect to a controller]}
   - {attempt: connect to an edge router, cannot: cannot connect to an edge router, works: [client-reached-router, router-got-logins]}
-  - {attempt: keep a connection to an edge router, cannot: lost its edge router connection, works: [client-reached-router]}
+  - {attempt: keep a connection to an edge router, cannot: lost its edge router connection, works: [client-reached-router], needs: [connect to an edge router]}
   - {attempt: build a link, cannot: cannot establish a link, works: [link-registered]}
-  - {attempt: keep a link, cannot: lost a router link, works: [link-registered]}
+  - {attempt: keep a link, cannot: lost a router link, works: [link-registered], needs: [build a link]}
   - {attempt: keep the network in order, cannot: cannot synchronize network state}
-  - {attempt: report to a controller, cannot: cannot report to its controller, works: [router-reached-controller]}
-  - {attempt: take settings from a controller, cannot: cannot apply a controller-managed config}
-  - {attempt: keep a router's copy of the policies, cannot: cannot maintain its router data model, works: [router-got-policies]}
+  - {attempt: report to a controller, cannot: cannot report to its controller, works: [router-reached-controller], needs: [connect to a controller, keep a connection to a controller]}
+  - {attempt: take settings from a controller, cannot: cannot apply a controller-managed config, needs: [connect to a controller, keep a connection to a controller]}
+  - {attempt: keep a router's copy of the policies, cannot: cannot maintain its router data model, works: [router-got-policies], needs: [connect to a controller, keep a connection to a controller]}
   - {attempt: check or watch the network, cannot: cannot inspect the network}
   - {attempt: change a router, cannot: cannot update a router}
-  - {attempt: follow the list of services, cannot: cannot refresh its service list, works: [story-service-hosted, story-service-intercepted, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
-  - {attempt: dial a service, cannot: cannot dial a service, needs: [connect to an edge router]}
-  - {attempt: host a service, cannot: cannot host a service, works: [host-registered]}
+  - {attempt: follow the list of services, cannot: cannot refresh its service list, works: [story-service-hosted, story-service-intercepted, story-tunnel-service-hosted, story-tunnel-service-intercepted], needs: [call the controller's API]}
+  - {attempt: dial a service, cannot: cannot dial a service, needs: [connect to an edge router, call the controller's API, log in]}
+  - {attempt: host a service, cannot: cannot host a service, works: [host-registered], needs: [connect to an edge router, call the controller's API, log in, connect to a controller]}
   - {attempt: connect to the server behind a service, cannot: cannot reach a service's backend server}
   - {attempt: check the server behind a service, cannot: cannot run a service health check}
   - {attempt: carry data, cannot: cannot forward data, works: [client-buffers-free]}

@@ -75,6 +75,16 @@ repeated: # what programs try again and again by themselves, and people, too: th
     - clean up after ended sessions
     - apply a change to the model
   harmless:
-    - {works: 5m}
     - {restart: 1m}
-    - {times: 10, in: 1h}
+  retried: {noise: 10}
+  on-demand: # silence may only mean that nobody asked, and a failure on a schedule is a job that did not run
+    - dial a service
+    - connect to the server behind a service
+    - log in with a password
+    - log in with a certificate
+    - log in through an identity provider
+    - give a second factor
+    - enrol a device
+    - enrol a device with its own certificate
+    - enrol through an identity provider
+  decisive: [pki, clock, operator, dns-failing, our-certificate-expired, disk-full, too-many-open-files, no-memory]

@@ -10,8 +10,7 @@ signatures:
     texts:
       - {text: tunnel failed, file: tunnel/tunnel.go, weak: true}
     capture: [service, src, error]
-    harmless:
-      - {lasts: 5m, same: [service]}
+    retried: {subject: [service]}
     meaning: >-
       An intercepted connection could not reach its service. The message identifies the service and the source
       address, and `error` gives the reason.
@@ -61,7 +60,7 @@ signatures:
     normal: This is harmless with `use of closed network connection`.
     harmless:
       - {when: {text: use of closed network connection}}
-      - {lasts: 1m}
+    retried: {}
     meaning: The UDP flow failed. The message does not identify the service.
     causes:
       - cause: >-
@@ -100,9 +99,7 @@ signatures:
       - 'udp->ziti: read buffer full, dropping packet' # tunnel/udp_vconn/conn.go, from 2.0.0
     capture: [udpConnId]
     normal: A few drops are expected at the start of a flow.
-    harmless:
-      - {times: 20, in: 1h}
-      - {lasts: 1m}
+    retried: {noise: 20}
     meaning: More than 16 packets were queued for one flow. `udpConnId` is the sender's address.
     causes:
       - cause: A burst arrived before the dial completed.
@@ -123,9 +120,7 @@ signatures:
     texts:
       - 'upstream query to %s failed: %s' # tunnel/dns/server.go, from 2.0.0
     normal: Occasional failures are harmless if another upstream responds.
-    harmless:
-      - {times: 10, in: 1h}
-      - {lasts: 5m}
+    retried: {noise: 10}
     meaning: >-
       An upstream server did not answer a forwarded query. If all upstreams fail, the client gets REFUSED or the
       response set by `dnsUnanswerable`. Service names are unaffected.

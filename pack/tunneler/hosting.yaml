@@ -228,8 +228,7 @@ signatures:
       - health check failed # tunnel/health/health.go
     capture: [name, error]
     normal: This is expected while the backend restarts, provided that a later check passes.
-    harmless:
-      - {lasts: 5m, same: [name]}
+    retried: {subject: [name]}
     meaning: >-
       Depending on the host config, the tunneler marks its terminator as failed or raises its cost, so that other
       terminators are preferred.
@@ -260,8 +259,7 @@ signatures:
       - health check result dropped! # tunnel/health/health.go
     capture: [service, hostContext, isHealth, nextCost, nextPrecedence, error]
     normal: Isolated occurrences are expected during restarts.
-    harmless:
-      - {lasts: 5m, same: [service]}
+    retried: {subject: [service]}
     meaning: >-
       The terminator's cost and precedence are stale, so dials may go to a failed backend or avoid one that has
       recovered.
@@ -312,7 +310,7 @@ signatures:
     normal: An occasional `complete accept success failed` is expected when clients exit while connecting.
     harmless:
       - {when: {msg: complete accept success failed}}
-      - {lasts: 5m, same: [service]}
+    retried: {subject: [service], success: [story-tunnel-connection]}
     meaning: >-
       A dial reached this tunneler, but the backend connection failed or, with `complete accept success failed`,
       completed after the client had left.

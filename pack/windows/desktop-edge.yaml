@@ -362,8 +362,7 @@ signatures:
       - 'failed to create exclusion route[%s]: %s(%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tun.c
       - 'failed to create exclusion route: %s(%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tun.c
     normal: This is expected for a few minutes after a network change.
-    harmless:
-      - {lasts: 30m}
+    retried: {limit: 30m}
     meaning: >-
       Exclusion routes keep controller and router traffic out of the tunnel, so this matters only if a service
       intercepts that address. Ignore the misleading `The operation completed successfully`.

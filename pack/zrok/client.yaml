@@ -307,7 +307,7 @@ signatures:
     normal: '`context canceled` only means that the visitor disconnected first.'
     harmless:
       - {when: {text: context canceled}}
-      - {lasts: 5m}
+    retried: {}
     meaning: >-
       A request arrived through the share, but the connection to the backend failed. The visitor gets `502 Bad
       Gateway` or a closed connection.
@@ -340,7 +340,7 @@ signatures:
     normal: This is expected at boot, before the network is up.
     harmless:
       - {start: 5m}
-      - {lasts: 5m}
+    retried: {}
     meaning: The agent could not restore a saved share or access at startup, and will retry.
     causes:
       - cause: The network is not up yet, or the zrok instance is down.

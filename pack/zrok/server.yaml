@@ -254,8 +254,7 @@ signatures:
     texts:
       - password mismatch for account '%s' # zrok/controller/login.go
     normal: Occasional mistyped passwords are expected.
-    harmless:
-      - {lasts: 5m}
+    retried: {}
     meaning: A login attempt used the wrong password for this account.
     causes:
       - cause: An application is using an old password.
@@ -448,8 +447,7 @@ signatures:
       - invalid email address pattern glob '%s' # zrok/endpoints/dynamicProxy/authOauth.go
     capture: [error]
     normal: This is expected for a visitor whose email address is not allowed.
-    harmless:
-      - {lasts: 10m}
+    retried: {limit: 10m}
     meaning: A visitor could not authenticate to the share through Google, GitHub or another provider.
     causes:
       - cause: The visitor's email address is not on the share's allow list.
