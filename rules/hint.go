@@ -1,56 +1,24 @@
 package rules
 
-import "fmt"
+import (
+	"fmt"
+	"maps"
 
-// hint is what a message ends with where something near is known; it is looked for when the message is made.
+	"zlog/internal/textutil"
+)
+
+// hint is a suggestion at the end of an error message. It is computed only when the message is formatted.
 type hint func() string
 
 // String implements fmt.Stringer.
 func (h hint) String() string { return h() }
 
-// farthest is how many letters may differ in a word that is taken for another.
-const farthest = 2
-
-// didYouMean gives a hint with the nearest known name, the first in order of several; it says nothing if none is near.
+// didYouMean suggests the known name that is closest to word. The hint is empty if none is close.
 func didYouMean[V any](word string, known map[string]V) hint {
 	return func() string {
-		best, dist := "", farthest+1
-		for k := range known {
-			if x := distance(word, k); x < dist || x == dist && best != "" && k < best {
-				best, dist = k, x
-			}
+		if near := textutil.Nearest(word, maps.Keys(known)); near != "" {
+			return fmt.Sprintf("; did you mean %q?", near)
 		}
-		if best == "" {
-			return ""
-		}
-		return fmt.Sprintf("; did you mean %q?", best)
+		return ""
 	}
-}
-
-// distance is Levenshtein's, over bytes; farthest+1 if it is more than that.
-func distance(a, b string) int {
-	if max(len(a), len(b))-min(len(a), len(b)) > farthest {
-		return farthest + 1
-	}
-	row := make([]int, len(b)+1)
-	for j := range row {
-		row[j] = j
-	}
-	for i := 1; i <= len(a); i++ {
-		diag, least := row[0], i
-		row[0] = i
-		for j := 1; j <= len(b); j++ {
-			cost := diag
-			if a[i-1] != b[j-1] {
-				cost++
-			}
-			diag = row[j]
-			row[j] = min(cost, row[j]+1, row[j-1]+1)
-			least = min(least, row[j])
-		}
-		if least > farthest {
-			return farthest + 1
-		}
-	}
-	return min(row[len(b)], farthest+1)
 }

@@ -1,29 +1,36 @@
 package diagnosis
 
-// DialSchema names the form of a Dial as JSON.
+// DialSchema identifies the JSON format of a Dial.
 const DialSchema = "zlog.dial/v1"
 
-// Dial says how the dials of one service went, and at which step they fail.
+// Dial reports on the dials of one service, and the step at which they fail.
 type Dial struct {
-	Schema    string     `json:"schema"`
-	Service   string     `json:"service"`
-	ServiceID string     `json:"service_id,omitempty"`
-	Dials     int        `json:"dials"`
-	Failed    int        `json:"failed"`
-	Trouble   int        `json:"trouble"`        // so many failed since the last one that worked
-	Among     int        `json:"among"`          // so many there were in that time
-	First     Time       `json:"first"`          // of the dials that fail; of all if none does
-	Last      Time       `json:"last"`           //
-	Step      string     `json:"step"`           // at which they fail; none if nothing is wrong, empty if the logs cannot tell
-	Why       string     `json:"why,omitempty"`  // the reason, by its name
-	Whom      string     `json:"whom,omitempty"` // who is concerned, if not all are
+	Schema    string `json:"schema"`
+	Service   string `json:"service"`
+	ServiceID string `json:"service_id,omitempty"`
+	// Unknown is set if no input mentions the service. Suggestion is then a known service with a similar name, if any.
+	Unknown    bool   `json:"unknown,omitempty"`
+	Suggestion string `json:"suggestion,omitempty"`
+
+	Dials   int  `json:"dials"`
+	Failed  int  `json:"failed"`
+	Trouble int  `json:"trouble"` // failures in the current incident
+	Among   int  `json:"among"`   // dials since the current incident began
+	First   Time `json:"first"`   // of the current incident, or of all dials if there is none
+	Last    Time `json:"last"`
+
+	Step      string     `json:"step"`           // the failing step: StepNone if dials succeed, "" if undetermined
+	Why       string     `json:"why,omitempty"`  // the ID of the reason
+	Whom      string     `json:"whom,omitempty"` // a sentence on who is affected, if not everyone is
 	Steps     []DialStep `json:"steps"`
-	Missing   []string   `json:"missing"` // logs that would tell more
-	Changed   []Evidence `json:"changed"` // what happened between the last dial that worked and the first that failed
+	Path      []Hop      `json:"path"`
+	Evidence  []Evidence `json:"evidence"`
+	Missing   []string   `json:"missing"` // logs that would narrow down the cause
+	Changed   []Evidence `json:"changed"` // changes between the last success and the first failure
 	Diagnosis *Diagnosis `json:"diagnosis"`
 }
 
-// DialStep is one station on a dial's way.
+// DialStep is one stage of a dial.
 type DialStep struct {
 	Step     string     `json:"step"`
 	State    StepState  `json:"state"`
@@ -31,7 +38,7 @@ type DialStep struct {
 	Evidence []Evidence `json:"evidence"`
 }
 
-// StepState says how a dial passed a station.
+// StepState is the outcome of a dial at one step or hop.
 type StepState string
 
 // The states of a step.
@@ -41,13 +48,30 @@ const (
 	StepNotSeen StepState = "not-seen"
 )
 
-// StepNone is the step of dials that work.
+// StepNone is the failing step of dials that succeed.
 const StepNone = "none"
 
-// Dialled is a service in the list of those that were dialled.
+// Hop is a component on the path of a dial.
+type Hop struct {
+	Role  string    `json:"role"` // client, router, controller, link, host or server
+	Node  string    `json:"node"` // its name, or the address of a server; "" if unknown
+	State StepState `json:"state"`
+}
+
+// DialIncident describes the failing dials behind a finding.
+type DialIncident struct {
+	Service string   `json:"service"`
+	Failed  int      `json:"failed"`
+	Dials   int      `json:"dials"` // since the first failure
+	Path    []Hop    `json:"path"`
+	Missing []string `json:"missing,omitempty"` // logs that would narrow down the cause
+}
+
+// Dialled is a row in the list of dialed services. The fields are those of Dial.
 type Dialled struct {
 	Service string `json:"service"`
 	Dials   int    `json:"dials"`
 	Failed  int    `json:"failed"`
-	Step    string `json:"step"` // as of a Dial
+	Trouble int    `json:"trouble"`
+	Step    string `json:"step"`
 }

@@ -257,6 +257,8 @@ type Diagnosis struct {
 	Headline string `json:"headline,omitempty"`
 	// Caveat explains why an excerpt supports the finding only as a possibility.
 	Caveat string `json:"caveat,omitempty"`
+	// Dial is set if the finding explains why the dials of a service fail.
+	Dial *DialIncident `json:"dial,omitempty"`
 }
 
 // RuledOut is a possible cause of a finding that a configuration, certificate or list excludes.
