@@ -17,11 +17,10 @@ const maxHeadlineError = 100
 // all that the rule knows is that the process crashed. Diagnoses that correlate several messages are left alone, since
 // no single error decides them. read parses a line of evidence.
 func (s *Set) Quote(d *diagnosis.Diagnosis, nodes []diagnosis.Node, read Reader) {
-	ev := s.decisiveEvidence(d)
+	ev, e := s.decisiveEvidence(d, read)
 	if ev == nil {
 		return
 	}
-	e := parseLine(ev.Text, read)
 	f := ParseFailure(e)
 	if f.Error == "" || isLogrusPanic(f) {
 		return
@@ -58,7 +57,7 @@ func (s *Set) decisivePart(text string) string {
 	starts := splitChain(text)
 	last := text[starts[len(starts)-1]:]
 	if len(text) <= maxHeadlineError || last == text || len(strings.Fields(last)) < minWords || !namesValue(last) ||
-		s.Reason(text) == nil {
+		s.Reason(text) == nil || s.Reason(last) != nil {
 		return text
 	}
 	return "… " + last
@@ -80,22 +79,26 @@ func (s *Set) isVague(id string) bool {
 	return s.byID[id] != nil && s.byID[id].Vague
 }
 
-// decisiveEvidence returns the line from which a finding's text was made, or nil if there is no such line.
-func (s *Set) decisiveEvidence(d *diagnosis.Diagnosis) *diagnosis.Evidence {
-	if len(d.Evidence) == 0 || d.Unmatched {
-		return nil
+// decisiveEvidence returns the line to quote for a finding, as evidence and parsed: the last of the most severe lines that
+// its rule matched. It returns nil if no single line decides the finding.
+func (s *Set) decisiveEvidence(d *diagnosis.Diagnosis, read Reader) (best *diagnosis.Evidence, parsed *event.Event) {
+	if len(d.Evidence) == 0 || d.Unmatched || s.diagByID[d.ID] != nil && !s.isVague(d.ID) {
+		return nil, nil
 	}
-	if d.Evidence[0].Signature == d.ID {
-		for i := range slices.Backward(d.Evidence) {
-			if d.Evidence[i].Signature == d.ID {
-				return &d.Evidence[i]
+	const maxParsed = 4
+	n := 0
+	for i := range slices.Backward(d.Evidence) {
+		if ev := &d.Evidence[i]; ev.Signature == d.ID && n < maxParsed {
+			n++
+			if e := parseLine(ev.Text, read); best == nil || e.Level > parsed.Level {
+				best, parsed = ev, e
 			}
 		}
 	}
-	if s.diagByID[d.ID] != nil && !s.isVague(d.ID) {
-		return nil
+	if best == nil {
+		return &d.Evidence[0], parseLine(d.Evidence[0].Text, read)
 	}
-	return &d.Evidence[0]
+	return best, parsed
 }
 
 // parseLine parses a record that has already been unwrapped. Text in no known format is its own message.

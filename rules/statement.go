@@ -217,6 +217,11 @@ func (x *explanation) weigh(st *statement, value string, depth int) {
 	if c.score <= 0 {
 		return
 	}
+	// A short text such as "cannot open %s: %s" is known by its source file. In a record without one, it must be the
+	// whole message.
+	if st.short && st.file != "" && x.File == "" && !strings.HasPrefix(value, st.parts[0]) {
+		return
+	}
 	switch {
 	case x.set.Signatures[st.signature].Defect != nil:
 		x.defects = append(x.defects, c)

@@ -103,7 +103,7 @@ func (u Unmatched) byRelevance(groups []diagnosis.Unknown) []*unknown {
 	var out []*unknown
 	for _, g := range groups {
 		details := u.Unknowns.groups[string(rune(event.ParseLevel(g.Level)))+g.Template]
-		if details != nil && !isStackDump(g.Text) {
+		if details != nil && !isStackDump(g.Text) && !introducesResponse(g, groups) {
 			group := *details
 			group.Unknown = g
 			out = append(out, &group)
@@ -114,6 +114,14 @@ func (u Unmatched) byRelevance(groups []diagnosis.Unknown) []*unknown {
 			a.First.Compare(b.First.Time), cmp.Compare(a.Source, b.Source), cmp.Compare(a.Line, b.Line))
 	})
 	return out
+}
+
+// introducesResponse reports whether the line after an error is an API error object, which has the details.
+func introducesResponse(g diagnosis.Unknown, groups []diagnosis.Unknown) bool {
+	return slices.ContainsFunc(groups, func(next diagnosis.Unknown) bool {
+		return next.Line == g.Line+1 && next.Source == g.Source && strings.HasPrefix(next.Text, `{"error":`) &&
+			apiError(next.Text) != ""
+	})
 }
 
 func sourceNamed(r *diagnosis.Result, name string) *diagnosis.Source {

@@ -85,8 +85,8 @@ signatures:
     harmless:
       - {then: [raft-peer-added], same: [peer]}
     meaning: >-
-      The peer had not joined the cluster within a minute of connecting, so the leader closed the connection. The peer
-      receives no data.
+      {peer|The joining controller} was not a cluster member a minute after connecting, so the leader closed the
+      connection. It receives no data.
     causes:
       - cause: The peer has not been added with `ziti agent cluster add`, or was removed and is still running.
         check: no `received join request` message precedes this one.
