@@ -108,8 +108,8 @@ func (e *env) writeExplanation(x *report.Explanation, format string, separate bo
 	return report.Explain(e.out, x, e.textOptions())
 }
 
-// diagnoseTogether analyzes lines as a log. It returns nil unless that finds a problem other than the explained rules. A
-// single line is treated as a list of phrases.
+// diagnoseTogether analyzes lines as a log. It returns nil unless that finds a problem other than the explained rules.
+// A single line is treated as a list of phrases.
 func diagnoseTogether(ctx context.Context, set *rules.Set, lines, explained []string) *diagnosis.Result {
 	text := strings.Join(lines, "\n")
 	if len(lines) == 1 && !strings.ContainsAny(text, "{[=") {

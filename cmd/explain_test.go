@@ -38,7 +38,8 @@ func TestWhatWasPastedBadlyIsExplained(t *testing.T) {
 func explainOutput(t *testing.T, stdin string, args ...string) string {
 	t.Helper()
 	var out, errOut bytes.Buffer
-	if code := Main(append([]string{"explain"}, args...), strings.NewReader(stdin), &out, &errOut, os.DirFS("..")); code != 0 {
+	code := Main(append([]string{"explain"}, args...), strings.NewReader(stdin), &out, &errOut, os.DirFS(".."))
+	if code != 0 {
 		t.Fatalf("explain %q: exit status %d\n%s", args, code, errOut.String())
 	}
 	return out.String()
@@ -46,8 +47,8 @@ func explainOutput(t *testing.T, stdin string, args ...string) string {
 
 func TestExplain_UnknownLine(t *testing.T) {
 	for text, want := range map[string]string{
-		`[  12.004]   ERROR ziti-sdk:kettle.c:31 boil() failed to boil: the kettle is empty`: `The SDK client reported "the kettle is empty".`,
-		`github.com/example/kettle.(*Kettle).Boil(...)`:                                      "part of a stack trace",
+		`[  12.004]   ERROR ziti-sdk:kettle.c:31 boil() failed: no water`: `The SDK client reported "no water".`,
+		`github.com/example/kettle.(*Kettle).Boil(...)`:                   "part of a stack trace",
 	} {
 		if got := explainOutput(t, "", text); !strings.Contains(got, want) {
 			t.Errorf("%s:\n%s", text, got)
@@ -81,8 +82,8 @@ func TestExplain_PhrasesAndCodes(t *testing.T) {
 		{"timeout", "", true},
 		{"leadership lost", "raft-leadership-lost-committing", false},
 		{"ClusterHasNoLeaderError", "no-leader", false},
-		{"OSError: libkettle.so.1: cannot open shared object file: No such file or directory", "shared-library-missing", false},
-		{"kettle.yml could not be read: No such file or directory", "no-such-file", false},
+		{"OSError: libk.so: cannot open shared object file: No such file or directory", "shared-library-missing", false},
+		{"kettle.yml could not be read: No such file or directory", "no-such-file", true},
 		{"error creating relyingParty issuer does not match", "cli-oidc-issuer-mismatch", false},
 		{"failed to connect: -111/connection refused", "tunneler-command-not-answered", false},
 	} {

@@ -47,8 +47,8 @@ func TestUnmatched_BecomesFinding(t *testing.T) {
 	const crash = "panic: (*logrus.Entry) 0xc0001\n\ngoroutine 1 [running]:\nmain.main()\n\t/src/main.go:9 +0x1d\n"
 	for name, tt := range map[string]struct{ log, title string }{
 		"fatal": {
-			routerRecord(0, "fatal", "failed to boil: open /srv/kettle: read-only file system"),
-			"Router exited with an error: open /srv/kettle: read-only file system",
+			routerRecord(0, "fatal", "failed to boil: open /srv/kettle: no such file or directory"),
+			"Router exited with an error: open /srv/kettle: no such file or directory",
 		},
 		"recurs to the end": {routerLog(90, 119), "Router keeps logging an error: kettle k7 is empty"},
 		"precedes a vague symptom": {
@@ -108,7 +108,8 @@ func TestQuote_PanicValueIsTheHeadline(t *testing.T) {
 		t.Fatal("no finding")
 	}
 	d := r.Diagnoses[0]
-	if d.Title != "Router panicked: index out of range [3] with length 3" || !strings.Contains(d.Summary, "kettle.(*Kettle).boil") {
+	if d.Title != "Router panicked: index out of range [3] with length 3" ||
+		!strings.Contains(d.Summary, "kettle.(*Kettle).boil") {
 		t.Errorf("got %q: %s", d.Title, d.Summary)
 	}
 }

@@ -71,7 +71,8 @@ func (d *Defect) Sentence(version string) string {
 	case !knownVersion(version):
 		return fmt.Sprintf("This %s a known bug (%s), fixed in %s.", verb, d.Issue, textutil.And(d.Fixed))
 	}
-	return fmt.Sprintf("This %s a known bug (%s), fixed in %s; the log is from %s.", verb, d.Issue, d.fix(version), version)
+	return fmt.Sprintf("This %s a known bug (%s), fixed in %s; the log is from %s.",
+		verb, d.Issue, d.fix(version), version)
 }
 
 // describe adds the bug and its fix to a finding.
@@ -81,7 +82,8 @@ func (d *Defect) describe(f *diagnosis.Diagnosis, version string) {
 		f.Confidence = diagnosis.Possible
 	}
 	fix := d.fix(version)
-	if fix != "" && !slices.ContainsFunc(f.Remediation, func(s diagnosis.Step) bool { return strings.Contains(s.Do, fix) }) {
+	mentionsFix := func(s diagnosis.Step) bool { return strings.Contains(s.Do, fix) }
+	if fix != "" && !slices.ContainsFunc(f.Remediation, mentionsFix) {
 		f.Remediation = append(f.Remediation, diagnosis.Step{Do: "Upgrade to " + fix + " or a later patch release."})
 	}
 }
@@ -171,8 +173,8 @@ func (t *telling) listDefects(d *diagnosis.Diagnosis) {
 	}
 }
 
-// attributeToDefect makes t.defect, whose meaning is bug, the explanation of a finding. The ordinary explanation becomes
-// an alternative, and its steps follow those for the bug.
+// attributeToDefect makes t.defect, whose meaning is bug, the explanation of a finding. The ordinary explanation
+// becomes an alternative, and its steps follow those for the bug.
 func (t *telling) attributeToDefect(d *diagnosis.Diagnosis, bug *Meaning, version string) {
 	ordinary := *d
 	d.Title, d.Summary, d.Cause, d.Defect = bug.Title, bug.What, "", t.defect.Defect.Known()

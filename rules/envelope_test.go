@@ -10,7 +10,8 @@ import (
 )
 
 // TestMatch_SpecificErrorBeatsEnvelope embeds every specific error of the pack in the messages of its program that can
-// carry an error, both at the end of the message and in the error field. With -short, it uses a sample of the envelopes.
+// carry an error, both at the end of the message and in the error field. With -short, it uses a sample of the
+// envelopes.
 func TestMatch_SpecificErrorBeatsEnvelope(t *testing.T) {
 	set := loadPack(t)
 	type message struct {

@@ -62,7 +62,8 @@ func TestParseFailure(t *testing.T) {
 }
 
 func FuzzParseFailure(f *testing.F) {
-	for _, seed := range []string{"", ": ", "error: ", "failed: (", "a (b c))", `"a: `, strings.Repeat("failed: é ", 900)} {
+	long := strings.Repeat("failed: é ", 900)
+	for _, seed := range []string{"", ": ", "error: ", "failed: (", "a (b c))", `"a: `, long} {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, msg string) {

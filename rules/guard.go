@@ -12,7 +12,7 @@ import (
 
 // Guard is the `if` of a cause or a step. Every key that is set must hold, and a list holds if any element does.
 type Guard struct {
-	Text      []string `yaml:"text" json:"text,omitempty"`           // words that the line contains; … and %s are wildcards
+	Text      []string `yaml:"text" json:"text,omitempty"`           // words in the line; … and %s are wildcards
 	NotText   []string `yaml:"not-text" json:"not_text,omitempty"`   // words that the line must not contain
 	Field     []string `yaml:"field" json:"field,omitempty"`         // fields that the line has
 	Program   []string `yaml:"program" json:"program,omitempty"`     // the program that logged the line, or its kind

@@ -123,7 +123,8 @@ func TestGuard_Steps(t *testing.T) {
 }
 
 func TestGuard_UnknownNames(t *testing.T) {
-	_, err := loadGuardRules(t, "    steps: [{do: x, stage: tcp, if: {program: routr, operation: login, platform: bsd}}]\n")
+	_, err := loadGuardRules(t,
+		"    steps: [{do: x, stage: tcp, if: {program: routr, operation: login, platform: bsd}}]\n")
 	for _, want := range []string{`stage "tcp"`, `did you mean "router"`, `operation "login"`, `platform "bsd"`} {
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("error %v does not contain %s", err, want)

@@ -4,9 +4,9 @@ import "testing"
 
 func TestFunctionNames(t *testing.T) {
 	for stack, want := range map[string][2]string{
-		"github.com/openziti/ziti/tunnel/intercept.(*Listener).remove\nmain.main": {"intercept.(*Listener).remove", "remove"},
-		"github.com/openziti/ziti/controller/oidc.(*Storage).process.func1.2":     {"oidc.(*Storage).process.func1.2", "process"},
-		"github.com/openziti/channel/v4.(*impl).rx":                               {"channel/v4.(*impl).rx", "rx"},
+		"example.com/tunnel/intercept.(*Listener).remove\nmain.main": {"intercept.(*Listener).remove", "remove"},
+		"example.com/controller/oidc.(*Storage).process.func1.2":     {"oidc.(*Storage).process.func1.2", "process"},
+		"github.com/openziti/channel/v4.(*impl).rx":                  {"channel/v4.(*impl).rx", "rx"},
 		"ziti_close_channel": {"ziti_close_channel", "ziti_close_channel"},
 	} {
 		if got := [2]string{qualifiedName(stack), bareName(stack)}; got != want {

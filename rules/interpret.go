@@ -58,7 +58,9 @@ func (s *Set) Interpret(text string, read Reader) Interpretation {
 		x.Meaning = s.meaning(x.Candidates[0].Signature, nil, situation{text: phrase, partial: true}, noValues)
 		x.Approx, x.Candidates = len(x.Candidates) > 1, x.Candidates[1:]
 	} else if len(x.Candidates) == 0 {
-		if sig := s.nearestMessage(phrase); sig != nil {
+		if sig := s.nearestMessage(phrase); sig != nil && generic {
+			x.Candidates = []Candidate{{Signature: sig}}
+		} else if sig != nil {
 			x.Meaning, x.Approx = s.meaning(sig, nil, situation{text: phrase, partial: true}, noValues), true
 		}
 	}
@@ -113,11 +115,30 @@ func (s *Set) nearestMessage(phrase string) *Signature {
 			return sig
 		}
 	}
-	return nil
+	starts := splitChain(phrase)
+	return s.startingWith(phrase[starts[len(starts)-1]:])
 }
 
-// candidates returns the rules whose messages contain a phrase as whole words. An error code is also sought in the rules'
-// explanations, since many codes appear only in events and API responses. Ordinary causes precede known bugs.
+// startingWith returns the only signature with a message, or a link of one, that starts with a truncated text.
+func (s *Set) startingWith(prefix string) (found *Signature) {
+	if len(prefix) < leastCut {
+		return nil
+	}
+	for _, sig := range s.Signatures {
+		if sig.Defect == nil && slices.ContainsFunc(sig.says(), func(msg string) bool {
+			return strings.HasPrefix(msg, prefix) || strings.Contains(msg, ": "+prefix)
+		}) {
+			if found != nil {
+				return nil
+			}
+			found = sig
+		}
+	}
+	return found
+}
+
+// candidates returns the rules whose messages contain a phrase as whole words. An error code is also sought in the
+// rules' explanations, since many codes appear only in events and API responses. Ordinary causes precede known bugs.
 func (s *Set) candidates(phrase string) []Candidate {
 	if len(phrase) < shortestLiteral {
 		return nil

@@ -154,9 +154,13 @@ func (d *Defect) Link() string {
 	return d.Issue
 }
 
+// lowercaseName matches a first word whose spelling must not change: an identifier, a path or the name of a program.
+var lowercaseName = lazy(`^(?:ziti|zrok|systemd|iptables|kubectl|curl|polkit)|^[a-z]*[\d_./A-Z]\w`)
+
+// capital capitalizes the first word of a sentence, unless it is a name.
 func capital(text string) string {
-	if text == "" {
-		return ""
+	if text == "" || text[0] < 'a' || text[0] > 'z' || lowercaseName().MatchString(text) {
+		return text
 	}
 	return strings.ToUpper(text[:1]) + text[1:]
 }

@@ -79,8 +79,8 @@ func (s *Set) isVague(id string) bool {
 	return s.byID[id] != nil && s.byID[id].Vague
 }
 
-// decisiveEvidence returns the line to quote for a finding, as evidence and parsed: the last of the most severe lines that
-// its rule matched. It returns nil if no single line decides the finding.
+// decisiveEvidence returns the line to quote for a finding, as evidence and parsed: the last of the most severe lines
+// that its rule matched. It returns nil if no single line decides the finding.
 func (s *Set) decisiveEvidence(d *diagnosis.Diagnosis, read Reader) (best *diagnosis.Evidence, parsed *event.Event) {
 	if len(d.Evidence) == 0 || d.Unmatched || s.diagByID[d.ID] != nil && !s.isVague(d.ID) {
 		return nil, nil
@@ -161,11 +161,7 @@ func (s *Set) programIn(text string) string {
 
 // headline names the component at the start of a headline: "Router er1", "Router".
 func (s component) headline() string {
-	noun := cmp.Or(s.noun, "process")
-	if !strings.HasPrefix(noun, "z") { // ziti and zrok keep their spelling
-		noun = capital(noun)
-	}
-	return strings.TrimSpace(noun + " " + s.node)
+	return strings.TrimSpace(capital(cmp.Or(s.noun, "process")) + " " + s.node)
 }
 
 // sentence names the component at the start of a sentence: "Router er1", "The router".

@@ -12,7 +12,7 @@ func TestACommandThatLooksIsFilledFromTheLine(t *testing.T) {
 		`ziti edge list edge-routers 'id="{routerId}"'`:       `ziti edge list edge-routers 'id="uQ7d.Kx2p"'`,
 		"nc -vz {.host} {.port}; ziti edge delete {routerId}": `: "${THE_HOST:?the host}" "${THE_PORT:?the port}" "${THE_ROUTERID:?the routerId}" && nc -vz "${THE_HOST}" "${THE_PORT}"; ziti edge delete "${THE_ROUTERID}"`,
 	} {
-		got := (&situation{set: s, text: text}).lookAt([]Todo{{Do: "Look", Command: command}}, func(string) string { return "" })
+		got := (&situation{set: s, text: text}).lookAt([]Todo{{Do: "Look", Command: command}}, noValues)
 		if got[0].Command != want {
 			t.Errorf("%s\ngot  %s\nwant %s", command, got[0].Command, want)
 		}

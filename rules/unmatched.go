@@ -209,8 +209,8 @@ func (u Unmatched) accompaniesFinding(g *unknown, all []diagnosis.Diagnosis) boo
 	})
 }
 
-// insertCause adds a finding as the cause of the symptoms at the given indexes. It takes the place of the first symptom,
-// or else follows the known problems that are not over.
+// insertCause adds a finding as the cause of the symptoms at the given indexes. It takes the place of the first
+// symptom, or else follows the known problems that are not over.
 func insertCause(all []diagnosis.Diagnosis, d diagnosis.Diagnosis, symptoms []int) []diagnosis.Diagnosis {
 	for _, i := range symptoms {
 		all[i].Role, all[i].ExplainedBy = diagnosis.Consequence, d.ID

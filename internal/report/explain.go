@@ -60,7 +60,7 @@ func Explain(w io.Writer, x *Explanation, o TextOptions) error {
 	switch {
 	case x.Known:
 		p.explanation(x)
-		p.candidates("Other messages that contain this text", x.Candidates)
+		p.candidates("Similar known messages", x.Candidates)
 	case len(x.Candidates) > 0:
 		p.para(span{}, fmt.Sprintf("%d known messages contain this text", len(x.Candidates)), bold)
 		p.candidates("Closest matches", x.Candidates)

@@ -29,3 +29,14 @@ reasons:
       - do: Check whether the user ID has an account on the host or in the container.
         command: getent passwd "$(id -u)"
       - do: Run the process as a user that exists there.
+
+  - id: config-key-missing
+    because: a required key is missing
+    whose: operator
+    texts:
+      - 'required configuration value [%s] is missing' # openziti/identity
+    causes:
+      - cause: The configuration file does not set that key.
+        confirmed-by: required configuration value
+    steps:
+      - do: Add the key that the error names to the configuration file.
