@@ -160,6 +160,7 @@ func rootCommand(e *env) *cobra.Command {
 		explainCommand(e),
 		dialCommand(e),
 		preflightCommand(e),
+		collectCommand(e),
 		redactCommand(e),
 		reportCommand(e),
 		bundleCommand(e),

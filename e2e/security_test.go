@@ -20,13 +20,13 @@ import (
 
 // needsReason are packages that reach out of the process, and where they may be used for what (docs/security.md).
 var needsReason = map[string]map[string]string{
-	"os/exec":   {"cmd": "--on-finding and --store-command, without a shell"},
-	"syscall":   {"cmd": "signals, and what the operating system said", "follow": "inode numbers"},
+	"os/exec":   {"cmd": "--on-finding and --store-command, without a shell", "internal/collect": "the fixed read-only commands of zlog collect"},
+	"syscall":   {"cmd": "signals, and what the operating system said", "follow": "inode numbers", "internal/collect": "stops the commands that it started"},
 	"unsafe":    {"parser": "a record's text lent from the read buffer", "redact": "a line lent from it"},
 	"net/url":   {"redact": "texts only", "report": "texts only", "store": "addresses of stores"},
 	"net":       {"store": "dials the store that --from names"},
 	"net/http":  {"store": "asks the store that --from names"},
-	"net/netip": {"redact": "texts only"},
+	"net/netip": {"redact": "texts only", "internal/evidence": "compares IP SANs"},
 }
 
 // TestNothingReachesOut: the code imports the network in one package, no plugins, unsafe only where a reason is given, and starts programs in one place.

@@ -156,3 +156,11 @@ func scrubList(data []byte) ([]byte, error) {
 	})
 	return append(append(out, data[copied:]...), '\n'), nil
 }
+
+// ScrubText returns a line of free text, such as an error message, cut off before anything that looks like a secret.
+func ScrubText(line string) string {
+	if at := secretValue().FindStringIndex(line); at != nil {
+		return line[:at[0]] + removed
+	}
+	return line
+}

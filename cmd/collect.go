@@ -1,0 +1,105 @@
+package cmd
+
+import (
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"zlog/internal/collect"
+	"zlog/internal/diagnosis"
+	"zlog/internal/fileio"
+	"zlog/internal/report"
+	"zlog/internal/textutil"
+	"zlog/parser"
+)
+
+func collectCommand(e *env) *cobra.Command {
+	var opt collect.Options
+	var since, archive string
+	var dryRun bool
+	c := &cobra.Command{
+		Use:   "collect",
+		Short: "Gather logs, configurations and certificates, then diagnose them",
+		Long: "Gathers logs, configurations, certificates and member lists into one archive, then diagnoses it. " +
+			"It runs read-only commands through your own journalctl, docker, podman, ssh and kubectl, and never reads " +
+			"key files, databases or environment files.\n\n" +
+			"The archive is not redacted. To share it, run zlog bundle on it.\n\n" +
+			"Exit status: 0 no problems found, 1 problems found, 2 error or incomplete collection.",
+		Example: `  sudo zlog collect
+  zlog collect --ssh ctrl1,ctrl2 --sudo --since 6h
+  zlog collect --kube -n ziti`,
+		Args: cobra.NoArgs,
+	}
+	f := c.Flags()
+	f.SortFlags = false
+	f.StringSliceVar(&opt.Hosts, "ssh", nil, "`HOSTS` collect from these hosts over SSH")
+	f.BoolVar(&opt.Sudo, "sudo", false, "run the commands on hosts with sudo -n")
+	f.BoolVar(&opt.Kube, "kube", false, "collect from Kubernetes pods")
+	f.StringVarP(&opt.Namespace, "namespace", "n", "", "`NAME` of the Kubernetes namespace")
+	f.StringVarP(&since, "since", "S", "24h", "`TIME` from 6h or 2d ago, or from 2026-11-22 14:30 (UTC)")
+	f.StringVarP(&archive, "output", "o", "", "`FILE` to write instead of zlog-DATE-TIME.tar.gz")
+	f.BoolVar(&dryRun, "dry-run", false, "print the commands without running them")
+	f.StringArrayVar(&opt.Configs, "config", nil, "`PATH` of another configuration file on the hosts")
+	f.StringVar(&opt.SSHConfig, "ssh-config", "", "`FILE` to use instead of ~/.ssh/config")
+	f.StringVar(&opt.Context, "context", "", "`NAME` of the kubectl context")
+	f.DurationVar(&opt.Timeout, "timeout", 2*time.Minute, "`DURATION` after which a command is stopped")
+	f.Int64Var(&opt.MaxLogBytes, "max-log", 256<<20, "`BYTES` keep at most this much of each log")
+	c.RunE = func(c *cobra.Command, _ []string) (err error) {
+		opt.Time = time.Now()
+		if opt.Since, err = collect.ParseSince(since, opt.Time); err != nil {
+			return err
+		}
+		if dryRun {
+			commands, err := collect.Plan(c.Context(), opt)
+			for _, command := range commands {
+				fmt.Fprintln(e.out, command)
+			}
+			return err
+		}
+		if archive == "" {
+			archive = opt.Time.UTC().Format("zlog-20060102-150405.tar.gz")
+		}
+		if err := e.writeCollection(c, opt, archive); err != nil {
+			return err
+		}
+		o, err := e.diagnose(c, &input{limits: parser.DefaultLimits()}, []string{archive})
+		if err != nil {
+			return err
+		}
+		e.code = exitCode(o, diagnosis.Warning)
+		return e.writeReports([]output{{kind: "text"}}, o.Result, report.TextOptions{})
+	}
+	return c
+}
+
+// writeCollection collects into the named archive, which appears only once it is complete.
+func (e *env) writeCollection(c *cobra.Command, opt collect.Options, name string) error {
+	if err := collect.CheckArchiveName(name); err != nil {
+		return err
+	}
+	archive, err := fileio.CreateAtomic(name, 0o600)
+	if err != nil {
+		return err
+	}
+	defer archive.Discard()
+	opt.Progress = func(target, message string) { fmt.Fprintf(e.err, "%s: %s\n", target, message) }
+	result, err := collect.Run(c.Context(), opt)
+	if err != nil {
+		return err
+	}
+	defer result.Close()
+	if result.Empty() {
+		return errors.New("nothing was collected, so no archive was written")
+	}
+	if err := result.WriteArchive(c.Context(), archive); err != nil {
+		return fmt.Errorf("write %s: %w", name, fileio.Cause(err))
+	}
+	if err := archive.Commit(); err != nil {
+		return err
+	}
+	fmt.Fprintf(e.err, "Wrote %s to %s. It is not redacted; to share it, use zlog bundle.\n\n",
+		textutil.Count(len(result.Manifest.Files), "file", "files"), name)
+	return nil
+}
