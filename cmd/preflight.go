@@ -4,36 +4,37 @@ import (
 	"github.com/spf13/cobra"
 
 	"zlog/internal/analysis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/preflight"
 	"zlog/internal/report"
 )
 
-// preflightCommand answers whether a node may be joined to a cluster.
 func preflightCommand(e *env) *cobra.Command {
 	in, c := &input{}, &cobra.Command{
 		Use:   "preflight [PATH…]",
-		Short: "whether a node may join the cluster",
-		Long: `Give the log of the node that is to join, and those of the members. Without --joiner the node that waits to be joined is taken.
-
-Exit status: 0 nothing speaks against it, 1 something does, 2 trouble, or no node waits and none is named.`,
-		Example: `  zlog preflight member.log joiner.log
+		Short: "Check whether a controller can safely join a cluster",
+		Long: "Checks whether a controller can safely join a cluster. Provide the configurations and certificates of " +
+			"the joining controller and a member, the leader's member list, their logs, or an archive from zlog collect. " +
+			"Without --joiner, it checks the controller that is uninitialized or not in the member list.\n\n" +
+			"Exit status: 0 no problems found, 1 problems found, 2 error or no joining controller.",
+		Example: `  zlog preflight ctrl1.yml ctrl2.yml pki/ ctrl1-members.txt
   zlog preflight --joiner ctrl3 ctrl1.log ctrl2.log ctrl3.log`,
 	}
 	in.flags(e, c)
-	joiner := c.Flags().String("joiner", "", "`NAME` the node that is to join, if none waits for it")
+	joiner := c.Flags().String("joiner", "", "`NAME` of the controller that is to join")
 	hide(c.Flags(), "node")
 	return e.looking(c, in, []string{"text", "json"}, func(o *analysis.Outcome, outs []output) error {
-		if err := knows(o, "joiner", *joiner); err != nil {
+		result, err := preflight.Run(o, *joiner)
+		if err != nil {
 			return err
 		}
-		name, checks := o.Story.Preflight(*joiner)
-		if name == "" {
+		if result.Count(diagnosis.CheckProblem) > 0 {
+			e.code = max(e.code, exitFound)
+		} else if result.Joiner == "" {
 			e.code = exitTrouble
 		}
-		for _, k := range checks {
-			if k.State == "problem" && e.code == exitOK {
-				e.code = exitFound
-			}
-		}
-		return e.either(outs, map[string]any{"joiner": name, "checks": checks}, func() error { return report.Checks(e.out, name, checks, columns(e.out)) })
+		return e.either(outs, result, func() error {
+			return report.Preflight(e.out, result, e.textOptions())
+		})
 	})
 }

@@ -16,6 +16,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/dial"
 	"zlog/internal/event"
+	"zlog/internal/evidence"
 	"zlog/parser"
 	"zlog/rules"
 )
@@ -59,6 +60,9 @@ type Outcome struct {
 	// Undecided means that the input was usable and nothing was found, but it has unrecognized errors or is too short
 	// to show that its warnings are harmless.
 	Undecided bool
+
+	Evidence *evidence.Report // the checks on configurations, certificates and lists
+	Rules    *rules.Set       // the rules that produced Result
 }
 
 // Read reads the sources one after the other and diagnoses them as one cluster. unusable are those that could not be opened.

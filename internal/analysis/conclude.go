@@ -12,7 +12,7 @@ import (
 // conclude makes the answer from what was added so far. all are the accounts of what was read.
 func (x *Reading) conclude(all []diagnosis.Source) *Outcome {
 	a, story := x.run, x.Story.Tell()
-	out := &Outcome{Story: story, Network: x.network}
+	out := &Outcome{Story: story, Network: x.network, Rules: a.Rules}
 	c := story.Case()
 	r := &diagnosis.Result{Schema: diagnosis.Schema, Sources: all, Nodes: c.Nodes}
 	out.Result = r
@@ -35,13 +35,13 @@ func (x *Reading) conclude(all []diagnosis.Source) *Outcome {
 	if r.Excerpt = x.excerpt(all); r.Excerpt != nil {
 		qualifyFindings(a.Rules, r.Diagnoses)
 	}
-	checked := x.applyEvidence(r, story)
+	out.Evidence = x.applyEvidence(r, story)
 	part = append(part, x.uncollected()...)
 	a.fit(r, story)
 	r.Story, r.Untold = brief(story, f.Diagnoses)
 	r.Zlog = diagnosis.Tool{Version: a.Version, Rules: diagnosis.Rules{Files: a.Rules.Files, Signatures: len(a.Rules.Signatures), Diagnoses: len(a.Rules.Diagnoses)}}
 	a.choose(r)
-	x.appendEvidenceSources(r, checked)
+	x.appendEvidenceSources(r, out.Evidence)
 	events := 0
 	for i := range r.Sources {
 		events += r.Sources[i].Known()

@@ -51,7 +51,7 @@ func (r *Reading) addEvidence(file parser.EvidenceFile) {
 // that it explains. A passed check is recorded on the log findings that it would have explained.
 func (r *Reading) applyEvidence(result *diagnosis.Result, story *cluster.Story) *evidence.Report {
 	if len(r.evidenceSources) == 0 {
-		return nil
+		return r.evidence.Check(evidence.Logs{}, time.Now)
 	}
 	report := r.evidence.Check(logsForEvidence(result, story), time.Now)
 	var found []diagnosis.Diagnosis

@@ -1,46 +1,65 @@
 package cluster
 
 import (
-	"fmt"
-	"regexp"
-	"strings"
+	"slices"
 	"time"
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/internal/textutil"
 )
 
-// Preflight answers whether the nodes of these logs may be joined into one cluster: what must hold before
-// "cluster add", each item ok, problem or unknown. candidate names the node that is to join; "" picks one that waits for
-// that and holds no data. If none does, the reader has to say who is meant: to take a guess at a member is to advise that
-// its data be given up.
+// Preflight checks, from the logs alone, whether a controller can join the cluster of the others. If candidate is "",
+// it picks a controller that is uninitialized and waiting. It never guesses at a member, because the advice could
+// cost that member its data: if there is no such controller, it returns "" and no checks.
 func (s *Story) Preflight(candidate string) (joiner string, checks []diagnosis.Check) {
-	var members []*Node
 	j := s.joiner(candidate)
-	for _, n := range s.Nodes {
-		if n != j && isController(n) {
-			members = append(members, n)
-		}
-	}
 	if j == nil {
-		return "", []diagnosis.Check{noJoiner(members)}
+		return "", nil
 	}
-	checks = append(checks, s.checkBlank(j, members), checkIDs(j, members), checkNames(j, members), s.checkClusterIDs(j, members), checkVersions(j, members),
-		s.checkAddress(j, members), s.checkCertificates(j, members), s.checkHealth(members), s.checkLogs(j, members))
-	return j.Name, checks
+	members := slices.DeleteFunc(slices.Clone(s.Nodes), func(n *Node) bool { return n == j || !isController(n) })
+	return j.Name, []diagnosis.Check{
+		s.checkBlank(j, members), checkIDs(j, members), s.checkClusterIDs(j, members), checkVersions(j, members),
+		s.checkAddress(j, members), s.checkCertificates(j), s.checkHealth(members), s.checkLogs(j, members),
+	}
 }
 
-func noJoiner(controllers []*Node) diagnosis.Check {
+// Controllers returns the names of the controllers whose logs show a start.
+func (s *Story) Controllers() []string {
 	var names []string
-	for _, n := range controllers {
-		names = append(names, n.Name)
+	for _, n := range s.Nodes {
+		if isController(n) {
+			names = append(names, n.Name)
+		}
 	}
-	if len(names) == 0 {
-		return check("joiner", "unknown", "no log of a controller that could join is here", "give the log of the node that is to join, and of one member", nil)
+	return names
+}
+
+// Bootstraps returns, for each controller whose current data comes from a cluster that it bootstrapped, the line that
+// shows it.
+func (s *Story) Bootstraps() []*event.Match {
+	var lines []*event.Match
+	for _, n := range s.Nodes {
+		var shown *event.Match
+		for _, m := range n.matches {
+			switch m.Effect {
+			case effect.Blank:
+				shown = nil
+			case effect.Founded:
+				shown = m
+			case effect.Configured:
+				// After a restart, the member list of a controller that has stayed alone is the only trace.
+				if members := servers(m.Capture("servers")); shown == nil && len(members) == 1 && members[0].id == n.ID {
+					shown = m
+				}
+			}
+		}
+		if shown != nil {
+			lines = append(lines, shown)
+		}
 	}
-	return check("joiner", "unknown", "no controller of these logs waits to join a cluster",
-		"add its log, or say with --joiner which is meant: "+listed(names), nil)
+	return lines
 }
 
 func isController(n *Node) bool {
@@ -52,7 +71,7 @@ func isController(n *Node) bool {
 	return false
 }
 
-// joiner gives the node of a name; for "" the first that waits to be joined.
+// joiner returns the named node, or for "" the first uninitialized controller that is waiting to be added.
 func (s *Story) joiner(name string) *Node {
 	if name != "" {
 		return s.node(name)
@@ -65,7 +84,7 @@ func (s *Story) joiner(name string) *Node {
 	return nil
 }
 
-// waited says whether a node's last process waited to be joined until it ended or its log does.
+// waited reports whether the node's last process was still waiting to be added when it exited or its log ended.
 func (n *Node) waited() bool {
 	waits, member := false, false
 	for _, m := range n.telling {
@@ -89,11 +108,11 @@ func (n *Node) waited() bool {
 	return waits
 }
 
-// holding is where a node's data come from, since it was last blank: nil for what no line shows.
+// holding records where a node's data came from since it was last uninitialized. A field is nil if no line shows it.
 type holding struct {
-	blank  *event.Match // it started without any
-	own    *event.Match // it founded a cluster, led one, or started with one's members
-	joined *event.Match // another controller gave it what it has
+	blank  *event.Match // it started without data
+	own    *event.Match // it bootstrapped or led a cluster, or started with a member list
+	joined *event.Match // it received its data from a leader
 }
 
 func (n *Node) holding() holding {
@@ -107,7 +126,7 @@ func (n *Node) holding() holding {
 		case effect.Blank:
 			h = holding{blank: m}
 		case effect.Configured:
-			if len(servers(m.Capture("servers"))) > 0 && h.joined == nil && h.own == nil { // who founded it stays its founder
+			if len(servers(m.Capture("servers"))) > 0 && h.joined == nil && h.own == nil { // keep the earlier bootstrap line
 				h.own = m
 			}
 		case effect.LogShort, effect.BecameFollower:
@@ -119,7 +138,7 @@ func (n *Node) holding() holding {
 	return h
 }
 
-// copied says whether a node's data came from a cluster that another controller leads, which has all that the node applied.
+// copied reports whether another controller leads the node's cluster and has every entry that the node applied.
 func (s *Story) copied(n *Node, members []*Node) bool {
 	own := n.holding().own
 	had, known := n.lastIndex(n.Last)
@@ -134,126 +153,114 @@ func (s *Story) copied(n *Node, members []*Node) bool {
 	return false
 }
 
-// keepData says what is to be done about the data of a node that is to join with an empty directory.
-func (s *Story) keepData(j *Node, members []*Node) string {
+// dataAdvice returns the recipe for a controller that has data and is to join without any.
+func (s *Story) dataAdvice(j *Node, members []*Node) string {
 	if s.copied(j, members) {
-		return "the leader has what it applied: keep a copy, take it out of the cluster, and let it join with fresh data"
+		return "preflight-reset-member"
 	}
-	return "do not empty it: nothing here shows that another node has its data. Let a new controller join instead, or save this one's data and decide first which cluster is to stay"
+	return "preflight-keep-data"
 }
 
-func check(name, state, says, remedy string, m *event.Match) diagnosis.Check {
-	c := diagnosis.Check{Name: name, State: state, Says: says, Remedy: remedy}
+// cite returns c with the position of m, which may be nil.
+func cite(c diagnosis.Check, m *event.Match) diagnosis.Check {
 	if m != nil {
 		c.Source, c.Line = m.Source, m.Line
 	}
 	return c
 }
 
-// checkBlank is the check that the founding case lacked.
 func (s *Story) checkBlank(j *Node, members []*Node) diagnosis.Check {
+	c := diagnosis.CheckUninitialized
 	switch h := j.holding(); {
 	case h.own != nil:
-		return check("joiner is blank", "problem", j.Name+" has data of its own: it founded a cluster or was in one", s.keepData(j, members), h.own)
+		return cite(c.Problem(s.dataAdvice(j, members),
+			"%s is already initialized: it bootstrapped a cluster or was a member of one.", j.Name), h.own)
 	case h.joined != nil:
-		return check("joiner is blank", "ok", j.Name+" started blank and was joined already; it is a member", "", h.joined)
+		return cite(c.OK("%s started uninitialized and has already joined the cluster.", j.Name), h.joined)
 	case h.blank != nil:
-		return check("joiner is blank", "ok", j.Name+" started without data and did not found a cluster", "", h.blank)
+		return cite(c.OK("%s is uninitialized and has not bootstrapped a cluster.", j.Name), h.blank)
 	}
-	return check("joiner is blank", "unknown", "the log of "+j.Name+" does not show its start", "give its log from its start on", nil)
+	return c.Unknown("preflight-list-joiner", "The log from %s does not show whether it is uninitialized.", j.Name)
 }
 
 func checkIDs(j *Node, members []*Node) diagnosis.Check {
+	c := diagnosis.CheckUniqueID
 	if j.ID == "" {
-		return check("ids differ", "unknown", "the id of "+j.Name+" is not in its log", "give its log from its start on", nil)
+		return c.Unknown("preflight-provide-files", "The log from %s does not show its ID.", j.Name)
 	}
 	for _, m := range members {
 		if m.ID == j.ID {
-			return check("ids differ", "problem", j.Name+" and "+m.Name+" both have the id "+j.ID,
-				"issue a certificate with a SPIFFE id of its own for the joiner", startOf(j))
+			return cite(c.Problem("preflight-new-id", "%s and %s both have the ID %s.", j.Name, m.Name, j.ID), startOf(j))
 		}
 	}
-	return check("ids differ", "ok", "no member has the id "+j.ID+" (by its configuration; the one in the certificate decides)", "", startOf(j))
-}
-
-func checkNames(_ *Node, _ []*Node) diagnosis.Check {
-	return check("names differ", "unknown", "controller names come from the certificates' common names, which logs do not show",
-		`compare, on each controller: openssl x509 -noout -subject -in "${CERT:?the file of identity.cert}"`, nil)
+	return cite(c.OK("No other controller in the logs has the ID %s.", j.ID), startOf(j))
 }
 
 func (s *Story) checkClusterIDs(j *Node, members []*Node) diagnosis.Check {
+	c := diagnosis.CheckClusterID
 	for _, m := range s.Matches {
 		if m.Effect == effect.RefusedCluster {
-			return check("cluster ids agree", "problem", m.Node+" refused a peer of another cluster ("+m.Capture("theirs")+", its own is "+m.Capture("ours")+")",
-				s.keepData(j, members), m)
+			return cite(c.Problem(s.dataAdvice(j, members), "%s (cluster %s) rejected a peer from cluster %s.",
+				m.Node, m.Capture("ours"), m.Capture("theirs")), m)
 		}
 	}
 	if j.ClusterID == "" {
-		return check("cluster ids agree", "ok", j.Name+" shows no cluster id of its own", "", nil)
+		return c.OK("%s has not logged a cluster ID of its own.", j.Name)
 	}
 	for _, m := range members {
 		if m.ClusterID != "" && m.ClusterID != j.ClusterID {
-			return check("cluster ids agree", "problem", j.Name+" has cluster id "+j.ClusterID+", "+m.Name+" has "+m.ClusterID,
-				s.keepData(j, members), startOf(j))
+			return cite(c.Problem(s.dataAdvice(j, members), "%s has the cluster ID %s, but %s has %s.",
+				j.Name, j.ClusterID, m.Name, m.ClusterID), startOf(j))
 		}
 	}
-	return check("cluster ids agree", "unknown", j.Name+" founded cluster "+j.ClusterID+"; the members' id is not in their logs", "", startOf(j))
+	if slices.ContainsFunc(members, func(m *Node) bool { return m.ClusterID == j.ClusterID }) {
+		return cite(c.OK("%s has the same cluster ID as the members.", j.Name), startOf(j))
+	}
+	return cite(c.Unknown("", "%s has the cluster ID %s, and the members' logs do not show theirs.",
+		j.Name, j.ClusterID), startOf(j))
 }
 
 func checkVersions(j *Node, members []*Node) diagnosis.Check {
-	if j.Version == "" || len(members) == 0 {
-		return check("versions agree", "unknown", "a version is missing from the logs", "give the logs from their start on", nil)
+	c := diagnosis.CheckVersion
+	known := slices.DeleteFunc(slices.Clone(members), func(m *Node) bool { return m.Version == "" })
+	if j.Version == "" || len(known) == 0 {
+		return c.Unknown("preflight-compare-versions", "The logs do not show the versions of both %s and a member.", j.Name)
 	}
-	for _, m := range members {
-		if m.Version != "" && m.Version != j.Version {
-			return check("versions agree", "problem", fmt.Sprintf("%s runs %s, %s runs %s: the cluster would be read-only, or unable to talk", j.Name, j.Version, m.Name, m.Version),
-				"install the same release everywhere first", startOf(j))
+	for _, m := range known {
+		if m.Version != j.Version {
+			return cite(c.Problem("preflight-same-version", "%s runs %s, but %s runs %s. The cluster would become read-only.",
+				j.Name, j.Version, m.Name, m.Version), startOf(j))
 		}
 	}
-	says := "all run " + j.Version
 	if j.Version == "v0.0.0" {
-		return check("versions agree", "unknown", "all are local builds that print v0.0.0", "compare: ziti --version", startOf(j))
+		return cite(c.Unknown("preflight-compare-versions", "All controllers are local builds that report v0.0.0."), startOf(j))
 	}
-	return check("versions agree", "ok", says, "", startOf(j))
+	return cite(c.OK("All controllers run %s.", j.Version), startOf(j))
 }
 
 func (s *Story) checkAddress(j *Node, members []*Node) diagnosis.Check {
+	c := diagnosis.CheckReachable
 	for _, m := range s.Matches {
-		if m.Effect == effect.Unreachable && m.Node != j.Name && m.Capture("address") == j.Address && j.Address != "" && s.meets(m, j) == nil {
-			return check("joiner can be reached", "problem", m.Node+" cannot reach "+j.Address+" ("+m.Capture("why")+")",
-				"correct ctrl.options.advertiseAddress, open the port", m)
+		dialed := j.Address != "" && m.Node != j.Name && m.Capture("address") == j.Address
+		if m.Effect == effect.Unreachable && dialed && s.meets(m, j) == nil {
+			return cite(c.Problem("preflight-test-port", "%s cannot reach %s at %s (%s).",
+				m.Node, j.Name, j.Address, m.Capture("why")), m)
 		}
 	}
 	for _, m := range members {
-		for _, a := range m.Addresses {
-			if a == j.Address && a != "" {
-				return check("joiner can be reached", "problem", j.Name+" and "+m.Name+" advertise the same address "+a, "give the joiner an address of its own", startOf(j))
-			}
+		if j.Address != "" && slices.Contains(m.Addresses, j.Address) {
+			return cite(c.Problem("preflight-new-address", "%s and %s both advertise %s.", j.Name, m.Name, j.Address), startOf(j))
 		}
 	}
 	for _, m := range s.Matches {
 		if m.Effect == effect.PeerConnected && m.Capture("peer") == j.ID && j.ID != "" {
-			return check("joiner can be reached", "ok", m.Node+" was connected to "+j.Name, "", m)
+			return cite(c.OK("%s has connected to %s.", m.Node, j.Name), m)
 		}
 	}
-	if j.Address == "" {
-		return check("joiner can be reached", "unknown", "the advertised address of "+j.Name+" is not in the logs", "try from each member whether its port answers", nil)
-	}
-	return check("joiner can be reached", "unknown", "no member has dialed "+j.Address+" yet", "try from each member whether it answers"+probe(j.Address), nil)
+	return c.Unknown("preflight-test-port", "No member has connected to %s yet.", j.Name)
 }
 
-// hostPort is the end of an address that can stand in a command as it is.
-var hostPort = regexp.MustCompile(`^(?:[a-z]+:)?([A-Za-z0-9][A-Za-z0-9.-]*):(\d{1,5})$`)
-
-// probe gives the command that tries a port.
-func probe(address string) string {
-	if p := hostPort.FindStringSubmatch(address); p != nil {
-		return ": nc -z " + p[1] + " " + p[2]
-	}
-	return ""
-}
-
-// meets gives a later connection between the node of a failed dial and j.
+// meets returns a later connection to j from the node whose dial failed.
 func (s *Story) meets(failed *event.Match, j *Node) *event.Match {
 	for _, m := range s.Matches {
 		if m.Effect == effect.PeerConnected && m.Node == failed.Node && m.At.After(failed.At) && m.Capture("peer") == j.ID {
@@ -263,69 +270,60 @@ func (s *Story) meets(failed *event.Match, j *Node) *event.Match {
 	return nil
 }
 
-func (s *Story) checkCertificates(j *Node, _ []*Node) diagnosis.Check {
+func (s *Story) checkCertificates(j *Node) diagnosis.Check {
+	c := diagnosis.CheckCertificates
 	for _, m := range s.Matches {
 		if m.Effect == effect.Unreachable && m.Capture("why") == "certificate" {
-			return check("certificates are accepted", "problem", m.Node+" refuses the certificate at "+m.Capture("address"), "see zlog diagnose for the reason", m)
+			return cite(c.Problem("preflight-diagnose", "%s rejected the certificate at %s.", m.Node, m.Capture("address")), m)
 		}
 	}
 	for _, m := range s.Matches {
 		if m.Effect == effect.PeerConnected && (m.Capture("peer") == j.ID || m.Node == j.Name) {
-			return check("certificates are accepted", "ok", "a mesh connection with "+j.Name+" was made", "", m)
+			return cite(c.OK("A TLS handshake between %s and a peer has succeeded.", j.Name), m)
 		}
 	}
-	return check("certificates are accepted", "unknown", "no connection with "+j.Name+" was tried yet",
-		"check: openssl verify, and openssl x509 -noout -dates -ext subjectAltName", nil)
+	return c.Unknown("preflight-provide-files", "The logs do not show whether %s and the members trust each other.", j.Name)
 }
 
 func (s *Story) checkHealth(members []*Node) diagnosis.Check {
-	end := s.End()
-	var leader *Node
-	var bad []string
-	for _, st := range s.At(end.Add(-time.Millisecond)) {
-		for _, m := range members {
-			if st.Node != m.Name {
-				continue
-			}
-			switch st.Role {
-			case "leader":
-				leader = m
-			case "candidate", "gone":
-				bad = append(bad, m.Name+" is "+st.Role)
-			}
+	c := diagnosis.CheckClusterHealth
+	var leader string
+	var problems []string
+	for _, state := range s.At(s.End().Add(-time.Millisecond)) {
+		if !slices.ContainsFunc(members, func(m *Node) bool { return m.Name == state.Node }) {
+			continue
+		}
+		switch state.Role {
+		case "leader":
+			leader = state.Node
+		case "candidate":
+			problems = append(problems, state.Node+" has no leader")
+		case "gone":
+			problems = append(problems, state.Node+" is down")
 		}
 	}
 	for _, u := range s.Unreached() {
-		bad = append(bad, u.Reason)
-	}
-	stopped, waiting := 0, 0
-	for _, m := range members {
-		switch {
-		case m.waited():
-			waiting++
-		case m.State == "stopped":
-			stopped++
-		}
+		problems = append(problems, u.Reason)
 	}
 	switch {
 	case len(members) == 0:
-		return check("cluster is healthy", "unknown", "no member's log is here", "give the members' logs", nil)
-	case len(bad) > 0:
-		return check("cluster is healthy", "problem", strings.Join(bad, ", "), "see zlog diagnose; mend the cluster before a join", nil)
-	case leader != nil:
-		return check("cluster is healthy", "ok", leader.Name+" leads", "", nil)
-	case waiting == len(members):
-		return check("cluster is healthy", "problem", "there is no cluster yet: every other controller of these logs waits for one, too",
-			"initialise exactly one controller, and add the others to it", nil)
-	case stopped == len(members):
-		return check("cluster is healthy", "unknown", "every member's log ends with its shutdown", "start the members first", nil)
+		return c.Unknown("preflight-list-members", "No member's log was provided, so the cluster's health is unknown.")
+	case len(problems) > 0:
+		return c.Problem("preflight-diagnose", "The cluster is not healthy: %s.", textutil.And(problems))
+	case leader != "":
+		return c.OK("The cluster has a leader, %s.", leader)
+	case !slices.ContainsFunc(members, func(m *Node) bool { return !m.waited() }):
+		return c.Problem("preflight-initialize-one", "There is no cluster to join: every controller is uninitialized.")
+	case !slices.ContainsFunc(members, func(m *Node) bool { return m.waited() || m.State != "stopped" }):
+		return c.Unknown("preflight-list-members", "Every member's log ends with its shutdown.")
 	}
-	return check("cluster is healthy", "unknown", "no leader is named at the end of the logs", "run: ziti agent cluster list", nil)
+	return c.Unknown("preflight-list-members", "The logs do not show a leader at their end.")
 }
 
 func (s *Story) checkLogs(j *Node, members []*Node) diagnosis.Check {
+	c := diagnosis.CheckLogs
 	if len(members) == 0 {
-		return check("all logs are here", "unknown", "only the log of "+j.Name+" is here", "give the members' logs, too", nil)
+		return c.Unknown("", "Only the log from %s was provided.", j.Name)
 	}
 	var missing []string
 	for _, a := range s.absent() {
@@ -337,7 +335,7 @@ func (s *Story) checkLogs(j *Node, members []*Node) diagnosis.Check {
 		}
 	}
 	if len(missing) > 0 {
-		return check("all logs are here", "unknown", "missing: "+listed(missing), "give them too; the answer rests on what is here", nil)
+		return c.Unknown("", "Missing: %s.", textutil.And(missing))
 	}
-	return check("all logs are here", "ok", fmt.Sprintf("%d controllers, none is only spoken of", len(members)+1), "", startOf(j))
+	return cite(c.OK("The logs from all controllers were provided."), startOf(j))
 }

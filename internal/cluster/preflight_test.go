@@ -1,11 +1,8 @@
 package cluster
 
-import (
-	"strings"
-	"testing"
-)
+import "testing"
 
-func TestOnlyWhoWaitsIsTakenForTheJoiner(t *testing.T) {
+func TestPreflight_PicksOnlyAWaitingController(t *testing.T) {
 	founder := []string{"a 0 started id=ctrl1", "a 1 founded", "a 2 became-leader", "a 3 waiting"} // it says so until it has an administrator
 	for _, x := range []struct {
 		name, want string
@@ -23,14 +20,14 @@ func TestOnlyWhoWaitsIsTakenForTheJoiner(t *testing.T) {
 		if joiner != x.want {
 			t.Errorf("%s: %q is to join, want %q", x.name, joiner, x.want)
 		}
-		if x.want == "" && !strings.Contains(checks[0].Remedy, "--joiner") {
-			t.Errorf("%s: it is not asked who is to join: %+v", x.name, checks)
+		if x.want == "" && len(checks) > 0 {
+			t.Errorf("%s: got checks without a joining controller: %+v", x.name, checks)
 		}
 	}
 }
 
-// TestDataAreGivenUpOnlyWhereTheLeaderHasThem: whoever was a member and is to join again needs fresh data, unless it holds the only copy.
-func TestDataAreGivenUpOnlyWhereTheLeaderHasThem(t *testing.T) {
+// A former member must be reset before it rejoins, unless it may hold the only copy of some data.
+func TestPreflight_AdvisesResetOnlyIfTheLeaderHasTheData(t *testing.T) {
 	both := "servers={Suffrage:Voter~ID:ctrl1~Address:tls:a:1}{Suffrage:Voter~ID:ctrl2~Address:tls:b:1}"
 	old := []string{"b 0 started id=ctrl2", "b 1 configured " + both, "b 2 applied index=40 type=Create", "b 3 applied index=41 type=Update", "b 4 became-follower leader=ctrl1"}
 	leader := []string{"a 0 started id=ctrl1", "a 1 configured " + both, "a 2 applied index=40 type=Create", "a 3 applied index=41 type=Update", "a 4 became-leader"}
@@ -38,15 +35,33 @@ func TestDataAreGivenUpOnlyWhereTheLeaderHasThem(t *testing.T) {
 		name, want string
 		lines      []string
 	}{
-		{"the leader has all", "with fresh data", append(append([]string{}, old...), leader...)},
-		{"the leader lacks the last change", "do not empty it", append(append([]string{}, old...), "a 0 started id=ctrl1", "a 1 configured "+both, "a 2 applied index=40 type=Create", "a 4 became-leader")},
-		{"nobody leads", "do not empty it", append(append([]string{}, old...), leader[:4]...)},
-		{"no other log is here", "do not empty it", old},
-		{"it founded a cluster", "do not empty it", append([]string{"b 1 founded"}, append(old, leader...)...)},
+		{"the leader has all", "preflight-reset-member", append(append([]string{}, old...), leader...)},
+		{"the leader lacks the last change", "preflight-keep-data", append(append([]string{}, old...), "a 0 started id=ctrl1", "a 1 configured "+both, "a 2 applied index=40 type=Create", "a 4 became-leader")},
+		{"nobody leads", "preflight-keep-data", append(append([]string{}, old...), leader[:4]...)},
+		{"no other log is here", "preflight-keep-data", old},
+		{"it founded a cluster", "preflight-keep-data", append([]string{"b 1 founded"}, append(old, leader...)...)},
 	} {
 		_, checks := story(x.lines...).Preflight("ctrl2")
-		if !strings.Contains(checks[0].Remedy, x.want) {
-			t.Errorf("%s: %q, want %q", x.name, checks[0].Remedy, x.want)
+		if checks[0].Recipe != x.want {
+			t.Errorf("%s: %q, want %q", x.name, checks[0].Recipe, x.want)
+		}
+	}
+}
+
+func TestBootstraps(t *testing.T) {
+	first := []string{"a 0 started id=ctrl1", "a 1 blank", "a 2 founded", "a 3 became-leader"}
+	for _, test := range []struct {
+		name  string
+		lines []string
+		want  int
+	}{
+		{"both bootstrapped", []string{"b 0 started id=ctrl2", "b 1 blank", "b 2 founded"}, 2},
+		{"restarted alone", []string{"b 0 started id=ctrl2", "b 1 configured servers={Suffrage:Voter~ID:ctrl2~Address:x}"}, 2},
+		{"reset afterward", []string{"b 0 started id=ctrl2", "b 1 founded", "b 5 started id=ctrl2", "b 6 blank"}, 1},
+		{"elected later", []string{"b 0 started id=ctrl2", "b 1 blank", "b 4 became-follower leader=ctrl1", "b 9 became-leader"}, 1},
+	} {
+		if got := story(append(test.lines, first...)...).Bootstraps(); len(got) != test.want {
+			t.Errorf("%s: got %d bootstrapped controllers, want %d", test.name, len(got), test.want)
 		}
 	}
 }

@@ -25,13 +25,3 @@ type Link struct {
 	Up   string `json:"up"` // yes, no, unknown
 	Why  string `json:"why"`
 }
-
-// Check is one question of the preflight: may this node join that cluster?
-type Check struct {
-	Name   string `json:"name"`
-	State  string `json:"state"` // ok, problem, unknown
-	Says   string `json:"says"`
-	Remedy string `json:"remedy"`
-	Source string `json:"source"`
-	Line   int    `json:"line"`
-}

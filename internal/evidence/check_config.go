@@ -106,7 +106,7 @@ func (n *Node) selfBootstrap() (Outcome, bool) {
 	version := release(n.Version)
 	switch readsSize := section.Name == "raft" && version < noMinClusterSizeSince; {
 	case n.DB.Value != "":
-		o.Cited = append(o.Cited, n.cite(n.DB))
+		o.Cited = append([]Citation{n.cite(n.DB)}, o.Cited...)
 		o.fail("setting", "db")
 	case !readsSize || err == nil && size >= 2:
 	case err == nil:

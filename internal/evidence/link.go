@@ -1,6 +1,7 @@
 package evidence
 
 import (
+	"cmp"
 	"path"
 	"path/filepath"
 	"slices"
@@ -151,8 +152,11 @@ func (s *Set) claimsOn(file *certificateFile, claims []claim) []claim {
 
 // ownerOf returns the ID of the controller that produced a list, or "" if it is unknown.
 func (s *Set) ownerOf(list *MemberList) string {
-	if c := s.configIn(dirOf(list.Source)); c != nil && s.inCollection(list.Source) && c.id() != "" {
-		return c.id()
+	if c := s.configIn(dirOf(list.Source)); c != nil && s.inCollection(list.Source) {
+		if row := list.find(func(m Member) bool { return m.Address == c.Advertise.Value }); row != nil {
+			return row.ID
+		}
+		return cmp.Or(c.id(), defaultName(c))
 	}
 	names := map[string][]string{} // the names that each controller goes by
 	for _, l := range s.memberLists {
@@ -161,9 +165,16 @@ func (s *Set) ownerOf(list *MemberList) string {
 		}
 	}
 	for _, c := range s.configs {
-		if c.Kind == diagnosis.Controller && c.id() != "" {
-			names[c.id()] = append(names[c.id()], c.id(), firstLabel(c.host()))
+		if c.Kind != diagnosis.Controller {
+			continue
 		}
+		id := cmp.Or(c.id(), defaultName(c))
+		for _, l := range s.memberLists {
+			if row := l.find(func(m Member) bool { return m.Address == c.Advertise.Value }); row != nil {
+				id = row.ID
+			}
+		}
+		names[id] = append(names[id], defaultName(c), firstLabel(c.host()))
 	}
 	for _, part := range []string{last(splitPath(list.Source)), path.Base(dirOf(list.Source))} {
 		var matches []string

@@ -214,35 +214,6 @@ func columns(w io.Writer, rows [][]string, width int) {
 	}
 }
 
-// Checks writes a preflight: one item after the other, with what to do about it. width bounds the lines.
-func Checks(w io.Writer, joiner string, checks []diagnosis.Check, width int) error {
-	if joiner != "" {
-		fmt.Fprintf(w, "May %s join the cluster?\n\n", Safe(joiner))
-	}
-	mark := map[string]string{"ok": "✓ ok", "problem": "✗ PROBLEM", "unknown": "? not known"}
-	verdict := "nothing speaks against it"
-	for _, c := range checks {
-		if c.State == "problem" {
-			verdict = "no: mend what is marked PROBLEM first"
-		} else if c.State == "unknown" && verdict == "nothing speaks against it" {
-			verdict = "nothing found against it, but look at what is not known"
-		}
-		where := ""
-		if c.Source != "" {
-			where = fmt.Sprintf(" (%s:%d)", Safe(c.Source), c.Line)
-		}
-		hang(w, pad(mark[c.State], 11)+"  ", c.Name+": "+Safe(c.Says)+where, width)
-		if c.Remedy != "" {
-			hang(w, pad("", 13)+"→ ", Safe(c.Remedy), width)
-		}
-	}
-	if joiner == "" {
-		return nil // there is nobody to judge
-	}
-	_, err := fmt.Fprintf(w, "\n%s\n", verdict)
-	return err
-}
-
 // hang writes a text behind a lead, with what does not fit into width below it.
 func hang(w io.Writer, lead, text string, width int) {
 	for i, line := range wrap(text, max(width-Width(lead), 24)) {

@@ -1,0 +1,79 @@
+package diagnosis
+
+import "fmt"
+
+// Check is the result of one preflight check.
+type Check struct {
+	Name   CheckName `json:"name"`
+	State  string    `json:"state"` // CheckOK, CheckProblem or CheckUnknown
+	Says   string    `json:"says"`
+	Remedy string    `json:"remedy"` // Steps as plain text
+	Source string    `json:"source"`
+	Line   int       `json:"line"`
+	Steps  []Step    `json:"steps,omitempty"`
+
+	Recipe string `json:"-"` // the ID of the recipe in the pack that supplies Steps
+}
+
+// The states of a check.
+const (
+	CheckOK      = "ok"
+	CheckProblem = "problem"
+	CheckUnknown = "unknown"
+)
+
+// CheckName identifies a preflight check. Scripts depend on the values, which are not shown in text output.
+type CheckName string
+
+// The preflight checks.
+const (
+	CheckJoiner        CheckName = "joiner"
+	CheckUninitialized CheckName = "joiner is blank"
+	CheckNoBootstrap   CheckName = "joiner will not bootstrap"
+	CheckConfig        CheckName = "configuration is valid"
+	CheckUniqueID      CheckName = "ids differ"
+	CheckUniqueName    CheckName = "names differ"
+	CheckClusterID     CheckName = "cluster ids agree"
+	CheckVersion       CheckName = "versions agree"
+	CheckReachable     CheckName = "joiner can be reached"
+	CheckCertificates  CheckName = "certificates are accepted"
+	CheckSANs          CheckName = "advertised name is in the SANs"
+	CheckClusterHealth CheckName = "cluster is healthy"
+	CheckLogs          CheckName = "all logs are here"
+)
+
+// OK returns a passed check.
+func (n CheckName) OK(format string, args ...any) Check {
+	return Check{Name: n, State: CheckOK, Says: fmt.Sprintf(format, args...)}
+}
+
+// Problem returns a failed check. recipe says how to fix it.
+func (n CheckName) Problem(recipe, format string, args ...any) Check {
+	return Check{Name: n, State: CheckProblem, Says: fmt.Sprintf(format, args...), Recipe: recipe}
+}
+
+// Unknown returns a check that lacks input. recipe says how to get it, and may be empty.
+func (n CheckName) Unknown(recipe, format string, args ...any) Check {
+	return Check{Name: n, State: CheckUnknown, Says: fmt.Sprintf(format, args...), Recipe: recipe}
+}
+
+// Preflight is the answer to whether a controller can join a cluster.
+type Preflight struct {
+	Checks []Check `json:"checks"`
+	Joiner string  `json:"joiner"` // "" if it could not be determined
+
+	// CheckedAt is set if certificate dates were compared with the current time, because the input has no time.
+	CheckedAt Time     `json:"checked_at,omitzero"`
+	Notices   []string `json:"notices,omitempty"` // about input that was unreadable or deliberately skipped
+}
+
+// Count returns the number of checks in a state.
+func (p *Preflight) Count(state string) int {
+	n := 0
+	for _, c := range p.Checks {
+		if c.State == state {
+			n++
+		}
+	}
+	return n
+}

@@ -1,0 +1,82 @@
+package report
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
+)
+
+// Preflight writes the result of the preflight checks for a terminal.
+func Preflight(w io.Writer, r *diagnosis.Preflight, o TextOptions) error {
+	p := newPage(o)
+	problems, unknown := r.Count(diagnosis.CheckProblem), r.Count(diagnosis.CheckUnknown)
+	counts := fmt.Sprintf("%d passed · %d failed · %d unknown", r.Count(diagnosis.CheckOK), problems, unknown)
+	switch {
+	case r.Joiner == "" && problems > 0:
+		p.headline(summary.Wrong, "Do not join these controllers: more than one is bootstrapped", "")
+	case r.Joiner == "":
+		p.headline(summary.Unclear, "Cannot tell which controller is to join", "")
+	case problems > 0:
+		p.headline(summary.Wrong, r.Joiner+" cannot join the cluster safely", counts)
+	case unknown > 0:
+		incomplete := textutil.Count(unknown, "check needs", "checks need")
+		p.headline(summary.Unclear, "No problems found for "+r.Joiner+", but "+incomplete+" more input", counts)
+	default:
+		p.headline(summary.Well, r.Joiner+" can join the cluster", counts)
+	}
+
+	p.line()
+	marks := map[string]span{
+		diagnosis.CheckOK: {"  ✔ ", green}, diagnosis.CheckProblem: {"  ✘ ", red}, diagnosis.CheckUnknown: {"  ? ", yellow},
+	}
+	var steps []diagnosis.Step
+	for _, c := range r.Checks {
+		text := c.Says
+		if c.Source != "" {
+			text += fmt.Sprintf(" (%s:%d)", strings.TrimPrefix(c.Source, sharedDir(r.Checks)), c.Line)
+		}
+		p.para(marks[c.State], text, plain)
+		for _, step := range c.Steps {
+			repeated := slices.ContainsFunc(steps, func(s diagnosis.Step) bool { return s.Says() == step.Says() })
+			if !repeated && (problems == 0 || c.State == diagnosis.CheckProblem) {
+				steps = append(steps, step)
+			}
+		}
+	}
+	p.stepList("Next steps", steps)
+
+	notes := slices.Clone(r.Notices)
+	if !r.CheckedAt.IsZero() {
+		notes = append(notes, "Certificate dates were checked against the current time, "+
+			r.CheckedAt.UTC().Format("2006-01-02 15:04 UTC")+".")
+	}
+	if len(notes) > 0 {
+		p.line()
+	}
+	for _, note := range notes {
+		p.para(in(0), note, plain)
+	}
+	return p.flush(w, o)
+}
+
+// sharedDir returns the directory, with its trailing slash, that contains every cited file.
+func sharedDir(checks []diagnosis.Check) string {
+	var sources []string
+	for _, c := range checks {
+		if c.Source != "" {
+			sources = append(sources, c.Source)
+		}
+	}
+	dir := sources[0]
+	for {
+		dir = dir[:strings.LastIndexByte(strings.TrimSuffix(dir, "/"), '/')+1]
+		if !slices.ContainsFunc(sources, func(source string) bool { return !strings.HasPrefix(source, dir) }) {
+			return dir
+		}
+	}
+}
