@@ -13,6 +13,8 @@ import (
 	"zlog/internal/diagnosis"
 )
 
+const logrusPanic = "panic: (*logrus.Entry) 0xc0001\n\ngoroutine 1 [running]:\nmain.main()\n\t/src/main.go:9 +0x1d\n"
+
 // routerRecord returns a router's JSON log line, written at the given offset from a fixed start.
 func routerRecord(at time.Duration, level, msg string) string {
 	stamp := time.Date(2026, 3, 4, 9, 0, 0, 0, time.UTC).Add(at).Format("2006-01-02T15:04:05.000Z")
@@ -44,7 +46,6 @@ func diagnoseStdin(t *testing.T, log string, args ...string) (code int, r diagno
 }
 
 func TestUnmatched_BecomesFinding(t *testing.T) {
-	const crash = "panic: (*logrus.Entry) 0xc0001\n\ngoroutine 1 [running]:\nmain.main()\n\t/src/main.go:9 +0x1d\n"
 	for name, tt := range map[string]struct{ log, title string }{
 		"fatal": {
 			routerRecord(0, "fatal", "failed to boil: open /srv/kettle: no such file or directory"),
@@ -52,7 +53,7 @@ func TestUnmatched_BecomesFinding(t *testing.T) {
 		},
 		"recurs to the end": {routerLog(90, 119), "Router keeps logging an error: kettle k7 is empty"},
 		"precedes a vague symptom": {
-			routerRecord(0, "error", "failed to boil: kettle k7 is empty") + crash,
+			routerRecord(0, "error", "failed to boil: kettle k7 is empty") + logrusPanic,
 			"Router logged an error: kettle k7 is empty",
 		},
 	} {
@@ -98,6 +99,20 @@ func TestUnmatched_BaselineAcceptsOnlyTheSameError(t *testing.T) {
 		if code, _ := diagnoseStdin(t, routerRecord(0, "fatal", "the cup is gone"), "--baseline", baseline); code != 1 {
 			t.Errorf("%s: a new error has exit status %d", name, code)
 		}
+	}
+}
+
+func TestUnmatched_AcceptedSymptomStaysAccepted(t *testing.T) {
+	log := routerRecord(0, "error", "the kettle is empty") + logrusPanic
+	_, r := diagnoseStdin(t, log)
+	r.Diagnoses, r.Unrecognised = r.Diagnoses[1:], nil
+	data, err := json.Marshal(r)
+	baseline := filepath.Join(t.TempDir(), "baseline.json")
+	if err != nil || os.WriteFile(baseline, data, 0o600) != nil {
+		t.Fatal("cannot write the baseline", err)
+	}
+	if code, r := diagnoseStdin(t, log, "--baseline", baseline); code != 0 {
+		t.Errorf("exit status %d, findings %+v", code, r.Diagnoses)
 	}
 }
 

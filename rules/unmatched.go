@@ -36,8 +36,12 @@ type Unmatched struct {
 }
 
 // Promote adds a finding for each of the groups that ends the process, begins during the log and recurs to its end, or
-// directly precedes a vague symptom. The symptom becomes its consequence.
-func (u Unmatched) Promote(r *diagnosis.Result, groups []diagnosis.Unknown) {
+// directly precedes a vague symptom. The symptom becomes its consequence. If the operator has accepted the symptom, the
+// error is accepted with it.
+func (u Unmatched) Promote(r *diagnosis.Result, groups []diagnosis.Unknown, accepted []diagnosis.HiddenFinding) {
+	isAccepted := func(i int) bool {
+		return slices.ContainsFunc(accepted, func(h diagnosis.HiddenFinding) bool { return h.ID == r.Diagnoses[i].ID })
+	}
 	added := 0
 	for _, g := range u.byRelevance(groups) {
 		if g.level < event.LevelError || added == maxUnmatched {
@@ -46,7 +50,8 @@ func (u Unmatched) Promote(r *diagnosis.Result, groups []diagnosis.Unknown) {
 		source := sourceNamed(r, g.lastSource)
 		exits, recurs := u.endsProcess(g, source), g.recursToEnd(sourceNamed(r, g.Source), source)
 		symptoms := u.symptomsAfter(g, r.Diagnoses)
-		if !exits && !recurs && len(symptoms) == 0 || u.accompaniesFinding(g, r.Diagnoses) {
+		if !exits && !recurs && len(symptoms) == 0 || slices.ContainsFunc(symptoms, isAccepted) ||
+			u.accompaniesFinding(g, r.Diagnoses) {
 			continue
 		}
 		verb := "logged an error"

@@ -17,11 +17,11 @@ func (x *Reading) unmatched() rules.Unmatched {
 
 // addUnmatched adds findings for the unknown errors that matter, except those that a baseline or .zlogignore accepts.
 func (x *Reading) addUnmatched(r *diagnosis.Result) {
-	visible := diagnosis.Result{Unrecognised: r.Unrecognised}
+	visible := diagnosis.Result{Diagnoses: r.Diagnoses, Unrecognised: r.Unrecognised}
 	if x.run.Accepted != nil {
 		x.run.Accepted.Hide(&visible)
 	}
-	x.unmatched().Promote(r, visible.Unrecognised)
+	x.unmatched().Promote(r, visible.Unrecognised, visible.Hidden.Findings)
 }
 
 // annotate adds the log's own words to the findings. If the verdict is open, it also adds the most telling unknown

@@ -29,6 +29,10 @@ signatures:
       - cause: The clock on the router's host is wrong.
         check: run `timedatectl`.
     steps:
+      - do: Issue a new enrollment token, and enroll with it before it expires.
+        if: {text: token is expired}
+        command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
+        danger: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
       - do: Check that the controller URL in the token is reachable.
         command: curl -k https://{.host}:{.port}/version
         machine: the router's host
@@ -44,10 +48,6 @@ signatures:
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
         if: {not-text: token is expired}
-      - do: Issue a new enrollment token, and enroll with it before it expires.
-        if: {text: token is expired}
-        command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
-        danger: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
 
   - id: router-enrolment-no-ca
     title: Router enrollment could not fetch the root CAs
