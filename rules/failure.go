@@ -30,7 +30,7 @@ const (
 var (
 	// wrapperLink matches a link that only says that something failed, so that the cause follows it.
 	wrapperLink = lazy(`(?i)\b(?:fail(?:ed|ure|s)?|errors?|unable|could ?n[o']t|cannot|can't|panic|exception)\b|` +
-		`[a-z](?:Error|Exception)$|^(?:get|post|put|patch|delete|head) "`)
+		`[a-z](?:Error|Exception)$|see cause$|^(?:get|post|put|patch|delete|head) "`)
 	// crashPrefix matches the start of a Go crash.
 	crashPrefix = lazy(`^(?:panic|fatal error): (?:runtime error: )?`)
 	// errorPrefix matches the label with which commands, scripts and interpreters print an error.

@@ -259,7 +259,7 @@ func (g *Guard) qualify(sentence string) string {
 	return sentence
 }
 
-// causes returns the causes that the log confirms and those that remain possible. A condition that the log does not
+// causes returns the causes that the log points to and those that remain possible. A condition that the log does not
 // decide becomes part of the cause's text.
 func (at *situation) causes(list []Cause) (confirmed, possible []Cause) {
 	lower := strings.ToLower(at.text)
@@ -277,6 +277,11 @@ func (at *situation) causes(list []Cause) (confirmed, possible []Cause) {
 			confirmed = append(confirmed, c)
 		default:
 			possible = append(possible, c)
+		}
+	}
+	if len(confirmed) > 1 { // the line fits them all, so it establishes none
+		for i := range confirmed {
+			confirmed[i].Confirmed = false
 		}
 	}
 	return confirmed, possible

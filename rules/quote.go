@@ -26,7 +26,7 @@ func (s *Set) Quote(d *diagnosis.Diagnosis, nodes []diagnosis.Node, read Reader)
 		return
 	}
 	program := e.Program
-	if sig := s.byID[ev.Signature]; sig != nil && programKinds[sig.Program] != nil {
+	if sig := s.byID[ev.Signature]; sig != nil {
 		program = cmp.Or(program, sig.Program)
 	}
 	who := s.component(nodes, ev.Node, program, ev.Text)
@@ -46,7 +46,11 @@ func (s *Set) Quote(d *diagnosis.Diagnosis, nodes []diagnosis.Node, read Reader)
 		d.Summary = strings.TrimSpace(fmt.Sprintf(`%s panicked with "%s". %s`, who.sentence(), f.Error, d.Summary))
 	default:
 		quote := strings.TrimRight(s.decisivePart(f.Error), ". ")
-		d.Summary = strings.TrimSpace(fmt.Sprintf(`%s reported "%s". %s`, who.sentence(), quote, d.Summary))
+		opening := fmt.Sprintf(`%s reported "%s".`, who.sentence(), quote)
+		if who.noun == "" || program == "deployment" { // systemd, Helm and scripts write about a component, not as one
+			opening = fmt.Sprintf(`The log shows "%s".`, quote)
+		}
+		d.Summary = strings.TrimSpace(opening + " " + d.Summary)
 	}
 	d.Error = f.Error
 }

@@ -282,6 +282,9 @@ func (u Unmatched) finding(g *unknown, nodes []diagnosis.Node, verb string) diag
 	if reason := u.Rules.Reason(failure(e)); reason != nil {
 		m := u.Rules.meaning(nil, reason, at, noValues)
 		sentences = append(sentences, m.What)
+		for i := range m.Causes { // without a rule for the operation, an error's usual causes are only guesses
+			m.Causes[i].Confirmed = false
+		}
 		d.Cause, d.Rivals = explainCause(m)
 		d.Remediation = m.Steps
 	}

@@ -10,6 +10,7 @@ signatures:
     texts:
       - 'API request[/authenticate%s] failed code[INVALID_AUTH] message[%s]' # ziti-sdk-c/library/ziti_ctrl.c, from 1.3.3
       - failed to login to ctrl[%s] INVALID_AUTH[%s] %s # ziti-sdk-c/library/legacy_auth.c, from 1.1.0, until 1.11.1
+      - INVALID_AUTH(The authentication request failed) # ziti-sdk-c/library/ziti_ctrl.c
       - 'auth error: The authentication request failed' # ziti-sdk-c/library/ziti.c, from 1.1.0
     capture: [controller]
     normal: One occurrence is expected during re-authentication.
