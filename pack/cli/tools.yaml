@@ -105,7 +105,8 @@ signatures:
   - id: tunneler-command-not-answered
     title: Tunneler did not respond to an IPC command
     category: commands
-    severity: error
+    severity: warning
+    vague: true
     program: edge-tunnel
     attempt: check or watch the network
     texts:
