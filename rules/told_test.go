@@ -36,3 +36,12 @@ func TestAValueIsTakenOutOfItsQuotes(t *testing.T) {
 		}
 	}
 }
+
+func TestToldValues_IgnoreTheClientsSourceAddress(t *testing.T) {
+	const text = "hosted_service[db] client[pc] client_src_addr[tcp:100.64.0.1:40001]: connect to 192.0.2.7:5432 failed"
+	at := &situation{set: loadPack(t), text: text}
+	steps := at.lookAt([]Todo{{Do: "Test the port.", Command: "nc -vz {.address} {.port}"}}, noValues)
+	if want := "nc -vz 192.0.2.7 5432"; steps[0].Command != want {
+		t.Errorf("got %q, want %q", steps[0].Command, want)
+	}
+}
