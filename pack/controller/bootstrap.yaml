@@ -2,28 +2,34 @@ version: 1
 
 diagnoses:
   - id: cluster-id-mismatch
-    title: Two clusters with different ids met
+    title: 'Controllers cannot connect: cluster ID mismatch'
+    headline: 'Cluster ID mismatch: {node} rejects a peer from another cluster'
+    resolved-headline: '{node} rejected a peer with a different cluster ID'
     kind: fault
     severity: critical
-    summary: "{node} refused a peer of another cluster: its own cluster id is {refusal.ours}, the peer's is {refusal.theirs}."
+    summary: '{node} belongs to cluster {refusal.ours} and rejected a peer from cluster {refusal.theirs}.'
     cause: >-
-      Both nodes already belong to a cluster, and not to the same one: each was initialised (or restored) on its own. From
-      1.2.1 on controllers compare cluster ids before anything is exchanged, so nothing was mixed.
+      The two were initialized or restored separately. No data was mixed, because 1.2.1 and later compare cluster IDs
+      first.
     remedy:
+      - do: Log in to a controller in each cluster to determine which has the data you want to keep.
+        command: ziti edge list identities
+        danger: do not modify the cluster that you are keeping, or you may lose its data.
+      - recipe: recipe-copy-model
+        with: {node: a controller of the other cluster}
       - do: >-
-          Find out which of the two clusters has the real data: log in to a controller of each. Nothing was mixed, so
-          there is time.
-        command: "ziti edge list identities"
-        machine: "where you are logged in"
-        danger: "Change nothing in the one with the real data"
-      - {recipe: recipe-copy-model, with: {node: "a controller of the other cluster"}}
-      - {do: "Only if nothing in that one is needed any more: give its controllers fresh data and add them to the real cluster, one after the other, as follows.", danger: "Their own cluster no longer exists afterwards"}
-      - {recipe: recipe-fresh-data, with: {node: "the controller that is to join"}}
-    prevention: "Initialise exactly one controller; start every other one blank and add it."
+          If the other cluster has nothing you need, reset its controllers and add them to the surviving cluster one
+          at a time, as follows.
+        danger: this destroys the other cluster and all of its data.
+      - recipe: recipe-fresh-data
+        with: {node: the joining controller}
+    prevention: Initialize exactly one controller. Start the others uninitialized and add them to its cluster.
     confirm:
-      - {command: "ziti agent cluster list", expect: "each of the two nodes lists its own cluster, without the other"}
+      - command: ziti agent cluster list
+        expect: each controller lists its own cluster without the other
     rivals:
-      - {cause: "Certificates of another trust root", tell: "that fails in the TLS handshake, before any cluster id is compared"}
+      - cause: The certificates have different root CAs.
+        tell: the TLS handshake would fail before cluster IDs are compared.
     references: ["https://github.com/openziti/ziti/issues/4104"]
     explains: [not-initialized, member-removal-without-effect]
     hides: [divergent-state, two-bootstrapped-clusters-joined, join-unreachable, failover, duplicate-controller-id]
@@ -40,26 +46,34 @@ diagnoses:
           - {see: peer-of-another-cluster, at: node, as: refusal}
 
   - id: clusters-never-joined
-    title: Two clusters never joined
+    title: Controllers bootstrapped separate clusters and never joined
     kind: fault
     severity: warning
-    summary: "{node} founded its own cluster and, as far as these logs show, never met {apart.others}."
+    summary: '{node} bootstrapped its own cluster, and these logs show no contact with {apart.others}.'
     cause: >-
-      If they are two on purpose, nothing needs to be done. Otherwise more than the first controller was initialised: each
-      founds a cluster then, and clusters do not find each other.
+      Each initialized controller forms its own cluster, and clusters do not discover each other. No action is needed
+      if this is intentional.
     remedy:
-      - do: "If they should be one cluster, find out which has the real data: log in to a controller of each."
-        command: "ziti edge list identities"
-        machine: "where you are logged in"
-        danger: "Do not add one to the other as it is: that mixes two databases. Change nothing in the one with the real data"
-      - {recipe: recipe-copy-model, with: {node: "a controller of the other cluster"}}
-      - {do: "Only if nothing in that one is needed any more: give its controllers fresh data and add them to the real cluster, one after the other, as follows.", danger: "Their own cluster no longer exists afterwards"}
-      - {recipe: recipe-fresh-data, with: {node: "the controller that is to join"}}
-    prevention: "Initialise exactly one controller; start every other one blank and add it."
+      - do: If they should be one cluster, log in to each to determine which has the data you want to keep.
+        command: ziti edge list identities
+        danger: >-
+          do not join the clusters as they are, which would mix two databases. Leave the one you are keeping
+          unchanged.
+      - recipe: recipe-copy-model
+        with: {node: a controller of the other cluster}
+      - do: >-
+          If the other cluster has nothing you need, reset its controllers and add them to the surviving cluster one
+          at a time, as follows.
+        danger: this destroys the other cluster and all of its data.
+      - recipe: recipe-fresh-data
+        with: {node: the joining controller}
+    prevention: Initialize exactly one controller. Start the others uninitialized and add them to its cluster.
     confirm:
-      - {command: "ziti agent cluster list", expect: "each controller lists its own cluster, without the other"}
+      - command: ziti agent cluster list
+        expect: each controller lists its own cluster without the other
     rivals:
-      - {cause: "They joined later", tell: "the logs after these show it: give them, too"}
+      - cause: The controllers joined after these logs end.
+        tell: analyze the later logs too.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     when:
       - confidence: possible # the clusters may be separate on purpose
@@ -67,41 +81,50 @@ diagnoses:
           - {see: fact:never-met, on: node, as: apart}
 
   - id: not-initialized
-    title: A controller waits to be initialised or joined
+    title: Controller is uninitialized and has not joined a cluster
+    headline: '{node} is running but has not been initialized or joined to a cluster'
     kind: fault
     severity: warning
-    summary: "{nodes} runs but belongs to no cluster: its log shows neither an initialisation nor a join."
+    summary: The logs show no initialization or cluster join for {nodes}.
     cause: >-
-      A blank controller does nothing until it is either initialised (the first of a cluster, and only that one) or added to a
-      cluster by one of its members.
+      An uninitialized controller stays idle until a member adds it or, for the first controller only, until you
+      initialize it.
     remedy:
       - do: >-
-          First see whether it had data before. If there is anything in snapshots, its disk is probably not mounted. The
-          files alone prove nothing, because the first start makes them.
-        command: 'sudo ls -lR "${DATADIR:?the directory of cluster.dataDir}"'
-        machine: "{node}"
-        danger: "If it had data, restore the data and start it again, and leave out the rest"
-      - {recipe: recipe-add-member, with: {do: "If it should join an existing cluster, add it.", address: "{node.address}"}}
-      - {recipe: recipe-agent}
-      - do: "Only if it is the first controller of a new network: found its cluster."
-        command: 'ziti agent controller init "${ADMIN_USER:?a name for the administrator}" "${ADMIN_PASSWORD:?a password}" "${ADMIN_NAME:?the full name}"'
-        machine: "{node}, as root"
-        danger: "Anywhere else this founds a second cluster, which cannot be merged with the first"
-        versions: "<1.4"
-      - do: "Only if it is the first controller of a new network: found its cluster."
-        command: 'ziti agent cluster init "${ADMIN_USER:?a name for the administrator}" "${ADMIN_PASSWORD:?a password}" "${ADMIN_NAME:?the full name}"'
-        machine: "{node}, as root"
-        danger: "Anywhere else this founds a second cluster, which cannot be merged with the first"
-        versions: ">=1.4"
+          Check whether the controller had data before. Any content in `snapshots` suggests an unmounted disk. The
+          other files are created at first startup.
+        command: sudo ls -lR "${DATADIR:?the cluster.dataDir path}"
+        machine: '{node}'
+        danger: if it had data, restore that data and restart it. Do not continue with the remaining steps.
+      - recipe: recipe-add-member
+        with: {do: 'If the controller should join an existing cluster, add it.', address: '{node.address}'}
+      - recipe: recipe-agent
+      - do: If this is the first controller of a new network, initialize it.
+        command: ziti agent controller init "${ADMIN_USER:?a name for the administrator}" "${ADMIN_PASSWORD:?a password}" "${ADMIN_NAME:?the full name}"
+        machine: '{node}, as root'
+        danger: >-
+          do not initialize any other controller. That bootstraps a second cluster, which cannot be merged with the
+          first.
+        versions: <1.4
+      - do: If this is the first controller of a new network, initialize the cluster.
+        command: ziti agent cluster init "${ADMIN_USER:?a name for the administrator}" "${ADMIN_PASSWORD:?a password}" "${ADMIN_NAME:?the full name}"
+        machine: '{node}, as root'
+        danger: >-
+          do not initialize any other controller. That bootstraps a second cluster, which cannot be merged with the
+          first.
+        versions: '>=1.4'
     confirm:
-      - {command: "ziti agent cluster list", expect: "no members, or an error that there is no cluster"}
+      - command: ziti agent cluster list
+        expect: no members, or an error that no cluster exists
     rivals:
-      - {cause: "A member that lost its data directory", tell: "it was in the member list before; look for its id in another node's log"}
-      - {cause: "It was added, but under an address that the members cannot reach", tell: "the leader's log has its id among the members, and dials that fail"}
+      - cause: An existing member lost its data directory.
+        tell: its ID appears as a member in another controller's log.
+      - cause: The controller was added with an address that members cannot reach.
+        tell: the leader lists it as a member and logs failed dials to it.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     shows: [not-initialized, raft-no-known-peers, leaderless-threshold, agent-op-failed, login-unknown-username]
     when:
-      - name: the log of who may have added it is not here
+      - name: other members' logs are missing
         confidence: likely
         steps:
           - {see: not-initialized, at: node, as: waits}
@@ -110,7 +133,7 @@ diagnoses:
           - {absent: raft-initial-config, at: node, where: {servers: "~Voter"}}
           - {absent: peer-connected, at: node, within: {of: waits, from: 0s, to: 30s}} # a log that ends before may end before the join
           - {maybe: leaderless-threshold, at: node}
-      - name: there is no cluster
+      - name: no cluster exists
         confidence: certain
         steps:
           - {see: not-initialized, at: node, as: waits}
@@ -120,7 +143,7 @@ diagnoses:
           - {absent: members-updated, at: node, where: {first: "!"}, within: {of: waits, from: 0s, to: 30s}} # a log that ends before may end before the join
           - {absent: fact:took-part}
           - {maybe: leaderless-threshold, at: node}
-      - name: a leader is here that did not add it
+      - name: the leader did not add it
         confidence: certain
         begins: waits
         steps:
@@ -131,7 +154,7 @@ diagnoses:
           - {absent: peer-connected, at: node, within: {of: waits, from: 0s, to: 30s}} # a log that ends before may end before the join
           - {see: raft-entering-leader, not-at: [node]}
           - {maybe: leaderless-threshold, at: node}
-      - name: only that it has known no leader is left
+      - name: only missing-leader messages remain
         confidence: possible
         begins: waits
         steps:
@@ -140,7 +163,7 @@ diagnoses:
           - {absent: members-updated, at: node, where: {first: "!"}}
           - {absent: raft-initial-config, at: node, where: {servers: "~Voter"}}
           - {see: raft-entering-leader, not-at: [node]}
-      - name: founded but never given an administrator
+      - name: bootstrapped without an administrator
         confidence: likely
         steps:
           - {see: not-initialized, at: node, as: waits}

@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: defect-ziti-4198
-    title: No path to a router after its control connection broke
+    title: Controller cannot route to a router after a heartbeat timeout
     category: defects
     severity: error
     program: controller
@@ -10,16 +10,13 @@ signatures:
       - can't route from %v -> %v
     defect: {issue: openziti/ziti#4198, fixed: [], since: '2.0.0', sure: false}
     meaning: >-
-      A router's control channel broke after missed heartbeats and came back, but the links of that router are not
-      corrected on both sides. This is probably the same as openziti/ziti#4196, which 2.1.0 fixes. If the two routers
-      really have no link to each other, the line is simply true.
+      The router's links were not reconciled after its control channel reconnected. This is probably
+      openziti/ziti#4196, fixed in 2.1.0. The error is legitimate if the routers really have no link.
     steps:
-      - do: >-
-          Restart the router named in the line; for the 2.0 line look for openziti/ziti#4264 in the notes of releases after
-          2.0.3.
+      - do: Restart the router named in the message. On 2.0.x, check release notes after 2.0.3 for openziti/ziti#4264.
 
   - id: defect-ziti-4116-4
-    title: Logins fail at random after a certificate renewal
+    title: HA authentication fails intermittently after a certificate renewal
     category: defects
     severity: error
     program: controller
@@ -27,15 +24,15 @@ signatures:
       - 'invalid kid: '
     defect: {issue: openziti/ziti#4116, fixed: [], sure: false}
     meaning: >-
-      Another controller's certificate was renewed while it ran (the Linux packages of 2.0 do this monthly by a timer). It
-      signs with the new key at once, and nobody else knows that key. In a cluster new sessions fail at random.
+      A controller's certificate was renewed at runtime, as the 2.0 Linux packages do monthly. It now signs with a key
+      that its peers do not know, so some new sessions fail.
     steps:
       - do: >-
-          Restart the controllers one after the other, now and after each renewal; systemctl list-timers names the next one
-          (ziti-controller-cert-renewal)
+          Restart the controllers one at a time, now and after each renewal. `systemctl list-timers` shows the next
+          `ziti-controller-cert-renewal` run.
 
   - id: defect-ziti-4196
-    title: Controller ignores a router that has connected again
+    title: Controller ignores a router's links after a fast reconnect
     category: defects
     severity: error
     program: controller
@@ -43,14 +40,13 @@ signatures:
       - ignoring links message processed from old router connection
     defect: {issue: openziti/ziti#4196, fixed: [2.1.0], sure: false}
     meaning: >-
-      A router's control channel breaks and comes back quickly. The late end of the old one removes the new one's entry
-      and links with it. The router works, but the controller sends nothing over it. Once or twice after a reconnect the
-      line is normal.
+      Late cleanup of the old control channel removed the new connection and its links, so the controller routes
+      nothing through a healthy router. One or two of these messages after a reconnect are normal.
     steps:
-      - do: Restart the router; for the 2.0 line look for openziti/ziti#4264 in the notes of releases after 2.0.3.
+      - do: Restart the router. On 2.0.x, check release notes after 2.0.3 for openziti/ziti#4264.
 
   - id: defect-ziti-4196-2
-    title: Controller ignores a router that has connected again
+    title: Controller treats a reconnected router as disconnected
     category: defects
     severity: error
     program: controller
@@ -58,13 +54,13 @@ signatures:
       - ignoring links message processed after router disconnected
     defect: {issue: openziti/ziti#4196, fixed: [2.1.0], sure: false}
     meaning: >-
-      A router's control channel breaks and comes back quickly. The late end of the old one removes the new one's entry
-      with it, and the controller acts as if the router were away. During a real disconnect the line is normal.
+      Late cleanup of the old control channel also removed the new connection's entry. The message is normal during a
+      real disconnect.
     steps:
-      - do: Restart the router; for the 2.0 line look for openziti/ziti#4264 in the notes of releases after 2.0.3.
+      - do: Restart the router. On 2.0.x, check release notes after 2.0.3 for openziti/ziti#4264.
 
   - id: defect-ziti-4141
-    title: Every start of the controller deletes all sessions
+    title: Controller deletes legacy service sessions at every startup
     category: defects
     severity: error
     program: controller
@@ -72,14 +68,13 @@ signatures:
       - invalid session
     defect: {issue: openziti/ziti#4141, fixed: [2.0.3, 2.1.0], since: '2.0.0', sure: false}
     meaning: >-
-      After each start the controller deletes the service sessions of all clients that log in the older way and are no
-      administrators, as if no policy covered them. Dials fail until the clients have new sessions. Now and then the line
-      is normal.
+      Sessions of non-admin clients that use legacy authentication are wrongly treated as having no policy. Dials fail
+      until the clients create new ones. An occasional `invalid session` is normal.
     steps:
-      - do: Restart the clients that do not recover by themselves.
+      - do: Restart any clients that do not recover automatically.
 
   - id: defect-ziti-4104
-    title: Cluster member keeps running after a failed restore
+    title: Controller keeps running with incomplete data after a failed restore
     category: defects
     severity: error
     program: controller
@@ -98,11 +93,11 @@ signatures:
       incomplete data.
     steps:
       - do: >-
-          Only if you were restoring or migrating: do not enter new data through this controller, and compare its lists
-          with those of another one.
+          If a restore or migration was in progress, stop writing through this controller and compare its data with
+          another member's.
 
   - id: defect-ziti-4149
-    title: Controller lacks its system user after a package upgrade
+    title: Controller service fails with 217/USER after a package upgrade
     category: defects
     severity: critical
     program: controller
@@ -110,13 +105,13 @@ signatures:
       - 'ziti-controller.service: Main process exited, code=exited, status=217/USER'
     defect: {issue: openziti/ziti#4149, fixed: [2.0.2, 2.1.0], since: '2.0.0'}
     meaning: >-
-      The Linux package was upgraded from 1.x to 2.0 while the controller ran. The system user that the service needs was
-      not created, and the service does not start. The data is unchanged.
+      Upgrading the Linux package from 1.x to 2.0 while the controller is running skips creating its system user. The
+      service cannot start, but its data is intact.
     steps:
-      - do: Install the same package again, now that the service is stopped.
+      - do: Reinstall the same package while the service is stopped.
 
   - id: defect-ziti-3759
-    title: Controller crashes at start without an advertiseAddress
+    title: Controller panics at startup without an advertiseAddress
     category: defects
     severity: critical
     program: controller
@@ -125,13 +120,13 @@ signatures:
     panic: 'interface conversion: interface {} is nil, not string'
     defect: {issue: openziti/ziti#3759, fixed: [2.0.0], since: '1.4.0', sure: false}
     meaning: >-
-      It happens at the start, when the ctrl section has options but no advertiseAddress among them; an empty db or
-      dataDir gives the same trace.
+      The `ctrl` section has `options` but no `advertiseAddress`. An empty `db` or `dataDir` causes the same stack
+      trace.
     steps:
-      - do: Add options/advertiseAddress to the ctrl section, with an address that the certificate names.
+      - do: Set `ctrl.options.advertiseAddress` to an address in the certificate's SANs.
 
   - id: defect-xweb-32
-    title: Web listener keeps its old certificate after a renewal
+    title: Web listener keeps serving its old certificate after renewal
     category: defects
     severity: error
     program: controller
@@ -139,13 +134,13 @@ signatures:
       - 'remote error: tls: expired certificate'
     defect: {issue: openziti/xweb#32, fixed: [2.0.0], sure: false}
     meaning: >-
-      A web listener with its own identity keeps the old certificate after a renewal. Clients refuse it once it has
-      expired. If the files were not renewed, the line is simply true.
+      A listener with its own `identity` does not reload the certificate, and clients reject it after expiry. The
+      error is legitimate if the files were never renewed.
     steps:
-      - do: Restart the controller after each renewal of that certificate.
+      - do: Restart the controller whenever that certificate is renewed.
 
   - id: defect-ziti-3777
-    title: Controller crashes while it looks for better paths
+    title: Controller panics during smart rerouting
     category: defects
     severity: critical
     program: controller
@@ -153,12 +148,12 @@ signatures:
       - controller/network.(*Network).calculateCircuitCost
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#3777, fixed: [2.0.0], since: '2.0.0-pre8'}
-    meaning: 'It happens in pre-releases of 2.0: the controller looks for better paths while a circuit is still being built.'
+    meaning: In 2.0 pre-releases, the controller calculates the cost of a circuit that is still being created.
     steps:
       - do: Upgrade to 2.0.0 or later.
 
   - id: defect-ziti-4442
-    title: Controller crashes when a router dials an unknown service
+    title: Controller panics when a router's tunneler dials an unknown service
     category: defects
     severity: critical
     program: controller
@@ -167,15 +162,14 @@ signatures:
       - controller/handler_edge_ctrl.(*createTunnelCircuitV2Handler).CreateCircuit
     panic: invalid memory address or nil pointer dereference
     defect: {issue: openziti/ziti#4442, fixed: []}
-    meaning: >-
-      A router's tunneler dials a service name that the controller cannot resolve, for instance one just deleted or renamed.
+    meaning: The service name cannot be resolved, for example because it was just deleted or renamed.
     steps:
       - do: >-
-          Let the service manager restart the controller. Correct tunneler settings that name a missing service. In
-          September 2026 no release had the fix: look for this number in newer release notes.
+          Restart the controller if systemd has not already done so. Remove references to missing services from the
+          tunneler's config. No fix had been released as of September 2026; check newer release notes for this issue.
 
   - id: defect-ziti-4442-2
-    title: Start-up check panics when a controller restores a snapshot
+    title: Controller's startup check panics during a snapshot restore
     category: defects
     severity: critical
     program: controller
@@ -185,13 +179,15 @@ signatures:
       - could not check if a default admin exists
     defect: {issue: openziti/ziti#4442, fixed: []}
     meaning: >-
-      A clustered controller restores a snapshot and stops for it while its start-up check still reads the closed
-      database. The restart itself is intended, only the panic is wrong.
+      The default admin check reads the database after the restore has closed it. The restart is intended, and no data
+      is lost.
     steps:
-      - do: 'Nothing is lost: let the service manager start it again. The lines before show that a snapshot was restored.'
+      - do: >-
+          Restart the controller if systemd has not already done so. Confirm the snapshot restore in the preceding
+          messages.
 
   - id: defect-ziti-4229
-    title: Enrolment through a CA fails and hides the true error
+    title: CA auto-enrollment panics and hides the real error
     category: defects
     severity: error
     program: controller
@@ -199,16 +195,14 @@ signatures:
       - controller/model.(*EnrollModuleCa).completeCertAuthenticatorEnrollment
     panic: index out of range [0] with length 0
     defect: {issue: openziti/ziti#4229, fixed: []}
-    meaning: >-
-      An automatic enrolment through a CA cannot save the new identity, usually because the CA's identity roles begin with
-      # or @. The real error is lost.
+    meaning: The new identity could not be saved, usually because the CA's identity roles start with `#` or `@`.
     steps:
       - do: >-
-          Write the CA's roles without # and @. Give all of them, since the list is replaced: ziti edge update ca NAME -a
-          ROLE1,ROLE2.
+          Set the roles without `#` or `@`, listing all of them because the list is replaced: `ziti edge update ca
+          NAME -a ROLE1,ROLE2`.
 
   - id: defect-ziti-4193
-    title: Misleading error when a router may not host a service
+    title: 'Router cannot host a service: invalid edge router for session'
     category: defects
     severity: error
     program: controller
@@ -216,14 +210,14 @@ signatures:
       - invalid edge router for session
     defect: {issue: openziti/ziti#4193, fixed: [2.1.0], sure: false}
     meaning: >-
-      A router that hosts services itself lacks an edge router policy or a service edge router policy. The text is about a
-      session that does not exist, and the router's own log says nothing. For a client's session the text is right: it may
-      not use this router for the service.
+      A hosting router is missing an edge router policy or service edge router policy; no session is involved, and the
+      router logs nothing. For a client session, the error correctly means that it cannot use this router for the
+      service.
     steps:
-      - do: 'See which policy is missing: ziti edge policy-advisor services SERVICE IDENTITY.'
+      - do: Find the missing policy with `ziti edge policy-advisor services SERVICE IDENTITY`.
 
   - id: defect-ziti-4160
-    title: Hosted service lacks terminators after a change of leader
+    title: Service has no terminators after a leader change
     category: defects
     severity: error
     program: controller
@@ -231,15 +225,15 @@ signatures:
       - cluster has no leader, unable to handle create terminator request
     defect: {issue: openziti/ziti#4160, fixed: [2.0.3, 2.1.0], since: '2.0.0', sure: false}
     meaning: >-
-      The members of the cluster change and it has no leader for a moment. The request is dropped and the hosted service
-      has no terminators for minutes. If the line does not stop, the cluster has really lost its leader.
+      A terminator request was dropped while a membership change left the cluster briefly leaderless, and the retry
+      takes minutes. If the message persists, the cluster still has no leader.
     steps:
       - do: >-
-          Wait some minutes for the router's next attempt, or restart the host. If the line goes on, look at: ziti agent
-          cluster list.
+          Wait a few minutes for the router to retry, or restart the hosting application. If the message persists, run
+          `ziti agent cluster list`.
 
   - id: defect-ziti-4125
-    title: Client gets a session token that the controller refuses
+    title: Legacy client loops on invalid session errors
     category: defects
     severity: error
     program: controller
@@ -247,14 +241,13 @@ signatures:
       - invalid session
     defect: {issue: openziti/ziti#4125, fixed: [2.0.3, 2.1.0], since: '1.7.0', sure: false}
     meaning: >-
-      A client with a legacy session gets an existing session again, but a token made for another one. It fails and
-      retries endlessly, usually after a single controller became a cluster. Now and then the line is normal: the session
-      has ended.
+      The controller returns an existing session with a token issued for a different one, so the client retries
+      indefinitely. This usually follows a migration from standalone to HA. An occasional `invalid session` is normal.
     steps:
-      - do: Restart the client so that it logs in again.
+      - do: Restart the client to force re-authentication.
 
   - id: defect-ziti-4063
-    title: Enrolment by external JWT fails if the role claim is missing
+    title: External JWT enrollment fails when the attribute claim is missing
     category: defects
     severity: error
     program: controller
@@ -262,13 +255,13 @@ signatures:
       - could not resolve json pointer
     defect: {issue: openziti/ziti#4063, fixed: [2.0.3, 2.1.0], since: '2.0.0', sure: false}
     meaning: >-
-      Somebody enrols with an external JWT that does not have the attribute claim. A missing claim for the name or the id
-      gives the same text and is no defect.
+      The controller wrongly requires the role attribute claim. The same error is legitimate for a missing name or ID
+      claim.
     steps:
-      - do: Have the identity provider always send the claim, if only as an empty list.
+      - do: Configure the identity provider to always send the claim, even as an empty list.
 
   - id: defect-ziti-3992
-    title: Controller crashes when a web listener cannot open its port
+    title: Controller panics when a web listener fails to open
     category: defects
     severity: critical
     program: controller
@@ -279,14 +272,13 @@ signatures:
       - 'error creating listener for server: %s at %s, %v'
     defect: {issue: openziti/ziti#3992, fixed: [2.1.0], since: '2.0.0'}
     meaning: >-
-      One web listener cannot be opened: its address is in use, or, on an overlay bind point, the login is refused because
-      its redirect URI is not among redirectURIs.
+      The address is in use, or an overlay bind point failed to authenticate because its redirect URI is not in
+      `redirectURIs`.
     steps:
-      - do: >-
-          Fix the cause that the line just before the panic names: free the port, or add the callback URI to redirectURIs.
+      - do: Fix the error logged just before the panic by freeing the port or adding the callback URI to `redirectURIs`.
 
   - id: defect-ziti-4145
-    title: Sessions from before the upgrade are refused as malformed
+    title: 'Pre-upgrade sessions are rejected: token is malformed'
     category: defects
     severity: error
     program: controller
@@ -294,13 +286,13 @@ signatures:
       - 'token is malformed: token contains an invalid number of segments'
     defect: {issue: openziti/ziti#4145, fixed: [2.0.3, 2.1.0], since: '1.7.0', sure: false}
     meaning: >-
-      After an upgrade to 1.7 or 2.0 clients come with service sessions from before it. They are refused and not told to
-      get new ones. Any other damaged token gives the same text.
+      After an upgrade to 1.7 or 2.0, the controller rejects older service sessions without telling clients to replace
+      them. Any other malformed token causes the same error.
     steps:
-      - do: Restart the clients.
+      - do: Restart the affected clients.
 
   - id: defect-ziti-4247
-    title: Controller refuses a router because it keeps a dead connection
+    title: Router with a stale control channel cannot reconnect
     category: defects
     severity: error
     program: controller
@@ -308,14 +300,13 @@ signatures:
       - no existing channel found for underlay, but isFirstGroupConnection not set, closing connection
     defect: {issue: openziti/ziti#4247, fixed: [2.1.0], since: '2.0.0', sure: false}
     meaning: >-
-      The controller vanished without closing the control channel, and a router kept the dead channel for up to 15
-      minutes. The controller that came back refuses what the router dials. The defect is the router's: its release
-      counts. Once or twice after a restart the line is normal.
+      After a controller goes down without closing the channel, the router holds it for up to 15 minutes and its new
+      underlays are rejected. The fix is in the router. One or two of these messages after a restart are normal.
     steps:
-      - do: Restart the router that dials.
+      - do: Restart the dialing router.
 
   - id: defect-ziti-3613
-    title: Controller crashes when its database is moved to a cluster
+    title: Controller panics migrating a standalone database to a cluster
     category: defects
     severity: critical
     program: controller
@@ -326,13 +317,12 @@ signatures:
       - controller/raft.(*BoltDbFsm).Apply
     panic: timelineId initialization attempted after startup
     defect: {issue: openziti/ziti#3613, fixed: [2.0.0], since: '2.0.0-pre1'}
-    meaning: >-
-      It happens in pre-releases of 2.0, when an existing database named by db: in the configuration becomes a cluster.
+    meaning: In 2.0 pre-releases, bootstrapping a cluster from the database in `db:` triggers the panic.
     steps:
       - do: Upgrade to 2.0.0 or later.
 
   - id: defect-ziti-3575
-    title: JWT without a key id causes a panic
+    title: Controller panics on a JWT with no kid header
     category: defects
     severity: error
     program: controller
@@ -340,12 +330,12 @@ signatures:
       - controller/env.(*AppEnv).JwtSignerKeyFunc
     panic: 'interface conversion: interface {} is nil, not string'
     defect: {issue: openziti/ziti#3575, fixed: [2.0.0]}
-    meaning: It happens when a request has a JWT without kid in its header.
+    meaning: Only the request that carries the token is affected.
     steps:
-      - do: Others are not affected. Find the client that sends the token.
+      - do: Identify the client that sends the token.
 
   - id: defect-ziti-3746
-    title: Controller's memory grows each time a router reconnects
+    title: Controller leaks a goroutine on every router reconnect
     category: defects
     severity: error
     program: controller
@@ -353,13 +343,13 @@ signatures:
       - controller/handler_edge_ctrl.(*connectEventsHandler).processEvents
     defect: {issue: openziti/ziti#3746, fixed: [2.0.0], since: '1.8.0-pre1', sure: false}
     meaning: >-
-      In pre-releases of 2.0 every connect of a router leaves a goroutine behind; with routers that reconnect often the
-      controller's memory grows (seen in a goroutine dump: one per connected router is normal)
+      In 2.0 pre-releases, memory use grows when routers reconnect often. A healthy goroutine dump has one
+      `processEvents` per connected router.
     steps:
       - do: Upgrade to 2.0.0 or later.
 
   - id: defect-ziti-3333
-    title: Correct passwords count as failed and lock the identity
+    title: Successful password logins count as failures and lock the identity
     category: defects
     severity: error
     program: controller
@@ -367,10 +357,10 @@ signatures:
       - updb auth failed, max attempts exceeded
     defect: {issue: openziti/ziti#3333, fixed: [2.0.0], sure: false}
     meaning: >-
-      Successful logins with user name and password count as failed ones, and the identity is locked. Wrong passwords give
-      the same line.
+      The controller counts valid UPDB authentications toward the attempt limit. Incorrect passwords cause the same
+      message.
     steps:
       - do: >-
-          A restart of the controller sets the count to zero. Wait until the lock ends, or enable the identity through the
-          management API (identities/ID/enable). If needed, raise the limit for a while: ziti edge update auth-policy NAME
-          --primary-updb-max-attempts N.
+          Wait for the lockout to end, or enable the identity through the management API (`identities/ID/enable`). A
+          controller restart resets the count. If necessary, raise the limit temporarily with `ziti edge update
+          auth-policy NAME --primary-updb-max-attempts N`.

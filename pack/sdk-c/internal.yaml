@@ -2,7 +2,7 @@ version: 1
 
 signatures:
   - id: client-internal-messages
-    title: An internal message of the client was lost
+    title: C SDK hit an unexpected internal state
     category: clients
     severity: info
     program: sdk-c
@@ -105,11 +105,11 @@ signatures:
       - 'src connected for client in state[%s]' # tlsuv/src/http.c
       - 'unexpected handshake status[%s]' # tlsuv/src/http.c
     meaning: >-
-      The client met an internal state that it did not expect, usually because a connection ended at that moment, and went
-      on. If something does not work, another line says so.
+      This usually happens when a connection closes mid-operation, and the client continues. Any real failure is
+      logged separately.
 
   - id: client-connection-not-made
-    title: The client cannot open a connection
+    title: Client's connection to the controller failed
     category: clients
     severity: warning
     program: sdk-c
@@ -125,18 +125,22 @@ signatures:
       - 'failed to get controller version from %s' # ziti-sdk-c/library/ziti.c, until 0.20
     retried: {}
     meaning: >-
-      A call to a controller found no connection, or lost it. Open connections to services go on; logins and new services wait.
+      An API request could not connect or was interrupted. Existing service connections keep working, but
+      authentication and service updates must wait.
     causes:
-      - cause: this machine has no network, or its DNS server does not answer
-        check: getent hosts HOST
-      - cause: the controller is not running, or was moved to another address
+      - cause: The host has no network connection, or its DNS server is not responding.
+        check: run `getent hosts HOST`.
+        stage: dns
+      - cause: The controller is down or has moved to a new address.
+        stage: connect
     steps:
-      - do: See whether the controller's name and port can be reached from this machine.
+      - do: Check that the controller's hostname and port are reachable.
         command: nc -vz {.host} {.port}
-        machine: on the client
+        machine: the client
+        stage: connect
 
   - id: client-identity-files-unusable
-    title: An identity's files cannot be used
+    title: Client cannot load its identity files
     category: clients
     severity: error
     program: sdk-c
@@ -154,23 +158,23 @@ signatures:
       - 'failed to load certs from [%s]' # tlsuv/src/openssl/engine.c
       - 'cert bundle[%s] is not a regular file' # tlsuv/src/openssl/engine.c
       - 'failed to parse private key info: %s' # tlsuv/src/win32crypto/keys.c
-    meaning: The identity file, or a certificate or key that it names, is missing, damaged or does not belong to the others.
+    meaning: The identity file, or a certificate or key that it references, is missing, corrupt or mismatched.
     causes:
-      - cause: the enrolment was interrupted and left an empty or half a file
-        check: ls -l IDENTITY.json
-      - cause: the file was moved, and names certificate and key by their old paths
-      - cause: the certificate was replaced without its key
+      - cause: An interrupted enrollment left an empty or partial file.
+        check: run `ls -l IDENTITY.json`.
+      - cause: The file was moved and still references the old certificate and key paths.
+      - cause: The certificate was replaced without its key.
+        confirmed-by: [no certificate matching the private key]
     steps:
-      - do: See whether the identity file is complete, and which files it names.
+      - do: Check that the identity file is complete and that the files it references exist.
         command: ls -l {.identity}.json
-        machine: on the client
-      - do: If it is damaged, make a new enrolment token for this identity and enrol it again.
+        machine: the client
+      - do: If it is corrupt, issue a new token and re-enroll the identity.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        machine: where you are logged in
 
   - id: client-refused-with-reason
     was: [client-dial-refused]
-    title: The connection was refused
+    title: Dial or bind was rejected
     category: clients
     severity: error
     program: sdk-c
@@ -181,18 +185,18 @@ signatures:
       - 'failed to bind [%s/%s]' # ziti-sdk-c/library/connect.c, until 0.30
     capture: [ctx, connId]
     retried: {}
-    meaning: The router or the hosting side refused the connection; the words after `reason=` are theirs.
+    meaning: The edge router or the hosting application rejected the request with the error after `reason=`.
     causes:
-      - cause: the host of the service could not reach the server behind it
-        check: the host's log of the same moment
-      - cause: the service is hosted nowhere, or not for this identity
-        check: ziti edge policy-advisor identities IDENTITY SERVICE -q
+      - cause: The hosting application could not reach the backend server.
+        check: read its log at the same time.
+      - cause: The service has no terminators, or this identity has no access to it.
+        check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
     steps:
-      - do: Read the words after `reason=`, and look at the same moment in the log of the service's host.
-        machine: on the host of the service
+      - do: Compare the error after `reason=` with the hosting application's log at the same time.
+        machine: the hosting tunneler's host
 
   - id: client-out-of-memory
-    title: The client has no memory left
+    title: Client ran out of memory
     category: clients
     severity: critical
     program: sdk-c
@@ -200,12 +204,12 @@ signatures:
     texts:
       - 'failed to allocate %s bytes. Prepare for crash' # ziti-sdk-c/library/utils.c
       - 'OOM dropping frame of %s bytes' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver
-    meaning: The system gave the program no more memory. It crashes next, or loses packets.
+    meaning: A memory allocation failed, so the client will drop packets or crash.
     steps:
-      - do: See which programs use the memory.
+      - do: List the processes that use the most memory.
         command: ps aux --sort=-rss | head
-        machine: on the client
-      - do: If it is this program, and it grows from day to day, update it to a current release.
+        machine: the client
+      - do: If the client's memory use grows steadily, upgrade it.
 
   - id: tun-device-poll-failed
     title: The tunneler stopped reading from its TUN device
