@@ -231,11 +231,11 @@ func TestRotationWhileNobodyFollowsLosesNoLineAndReadsNoneTwice(t *testing.T) {
 func TestAStateOfAnotherKindIsRefused(t *testing.T) {
 	state := filepath.Join(t.TempDir(), "x")
 	for text, want := range map[string]string{
-		"{":              "not a state file",
-		`{"schema":"x"}`: "remove the file to begin anew",
-		`{"schema":"zlog.state/v1","sources":[{"path":"a","head_len":-1}]}`:                                                      "not a state file",
-		`{"schema":"zlog.state/v1","sources":[{"path":"a","head_len":1000000000}]}`:                                              "not a state file",
-		`{"schema":"zlog.state/v1","sources":[{"path":"a","at":-1}]}`:                                                            "not a state file",
+		"{":              "not a zlog state file",
+		`{"schema":"x"}`: "remove it to start over",
+		`{"schema":"zlog.state/v1","sources":[{"path":"a","head_len":-1}]}`:                                                      "not a zlog state file",
+		`{"schema":"zlog.state/v1","sources":[{"path":"a","head_len":1000000000}]}`:                                              "not a zlog state file",
+		`{"schema":"zlog.state/v1","sources":[{"path":"a","at":-1}]}`:                                                            "not a zlog state file",
 		`{"schema":"zlog.state/v1","sources":[null],"ledger":{"incidents":{"x":null}},"story":{"streams":[{"matches":[null]}]}}`: "",
 	} {
 		must(t, os.WriteFile(state, []byte(text), 0o600))
@@ -250,7 +250,7 @@ func TestAStateOfAnotherKindIsRefused(t *testing.T) {
 func TestAStateThatCannotBeWrittenIsSaidOnce(t *testing.T) {
 	f := startFollow(t, strings.NewReader(full), "--state", filepath.Join(t.TempDir(), "none", "x"))
 	f.ended(t)
-	if got := f.err.String(); strings.Count(got, "--state: write ") != 1 || !strings.Contains(f.out.String(), "is full") {
+	if got := f.err.String(); strings.Count(got, "--resume: write ") != 1 || !strings.Contains(f.out.String(), "OPEN") {
 		t.Errorf("said %q and\n%s", got, f.out)
 	}
 }
@@ -274,14 +274,14 @@ func TestACommandGetsEachFinding(t *testing.T) {
 
 func TestACommandThatFailsOrHangsIsReported(t *testing.T) {
 	for _, c := range []struct{ command, timeout, want string }{
-		{"false", "1m", "--on-finding: open of disk-full: exit status 1"},
+		{"false", "1m", "--on-finding failed for the open event of disk-full: exit status 1"},
 		{"sh -c 'echo no>&2; exit 3'", "1m", "exit status 3: no"},
-		{"sleep 1000", "50ms", "took more than 50ms"},
+		{"sleep 1000", "50ms", "timed out after 50ms"},
 		{"sh -c 'head -c 5000000 /dev/zero >&2; exit 3'", "1m", "exit status 3: "},
 	} {
 		f := startFollow(t, strings.NewReader(full), "--on-finding", c.command, "--on-finding-timeout", c.timeout)
 		f.ended(t)
-		if said := f.err.String(); !strings.Contains(said, c.want) || len(said) > 5*hookOutput {
+		if said := f.err.String(); !strings.Contains(said, c.want) || len(said) > 10<<10 {
 			t.Errorf("%s: said %.5000q, want %q", c.command, said, c.want)
 		}
 	}
@@ -289,19 +289,6 @@ func TestACommandThatFailsOrHangsIsReported(t *testing.T) {
 		f := startFollow(t, strings.NewReader(full), "--on-finding", command)
 		if code := f.ended(t); code != exitTrouble || !strings.Contains(f.err.String(), want) {
 			t.Errorf("%q: exit code %d, said %q", command, code, f.err)
-		}
-	}
-}
-
-func TestWordsAreSplitWithoutAShell(t *testing.T) {
-	for in, want := range map[string][]string{
-		"a b":             {"a", "b"},
-		`a 'b c' "d e"`:   {"a", "b c", "d e"},
-		`a\ b "c\"d" ''`:  {"a b", `c"d`, ""},
-		"a $HOME `x` ; y": {"a", "$HOME", "`x`", ";", "y"},
-	} {
-		if got, err := words(in); err != nil || !slices.Equal(got, want) {
-			t.Errorf("%s: %q, %v", in, got, err)
 		}
 	}
 }

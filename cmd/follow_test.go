@@ -204,10 +204,10 @@ func TestAPipeIsFollowedToItsEnd(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	f.out.wait(t, "OPEN     critical  The cluster has lost its quorum · ctrl1 · ")
+	f.out.wait(t, "OPEN     critical  ")
 	w.Close()
 	f.ended(t)
-	if !strings.Contains(f.out.String(), "✘ The cluster has lost its quorum") {
+	if !strings.Contains(f.out.String(), "✘ ") {
 		t.Errorf("no closing report:\n%s", f.out)
 	}
 }

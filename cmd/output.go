@@ -24,8 +24,11 @@ var kinds = map[string]func(io.Writer, report.Page, report.TextOptions) error{
 	"json":     func(w io.Writer, p report.Page, _ report.TextOptions) error { return report.JSON(w, p.Result) },
 	"junit":    func(w io.Writer, p report.Page, _ report.TextOptions) error { return report.JUnit(w, p.Result) },
 	"markdown": func(w io.Writer, p report.Page, _ report.TextOptions) error { return report.Markdown(w, p) },
-	"sarif":    func(w io.Writer, p report.Page, _ report.TextOptions) error { return report.SARIF(w, p) },
-	"text":     func(w io.Writer, p report.Page, o report.TextOptions) error { return report.Text(w, p.Result, o) },
+	"prometheus": func(w io.Writer, p report.Page, _ report.TextOptions) error {
+		return report.Prometheus(w, report.MetricsOf(p.Result))
+	},
+	"sarif": func(w io.Writer, p report.Page, _ report.TextOptions) error { return report.SARIF(w, p) },
+	"text":  func(w io.Writer, p report.Page, o report.TextOptions) error { return report.Text(w, p.Result, o) },
 }
 
 // sharedText is the layout of a text report that is meant to be shared.
@@ -36,7 +39,7 @@ func kindNames() []string { return slices.Sorted(maps.Keys(kinds)) }
 
 // fileEndings maps file extensions to formats.
 var fileEndings = map[string]string{".html": "html", ".htm": "html", ".md": "markdown", ".markdown": "markdown", ".json": "json", ".sarif": "sarif",
-	".xml": "junit", ".junit": "junit", ".txt": "text", ".text": "text", ".svg": "svg"}
+	".xml": "junit", ".junit": "junit", ".txt": "text", ".text": "text", ".svg": "svg", ".prom": "prometheus"}
 
 // output is one value of -o: a format and a file, which is empty for standard output.
 type output struct{ kind, file string }

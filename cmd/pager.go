@@ -10,6 +10,8 @@ import (
 	"syscall"
 
 	"golang.org/x/term"
+
+	"zlog/internal/textutil"
 )
 
 // show prints a text for people. On a terminal that is too low for it, a pager shows its beginning first, as git does; without a
@@ -83,7 +85,7 @@ func pager() []string {
 		if !set {
 			continue
 		}
-		argv, err := words(value)
+		argv, err := textutil.SplitCommand(value)
 		if err != nil || argv[0] == "cat" {
 			return nil
 		}

@@ -155,7 +155,7 @@ func (r *replay) stdinReader() io.Reader {
 // open opens the input again. It returns an error for each path that cannot be opened.
 func (r *replay) open() ([]*parser.Source, []error) {
 	if r.in.fetched != nil {
-		return r.in.fetched.sources, nil
+		return r.in.fetched.Sources, nil
 	}
 	sources, errs := parser.Expand(r.paths, r.stdinReader(), r.in.limits)
 	return slices.DeleteFunc(sources, func(s *parser.Source) bool { return r.excluded[s.Name] }), errs

@@ -2,8 +2,4 @@
 
 package cmd
 
-import "os/exec"
-
 func ignoreFileSize() {}
-
-func alone(*exec.Cmd) {}

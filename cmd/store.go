@@ -4,267 +4,226 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
+	"net/netip"
+	"os"
+	"os/exec"
 	"strings"
 	"sync/atomic"
 	"time"
 
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
 	"zlog/internal/analysis"
-	"zlog/internal/diagnosis"
-	"zlog/internal/fileio"
 	"zlog/internal/logstore"
-	"zlog/internal/report"
-	"zlog/parser"
+	"zlog/internal/textutil"
 )
 
-// fetched is what was read from a log store: a source for each node, whose lines lie in a spool.
-//
-//	rules ─► texts ─┐
-//	flags ─► span ──┴► logstore.Fetch ─► spool of each node ─► parser.Source ─► the same engine as for files
-type fetched struct {
-	sources []*parser.Source
-	parts   map[string]*part
-	missing []logstore.Missing
-	until   time.Time // that was asked for
-	silent  time.Time // no line has come since then; zero if they come
-	refused bool      // the store may have refused lines when they came
+// storeFlags select a log store to read instead of files.
+type storeFlags struct {
+	from, query, label            string
+	tenant, index, keep           string
+	ca, cert, key, netrc, command string
+	rate                          float64
+	patience                      time.Duration
+	explain                       bool
 }
 
-// part is one node's lines.
-type part struct {
-	*fileio.Spool
-	node   logstore.Node
-	times  []int64 // of each line, by the store
-	drifts []drift
+// rareStoreFlags are listed only by "zlog help stores".
+var rareStoreFlags = []string{
+	"tenant", "index", "store-rate", "store-patience", "store-keep",
+	"store-ca", "store-cert", "store-key", "store-netrc", "store-command",
 }
 
-// mostNodes is how many nodes one diagnosis is about. More are not one cluster, but a selector that is too wide.
-const mostNodes = 64
+// errExplained ends a command successfully after --explain-query has printed the query.
+var errExplained = errors.New("query explained")
 
-// mostMissing is how many stretches that were not fetched are named on standard error; the report has them all.
-const mostMissing = 3
+const credentialCommandTimeout = 30 * time.Second
 
-// amend adds to a source's account what the store has of it, and what could not be fetched.
-func (f *fetched) amend(s *diagnosis.Source) {
-	if p := f.parts[s.Name]; p != nil {
-		s.Stored, s.StoredBytes = p.node.Stored, p.node.Bytes
-	}
-	if !f.silent.IsZero() {
-		s.Error = fmt.Sprintf("no line has come since %s: nothing is written, or it does not reach the store", f.silent.UTC().Format(time.RFC3339))
-		s.Gaps = append(s.Gaps, diagnosis.Gap{From: diagnosis.Time{Time: f.silent}, To: diagnosis.Time{Time: f.until}, Reason: "no line has come"})
-	}
-	if len(f.missing) == 0 {
-		return
-	}
-	for _, m := range f.missing {
-		s.Gaps = append(s.Gaps, diagnosis.Gap{From: diagnosis.Time{Time: m.Span.From}, To: diagnosis.Time{Time: m.Span.To}, Reason: "not fetched: " + m.Why.Error()})
-	}
-	m := f.missing[0]
-	s.Error = fmt.Sprintf("fetch %s: not whole: %s to %s: %v", s.Name, m.Span.From.UTC().Format(time.RFC3339), m.Span.To.UTC().Format(time.RFC3339), m.Why)
-	if n := len(f.missing) - 1; n > 0 {
-		s.Error += fmt.Sprintf(" (and %d more stretches)", n)
-	}
+func (sf *storeFlags) flags(c *cobra.Command) {
+	f := c.Flags()
+	f.StringVar(&sf.from, "from", "", "`URL` read from a log store, such as loki+https://HOST")
+	f.StringVar(&sf.query, "query", "", "`QUERY` filter for one cluster, in the store's query language")
+	f.StringVar(&sf.label, "node-label", logstore.DefaultLabel, "`LABEL` label or field that identifies the node")
+	f.BoolVar(&sf.explain, "explain-query", false, "print the query without running it")
+	f.StringVar(&sf.tenant, "tenant", "", "`ID` Loki tenant, or AccountID:ProjectID for VictoriaLogs")
+	f.StringVar(&sf.index, "index", "", "`PATTERN` Elasticsearch or OpenSearch indices, such as logs-*")
+	f.Float64Var(&sf.rate, "store-rate", 0, "`N` maximum requests per second")
+	f.DurationVar(&sf.patience, "store-patience", 2*time.Minute, "`TIME` how long to retry a failed request")
+	f.StringVar(&sf.keep, "store-keep", "", "`DIR` cache downloads so that an interrupted run can resume")
+	f.StringVar(&sf.ca, "store-ca", "", "`FILE` additional CA certificates to trust")
+	f.StringVar(&sf.cert, "store-cert", "", "`FILE` client certificate")
+	f.StringVar(&sf.key, "store-key", "", "`FILE` private key of the client certificate")
+	f.StringVar(&sf.netrc, "store-netrc", "", "`FILE` credentials in .netrc format")
+	f.StringVar(&sf.command, "store-command", "", "`CMD` command that prints a token, USER:PASSWORD or ApiKey KEY")
+	hide(f, rareStoreFlags...)
+	heading(f, forStores, append([]string{"from", "query", "node-label", "explain-query"}, rareStoreFlags...)...)
 }
 
-// limits names what of the store makes the answer less sure. That lines may have been refused is a gap of each source that is told when all
-// is judged: they are few, and what would show in others can still be believed.
-func (f *fetched) limits(sources []diagnosis.Source) []diagnosis.Unassessed {
-	var out []diagnosis.Unassessed
-	if f.refused {
-		why := "the store refuses a line in which a field is of another type than in its index, so lines may be missing"
-		for i := range sources {
-			s := &sources[i]
-			s.Gaps = append(s.Gaps, diagnosis.Gap{From: s.First, To: s.Last, Reason: why})
+// check rejects store flags without --from, and paths with it.
+func (sf *storeFlags) check(c *cobra.Command, paths []string) error {
+	if sf.from != "" {
+		if len(paths) > 0 {
+			return errors.New("--from cannot be combined with paths")
 		}
-		out = append(out, diagnosis.Unassessed{ID: diagnosis.LinesRefused, Reason: why + "; docs/stores.md has a mapping that takes all",
-			Need: "an index that takes all lines"})
+		return nil
 	}
-	for _, s := range f.sources {
-		n := f.parts[s.Name].node
-		if n.Copies == 0 {
-			continue
+	for _, name := range append([]string{"query", "node-label", "explain-query"}, rareStoreFlags...) {
+		if f := c.Flags().Lookup(name); f != nil && f.Changed {
+			return fmt.Errorf("--%s requires --from", name)
 		}
-		out = append(out, diagnosis.Unassessed{ID: diagnosis.LinesTwice,
-			Reason: fmt.Sprintf("%s: the store has lines twice, alike in time and text: %d that were fetched count once, so how often a line was written is not sure", n.Name, n.Copies),
-			Need:   "a store into which each line of " + n.Name + " was sent once"})
 	}
-	return out
+	return nil
 }
 
-// readsFrom lets an analysis read what was fetched. The store has cut out the span already, by its own times.
-func readsFrom(a *analysis.Run, f *fetched) {
-	a.Stored = &analysis.Stored{Amend: f.amend, Limits: f.limits}
-	a.Since, a.Until = analysis.When{}, analysis.When{}
+// usualStore applies ZLOG_FROM and ZLOG_QUERY if there is no other input.
+func (e *env) usualStore(sf *storeFlags, paths []string) {
+	if sf.from == "" && len(paths) == 0 && isTerminal(e.in) {
+		if sf.from = os.Getenv("ZLOG_FROM"); sf.from != "" && sf.query == "" {
+			sf.query = os.Getenv("ZLOG_QUERY")
+		}
+	}
 }
 
-// spanOf is the time that a store is asked about: --since is a time or a span before --until, which is now unless it is said.
-func spanOf(a *analysis.Run, now time.Time) logstore.Span {
-	s := logstore.Span{To: a.Until.On(time.Time{}, now)}
-	if s.To.IsZero() {
-		s.To = now
+// storeQuery returns the query that the flags describe. If onRead is not nil, it is called with the size of each part
+// of a response.
+func (e *env) storeQuery(
+	ctx context.Context, sf *storeFlags, a *analysis.Run, onRead func(int64),
+) (*logstore.Query, error) {
+	u, _, err := logstore.ParseURL(sf.from)
+	if err != nil {
+		return nil, fmt.Errorf("--from: %w", err)
 	}
-	if s.From = a.Since.On(time.Time{}, s.To); s.From.IsZero() {
-		s.From = s.To.Add(-defaultSpan)
+	credential, err := sf.credential(ctx, e.err, u.Hostname())
+	if err != nil {
+		return nil, err
 	}
-	return s
+	if credential.Given() && u.Scheme == "http" && !isLoopback(u.Hostname()) {
+		e.warn("sending credentials to " + u.Host + " without TLS")
+	}
+	store, err := logstore.Open(sf.from, logstore.Options{
+		Agent: "zlog/" + version(), Credential: credential, Tenant: sf.tenant, Index: sf.index,
+		CA: sf.ca, Cert: sf.cert, Key: sf.key, Rate: sf.rate, Patience: sf.patience, Read: onRead,
+	})
+	if err != nil {
+		return nil, fmt.Errorf("--from: %w", err)
+	}
+	sel := logstore.Selection{Query: sf.query, Label: sf.label, Span: logstore.SpanOf(a, time.Now())}
+	return &logstore.Query{Selection: sel, Store: store, URL: sf.from, Warn: e.warn}, nil
 }
 
-// errExplained ends a command that was only to say what it would ask.
-var errExplained = errors.New("explained")
+// loadOptions returns the options for downloading logs from the store.
+func (in *input) loadOptions() logstore.LoadOptions {
+	sf := &in.store
+	key := strings.Join([]string{sf.from, sf.tenant, sf.index}, " ")
+	return logstore.LoadOptions{Limits: in.limits, CacheDir: sf.keep, CacheKey: key}
+}
 
-// fetch reads from the store that the flags name, once for a command.
-func (e *env) fetch(ctx context.Context, in *input, a *analysis.Run) (*fetched, error) {
+// fetch downloads the logs that the flags select, at most once per command.
+func (e *env) fetch(ctx context.Context, in *input, a *analysis.Run) (*logstore.Logs, error) {
 	if in.fetched != nil {
 		return in.fetched, nil
 	}
-	sf := &in.store
-	var wire atomic.Int64
-	s, err := sf.open(ctx, e.err, func(n int64) { wire.Add(n) })
+	var received atomic.Int64
+	q, err := e.storeQuery(ctx, &in.store, a, func(n int64) { received.Add(n) })
 	if err != nil {
 		return nil, err
 	}
-	return e.fetchFrom(ctx, s, in, a, &wire)
+	if in.store.explain {
+		return nil, e.explainQuery(q)
+	}
+	opt := in.loadOptions()
+	opt.Temp, opt.UpToNow = &e.temp, a.Until == analysis.When{}
+	if m := newMeter(e.err, nil, nil); m != nil {
+		opt.Progress = func(done, total int64) { m.fetched(done, total, received.Load()) }
+		opt.Finished = m.done
+	}
+	in.fetched, err = logstore.Load(ctx, q, opt)
+	return in.fetched, err
 }
 
-// fetchFrom reads from an open store; wire counts what came of it.
-func (e *env) fetchFrom(ctx context.Context, s logstore.Store, in *input, a *analysis.Run, wire *atomic.Int64) (*fetched, error) {
-	sf := &in.store
-	span := spanOf(a, time.Now())
-	if sf.explain {
-		return nil, e.explain(s.Explain(logstore.Selection{Query: sf.query, Label: sf.label, Span: span}))
-	}
-	f := &fetched{parts: map[string]*part{}, until: span.To}
-	var nodes []logstore.Node
-	err := e.labelled(ctx, s, sf, span, func(sel logstore.Selection) (int, error) {
-		run := &logstore.Fetch{Store: s, Sel: sel, Emit: func(l logstore.Line) error {
-			p, err := e.partOf(f, l.Node)
-			if err != nil {
-				return err
-			}
-			return p.add(l)
-		}}
-		if sf.keep != "" {
-			run.Keep = &logstore.Keep{Dir: sf.keep, Of: strings.Join([]string{sf.from, sf.tenant, sf.index}, " ")}
-		}
-		m := newMeter(e.err, nil, nil)
-		if m != nil {
-			run.Progress = func(done, stored int64) { m.fetched(done, stored, wire.Load()) }
-		}
-		var err error
-		nodes, f.missing, err = run.Run(ctx)
-		m.done()
-		if k := run.Keep; k != nil && k.Failed != nil {
-			fmt.Fprintf(e.err, "zlog: --store-keep: %s\n", report.Safe(k.Failed.Error()))
-		}
-		if a.Until == (analysis.When{}) { // up to now
-			f.silent = silentSince(run.Written, span.To)
-		}
-		return len(nodes), err
-	})
-	if err != nil {
-		return nil, err
-	}
-	if len(nodes) == 0 {
-		return nil, fmt.Errorf("%s has no line with the label %q from %s to %s%s", sf.from, sf.label, span.From.UTC().Format(time.RFC3339), span.To.UTC().Format(time.RFC3339), ofQuery(sf.query))
-	}
-	if len(nodes) > mostNodes {
-		return nil, fmt.Errorf("%d nodes, more than a cluster has; name one cluster's with --query, or see zlog fleet", len(nodes))
-	}
-	for _, n := range nodes {
-		p, err := e.partOf(f, n.Name)
-		if err != nil {
-			return nil, err
-		}
-		p.node = n
-		if err := p.Flush(); err != nil {
-			return nil, fmt.Errorf("spool: %w", err)
-		}
-		if p, err = e.ordered(p); err != nil {
-			return nil, err
-		}
-		f.parts[n.Name] = p
-		f.sources = append(f.sources, parser.Fetched(n.Name, p.File, p.Size(), in.limits))
-	}
-	for i, m := range f.missing {
-		if i == mostMissing {
-			fmt.Fprintf(e.err, "zlog: not fetched: %d more stretches\n", len(f.missing)-i)
-			break
-		}
-		fmt.Fprintf(e.err, "zlog: not fetched: %s to %s: %s\n", m.Span.From.UTC().Format(time.RFC3339), m.Span.To.UTC().Format(time.RFC3339), report.Safe(m.Why.Error()))
-	}
-	f.refused = logstore.Refuses(s)
-	in.fetched = f
-	return f, nil
-}
-
-// labelled asks about the lines that have the node's label, and once more with the one that otherLabel finds, if there are
-// none. ask gives how much it found.
-func (e *env) labelled(ctx context.Context, s logstore.Store, sf *storeFlags, span logstore.Span, ask func(logstore.Selection) (int, error)) error {
-	sel := logstore.Selection{Query: sf.query, Label: sf.label, Span: span}
-	if found, err := ask(sel); err != nil || found > 0 {
-		return err
-	}
-	if other, err := e.otherLabel(ctx, s, sf, sel); err != nil || !other {
-		return err
-	}
-	sel.Label = sf.label
-	_, err := ask(sel)
-	return err
-}
-
-// otherLabel looks for a label that the usual shippers name the node by, where no line has the one that is usual here. It
-// is taken, and said on standard error.
-func (e *env) otherLabel(ctx context.Context, s logstore.Store, sf *storeFlags, sel logstore.Selection) (bool, error) {
-	if sf.label != logstore.DefaultLabel {
-		return false, nil
-	}
-	label, values, err := logstore.NodeLabel(ctx, s, sel)
-	if err != nil || label == "" {
-		return false, err
-	}
-	fmt.Fprintf(e.err, "zlog: no line has the label %q; nodes are told apart by %s (%s)\n", sf.label, label, report.Safe(logstore.Some(values, 5)))
-	sf.label = label
-	return true, nil
-}
-
-func ofQuery(q string) string {
-	if q == "" {
-		return ""
-	}
-	return " of " + q
-}
-
-// partOf gives a node's spool.
-func (e *env) partOf(f *fetched, node string) (*part, error) {
-	if p := f.parts[node]; p != nil {
-		return p, nil
-	}
-	p, err := e.newPart(logstore.Node{Name: node})
-	if err == nil {
-		f.parts[node] = p
-	}
-	return p, err
-}
-
-func (e *env) newPart(node logstore.Node) (*part, error) {
-	s, err := e.temp.NewSpool()
-	return &part{Spool: s, node: node}, err
-}
-
-// add spools a line, or the lines of a record that a shipper has put together.
-func (p *part) add(l logstore.Line) error {
-	if p.Size()+int64(len(l.Text)) > fileio.MaxTempBytes {
-		return fmt.Errorf("spool: more than %d GB of %s; take a shorter span", fileio.MaxTempBytes>>30, p.node.Name)
-	}
-	p.drifted(l)
-	for range 1 + strings.Count(l.Text, "\n") {
-		p.times = append(p.times, l.Time)
-	}
-	_, err := p.Write([]byte(l.Text + "\n"))
-	return err
-}
-
-// explain prints what a store would be asked.
-func (e *env) explain(query string) error {
-	fmt.Fprintln(e.out, query)
+// explainQuery prints q in the store's query language and returns errExplained.
+func (e *env) explainQuery(q *logstore.Query) error {
+	fmt.Fprintln(e.out, q.Store.Explain(q.Selection))
 	return errExplained
+}
+
+// warn prints a one-line message on standard error.
+func (e *env) warn(message string) { fmt.Fprintf(e.err, "zlog: %s\n", textutil.Escape(message)) }
+
+func isLoopback(host string) bool {
+	addr, _ := netip.ParseAddr(host)
+	return host == "localhost" || addr.IsLoopback()
+}
+
+// credential returns the credential from the first of --store-command, --store-netrc and the environment that is set.
+func (sf *storeFlags) credential(ctx context.Context, stderr io.Writer, host string) (logstore.Credential, error) {
+	token, key, user := os.Getenv("ZLOG_STORE_TOKEN"), os.Getenv("ZLOG_STORE_API_KEY"), os.Getenv("ZLOG_STORE_USER")
+	switch {
+	case sf.command != "":
+		c, err := credentialFromCommand(ctx, sf.command, stderr)
+		if err != nil {
+			return c, fmt.Errorf("--store-command: %w", err)
+		}
+		return c, nil
+	case sf.netrc != "":
+		c, err := logstore.Netrc(sf.netrc, host)
+		if err != nil {
+			return c, fmt.Errorf("--store-netrc: %w", err)
+		}
+		return c, nil
+	case token != "":
+		return logstore.Bearer(token), nil
+	case key != "":
+		return logstore.APIKey(key), nil
+	case user != "":
+		return logstore.Basic(user, os.Getenv("ZLOG_STORE_PASSWORD")), nil
+	}
+	return logstore.Credential{}, nil
+}
+
+func credentialFromCommand(ctx context.Context, command string, stderr io.Writer) (c logstore.Credential, err error) {
+	argv, err := textutil.SplitCommand(command)
+	if err != nil {
+		return c, err
+	}
+	ctx, cancel := context.WithTimeout(ctx, credentialCommandTimeout)
+	defer cancel()
+	cmd := exec.CommandContext(ctx, argv[0], argv[1:]...) //nolint:gosec // the operator's own command, without a shell
+	cmd.Stderr = stderr
+	out, err := cmd.Output()
+	if err == nil {
+		c, err = logstore.ParseCredential(string(out))
+	}
+	if err != nil {
+		return c, fmt.Errorf("%s: %w", argv[0], err)
+	}
+	return c, nil
+}
+
+// storesTopic is "zlog help stores".
+func storesTopic() *cobra.Command {
+	c := &cobra.Command{
+		Use:   "stores",
+		Short: "Read logs from a log store",
+		Long: `zlog can read logs directly from VictoriaLogs, Loki, Elasticsearch and
+OpenSearch. Use --from instead of paths with diagnose, tui, timeline, state,
+preflight, report and bundle. To diagnose every cluster in a store, use fleet.
+
+The URL is victorialogs+https://HOST:9428, loki+https://HOST:3100,
+elasticsearch+https://HOST:9200 or opensearch+https://HOST:9200. Use http for a
+store without TLS. Relative times in --since and --until count back from now.
+The default is the last 24 hours.
+
+If there is no other input, ZLOG_FROM and ZLOG_QUERY replace --from and --query.
+Credentials are never passed as arguments. They come from --store-command,
+--store-netrc, ZLOG_STORE_TOKEN, ZLOG_STORE_API_KEY, or ZLOG_STORE_USER and
+ZLOG_STORE_PASSWORD.`,
+		Example: `  zlog --from loki+https://logs.example --query '{app="ziti"}' --since 2h
+  zlog --from loki+https://logs.example --explain-query`,
+	}
+	(&storeFlags{}).flags(c)
+	c.Flags().VisitAll(func(f *pflag.Flag) { f.Hidden = false })
+	return c
 }

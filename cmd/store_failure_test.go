@@ -32,8 +32,8 @@ func TestAStoreThatDoesNotAnswerIsNeverHealthy(t *testing.T) {
 	h := heapOf(t, logs(t, "healthy-join"))
 	first, last := time.Unix(0, h.lines[0].Time), time.Unix(0, h.lines[len(h.lines)-1].Time)
 	for from, some := range map[time.Time]bool{first: false, first.Add(last.Sub(first) * 3 / 4): true} {
-		_, _, a, f := fetchHeap(t, &failing{h, from})
-		o, err := a.Read(t.Context(), f.sources, nil)
+		a, f := loadStore(t, &failing{h, from})
+		o, err := a.Read(t.Context(), f.Sources, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -43,7 +43,7 @@ func TestAStoreThatDoesNotAnswerIsNeverHealthy(t *testing.T) {
 		lines := 0
 		for _, s := range o.Result.Sources {
 			lines += s.Lines
-			if !strings.Contains(s.Error, "deadline exceeded") && !strings.Contains(s.Error, "not answered in time") || len(s.Gaps) == 0 {
+			if !strings.Contains(s.Error, "deadline exceeded") && !strings.Contains(s.Error, "timed out") || len(s.Gaps) == 0 {
 				t.Errorf("%s: error %q, gaps %v", s.Name, s.Error, s.Gaps)
 			}
 		}
@@ -55,13 +55,13 @@ func TestAStoreThatDoesNotAnswerIsNeverHealthy(t *testing.T) {
 
 // TestAStoreThatMayHaveRefusedLinesSaysSo: as a gap of each source and a limit of the answer, which stays what it is.
 func TestAStoreThatMayHaveRefusedLinesSaysSo(t *testing.T) {
-	_, _, a, f := fetchHeap(t, heapOf(t, logs(t, "quorum-loss")))
-	want, err := a.Read(t.Context(), f.sources, nil)
+	a, f := loadStore(t, heapOf(t, logs(t, "quorum-loss")))
+	want, err := a.Read(t.Context(), f.Sources, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	f.refused = true
-	got, err := a.Read(t.Context(), f.sources, nil)
+	f.MayHaveRejected = true
+	got, err := a.Read(t.Context(), f.Sources, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -69,7 +69,7 @@ func TestAStoreThatMayHaveRefusedLinesSaysSo(t *testing.T) {
 		t.Errorf("said %s, and of a store that takes all lines %s", y, x)
 	}
 	for _, s := range got.Result.Sources {
-		if len(s.Gaps) == 0 || !strings.Contains(s.Gaps[0].Reason, "refuses a line") {
+		if len(s.Gaps) == 0 || !strings.Contains(s.Gaps[0].Reason, "index mapping") {
 			t.Errorf("%s: gaps %v", s.Name, s.Gaps)
 		}
 	}

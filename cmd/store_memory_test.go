@@ -1,7 +1,6 @@
 package cmd
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -13,7 +12,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -111,92 +109,63 @@ func (h *heap) Within(query, _, _ string) string { return query }
 // Explain implements logstore.Store.
 func (h *heap) Explain(logstore.Selection) string { return "" }
 
-// readHeap fetches what can matter of logs in a store, and gives the analysis that reads it.
-func readHeap(t *testing.T, files []string) (*env, *input, *analysis.Run, *fetched) {
-	t.Helper()
-	return fetchHeap(t, heapOf(t, files))
+// storeQueryOf returns a query for everything in a store.
+func storeQueryOf(s logstore.Store, label string) *logstore.Query {
+	always := logstore.Span{From: time.Unix(1e9, 0), To: time.Unix(2.2e9, 0)}
+	return &logstore.Query{Store: s, URL: "memory", Selection: logstore.Selection{Label: label, Span: always}}
 }
 
-func fetchHeap(t *testing.T, h logstore.Store) (*env, *input, *analysis.Run, *fetched) {
+// loadStore downloads all logs from a store and returns an analysis that is ready to read them.
+func loadStore(t *testing.T, s logstore.Store) (*analysis.Run, *logstore.Logs) {
 	t.Helper()
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	e := &env{pack: os.DirFS(".."), out: io.Discard, err: io.Discard}
 	t.Cleanup(e.temp.RemoveAll)
-	in := &input{since: "2001-01-01", until: "2040-01-01"}
-	in.store.from, in.store.label = "victorialogs+http://logs.example:1", "node"
-	a, err := e.prepare(in)
-	if err != nil {
-		t.Fatal(err)
-	}
-	f, err := e.fetchFrom(t.Context(), h, in, a, new(atomic.Int64))
-	if err != nil {
-		t.Fatal(err)
-	}
-	readsFrom(a, f)
-	return e, in, a, f
+	a, err := e.prepare(&input{})
+	must(t, err)
+	loaded, err := logstore.Load(t.Context(), storeQueryOf(s, "node"), logstore.LoadOptions{Temp: &e.temp})
+	must(t, err)
+	loaded.Attach(a)
+	return a, loaded
 }
 
-// TestNodesAreToldApartByWhatTheShipperCallsThem, where no line has the label that is usual here.
-func TestNodesAreToldApartByWhatTheShipperCallsThem(t *testing.T) {
-	h := heapOf(t, []string{"../testdata/logs/two-bootstrapped-join/ctrl1.log", "../testdata/logs/two-bootstrapped-join/ctrl2.log"})
-	for _, label := range []string{"_HOSTNAME", "kubernetes.pod.name"} {
-		h.label = label
-		e, in, a, f := fetchHeap(t, h)
-		if len(f.sources) != 2 || in.store.label != label {
-			t.Errorf("%d sources by %s", len(f.sources), in.store.label)
+func TestStore_FallsBackToCollectorLabel(t *testing.T) {
+	h := heapOf(t, logs(t, "two-bootstrapped-join"))
+	for _, h.label = range []string{"_HOSTNAME", "kubernetes.pod.name"} {
+		result, loaded := fromHeap(t, h)
+		if d := result.Diagnoses; len(loaded.Sources) != 2 || len(d) == 0 || d[0].ID != "two-bootstrapped-clusters-joined" {
+			t.Errorf("label %s: %d sources, diagnoses %v", h.label, len(loaded.Sources), loud(result))
 		}
-		o, err := a.Read(t.Context(), f.sources, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if d := o.Result.Diagnoses; len(d) == 0 || d[0].ID != "two-bootstrapped-clusters-joined" {
-			t.Errorf("%v", d)
-		}
-		var said bytes.Buffer
-		e.err = &said
-		in = &input{since: "2001-01-01", until: "2040-01-01"}
-		in.store.from, in.store.label = "victorialogs+http://logs.example:1", logstore.DefaultLabel
-		if a, err = e.prepare(in); err != nil {
-			t.Fatal(err)
-		}
-		if _, err := e.fetchFrom(t.Context(), h, in, a, new(atomic.Int64)); err != nil {
-			t.Error(err)
-		}
-		if want := `zlog: no line has the label "node"; nodes are told apart by ` + label + " (ctrl1, ctrl2)\n"; said.String() != want {
-			t.Errorf("said %q", said.String())
-		}
-		in.fetched, in.store.label = nil, "site"
-		if _, err := e.fetchFrom(t.Context(), h, in, a, new(atomic.Int64)); err == nil || !strings.Contains(err.Error(), `no line with the label "site"`) {
-			t.Errorf("a label that was asked for: %v", err)
+		_, err := logstore.Load(t.Context(), storeQueryOf(h, "site"), logstore.LoadOptions{})
+		if err == nil || !strings.Contains(err.Error(), `no logs with the label "site"`) {
+			t.Errorf("an explicit label must not fall back: %v", err)
 		}
 	}
 }
 
-// TestAskingAgainByAnotherLabel: once, with the label that was found, and not where lines were found, the asking failed, or the
-// label was asked for.
-func TestAskingAgainByAnotherLabel(t *testing.T) {
+func TestStore_RetriesOnlyEmptyDefaultLabel(t *testing.T) {
 	h := heapOf(t, []string{"../testdata/logs/two-bootstrapped-join/ctrl1.log"})
 	h.label = "host"
-	ever := logstore.Span{From: time.Date(2001, 1, 1, 0, 0, 0, 0, time.UTC), To: time.Date(2040, 1, 1, 0, 0, 0, 0, time.UTC)}
-	broken := errors.New("broken")
 	for _, c := range []struct {
 		label string
 		found int
 		err   error
 		want  string
 	}{
-		{logstore.DefaultLabel, 0, nil, "node host"},
+		{logstore.DefaultLabel, 0, nil, "node warning host"},
 		{logstore.DefaultLabel, 1, nil, "node"},
-		{logstore.DefaultLabel, 0, broken, "node"},
+		{logstore.DefaultLabel, 0, errors.New("broken"), "node"},
 		{"site", 0, nil, "site"},
 	} {
-		e, sf, asked := &env{err: io.Discard}, &storeFlags{label: c.label}, []string{}
-		err := e.labelled(t.Context(), h, sf, ever, func(sel logstore.Selection) (int, error) {
-			asked = append(asked, sel.Label)
+		var calls []string
+		q := storeQueryOf(h, c.label)
+		q.Warn = func(string) { calls = append(calls, "warning") }
+		err := q.Try(t.Context(), func(sel logstore.Selection) (int, error) {
+			calls = append(calls, sel.Label)
 			return c.found, c.err
 		})
-		if got := strings.Join(asked, " "); got != c.want || !errors.Is(err, c.err) {
-			t.Errorf("%+v: asked by %q, %v", c, got, err)
+		if got := strings.Join(calls, " "); got != c.want || !errors.Is(err, c.err) {
+			t.Errorf("%+v: calls %q, error %v", c, got, err)
 		}
 	}
 }
@@ -223,8 +192,8 @@ func TestWhatALogLacksIsNamedFromAStoreToo(t *testing.T) {
 					}
 				}
 				want := analyseFiles(t, use).Result
-				_, _, a, got := readHeap(t, use)
-				o, err := a.Read(t.Context(), got.sources, nil)
+				a, got := loadStore(t, heapOf(t, use))
+				o, err := a.Read(t.Context(), got.Sources, nil)
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -268,8 +237,8 @@ func TestALineOfAnotherProcessMakesNoSilenceFromAStore(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := analyseFiles(t, []string{file}).Result
-	_, _, a, got := readHeap(t, []string{file})
-	o, err := a.Read(t.Context(), got.sources, nil)
+	a, got := loadStore(t, heapOf(t, []string{file}))
+	o, err := a.Read(t.Context(), got.Sources, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -309,8 +278,8 @@ func TestAStoreThatHasEveryLineTwiceMakesNoOtherFault(t *testing.T) {
 				t.Errorf("%s, %s twice: said %s, and of each line once %s", name, what, y, x)
 			}
 			copies := int64(0)
-			for _, p := range f.parts {
-				copies += p.node.Copies
+			for _, node := range f.Nodes {
+				copies += node.Copies
 			}
 			limit := slices.ContainsFunc(got.NotAssessable, func(u diagnosis.Unassessed) bool { return u.ID == diagnosis.LinesTwice })
 			if limit != (copies > 0) || what == "every line" && !limit {
@@ -326,10 +295,10 @@ func TestAStoreThatHasEveryLineTwiceMakesNoOtherFault(t *testing.T) {
 }
 
 // fromHeap diagnoses what is fetched from a store in memory.
-func fromHeap(t *testing.T, h *heap) (*diagnosis.Result, *fetched) {
+func fromHeap(t *testing.T, h *heap) (*diagnosis.Result, *logstore.Logs) {
 	t.Helper()
-	_, _, a, f := fetchHeap(t, h)
-	o, err := a.Read(t.Context(), f.sources, nil)
+	a, f := loadStore(t, h)
+	o, err := a.Read(t.Context(), f.Sources, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

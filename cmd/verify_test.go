@@ -4,8 +4,10 @@ import (
 	"archive/tar"
 	"bytes"
 	"compress/gzip"
+	"crypto/sha256"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"maps"
 	"os"
@@ -60,7 +62,7 @@ func sign(t *testing.T, files map[string]string, name string) {
 	}
 	for i := range m.Files {
 		if f := &m.Files[i]; "ticket/"+f.Name == name {
-			f.Size, f.SHA256 = int64(len(files[name])), sum([]byte(files[name]))
+			f.Size, f.SHA256 = int64(len(files[name])), fmt.Sprintf("%x", sha256.Sum256([]byte(files[name])))
 		}
 	}
 	data, err := json.Marshal(m)

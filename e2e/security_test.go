@@ -20,13 +20,13 @@ import (
 
 // needsReason are packages that reach out of the process, and where they may be used for what (docs/security.md).
 var needsReason = map[string]map[string]string{
-	"os/exec":   {"cmd": "--on-finding and --store-command, without a shell", "internal/collect": "the fixed read-only commands of zlog collect"},
-	"syscall":   {"cmd": "signals, and what the operating system said", "follow": "inode numbers", "internal/collect": "stops the commands that it started"},
+	"os/exec":   {"cmd": "--store-command and the pager, without a shell", "internal/follow": "--on-finding, without a shell", "internal/collect": "the fixed read-only commands of zlog collect"},
+	"syscall":   {"cmd": "signals, and what the operating system said", "internal/follow": "inode numbers and process groups", "internal/collect": "stops the commands that it started"},
 	"unsafe":    {"parser": "a record's text lent from the read buffer", "redact": "a line lent from it"},
-	"net/url":   {"redact": "texts only", "report": "texts only", "store": "addresses of stores"},
-	"net":       {"store": "dials the store that --from names"},
-	"net/http":  {"store": "asks the store that --from names"},
-	"net/netip": {"redact": "texts only", "internal/evidence": "compares IP SANs"},
+	"net/url":   {"redact": "texts only", "report": "texts only", "internal/logstore": "addresses of stores"},
+	"net":       {"internal/logstore": "dials the store that --from names"},
+	"net/http":  {"internal/logstore": "asks the store that --from names"},
+	"net/netip": {"cmd": "recognizes loopback addresses", "redact": "texts only", "internal/evidence": "compares IP SANs"},
 }
 
 // TestNothingReachesOut: the code imports the network in one package, no plugins, unsafe only where a reason is given, and starts programs in one place.
@@ -65,7 +65,7 @@ func TestTheStoreIsOpenedInOnePlace(t *testing.T) {
 		for _, call := range []string{"store.Open(", "newClient("} {
 			opened[file+" "+call] += strings.Count(strings.ReplaceAll(string(data), "func "+call, ""), call)
 		}
-		if path.Dir(file) != "store" && strings.Contains(string(data), "http.") && strings.Contains(string(data), `"net/http"`) {
+		if path.Dir(file) != "internal/logstore" && strings.Contains(string(data), "http.") && strings.Contains(string(data), `"net/http"`) {
 			t.Errorf("%s speaks HTTP", file)
 		}
 	}

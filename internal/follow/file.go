@@ -62,7 +62,7 @@ func openFile(name string) (*File, error) {
 		return nil, err
 	}
 	if !info.Mode().IsRegular() {
-		return nil, errors.New("open " + name + ": is no regular file any more")
+		return nil, errors.New("open " + name + ": no longer a regular file")
 	}
 	f, err := os.Open(name)
 	if err != nil {
@@ -70,7 +70,7 @@ func openFile(name string) (*File, error) {
 	}
 	if info, err = f.Stat(); err != nil || !info.Mode().IsRegular() {
 		f.Close()
-		return nil, errors.Join(err, errors.New("open "+name+": is no regular file any more"))
+		return nil, errors.Join(err, errors.New("open "+name+": no longer a regular file"))
 	}
 	x := &File{Name: name, f: f, Info: info, clean: filepath.Clean(name)}
 	if x.real, err = filepath.EvalSymlinks(name); err != nil {
@@ -82,7 +82,7 @@ func openFile(name string) (*File, error) {
 // start begins to follow a name. A file that is empty, or that is a file which was read under another name, waits.
 func (f *Follower) start(name string, fresh bool) {
 	if len(f.files) >= mostFiles {
-		f.say(name, errors.New(name+": not followed: too many files"))
+		f.say(name, errors.New(name+": not followed, because the limit of 4,096 files has been reached"))
 		return
 	}
 	x, err := openFile(name)

@@ -1,11 +1,9 @@
-// Package follow reads files as they grow: over rotation by rename and by truncation, and files that appear later.
+// Package follow diagnoses logs as they grow.
 //
-//	names ─► stat, open ─► File ─► bytes since the last look ─► Sink.Data
-//	              ▲                                         └─► Sink.Moved: rotated away, another file follows
-//	folders ─► notify (or a poll) ─► Wait
+// A Follower reads bytes from files and pipes, across rotation by rename or truncation. A Session parses and diagnoses
+// them, and uses a Ledger to turn successive diagnoses into open, update and resolved events.
 //
-// It knows bytes, not lines. One goroutine asks for what is new, when it wants to; those that watch folders and read
-// pipes only wake it. Nothing runs while nothing happens, but for a look every few seconds (see idlePoll).
+// One goroutine does the reading. The goroutines that watch directories and read pipes only wake it.
 package follow
 
 import (
@@ -138,14 +136,14 @@ func (f *Follower) Wait(ctx context.Context, atMost time.Duration) {
 			f.ready = append(f.ready, p)
 		case e, ok := <-f.watch.events():
 			if !ok {
-				f.watch.fail("the system stopped telling")
+				f.watch.fail("the notification channel was closed")
 				f.all = true
 				return
 			}
 			f.noticed(e)
 		case err, ok := <-f.watch.errors():
 			if !ok {
-				f.watch.fail("the system stopped telling")
+				f.watch.fail("the notification channel was closed")
 			} else if err != nil {
 				f.all, f.names = true, true // notifications were lost
 			}

@@ -133,7 +133,7 @@ func TestWhatCannotBeReadIsSaidOnce(t *testing.T) {
 	w.names = []string{dir, filepath.Join(dir, "none")}
 	w.read()
 	w.read()
-	if len(w.trouble) != 1 || !strings.Contains(w.trouble[0], "no regular file") {
+	if len(w.trouble) != 1 || !strings.Contains(w.trouble[0], "no longer a regular file") {
 		t.Errorf("%q", w.trouble)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
 )
 
 // The kinds of Event.
@@ -102,7 +103,7 @@ func (l *Ledger) Observe(ds []diagnosis.Diagnosis, over func(*diagnosis.Diagnosi
 			continue
 		}
 		x.Open = false
-		events = append(events, Event{Resolved, "the logs do not show it any more", x.Last})
+		events = append(events, Event{Resolved, "no longer supported by the logs", x.Last})
 	}
 	return events, again
 }
@@ -180,28 +181,28 @@ func (x *Incident) take(d *diagnosis.Diagnosis) {
 	x.Last, x.Tenfold = *d, tenfold(d.Count)
 }
 
-// changed says what of a diagnosis has changed that a reader acts on.
+// changed describes the changes to a finding that an operator may act on. It returns "" if there are none.
 func (x *Incident) changed(d *diagnosis.Diagnosis) string {
 	was := &x.Last
 	var why []string
 	if fresh := slices.DeleteFunc(slices.Clone(d.Nodes), func(n string) bool { return slices.Contains(was.Nodes, n) }); len(fresh) > 0 {
-		why = append(why, "also "+strings.Join(fresh, ", "))
+		why = append(why, "also affects "+strings.Join(fresh, ", "))
 	}
 	if d.Severity != was.Severity {
-		why = append(why, string(d.Severity)+", was "+string(was.Severity))
+		why = append(why, "severity changed from "+string(was.Severity)+" to "+string(d.Severity))
 	}
 	if d.Confidence.Rank() > was.Confidence.Rank() {
-		why = append(why, string(d.Confidence)+", was "+string(was.Confidence))
+		why = append(why, "confidence rose from "+string(was.Confidence)+" to "+string(d.Confidence))
 	}
 	if d.ExplainedBy != was.ExplainedBy {
 		if d.ExplainedBy != "" {
-			why = append(why, "a consequence of "+d.ExplainedBy)
+			why = append(why, "caused by "+d.ExplainedBy)
 		} else {
-			why = append(why, "no longer a consequence of "+was.ExplainedBy)
+			why = append(why, "no longer attributed to "+was.ExplainedBy)
 		}
 	}
 	if tenfold(d.Count) > x.Tenfold {
-		why = append(why, "it goes on")
+		why = append(why, "ongoing, seen "+textutil.Thousands(d.Count)+" times")
 	}
 	return strings.Join(why, "; ")
 }

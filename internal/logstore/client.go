@@ -78,22 +78,22 @@ func newClient(base *url.URL, opt Options) (*client, error) {
 	if o.CA != "" {
 		pem, err := os.ReadFile(o.CA)
 		if err != nil {
-			return nil, fmt.Errorf("certificates: %w", err)
+			return nil, fmt.Errorf("read CA certificates: %w", err)
 		}
 		if conf.RootCAs, err = x509.SystemCertPool(); err != nil {
 			conf.RootCAs = x509.NewCertPool()
 		}
 		if !conf.RootCAs.AppendCertsFromPEM(pem) {
-			return nil, fmt.Errorf("certificates: none in %s", o.CA)
+			return nil, fmt.Errorf("%s contains no PEM certificates", o.CA)
 		}
 	}
 	if (o.Cert == "") != (o.Key == "") {
-		return nil, errors.New("a client's certificate and its key go together")
+		return nil, errors.New("--store-cert and --store-key must be used together")
 	}
 	if o.Cert != "" {
 		pair, err := tls.LoadX509KeyPair(o.Cert, o.Key)
 		if err != nil {
-			return nil, fmt.Errorf("client's certificate: %w", err)
+			return nil, fmt.Errorf("load client certificate: %w", err)
 		}
 		conf.Certificates = []tls.Certificate{pair}
 	}
@@ -102,10 +102,10 @@ func newClient(base *url.URL, opt Options) (*client, error) {
 			TLSHandshakeTimeout: 10 * time.Second, DialContext: (&net.Dialer{Timeout: 10 * time.Second}).DialContext, ForceAttemptHTTP2: true},
 		CheckRedirect: func(r *http.Request, via []*http.Request) error {
 			if r.URL.Host != base.Host || r.URL.Scheme != base.Scheme {
-				return fmt.Errorf("it redirects to %s://%s, which is not the server that was named; give that one if it is right", r.URL.Scheme, r.URL.Host)
+				return fmt.Errorf("refusing redirect to %s://%s; if you trust that server, use it in --from", r.URL.Scheme, r.URL.Host)
 			}
 			if len(via) >= 5 {
-				return errors.New("it redirects in circles")
+				return errors.New("too many redirects")
 			}
 			return nil
 		},
@@ -126,7 +126,7 @@ func Sleep(ctx context.Context, d time.Duration) error {
 }
 
 // errTooMuch says that an answer is larger than what is read of one; a smaller span may fit.
-var errTooMuch = errors.New("the answer is too large")
+var errTooMuch = errors.New("response too large")
 
 // refused is an answer with a status other than 2xx.
 type refused struct {
@@ -137,11 +137,13 @@ type refused struct {
 
 func (r *refused) Error() string {
 	s := fmt.Sprintf("status %d", r.status)
-	switch r.status {
-	case http.StatusUnauthorized:
-		s = "it wants a credential, or another one (status 401; zlog help stores says how to give it)"
-	case http.StatusForbidden:
-		s = "this credential may not read there (status 403)"
+	switch {
+	case r.status == http.StatusUnauthorized && strings.Contains(r.text, "no org id"): // Loki with auth_enabled
+		s = "the store requires a tenant; specify --tenant (status 401)"
+	case r.status == http.StatusUnauthorized:
+		s = "missing or invalid credentials; see zlog help stores (status 401)"
+	case r.status == http.StatusForbidden:
+		s = "the credentials lack permission to read these logs (status 403)"
 	}
 	if r.text != "" {
 		s += ": " + r.text
@@ -192,7 +194,7 @@ const mostDials = 4
 const mostSlow = 2
 
 // errTorn says that an answer broke off, or is not what it should be.
-var errTorn = errors.New("the answer broke off")
+var errTorn = errors.New("incomplete response")
 
 // question is one request; get is set for those without a body.
 type question struct {
@@ -221,7 +223,7 @@ func (c *client) ask(ctx context.Context, q question, read func(io.Reader) error
 		}
 		wait := c.backOff(try, err)
 		if c.opt.Now().Add(wait).After(end) || unreached(err) && try+1 >= mostDials || halve(err) && try+1 >= mostSlow {
-			return fmt.Errorf("%w (gave up after %d tries)", c.named(err), try+1)
+			return fmt.Errorf("%w (gave up after %d attempts)", c.named(err), try+1)
 		}
 		if err := c.opt.Sleep(ctx, wait); err != nil {
 			return err
@@ -237,7 +239,7 @@ func (c *client) json(ctx context.Context, q question, read func(gjson.Result) e
 			return err
 		}
 		if !event.IsJSONBytes(data) {
-			return fmt.Errorf("%w: no JSON in %d bytes", errTorn, len(data))
+			return fmt.Errorf("%w: %d bytes of invalid JSON", errTorn, len(data))
 		}
 		return read(gjson.ParseBytes(data))
 	})
@@ -373,7 +375,7 @@ func (c *client) named(err error) error {
 		err = ue.Err
 	}
 	if unreached(err) {
-		return fmt.Errorf("%s cannot be reached: is the store running, and is that its address? %w", c.base.Host, err)
+		return fmt.Errorf("cannot connect to %s; check that the store is running and the address is correct: %w", c.base.Host, err)
 	}
 	if errors.Is(err, context.DeadlineExceeded) {
 		err = late(c.opt.Timeout)
@@ -385,7 +387,7 @@ func (c *client) named(err error) error {
 type late time.Duration
 
 func (l late) Error() string {
-	return fmt.Sprintf("no answer within %s: ask for a shorter span, or when it is less busy", time.Duration(l))
+	return fmt.Sprintf("request timed out after %s; use a shorter time range or retry later", time.Duration(l))
 }
 
 func (l late) Unwrap() error { return context.DeadlineExceeded }

@@ -166,7 +166,7 @@ func TestARedirectToAnotherHostGetsNothing(t *testing.T) {
 	_, err := asked(t, opt, func(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, other.URL+"/q", http.StatusTemporaryRedirect)
 	})
-	if err == nil || !strings.Contains(err.Error(), "redirects to") || len(seen) > 0 {
+	if err == nil || !strings.Contains(err.Error(), "refusing redirect to") || len(seen) > 0 {
 		t.Errorf("%v; the other host was asked %q", err, seen)
 	}
 	if err != nil && strings.Contains(err.Error(), "s3cret") {
@@ -222,8 +222,8 @@ func TestTheRateIsKept(t *testing.T) {
 
 func TestURLsOfStores(t *testing.T) {
 	for raw, want := range map[string]string{
-		"victorialogs+http://h:9428": "", "loki+https://h/loki/": "", "http://h:9428": "not a URL of a store", "mysql+http://h": "not a URL of a store",
-		"loki+ftp://h": "not a URL", "loki+http://u:hunter2@h": "credentials do not belong", "loki+http://h?x=1": "no ?", "loki+http://": "not a URL"} {
+		"victorialogs+http://h:9428": "", "loki+https://h/loki/": "", "http://h:9428": "invalid store URL", "mysql+http://h": "not a URL of a store",
+		"loki+ftp://h": "invalid store URL", "loki+http://u:hunter2@h": "can see credentials", "loki+http://h?x=1": "cannot contain ?", "loki+http://": "not a URL"} {
 		_, _, err := ParseURL(raw)
 		if (err == nil) != (want == "") || err != nil && (!strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "hunter2")) {
 			t.Errorf("%s: %v, want %q", raw, err, want)
@@ -242,7 +242,7 @@ func TestNetrc(t *testing.T) {
 			t.Errorf("%s: %v", host, err)
 		}
 	}
-	if _, err := Netrc(name, "unknown"); err == nil || !strings.Contains(err.Error(), "nothing for machine unknown") {
+	if _, err := Netrc(name, "unknown"); err == nil || !strings.Contains(err.Error(), "no entry for machine unknown") {
 		t.Errorf("an unknown host: %v", err)
 	}
 	if err := os.WriteFile(name, []byte(text+"default login any password one"), 0o600); err != nil {
@@ -254,7 +254,7 @@ func TestNetrc(t *testing.T) {
 	if err := os.Chmod(name, 0o644); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := Netrc(name, "other"); err == nil || !strings.Contains(err.Error(), "others can read it") {
+	if _, err := Netrc(name, "other"); err == nil || !strings.Contains(err.Error(), "readable by other users") {
 		t.Errorf("a file that others can read: %v", err)
 	}
 }

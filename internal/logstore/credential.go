@@ -53,7 +53,7 @@ func (c Credential) apply(r *http.Request) {
 func ParseCredential(text string) (Credential, error) {
 	text = strings.TrimSpace(text)
 	if text == "" || strings.ContainsAny(text, "\n\r") {
-		return Credential{}, fmt.Errorf("want one line: a token, or name:password")
+		return Credential{}, fmt.Errorf("expected one line with a token, USER:PASSWORD or ApiKey KEY")
 	}
 	if key, ok := strings.CutPrefix(text, "ApiKey "); ok {
 		return APIKey(key), nil
@@ -72,7 +72,7 @@ func Netrc(name, host string) (Credential, error) {
 		return Credential{}, err
 	}
 	if info.Mode().Perm()&0o077 != 0 && os.PathSeparator == '/' {
-		return Credential{}, fmt.Errorf("%s: others can read it; chmod 600", name)
+		return Credential{}, fmt.Errorf("%s is readable by other users; restrict it with chmod 600", name)
 	}
 	text, err := os.ReadFile(name)
 	if err != nil {
@@ -102,7 +102,7 @@ func Netrc(name, host string) (Credential, error) {
 		got = APIKey(key)
 	}
 	if !got.Given() {
-		return got, fmt.Errorf("%s: nothing for machine %s", name, host)
+		return got, fmt.Errorf("%s has no entry for machine %s", name, host)
 	}
 	return got, nil
 }

@@ -55,30 +55,48 @@ type dict = map[string]any
 // lenient lets a pattern match no index.
 var lenient = url.Values{"ignore_unavailable": {"true"}, "allow_no_indices": {"true"}}
 
-// post asks with a JSON body and gives the answer, whole.
+// post sends a JSON request and returns the response. A partial response is an error.
 func (k *elastic) post(ctx context.Context, path string, form url.Values, body any) (out gjson.Result, err error) {
 	data, err := json.Marshal(body)
 	if err != nil {
 		return out, err
 	}
-	err = k.c.json(ctx, question{path: "/" + cmp.Or(k.c.opt.Index, "_all") + path, form: form, json: data}, func(answer gjson.Result) error {
-		out = answer
-		if n := out.Get("_shards.failed").Int(); n > 0 || out.Get("timed_out").Bool() {
-			why := out.Get("_shards.failures.0.reason.reason").String()
-			return fmt.Errorf("%w: %d shards did not answer: %s", errTorn, n, oneLine(why))
-		}
-		if c := out.Get("_clusters"); c.Get("skipped").Int()+c.Get("partial").Int()+c.Get("failed").Int() > 0 {
-			return fmt.Errorf("%w: of %d clusters that are searched together, some did not answer", errTorn, c.Get("total").Int())
-		}
-		return nil
+	q := question{path: "/" + cmp.Or(k.c.opt.Index, "_all") + path, form: form, json: data}
+	err = k.c.json(ctx, q, func(response gjson.Result) error {
+		out = response
+		return checkComplete(response)
 	})
 	return out, err
 }
 
-// search asks for documents or what they sum up to.
+// checkComplete returns an error if a response lacks the results of a shard or a remote cluster.
+//
+// OpenSearch counts an unassigned shard as neither successful nor failed (AbstractSearchAsyncAction.onShardFailure),
+// so only the total reveals it. Skipped shards are included in the successful ones.
+func checkComplete(response gjson.Result) error {
+	shards, clusters := response.Get("_shards"), response.Get("_clusters")
+	total, missing := shards.Get("total").Int(), shards.Get("failed").Int()
+	if successful := shards.Get("successful"); successful.Exists() {
+		missing = max(missing, total-successful.Int())
+	}
+	switch {
+	case missing > 0:
+		reason := cmp.Or(oneLine(shards.Get("failures.0.reason.reason").String()), "check for unassigned shards")
+		return fmt.Errorf("%w: %d of %d shards did not respond: %s", errTorn, missing, total, reason)
+	case response.Get("timed_out").Bool():
+		return fmt.Errorf("%w: the search timed out", errTorn)
+	case clusters.Get("skipped").Int()+clusters.Get("partial").Int()+clusters.Get("failed").Int() > 0:
+		return fmt.Errorf("%w: not all %d clusters responded", errTorn, clusters.Get("total").Int())
+	}
+	return nil
+}
+
+// search runs a query or an aggregation.
 func (k *elastic) search(ctx context.Context, body dict) (gjson.Result, error) {
 	body["track_total_hits"] = false
-	return k.post(ctx, "/_search", lenient, body)
+	form := url.Values{"allow_partial_search_results": {"false"}}
+	maps.Copy(form, lenient)
+	return k.post(ctx, "/_search", form, body)
 }
 
 // millis gives a time in milliseconds, rounded up. Both ends of a span are: whole milliseconds then fall on the same side of them
@@ -168,7 +186,7 @@ func (k *elastic) counted(ctx context.Context, sel Selection) (string, error) {
 }
 
 // errNoLabel says that nodes cannot be told apart by a field.
-var errNoLabel = errors.New("name another field with --node-label")
+var errNoLabel = errors.New("choose another field with --node-label")
 
 // countable gives the name by which a field can be counted: its own, or that of the keyword that stands beside a text.
 func countable(label string, types fieldTypes) (string, error) {
@@ -177,9 +195,10 @@ func countable(label string, types fieldTypes) (string, error) {
 	case !ok:
 		return label, nil
 	case len(types[label]) > 1:
-		return "", fmt.Errorf("the field %q is a text in %s, and something else in other indices: name indices of one kind with --index", label, Some(text, 3))
+		return "", fmt.Errorf("field %q has type text in %s but another type in other indices; narrow --index",
+			label, Some(text, 3))
 	case len(types[label+".keyword"]) == 0:
-		return "", fmt.Errorf("the field %q is a text without a keyword beside it, by which nothing can be counted: %w", label, errNoLabel)
+		return "", fmt.Errorf("field %q has type text and no keyword subfield, so it cannot be aggregated; %w", label, errNoLabel)
 	}
 	return label + ".keyword", nil
 }
@@ -206,7 +225,7 @@ func (k *elastic) Presence(ctx context.Context, sel Selection, width time.Durati
 		return nil, err
 	}
 	if answer.Get("aggregations.nodes.sum_other_doc_count").Int() > 0 {
-		return nil, fmt.Errorf("more than %d nodes; name one cluster's with --query", elasticNodes)
+		return nil, fmt.Errorf("more than %d nodes; select one cluster with --query", elasticNodes)
 	}
 	var out []Bucket
 	answer.Get("aggregations.nodes.buckets").ForEach(func(_, node gjson.Result) bool {
@@ -266,7 +285,7 @@ func (k *elastic) line(sel Selection, h gjson.Result) (Line, error) {
 	source := h.Get("_source")
 	at := h.Get("sort.0")
 	if !source.IsObject() || at.Type != gjson.Number {
-		return Line{}, torn(fmt.Errorf("a document without source or time: %s", oneLine(h.Raw)))
+		return Line{}, torn(fmt.Errorf("document without _source or timestamp: %s", oneLine(h.Raw)))
 	}
 	fields := flatten(source, "", nil)
 	node, stamp := "", ""
@@ -298,7 +317,7 @@ func (k *elastic) Values(ctx context.Context, sel Selection, label string) ([]st
 		return nil, err
 	}
 	if answer.Get("aggregations.values.sum_other_doc_count").Int() > 0 {
-		return nil, fmt.Errorf("more than %d values of %q; name fewer with --query", elasticValues, label)
+		return nil, fmt.Errorf("more than %d values of %q; select fewer with --query", elasticValues, label)
 	}
 	var out []string
 	for _, b := range answer.Get("aggregations.values.buckets").Array() {

@@ -251,7 +251,7 @@ func TestElasticsearchThatFailsIsAskedAgainAndNeverTakenForWhole(t *testing.T) {
 			t.Errorf("%d lines", len(got))
 		}
 	})
-	for name, answer := range map[string]string{"a shard that failed": `{"_shards":{"failed":1,"failures":[{"reason":{"reason":"disk gone"}}]},"hits":{"hits":[]}}`, "timed out": `{"timed_out":true}`} {
+	for name, answer := range map[string]string{"a shard that failed": `{"_shards":{"total":1,"failed":1,"failures":[{"reason":{"reason":"disk gone"}}]},"hits":{"hits":[]}}`, "timed out": `{"timed_out":true}`} {
 		t.Run(name, func(t *testing.T) {
 			s, st, sel := elasticCase(t, "elasticsearch", 10)
 			s.fail = func(path string, _ int) (int, string) {
@@ -263,7 +263,7 @@ func TestElasticsearchThatFailsIsAskedAgainAndNeverTakenForWhole(t *testing.T) {
 			now := time.Unix(0, 0)
 			st.(*elastic).c.opt.Now = func() time.Time { now = now.Add(20 * time.Second); return now }
 			_, err := st.Lines(t.Context(), sel)
-			if err == nil || !strings.Contains(err.Error(), "shards did not answer") {
+			if err == nil || !strings.Contains(err.Error(), "incomplete response") {
 				t.Errorf("said %v", err)
 			}
 		})
@@ -273,7 +273,7 @@ func TestElasticsearchThatFailsIsAskedAgainAndNeverTakenForWhole(t *testing.T) {
 		s.fail = func(string, int) (int, string) {
 			return http.StatusOK, `{"_clusters":{"total":2,"skipped":1},"hits":{"hits":[]}}`
 		}
-		if _, err := st.Lines(t.Context(), sel); err == nil || !strings.Contains(err.Error(), "of 2 clusters") {
+		if _, err := st.Lines(t.Context(), sel); err == nil || !strings.Contains(err.Error(), "not all 2 clusters") {
 			t.Errorf("said %v", err)
 		}
 	})
@@ -290,8 +290,8 @@ func TestTheNodesFieldIsOneThatCanBeCounted(t *testing.T) {
 		{map[string]map[string][]string{}, "node"},
 		{map[string]map[string][]string{"node": keyword}, "node"},
 		{map[string]map[string][]string{"node": text, "node.keyword": keyword}, "node.keyword"},
-		{map[string]map[string][]string{"node": text}, "name another field"},
-		{map[string]map[string][]string{"node": {"text": {"a"}, "keyword": {"b"}}, "node.keyword": keyword}, "is a text in a,"},
+		{map[string]map[string][]string{"node": text}, "choose another field"},
+		{map[string]map[string][]string{"node": {"text": {"a"}, "keyword": {"b"}}, "node.keyword": keyword}, "has type text in a but"},
 	} {
 		got, err := countable("node", c.types)
 		if err != nil {

@@ -252,7 +252,7 @@ func (r *run) chunk(ctx context.Context, c chunk) got {
 	sel := r.Sel
 	sel.Span = c.span
 	if r.late.Load() >= mostLate {
-		g.err = fmt.Errorf("not asked for: %d questions before were not answered in time", mostLate)
+		g.err = fmt.Errorf("skipped after %d consecutive requests timed out", mostLate)
 		return g
 	}
 	g.lines, g.err = r.Store.Lines(ctx, sel)

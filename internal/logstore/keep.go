@@ -38,7 +38,7 @@ func (k *Keep) begin(sel Selection, all []Bucket) error {
 		return nil
 	}
 	if err := os.MkdirAll(k.Dir, 0o700); err != nil {
-		return fmt.Errorf("keep chunks: %w", err)
+		return fmt.Errorf("create download cache: %w", err)
 	}
 	k.tidy(time.Now().Add(-keptFor), mostKept)
 	h := sha256.New()

@@ -181,7 +181,7 @@ func (k *loki) each(ctx context.Context, sel Selection, form url.Values, again f
 			for _, v := range s.Get("values").Array() {
 				pair := v.Array()
 				if len(pair) < 2 {
-					return torn(fmt.Errorf("no time and text in %s", v.Raw))
+					return torn(fmt.Errorf("entry without timestamp and line: %s", v.Raw))
 				}
 				if err := take(node, pair[0], pair[1].String()); err != nil {
 					return torn(err)

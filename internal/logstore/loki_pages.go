@@ -87,7 +87,7 @@ func (k *loki) crowd(ctx context.Context, sel Selection, at int64, first []Line)
 func stamp(at int64) string { return time.Unix(0, at).UTC().Format(time.RFC3339Nano) }
 
 // errCrowd says that one time has more lines than can be asked for.
-var errCrowd = errors.New("no page holds the lines of one time")
+var errCrowd = errors.New("lines with the same timestamp exceed the page size")
 
 // union joins the first lines of a time with its last, which may be the same in part, and says whether they are: if not, there
 // may be more between them.

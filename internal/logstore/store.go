@@ -11,6 +11,7 @@ package logstore
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/url"
 	"slices"
@@ -104,16 +105,18 @@ func Refuses(s Store) bool {
 func ParseURL(raw string) (*url.URL, string, error) {
 	u, err := url.Parse(raw)
 	if err != nil {
-		return nil, "", fmt.Errorf("not a URL of a store; want such as victorialogs+http://host:9428")
+		return nil, "", errors.New("invalid store URL; expected a URL such as victorialogs+http://host:9428")
 	}
 	kind, scheme, _ := strings.Cut(u.Scheme, "+")
 	switch {
 	case u.User != nil:
-		return nil, "", fmt.Errorf("%s://…@%s: credentials do not belong into arguments, where everybody sees them; see docs/stores.md", u.Scheme, u.Host)
+		return nil, "", fmt.Errorf("%s://…@%s: other users can see credentials in a URL; see zlog help stores",
+			u.Scheme, u.Host)
 	case !slices.Contains(Kinds, kind) || scheme != "http" && scheme != "https" || u.Host == "":
-		return nil, "", fmt.Errorf("%s: not a URL of a store; want KIND+http(s)://host:port with KIND %s", raw, strings.Join(Kinds, ", "))
+		return nil, "", fmt.Errorf("%s: invalid store URL; expected KIND+http(s)://HOST:PORT, where KIND is one of %s",
+			raw, strings.Join(Kinds, ", "))
 	case u.RawQuery != "" || u.Fragment != "":
-		return nil, "", fmt.Errorf("%s: a store's URL has no ? and no #", raw)
+		return nil, "", fmt.Errorf("%s: a store URL cannot contain ? or #", raw)
 	}
 	u.Scheme = scheme
 	u.Path = strings.TrimSuffix(u.Path, "/")

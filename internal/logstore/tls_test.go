@@ -95,9 +95,9 @@ func TestAPrivateAuthorityAndAClientsCertificate(t *testing.T) {
 		"another authority":             {Options{CA: others.file, Cert: cert, Key: key}, "certificate signed by unknown authority"},
 		"no certificate":                {Options{CA: ours.file}, "certificate required"},
 		"a certificate of others":       {Options{CA: ours.file, Cert: wrongCert, Key: wrongKey}, "tls:"},
-		"a certificate without its key": {Options{CA: ours.file, Cert: cert}, "go together"},
+		"a certificate without its key": {Options{CA: ours.file, Cert: cert}, "must be used together"},
 		"a key of another":              {Options{CA: ours.file, Cert: cert, Key: wrongKey}, "does not match"},
-		"a file without certificates":   {Options{CA: key}, "certificates: none in"},
+		"a file without certificates":   {Options{CA: key}, "no PEM certificates"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			opt := (&clock{}).options()

@@ -103,12 +103,18 @@ func (v *victoriaLogs) Within(query, label, value string) string {
 // Explain implements Store.
 func (v *victoriaLogs) Explain(sel Selection) string { return v.base(sel) }
 
-// rows asks a query and hands over each row of the answer.
-func (v *victoriaLogs) rows(ctx context.Context, q string, again func(), take func(gjson.Result) error) error {
-	return v.c.ask(ctx, question{path: vlQuery, form: url.Values{"query": {q}, "allow_partial_response": {"0"}}}, func(r io.Reader) error {
-		again()
-		return rows(r, take)
+// rows runs a query and calls visit for each row. It calls reset before each attempt.
+func (v *victoriaLogs) rows(ctx context.Context, q string, reset func(), visit func(gjson.Result) error) error {
+	form := url.Values{"query": {q}, "allow_partial_response": {"0"}}
+	err := v.c.ask(ctx, question{path: vlQuery, form: form}, func(r io.Reader) error {
+		reset()
+		return rows(r, visit)
 	})
+	// --query is wrapped in parentheses, inside which the parser reports a pipe as "missing ')'".
+	if r, ok := errors.AsType[*refused](err); ok && strings.Contains(r.text, "missing ')'") {
+		return fmt.Errorf("--query accepts only LogsQL filters, without pipes (|): %w", err)
+	}
+	return err
 }
 
 // mostRow is the longest row that is read: a line of 1 MiB, in which everything is escaped.
@@ -124,7 +130,7 @@ func rows(r io.Reader, take func(gjson.Result) error) error {
 			continue
 		}
 		if !event.IsJSONBytes(row) {
-			return fmt.Errorf("%w: no JSON in %q", errTorn, oneLine(string(row[:min(len(row), 60)])))
+			return fmt.Errorf("%w: invalid JSON %q", errTorn, oneLine(string(row[:min(len(row), 60)])))
 		}
 		if err := take(gjson.Parse(string(row))); err != nil {
 			return err

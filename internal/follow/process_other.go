@@ -1,0 +1,7 @@
+//go:build !unix
+
+package follow
+
+import "os/exec"
+
+func useProcessGroup(*exec.Cmd) {}
