@@ -11,14 +11,17 @@ import (
 	"runtime/debug"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
 	"zlog/internal/analysis"
+	"zlog/internal/bundle"
 	"zlog/internal/diagnosis"
+	"zlog/internal/fileio"
 	"zlog/internal/report"
+	"zlog/parser"
 	"zlog/tui"
+	"zlog/tui/loader"
 )
 
 // screenFlags are what only the screen takes.
@@ -31,9 +34,9 @@ func tuiCommand(e *env) *cobra.Command {
 	in, sf := &input{}, &screenFlags{}
 	c := &cobra.Command{
 		Use:   "tui [PATH…]",
-		Short: "browse the answer and the logs",
-		Long: `Show the answer on the terminal and walk from it to the lines, the timeline and the nodes. Logs may be piped in: keys
-still come from the terminal. ? lists the keys. Without a terminal the report is printed instead.`,
+		Short: "Browse findings and logs interactively",
+		Long: `Browse the findings, the logs behind them and the timeline. Press ? for a list of keys.
+Logs can be piped in. Without a terminal, the report is printed instead.`,
 		Example: `  zlog tui ctrl1.log ctrl2.log ctrl3.log
   zlog tui --follow /var/log/ziti/
   journalctl -f -u ziti-controller -o cat | zlog tui`,
@@ -47,18 +50,18 @@ still come from the terminal. ? lists the keys. Without a terminal the report is
 func (sf *screenFlags) flags(c *cobra.Command) {
 	f := c.Flags()
 	f.BoolVarP(&sf.follow, "follow", "f", false, "keep reading as files grow and rotate")
-	f.BoolVar(&sf.plain, "plain", false, "line by line, for screen readers and plain terminals")
-	f.BoolVar(&sf.noMouse, "no-mouse", false, "leave the mouse to the terminal, as F2 does")
+	f.BoolVar(&sf.plain, "plain", false, "use a line-based interface, for screen readers and dumb terminals")
+	f.BoolVar(&sf.noMouse, "no-mouse", false, "do not capture the mouse (the default)")
 	_ = f.MarkHidden("no-mouse") // it is so from the start
-	f.StringVar(&sf.at, "at", "", "`FILE:LINE` begin at this line")
-	f.StringVar(&sf.filter, "filter", "", "`TERMS` begin with this filter")
-	f.BoolVar(&sf.ascii, "ascii", false, "draw with ASCII alone, as without a UTF-8 locale")
+	f.StringVar(&sf.at, "at", "", "start at `FILE:LINE`")
+	f.StringVar(&sf.filter, "filter", "", "start with a filter of these `TERMS`")
+	f.BoolVar(&sf.ascii, "ascii", false, "use only ASCII characters (the default without a UTF-8 locale)")
 	heading(f, forReading, "follow")
 	heading(f, forShowing, "at", "filter", "plain", "ascii")
 }
 
 // errNoTerminal says why a report is printed instead.
-var errNoTerminal = errors.New("no terminal: here is the report; zlog tui needs one to read keys from")
+var errNoTerminal = errors.New("no terminal available for zlog tui; printing the report instead")
 
 // screen shows the answer on the terminal, or prints the report where there is none.
 func (e *env) screen(c *cobra.Command, in *input, sf *screenFlags, paths []string, limit diagnosis.Severity) error {
@@ -71,7 +74,7 @@ func (e *env) screen(c *cobra.Command, in *input, sf *screenFlags, paths []strin
 		}
 	}
 	if in.store.from != "" && sf.follow {
-		return errors.New("tui --follow reads files and pipes; from a store, see zlog diagnose --follow")
+		return errors.New("tui --follow supports only files and pipes; to follow a log store, use zlog diagnose --follow")
 	}
 	keys, done, err := e.keyboard()
 	if err != nil || !isTTY(e.out) {
@@ -97,14 +100,20 @@ func (e *env) screen(c *cobra.Command, in *input, sf *screenFlags, paths []strin
 	var said bytes.Buffer // what would be lost behind the screen
 	quiet := *e
 	quiet.err, quiet.running = &said, &running{} // a signal ends the screen, not what it reads
-	l := newLoader(&quiet, c, in, sf.follow, paths)
+	l := loader.Start(ctx, quiet.loaderOptions(c, in, sf.follow, paths))
 	more := ""
-	opt := tui.Options{Updates: l.updates, Log: l.index, Meaning: l.meaning, RuleLines: l.ruleLines, Report: e.reportAs, Kinds: kindsForPeople(),
-		Load: func(path string) (*tui.Update, error) { return quiet.other(ctx, c, *in, path) }, Args: reopening(e.typed), At: sf.at, Filter: sf.filter,
-		Env: os.Getenv, Dir: ".", Rest: 60 * time.Millisecond, ASCII: sf.ascii || plainSigns(), Color: e.colored(e.out), Width: columns(e.out)}
-	opt.Redacted = func(kind string, w io.Writer, r *diagnosis.Result) error { return l.redactedReport(ctx, kind, w, r) }
+	opt := tui.Options{
+		Updates: l.Updates(), Log: l.Log(), Meaning: l.Meaning, RuleLines: l.RuleLines,
+		Report: e.reportAs, Kinds: kindsForPeople(),
+		Redacted: func(kind string, w io.Writer, r *diagnosis.Result) error {
+			return e.writeRedacted(ctx, bundle.Input{Limits: in.limits, Open: l.Sources}, kind, w, r)
+		},
+		Load: func(path string) (*tui.Update, error) { return quiet.other(ctx, c, *in, path) },
+		Args: reopening(e.typed), At: sf.at, Filter: sf.filter, Env: os.Getenv, Dir: ".",
+		ASCII: sf.ascii || plainSigns(), Color: e.colored(e.out), Width: columns(e.out),
+	}
 	if !in.noIgnore {
-		opt.Accept = l.taken.accept
+		opt.Accept = l.Accept
 	}
 	if len(paths) > 0 && !slices.Contains(paths, "-") {
 		opt.Open = func(path string) error {
@@ -113,7 +122,6 @@ func (e *env) screen(c *cobra.Command, in *input, sf *screenFlags, paths []strin
 			return err
 		}
 	}
-	l.start(ctx)
 	if sf.plain || os.Getenv("TERM") == "dumb" {
 		err = tui.Plain(ctx, opt, keys, e.out)
 	} else {
@@ -121,21 +129,33 @@ func (e *env) screen(c *cobra.Command, in *input, sf *screenFlags, paths []strin
 		err = tui.Run(ctx, opt, keys, screen)
 	}
 	cancel()
-	l.close()
+	r, loadErr := l.Close()
 	_, _ = io.Copy(e.err, &said)
-	if r := l.now.Result; r != nil && slices.ContainsFunc(r.Sources, func(s diagnosis.Source) bool { return s.Error != "" }) {
+	if r != nil && slices.ContainsFunc(r.Sources, func(s diagnosis.Source) bool { return s.Error != "" }) {
 		e.code = exitTrouble
 	}
 	if more != "" && err == nil {
 		return e.screen(c, in, &screenFlags{follow: sf.follow, plain: sf.plain, ascii: sf.ascii}, append(slices.Clone(paths), more), limit)
 	}
-	if l.err != nil && c.Context().Err() == nil && !errors.Is(l.err, context.Canceled) {
-		return l.err
+	if loadErr != nil && c.Context().Err() == nil && !errors.Is(loadErr, context.Canceled) {
+		return loadErr
 	}
 	return err
 }
 
-// other reads other logs, for the screen to put them beside those that it shows.
+// loaderOptions returns the options for loading paths with the flags of c.
+func (e *env) loaderOptions(c *cobra.Command, in *input, follow bool, paths []string) loader.Options {
+	files := &inputs{paths: slices.DeleteFunc(slices.Clone(paths), func(p string) bool { return p == "-" || isPipe(p) })}
+	return loader.Options{
+		Paths: paths, Stdin: e.in, IgnoreFile: ignoreFile,
+		Open:   func() (*analysis.Run, []*parser.Source, []diagnosis.Source, error) { return e.open(c, in, paths) },
+		Follow: follow, Folders: files.folders, Wants: files.wants,
+	}
+}
+
+func isPipe(name string) bool { return fileio.IsPipe(name) }
+
+// other analyzes the logs at path, for the TUI to compare with the ones it shows.
 func (e *env) other(ctx context.Context, c *cobra.Command, in input, path string) (*tui.Update, error) {
 	if _, err := os.Stat(path); err != nil {
 		return nil, err

@@ -2,8 +2,6 @@ package cmd
 
 import (
 	"bytes"
-	"context"
-	"io"
 	"os"
 	"path/filepath"
 	"sort"
@@ -11,15 +9,14 @@ import (
 	"testing"
 	"time"
 
-	"github.com/spf13/cobra"
-
 	"zlog/tui"
+	"zlog/tui/loader"
 )
 
 // chased is a loader that follows a folder.
 type chased struct {
 	t    *testing.T
-	l    *loader
+	l    *loader.Loader
 	last tui.Update
 }
 
@@ -29,13 +26,13 @@ func (f *chased) until(what string, holds func() bool) {
 	late := time.After(time.Minute)
 	for !holds() {
 		select {
-		case u, ok := <-f.l.updates:
+		case u, ok := <-f.l.Updates():
 			if !ok {
-				f.t.Fatalf("%s: it ended (%v)", what, f.l.err)
+				f.t.Fatalf("%s: it ended (%v)", what, f.last.Err)
 			}
 			f.last = u
 		case <-late:
-			f.t.Fatalf("%s: not after a minute; %d records", what, f.l.index.Len())
+			f.t.Fatalf("%s: not after a minute; %d records", what, f.l.Log().Len())
 		}
 	}
 }
@@ -43,11 +40,11 @@ func (f *chased) until(what string, holds func() bool) {
 // texts gives every record's text, sorted.
 func (f *chased) texts() []string {
 	var ids []uint32
-	for row := range f.l.index.Len() {
-		ids = append(ids, f.l.index.At(row))
+	for row := range f.l.Log().Len() {
+		ids = append(ids, f.l.Log().At(row))
 	}
 	var out []string
-	for _, e := range f.l.index.Events(ids) {
+	for _, e := range f.l.Log().Events(ids) {
 		out = append(out, e.Text)
 	}
 	sort.Strings(out)
@@ -88,18 +85,10 @@ func TestTheScreenFollowsFilesOverRotation(t *testing.T) {
 	old := create(name)
 	write(old, 0, 80)
 
-	e := &env{in: nil, out: io.Discard, err: io.Discard, pack: os.DirFS("..")}
-	in, c := &input{}, &cobra.Command{}
-	in.flags(e, c)
-	ctx, cancel := context.WithCancel(context.Background())
-	defer cancel()
-	c.SetContext(ctx)
-	l := newLoader(e, c, in, true, []string{dir})
+	l, stop := startTestLoader(t, true, nil, dir)
+	defer stop()
 	f := &chased{t: t, l: l}
-	l.start(ctx)
-	defer l.close()
-	defer cancel()
-	f.until("the begin", func() bool { return l.index.Len() == 80 && f.last.Live })
+	f.until("the begin", func() bool { return l.Log().Len() == 80 && f.last.Live })
 
 	if err := os.Rename(name, name+".1"); err != nil {
 		t.Fatal(err)
@@ -107,13 +96,13 @@ func TestTheScreenFollowsFilesOverRotation(t *testing.T) {
 	now := create(name)
 	write(old, 80, 100) // its writer has not turned yet
 	write(now, 100, 250)
-	f.until("rotation by rename", func() bool { return l.index.Len() == 250 })
+	f.until("rotation by rename", func() bool { return l.Log().Len() == 250 })
 
 	if err := now.Truncate(0); err != nil {
 		t.Fatal(err)
 	}
 	write(now, 250, 310)
-	f.until("rotation by truncation", func() bool { return l.index.Len() == 310 })
+	f.until("rotation by truncation", func() bool { return l.Log().Len() == 310 })
 	f.until("the answer", func() bool {
 		return f.last.Result != nil && len(f.last.Result.Diagnoses) > 0 && f.last.Result.Diagnoses[0].ID == "quorum-loss"
 	})
@@ -129,7 +118,7 @@ func TestTheScreenFollowsFilesOverRotation(t *testing.T) {
 		t.Fatal(err)
 	}
 	more := bytes.Count(second, []byte("\n"))
-	f.until("a file that appears", func() bool { return l.index.Len() == 310+more })
+	f.until("a file that appears", func() bool { return l.Log().Len() == 310+more })
 	f.until("both nodes", func() bool { return len(f.last.Result.Nodes) >= 2 && len(f.last.Result.Sources) == 2 })
 
 	var want []string
@@ -144,39 +133,5 @@ func TestTheScreenFollowsFilesOverRotation(t *testing.T) {
 	}
 	if !f.last.Live {
 		t.Error("it is not live any more")
-	}
-}
-
-func TestTailsKeepLinesWhole(t *testing.T) {
-	p, err := newPump("x", nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer p.close()
-	a, b := &tail{pump: p}, &tail{pump: p}
-	for _, w := range []struct {
-		t    *tail
-		text string
-	}{{a, "old "}, {b, "new 1\nnew"}, {a, "1\nold 2\nold"}, {b, " 2\n"}} {
-		if err := w.t.write([]byte(w.text)); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if err := a.flush(); err != nil {
-		t.Fatal(err)
-	}
-	p.finish()
-	got, _ := io.ReadAll(p.whole())
-	if want := "new 1\nold 1\nold 2\nnew 2\nold"; string(got) != want {
-		t.Errorf("%q, want %q", got, want)
-	}
-	long := &tail{pump: p}
-	for range 3 {
-		if err := long.write(bytes.Repeat([]byte("x"), mostPart)); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if len(long.part) > mostPart {
-		t.Errorf("%d bytes wait for the end of their line", len(long.part))
 	}
 }

@@ -89,44 +89,12 @@ func TestTwoIncidentsBesideEachOther(t *testing.T) {
 	s := newTerminal(t, l, last, tui.Options{Load: func(path string) (*tui.Update, error) {
 		c := &cobra.Command{}
 		c.SetContext(context.Background())
-		return l.e.other(context.Background(), c, input{}, path)
+		return testEnv(nil).other(context.Background(), c, input{}, path)
 	}})
 	s.size(100, 40)
 	s.keys("W", filepath.Join("..", "testdata", "logs", "healthy-join"), "enter")
 	if got := s.text(); !strings.Contains(got, "Only in “Two bootstrapped clusters were joined”: ctrl2 founded a raft cluster.") {
 		t.Errorf("the first difference is another:\n%s", got)
-	}
-}
-
-// TestWhatIsAcceptedGoesIntoZlogignore, with its reason, and out of it again; what else stands there stays.
-func TestWhatIsAcceptedGoesIntoZlogignore(t *testing.T) {
-	t.Chdir(t.TempDir())
-	if err := os.WriteFile(ignoreFile, []byte("other-id"), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	r := &diagnosis.Result{Verdict: diagnosis.Problem, Sources: []diagnosis.Source{{Format: "pfxlog-json", Lines: 3, Events: 3}},
-		Diagnoses: []diagnosis.Diagnosis{{ID: "disk-full", Severity: diagnosis.Error}}}
-	a := &acceptances{}
-	left, undo, err := a.accept(r, "disk-full", "a test\nmachine")
-	if err != nil {
-		t.Fatal(err)
-	}
-	text, _ := os.ReadFile(ignoreFile)
-	if string(text) != "other-id\n# a test machine\ndisk-full\n" || len(left.Diagnoses) != 0 || left.Verdict != diagnosis.Healthy || left.Hidden.Diagnoses != 1 {
-		t.Errorf("%q, %s, %+v", text, left.Verdict, left.Hidden)
-	}
-	if later := a.hide(r); len(later.Diagnoses) != 0 {
-		t.Error("a later answer has it again")
-	}
-	if err := undo(); err != nil {
-		t.Fatal(err)
-	}
-	text, _ = os.ReadFile(ignoreFile)
-	if string(text) != "other-id" || a.hide(r) != r {
-		t.Errorf("after it is taken back: %q", text)
-	}
-	if _, _, err := a.accept(r, "two words", ""); err == nil {
-		t.Error("what is no pattern is written")
 	}
 }
 

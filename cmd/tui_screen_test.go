@@ -19,9 +19,11 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"github.com/spf13/cobra"
 
+	"zlog/internal/bundle"
 	"zlog/internal/diagnosis"
 	"zlog/parser"
 	"zlog/tui"
+	"zlog/tui/loader"
 )
 
 var updateScreens = flag.Bool("update", false, "rewrite the golden screens of testdata/screens")
@@ -73,47 +75,49 @@ func (s *terminal) keys(names ...string) {
 	}
 }
 
-// load reads logs to the end as the screen would, and gives the screen and the last update.
-func load(t *testing.T, follow bool, stdin io.Reader, paths ...string) (*terminal, *loader, tui.Update) {
+func testEnv(stdin io.Reader) *env {
+	return &env{in: stdin, out: io.Discard, err: io.Discard, pack: os.DirFS("..")}
+}
+
+// startTestLoader starts loading paths as zlog tui does. stop cancels and closes the loader.
+func startTestLoader(t *testing.T, follow bool, stdin io.Reader, paths ...string) (l *loader.Loader, stop func()) {
 	t.Helper()
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
-	var said bytes.Buffer
-	e := &env{in: stdin, out: io.Discard, err: &said, pack: os.DirFS("..")}
-	in := &input{}
-	c := &cobra.Command{}
+	e, in, c := testEnv(stdin), &input{}, &cobra.Command{}
 	in.flags(e, c)
 	ctx, cancel := context.WithCancel(context.Background())
 	c.SetContext(ctx)
-	l := newLoader(e, c, in, follow, paths)
-	l.start(ctx)
-	var last tui.Update
-	late := time.After(time.Minute)
-	for open := true; open; {
-		select {
-		case u, ok := <-l.updates:
-			if open = ok; ok {
-				last = u
-			}
-		case <-late:
-			t.Fatal("still reading after a minute")
-		}
+	l = loader.Start(ctx, e.loaderOptions(c, in, follow, paths))
+	return l, func() {
+		cancel()
+		_, _ = l.Close()
 	}
-	t.Cleanup(func() { cancel(); l.close() })
-	if l.err != nil {
-		t.Fatal(l.err, said.String())
+}
+
+// load reads logs to the end, and returns a TUI that shows them and the last update.
+func load(t *testing.T, follow bool, stdin io.Reader, paths ...string) (*terminal, *loader.Loader, tui.Update) {
+	t.Helper()
+	l, stop := startTestLoader(t, follow, stdin, paths...)
+	t.Cleanup(stop)
+	var last tui.Update
+	for last = range l.Updates() {
+		if last.Err != nil {
+			t.Fatal(last.Err)
+		}
 	}
 	return newTerminal(t, l, last, tui.Options{}), l, last
 }
 
 // newTerminal is a screen of what was loaded.
-func newTerminal(t *testing.T, l *loader, last tui.Update, opt tui.Options) *terminal {
+func newTerminal(t *testing.T, l *loader.Loader, last tui.Update, opt tui.Options) *terminal {
 	t.Helper()
 	updates := make(chan tui.Update, 1)
 	updates <- last
 	close(updates)
-	opt.Updates, opt.Log, opt.Meaning, opt.RuleLines, opt.Report = updates, l.index, l.meaning, l.ruleLines, l.e.reportAs
+	e := testEnv(nil)
+	opt.Updates, opt.Log, opt.Meaning, opt.RuleLines, opt.Report = updates, l.Log(), l.Meaning, l.RuleLines, e.reportAs
 	opt.Redacted = func(kind string, w io.Writer, r *diagnosis.Result) error {
-		return l.redactedReport(t.Context(), kind, w, r)
+		return e.writeRedacted(t.Context(), bundle.Input{Limits: parser.DefaultLimits(), Open: l.Sources}, kind, w, r)
 	}
 	opt.Kinds = []string{"text", "json"}
 	if opt.Dir == "" {
@@ -220,13 +224,11 @@ func golden(t *testing.T, file, got string) {
 // and followed files alike.
 func TestScreenAnswersAsDiagnoseDoes(t *testing.T) {
 	logs := caseLogs(t, "quorum-loss")
-	_, l, u := load(t, false, nil, logs...)
-	o, err := l.a.Read(context.Background(), func() (out []*parser.Source) {
-		for _, s := range l.sources {
-			out = append(out, s.src)
-		}
-		return out
-	}(), nil)
+	_, _, u := load(t, false, nil, logs...)
+	e, in, c := testEnv(nil), &input{}, &cobra.Command{}
+	in.flags(e, c)
+	c.SetContext(t.Context())
+	o, err := e.diagnose(c, in, logs)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -261,26 +263,26 @@ func TestLogHoldsEveryEvent(t *testing.T) {
 			for _, s := range u.Result.Sources {
 				events += s.Events
 			}
-			if l.index.Len() != events {
-				t.Fatalf("%d records for %d events", l.index.Len(), events)
+			if l.Log().Len() != events {
+				t.Fatalf("%d records for %d events", l.Log().Len(), events)
 			}
 			for _, d := range u.Result.Diagnoses {
 				for _, e := range d.Evidence {
-					id, ok := l.index.Find(e.Source, e.Line)
+					id, ok := l.Log().Find(e.Source, e.Line)
 					if !ok {
 						t.Errorf("%s:%d is not in the log", e.Source, e.Line)
 						continue
 					}
-					if got := l.index.Events([]uint32{id})[0]; !strings.HasPrefix(got.Text, strings.TrimSuffix(e.Text, "…")) && got.Text != e.Text {
+					if got := l.Log().Events([]uint32{id})[0]; !strings.HasPrefix(got.Text, strings.TrimSuffix(e.Text, "…")) && got.Text != e.Text {
 						t.Errorf("%s:%d reads back as %.80q, want %.80q", e.Source, e.Line, got.Text, e.Text)
 					}
-					if row := l.index.Row(id); l.index.At(row) != id {
+					if row := l.Log().Row(id); l.Log().At(row) != id {
 						t.Errorf("row %d of %s:%d is another record's", row, e.Source, e.Line)
 					}
 				}
 			}
-			for row := 1; row < l.index.Len(); row++ {
-				a, b := l.index.Moment(l.index.At(row-1)), l.index.Moment(l.index.At(row))
+			for row := 1; row < l.Log().Len(); row++ {
+				a, b := l.Log().Moment(l.Log().At(row-1)), l.Log().Moment(l.Log().At(row))
 				if b.Before(a.Add(-5 * time.Second)) {
 					t.Errorf("row %d is %s before the row above it", row, a.Sub(b))
 				}
@@ -359,28 +361,20 @@ func TestLoaderLeavesNothingBehind(t *testing.T) {
 		t.Fatal(err)
 	}
 	go func() { _, _ = w.Write(data) }()
-	e := &env{in: r, out: io.Discard, err: io.Discard, pack: os.DirFS("..")}
-	in, c := &input{}, &cobra.Command{}
-	in.flags(e, c)
-	ctx, cancel := context.WithCancel(context.Background())
-	defer cancel()
-	c.SetContext(ctx)
-	l := newLoader(e, c, in, false, []string{"-"})
-	l.start(ctx)
+	l, stop := startTestLoader(t, false, r, "-")
 	late := time.After(30 * time.Second)
 	for found := false; !found; {
 		select {
-		case u, ok := <-l.updates:
+		case u, ok := <-l.Updates():
 			if !ok {
-				t.Fatal("no answer:", l.err)
+				t.Fatal("loading stopped without a result")
 			}
 			found = u.Result != nil && len(u.Result.Diagnoses) > 0 && u.Live
 		case <-late:
 			t.Fatal("no answer from an open pipe")
 		}
 	}
-	cancel()
-	l.close()
+	stop()
 	if left, _ := filepath.Glob(filepath.Join(os.TempDir(), "zlog-spool-*")); len(left) > 0 {
 		t.Errorf("left behind: %v", left)
 	}

@@ -83,3 +83,9 @@ func (p *Pipe) save(b []byte) {
 		p.saved = nil
 	}
 }
+
+// IsPipe reports whether name is a named pipe or a character device, which can be read only once.
+func IsPipe(name string) bool {
+	info, err := os.Stat(name)
+	return err == nil && info.Mode()&(os.ModeNamedPipe|os.ModeCharDevice) != 0
+}

@@ -1,4 +1,4 @@
-package cmd
+package loader
 
 import (
 	"context"
@@ -14,9 +14,9 @@ import (
 
 // fill reads every record of every source into the index. Static sources first, one after the other; then what
 // grows, a segment of whole lines at a time.
-func (l *loader) fill(ctx context.Context) error {
+func (l *Loader) fill(ctx context.Context) error {
 	o := &ordering{l: l, next: 256}
-	growing := l.chasing.Load()
+	growing := l.following.Load()
 	for _, s := range l.feeds() {
 		if s.pump != nil {
 			growing = true
@@ -25,7 +25,7 @@ func (l *loader) fill(ctx context.Context) error {
 		if err := l.fillOne(ctx, s, o); err != nil {
 			return err
 		}
-		l.tell(ctx, func(u *tui.Update) { l.done[s.src.Name] = -1; u.Loading = l.progress() })
+		l.publish(ctx, func(u *tui.Update) { l.done[s.src.Name] = -1; u.Loading = l.progress() })
 	}
 	o.now(ctx)
 	if growing {
@@ -35,9 +35,9 @@ func (l *loader) fill(ctx context.Context) error {
 }
 
 // fillOne reads a file or archive. What cannot be read is the answer's to tell.
-func (l *loader) fillOne(ctx context.Context, s *feed, o *ordering) error {
+func (l *Loader) fillOne(ctx context.Context, s *feed, o *ordering) error {
 	name := s.src.Name
-	opt := parser.Options{Limits: l.in.limits, Loose: true, Progress: func(n int64) {
+	opt := parser.Options{Limits: l.analysis.Limits, Loose: true, Progress: func(n int64) {
 		if l.done[name] != n {
 			l.mu.Lock()
 			l.done[name] = n
@@ -64,7 +64,7 @@ func (l *loader) fillOne(ctx context.Context, s *feed, o *ordering) error {
 }
 
 // keep fills the index from something whose bytes are not its lines: the text of each record goes to the spool.
-func (l *loader) keep(ctx context.Context, read func(emit func(*event.Event))) error {
+func (l *Loader) keep(ctx context.Context, read func(emit func(*event.Event))) error {
 	if l.spool == nil {
 		spool, err := fileio.CreateTemp()
 		if err != nil {
@@ -99,7 +99,7 @@ func (l *loader) keep(ctx context.Context, read func(emit func(*event.Event))) e
 // ordering orders the index now and then while it grows: each time it has half as many records again, so that all
 // orderings together cost no more than three.
 type ordering struct {
-	l    *loader
+	l    *Loader
 	next int
 	told time.Time
 }
@@ -120,7 +120,7 @@ func (o *ordering) now(ctx context.Context) {
 
 func (o *ordering) tell(ctx context.Context) {
 	o.told = time.Now()
-	o.l.tell(ctx, func(u *tui.Update) { u.Loading = o.l.progress() })
+	o.l.publish(ctx, func(u *tui.Update) { u.Loading = o.l.progress() })
 }
 
 // segment is what of a growing source is in the index.
@@ -132,7 +132,7 @@ type segment struct {
 }
 
 // grow adds what the pumps bring until all have ended.
-func (l *loader) grow(ctx context.Context) error {
+func (l *Loader) grow(ctx context.Context) error {
 	var segs []*segment
 	known := map[*feed]bool{}
 	for {
@@ -151,7 +151,7 @@ func (l *loader) grow(ctx context.Context) error {
 		}
 		if l.index.Added() != before {
 			l.index.Order()
-			l.tell(ctx, func(*tui.Update) {})
+			l.publish(ctx, func(*tui.Update) {})
 		}
 		if ended {
 			return ctx.Err()
@@ -165,7 +165,7 @@ func (l *loader) grow(ctx context.Context) error {
 }
 
 // add takes the whole lines that came since.
-func (l *loader) add(ctx context.Context, g *segment, ended bool) error {
+func (l *Loader) add(ctx context.Context, g *segment, ended bool) error {
 	to := g.s.pump.lines()
 	if to == 0 && !ended {
 		return nil

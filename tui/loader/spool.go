@@ -1,4 +1,4 @@
-package cmd
+package loader
 
 import (
 	"bytes"
@@ -13,7 +13,7 @@ import (
 	"zlog/internal/fileio"
 )
 
-// pump copies a pipe into a spool, or is given what a followed file gains (see chase). Bytes are only ever added.
+// pump copies a pipe into a spool, or is given what a followed file gains (see followFiles). Bytes are only ever added.
 type pump struct {
 	name     string
 	in       io.Reader // nil: what has that name is opened
@@ -129,11 +129,6 @@ func lastLine(f *os.File, limit int64) int64 {
 		return limit - int64(len(buf)) + int64(i) + 1
 	}
 	return limit
-}
-
-func isPipe(name string) bool {
-	info, err := os.Stat(name)
-	return err == nil && info.Mode()&(os.ModeNamedPipe|os.ModeCharDevice) != 0
 }
 
 // isContainer looks whether a file's bytes are not its lines: compressed, or an archive.

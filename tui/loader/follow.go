@@ -1,4 +1,4 @@
-package cmd
+package loader
 
 import (
 	"bytes"
@@ -8,41 +8,37 @@ import (
 	"strings"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/fileio"
 	"zlog/internal/follow"
 	"zlog/parser"
 )
 
-// chase copies what files gain into the spools of their feeds, over rotation, and makes a feed of each file that appears
-// where the command line looks. It ends with ctx.
-func (l *loader) chase(ctx context.Context) {
+// followFiles copies new data into the spools of the followed files, across rotation, and adds a feed for each new
+// file. It returns when ctx is done.
+func (l *Loader) followFiles(ctx context.Context) {
 	defer func() {
 		for _, s := range l.feeds() {
 			if s.pump != nil && s.pump.followed {
 				s.pump.finish()
 			}
 		}
-		l.chasing.Store(false)
+		l.following.Store(false)
 	}()
 	by := map[*follow.File]*tail{}
-	in := &inputs{}
-	for _, p := range l.paths {
-		if p != "-" && !isPipe(p) {
-			in.paths = append(in.paths, p)
-		}
-	}
+	paths := l.filePaths()
 	names := func() []string {
 		var out []string
-		for _, p := range in.paths {
-			sources, _ := parser.Expand([]string{p}, nil, l.in.limits)
+		for _, p := range paths {
+			sources, _ := parser.Expand([]string{p}, nil, l.analysis.Limits)
 			for _, s := range sources {
-				if !isPipe(s.Name) && !isContainer(s.Name) && (l.feed(s.Name) != nil || !writtenHere(s.Name)) {
+				if !fileio.IsPipe(s.Name) && !isContainer(s.Name) && (l.feed(s.Name) != nil || !writtenHere(s.Name)) {
 					out = append(out, s.Name)
 				}
 			}
 		}
 		return out
 	}
-	f := follow.New(ctx, follow.Options{Names: names, Folders: in.folders, Wants: in.wants}, follow.Sink{
+	f := follow.New(ctx, follow.Options{Names: names, Folders: l.opt.Folders, Wants: l.opt.Wants}, follow.Sink{
 		Open: func(f *follow.File) int64 {
 			s, err := l.appeared(f.Name)
 			if err != nil {
@@ -75,20 +71,25 @@ func (l *loader) chase(ctx context.Context) {
 	}
 }
 
-// writtenHere says whether a file is one that the screen itself writes, should it do so in a folder that it follows.
+// filePaths returns the paths that are not pipes.
+func (l *Loader) filePaths() []string {
+	return slices.DeleteFunc(slices.Clone(l.opt.Paths), func(p string) bool { return p == "-" || fileio.IsPipe(p) })
+}
+
+// writtenHere reports whether the TUI itself saved the file. Such files are not followed.
 func writtenHere(name string) bool {
 	base := filepath.Base(name)
 	return strings.HasPrefix(base, "zlog-view") || strings.HasPrefix(base, "zlog-copy") || strings.HasPrefix(base, "zlog-report")
 }
 
 // feeds gives the sources there are by now.
-func (l *loader) feeds() []*feed {
+func (l *Loader) feeds() []*feed {
 	l.feedMu.Lock()
 	defer l.feedMu.Unlock()
 	return slices.Clone(l.sources)
 }
 
-func (l *loader) feed(name string) *feed {
+func (l *Loader) feed(name string) *feed {
 	for _, s := range l.feeds() {
 		if s.src.Name == name {
 			return s
@@ -98,7 +99,7 @@ func (l *loader) feed(name string) *feed {
 }
 
 // appeared gives the feed of a followed file, a new one if it was not there before.
-func (l *loader) appeared(name string) (*feed, error) {
+func (l *Loader) appeared(name string) (*feed, error) {
 	if s := l.feed(name); s != nil {
 		return s, nil
 	}
@@ -116,14 +117,14 @@ func (l *loader) appeared(name string) (*feed, error) {
 }
 
 // cannot notes a file that cannot be followed, for the answer to tell.
-func (l *loader) cannot(name string, err error) {
+func (l *Loader) cannot(name string, err error) {
 	l.feedMu.Lock()
 	defer l.feedMu.Unlock()
 	l.bad = append(l.bad, diagnosis.Source{Name: name, Error: err.Error()})
 }
 
 // unread gives the sources that could not be read.
-func (l *loader) unread() []diagnosis.Source {
+func (l *Loader) unread() []diagnosis.Source {
 	l.feedMu.Lock()
 	defer l.feedMu.Unlock()
 	return slices.Clone(l.bad)
@@ -136,12 +137,12 @@ type tail struct {
 	part []byte
 }
 
-// mostPart bounds what waits for the end of its line.
-const mostPart = 1 << 20
+// maxPartialLine bounds what waits for the end of its line.
+const maxPartialLine = 1 << 20
 
 func (t *tail) write(p []byte) error {
 	i := bytes.LastIndexByte(p, '\n') + 1
-	if i == 0 && len(t.part)+len(p) <= mostPart {
+	if i == 0 && len(t.part)+len(p) <= maxPartialLine {
 		t.part = append(t.part, p...)
 		return nil
 	}

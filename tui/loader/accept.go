@@ -1,4 +1,4 @@
-package cmd
+package loader
 
 import (
 	"errors"
@@ -15,30 +15,39 @@ import (
 	"zlog/internal/report/summary"
 )
 
-// acceptances are the patterns that were accepted on the screen: in .zlogignore for other commands and other days, and
-// here for the answers that are still to come.
-type acceptances struct {
+const maxIgnoreFileBytes = 8 << 20
+
+// ignoreList holds the patterns accepted during this session. They are written to the ignore file for later runs,
+// and applied to the results that are still to come.
+type ignoreList struct {
+	file     string
 	mu       sync.Mutex
 	patterns []string
 }
 
+// Accept adds pattern to the ignore file, with reason as a comment. It returns r without the matching findings, and a
+// function that removes the entry again.
+func (l *Loader) Accept(r *diagnosis.Result, pattern, reason string) (*diagnosis.Result, func() error, error) {
+	return l.accepted.accept(r, pattern, reason)
+}
+
 // accept writes a pattern with its reason into .zlogignore and leaves it out of a result.
-func (s *acceptances) accept(r *diagnosis.Result, pattern, reason string) (*diagnosis.Result, func() error, error) {
-	if err := (&diagnosis.Accepted{}).Ignore(ignoreFile, pattern); err != nil {
+func (s *ignoreList) accept(r *diagnosis.Result, pattern, reason string) (*diagnosis.Result, func() error, error) {
+	if err := (&diagnosis.Accepted{}).Ignore(s.file, pattern); err != nil {
 		return nil, nil, err
 	}
 	entry := pattern + "\n"
 	if reason = strings.Join(strings.Fields(reason), " "); reason != "" {
 		entry = "# " + reason + "\n" + entry
 	}
-	text, err := fileio.ReadText(ignoreFile, mostConfig)
+	text, err := fileio.ReadText(s.file, maxIgnoreFileBytes)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, nil, err
 	}
 	if len(text) > 0 && text[len(text)-1] != '\n' {
 		entry = "\n" + entry
 	}
-	f, err := os.OpenFile(ignoreFile, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o644) //nolint:gosec // others read it, too
+	f, err := os.OpenFile(s.file, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o644) //nolint:gosec // others read it, too
 	if err != nil {
 		return nil, nil, err
 	}
@@ -47,45 +56,45 @@ func (s *acceptances) accept(r *diagnosis.Result, pattern, reason string) (*diag
 		err = e
 	}
 	if err != nil {
-		return nil, nil, fmt.Errorf("write %s: %w", ignoreFile, err)
+		return nil, nil, fmt.Errorf("write %s: %w", s.file, err)
 	}
 	s.mu.Lock()
 	s.patterns = append(s.patterns, pattern)
 	s.mu.Unlock()
-	return s.hide(r), func() error { return s.takeBack(pattern, entry) }, nil
+	return s.hide(r), func() error { return s.remove(pattern, entry) }, nil
 }
 
-// takeBack takes out of the file what accept wrote, wherever it stands by now. A file with nothing else in it goes.
-func (s *acceptances) takeBack(pattern, entry string) error {
+// remove deletes the entry that accept wrote, and the file if nothing else is in it.
+func (s *ignoreList) remove(pattern, entry string) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if i := slices.Index(s.patterns, pattern); i >= 0 {
 		s.patterns = slices.Delete(s.patterns, i, i+1)
 	}
-	text, err := fileio.ReadText(ignoreFile, mostConfig)
+	text, err := fileio.ReadText(s.file, maxIgnoreFileBytes)
 	if err != nil {
 		return err
 	}
 	i := strings.LastIndex(string(text), entry)
 	if i < 0 {
-		return fmt.Errorf("%s was changed meanwhile: take %s out by hand", ignoreFile, pattern)
+		return fmt.Errorf("%s has changed; remove %s from it manually", s.file, pattern)
 	}
 	left := string(text[:i]) + string(text[i+len(entry):])
 	if left == "" {
-		return os.Remove(ignoreFile)
+		return os.Remove(s.file)
 	}
-	return os.WriteFile(ignoreFile, []byte(left), 0o644)
+	return os.WriteFile(s.file, []byte(left), 0o644)
 }
 
 // hide gives a result without what was accepted, judged anew.
-func (s *acceptances) hide(r *diagnosis.Result) *diagnosis.Result {
+func (s *ignoreList) hide(r *diagnosis.Result) *diagnosis.Result {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if len(s.patterns) == 0 {
 		return r
 	}
 	a := &diagnosis.Accepted{}
-	if a.Ignore(ignoreFile, strings.Join(s.patterns, "\n")) != nil {
+	if a.Ignore(s.file, strings.Join(s.patterns, "\n")) != nil {
 		return r // cannot be: each was read before
 	}
 	left, before := *r, r.Hidden

@@ -1,4 +1,4 @@
-package cmd
+package loader
 
 import (
 	"context"
@@ -15,14 +15,14 @@ import (
 	"zlog/tui"
 )
 
-// meaning says what is known of a line, nil as long as the rules are not loaded.
-func (l *loader) meaning(e *event.Event) *tui.Meaning {
+// Meaning returns what the rules say about e, or nil if they have not been loaded yet.
+func (l *Loader) Meaning(e *event.Event) *tui.Meaning {
 	select {
 	case <-l.ready:
 	default:
 		return nil
 	}
-	m := l.a.Rules.Meaning(e)
+	m := l.analysis.Rules.Meaning(e)
 	if m == nil || m.Signature == nil {
 		out := &tui.Meaning{Template: rules.Template(e)}
 		if m != nil {
@@ -37,29 +37,29 @@ func (l *loader) meaning(e *event.Event) *tui.Meaning {
 	return out
 }
 
-// ruleLines reads everything again, prefiltered, for the lines that some signatures match.
-func (l *loader) ruleLines(ctx context.Context, pattern string, found func(source string, line int)) error {
+// RuleLines reads the input again and calls found for each line that matches a signature whose ID matches pattern.
+func (l *Loader) RuleLines(ctx context.Context, pattern string, found func(source string, line int)) error {
 	<-l.ready
-	any := false
-	for _, sig := range l.a.Rules.Signatures {
+	known := false
+	for _, sig := range l.analysis.Rules.Signatures {
 		ok, err := path.Match(pattern, sig.ID)
 		if err != nil {
 			return fmt.Errorf("rule:%s: %w", pattern, err)
 		}
-		any = any || ok
+		known = known || ok
 	}
-	if !any {
-		return fmt.Errorf("no rule is called %q", pattern)
+	if !known {
+		return fmt.Errorf("no rule matches %q", pattern)
 	}
 	emit := func(e *event.Event) {
-		for _, m := range l.a.Rules.Match(e) {
+		for _, m := range l.analysis.Rules.Match(e) {
 			if ok, _ := path.Match(pattern, m.Signature); ok {
 				found(e.Source, e.Line)
 				return
 			}
 		}
 	}
-	opt := parser.Options{Filter: l.a.Rules.Filter(parser.PlainAlarms(), nil), Alarms: true, Told: true, Loose: true, Limits: l.in.limits}
+	opt := parser.Options{Filter: l.analysis.Rules.Filter(parser.PlainAlarms(), nil), Alarms: true, Told: true, Loose: true, Limits: l.analysis.Limits}
 	for _, s := range l.feeds() {
 		if s.pump != nil {
 			l.read(ctx, s.src.Name, s.pump.whole(), opt, emit)
