@@ -34,22 +34,22 @@ func (m *Model) accept(pattern, reason string) tea.Cmd {
 	was, chosen := m.result, m.answer.chosen
 	r, undo, err := m.opt.Accept(was, pattern, reason)
 	if err != nil {
-		return m.refuse("cannot accept it: " + err.Error())
+		return m.refuse("cannot update .zlogignore: " + err.Error())
 	}
 	m.set(r)
 	m.did(func(m *Model) tea.Cmd {
 		if err := undo(); err != nil {
-			return m.refuse("cannot take it back: " + err.Error())
+			return m.refuse("cannot undo: " + err.Error())
 		}
 		if m.result == r {
 			m.answer.chosen = chosen
 			m.set(was)
 			m.answer.decide(m)
 		}
-		m.say(pattern + " is not accepted any more")
+		m.say("removed " + pattern + " from .zlogignore")
 		return nil
 	})
-	m.say(strings.TrimSpace(pattern) + " is accepted, in .zlogignore; Esc takes it back")
+	m.say("added " + strings.TrimSpace(pattern) + " to .zlogignore; press Esc to undo")
 	return nil
 }
 
@@ -77,7 +77,7 @@ func (m *Model) begin() tea.Cmd {
 			if ok && len(m.now.Loading) > 0 {
 				return nil // it may still come
 			}
-			_ = m.refuse("--at " + m.opt.At + ": there is no such line")
+			_ = m.refuse("--at " + m.opt.At + ": no such line")
 		} else {
 			cmd = m.open(source, line)
 		}

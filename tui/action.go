@@ -40,10 +40,10 @@ func (m *Model) here() []*action {
 }
 
 const (
-	inLog   = "works in the log (2)"
-	inJumps = "works in the log and in time (2, 3)"
-	inTime  = "works in time (3)"
-	onLine  = "needs a line"
+	inLog   = "only on the Log page"
+	inJumps = "only on the Log and Time pages"
+	inTime  = "only on the Time page"
+	onLine  = "needs a selected row"
 )
 
 // also adds a condition.
@@ -76,16 +76,31 @@ func openActions() []action {
 		return func(m *Model) tea.Cmd { return m.answer.another(m, step) }
 	}
 	return []action{
-		{name: "open-line", key: bind("Enter", "the line in the log", "enter"), foot: 1, when: onKind(func(u *unit) bool { return u.source != "" || u.d == nil && u.offer == 0 && !u.time.IsZero() }), where: onLine, do: into},
-		{name: "copy-step", key: bind("Enter", "copy the command", "enter"), foot: 1, when: onKind(func(u *unit) bool { return u.offer > 0 }), where: onLine, do: into},
-		{name: "copy-text", key: bind("Enter", "copy this text", "enter"), foot: 1, when: onKind(func(u *unit) bool { return u.source == "" && u.d == nil && u.offer == 0 && u.time.IsZero() }), where: onLine, do: into},
-		{name: "open-incident", key: bind("Enter", "to its proof", "enter"), foot: 1, when: onKind(func(u *unit) bool { return u.d != nil }), where: onLine, do: into},
-		{name: "as-written", key: bind("Enter", "the line as written", "enter"), foot: 1, when: also(in(viewLog), (*Model).something), where: inLog, do: into},
-		{name: "open", key: bind("Enter", "open in the log", "enter"), foot: 1, when: func(m *Model) bool { return m.beside != nil || in(viewTime, viewFiles)(m) && m.something() }, where: onLine, do: into},
-		{name: "next-incident", key: bind("J", "next incident", "J"), foot: 2, when: several, where: "needs several incidents (1)", do: another(1)},
-		{name: "previous-incident", key: bind("K", "previous incident", "K"), when: several, where: "needs several incidents (1)", do: another(-1)},
-		{name: "unfold", key: bind("Space", "all proof", " "), foot: 3, when: also(in(viewAnswer), func(m *Model) bool { return m.answer.d != nil && len(m.answer.d.Evidence) > 2 }), where: "works on a finding (1)", do: unfold},
-		{name: "back", key: bind("Esc", "back, undo", "esc"), foot: 9, when: func(m *Model) bool { return len(m.trail) > 0 || m.beside != nil || m.log.whole || m.log.anchor }, where: "has nothing to take back", do: (*Model).escape},
+		{name: "open-line", key: bind("Enter", "show in log", "enter"), foot: 1,
+			when:  onKind(func(u *unit) bool { return u.source != "" || u.d == nil && u.offer == 0 && !u.time.IsZero() }),
+			where: onLine, do: into},
+		{name: "copy-step", key: bind("Enter", "copy command", "enter"), foot: 1,
+			when: onKind(func(u *unit) bool { return u.offer > 0 }), where: onLine, do: into},
+		{name: "copy-text", key: bind("Enter", "copy text", "enter"), foot: 1,
+			when:  onKind(func(u *unit) bool { return u.source == "" && u.d == nil && u.offer == 0 && u.time.IsZero() }),
+			where: onLine, do: into},
+		{name: "open-incident", key: bind("Enter", "go to evidence", "enter"), foot: 1,
+			when: onKind(func(u *unit) bool { return u.d != nil }), where: onLine, do: into},
+		{name: "details", key: bind("Enter", "show details", "enter"), foot: 1,
+			when: also(in(viewLog), (*Model).something), where: inLog, do: into},
+		{name: "open", key: bind("Enter", "open in log", "enter"), foot: 1,
+			when:  func(m *Model) bool { return m.beside != nil || in(viewTime, viewFiles)(m) && m.something() },
+			where: onLine, do: into},
+		{name: "next-incident", key: bind("J", "next incident", "J"), foot: 2,
+			when: several, where: "needs several incidents, on the Answer page", do: another(1)},
+		{name: "previous-incident", key: bind("K", "previous incident", "K"),
+			when: several, where: "needs several incidents, on the Answer page", do: another(-1)},
+		{name: "all-evidence", key: bind("Space", "all evidence", " "), foot: 3,
+			when:  also(in(viewAnswer), func(m *Model) bool { return m.answer.d != nil && len(m.answer.d.Evidence) > 2 }),
+			where: "needs a finding, on the Answer page", do: unfold},
+		{name: "back", key: bind("Esc", "back/undo", "esc"), foot: 9,
+			when:  func(m *Model) bool { return len(m.trail) > 0 || m.beside != nil || m.log.whole || m.log.anchor },
+			where: "nothing to undo", do: (*Model).escape},
 		{name: "quit", key: bind("q", "back, then quit", "q"), do: (*Model).quit},
 	}
 }
@@ -97,10 +112,14 @@ func besideActions() []action {
 	ask := func(m *Model) tea.Cmd { return m.ask(promptBeside) }
 	compares := func(m *Model) bool { return m.changes > 0 }
 	return []action{
-		{name: "next-difference", key: bind("d", "next difference", "d"), foot: 2, when: open, where: "works while two incidents are compared (c)", do: differ(1)},
-		{name: "previous-difference", key: bind("D", "previous difference", "D"), when: open, where: "works while two incidents are compared (c)", do: differ(-1)},
-		{name: "compare", key: bind("c", "compare with another incident", "c"), when: compares, where: "needs an answer; still reading", do: ask},
-		{name: "compare-here", key: bind("W", "compare with another incident", "W"), when: also(in(viewAnswer), compares), where: "works in the answer (1)", do: ask, hidden: true},
+		{name: "next-difference", key: bind("d", "next difference", "d"), foot: 2,
+			when: open, where: "only while comparing; press c", do: differ(1)},
+		{name: "previous-difference", key: bind("D", "previous difference", "D"),
+			when: open, where: "only while comparing; press c", do: differ(-1)},
+		{name: "compare", key: bind("c", "compare with another incident", "c"),
+			when: compares, where: "not until the analysis finishes", do: ask},
+		{name: "compare-here", key: bind("W", "compare with another incident", "W"),
+			when: also(in(viewAnswer), compares), where: "only on the Answer page", do: ask, hidden: true},
 	}
 }
 
@@ -113,7 +132,7 @@ func logActions() []action {
 		return func(m *Model) tea.Cmd { return m.inLog(func() tea.Cmd { return do(m) }) }
 	}
 	evidence := func(step int) func(*Model) tea.Cmd {
-		return jump(func(m *Model) tea.Cmd { return m.log.among(m, m.log.evidence(m), step, "line of a finding") })
+		return jump(func(m *Model) tea.Cmd { return m.log.among(m, m.log.evidence(m), step, "evidence lines") })
 	}
 	level := func(step int, least event.Level) func(*Model) tea.Cmd {
 		return jump(func(m *Model) tea.Cmd { return m.log.level(m, step, least) })
@@ -125,34 +144,59 @@ func logActions() []action {
 		return func(m *Model) tea.Cmd { _ = m.show(viewLog); return m.log.nextHit(m, step, false) }
 	}
 	return []action{
-		{name: "search", key: bind("/", "search", "/"), foot: 4, do: func(m *Model) tea.Cmd { return m.ask(promptSearch) }},
-		{name: "next-hit", key: bind("n", "next hit", "n"), foot: 2, when: searched, where: "needs a search; / searches", do: hit(1)},
-		{name: "previous-hit", key: bind("N", "previous hit", "N"), when: searched, where: "needs a search; / searches", do: hit(-1)},
-		{name: "alike", key: bind("*", "next line that says the same", "*"), when: also(in(viewLog), (*Model).something), where: inLog, do: (*Model).alike},
-		{name: "filter", key: bind("f", "filter", "f"), foot: 4, do: func(m *Model) tea.Cmd { return m.ask(promptFilter) }},
-		{name: "filter-off", key: bind("x", "filter off and on", "x"), foot: 3, when: also(in(viewLog), filtered), where: "needs a filter; f sets one", do: func(m *Model) tea.Cmd { return m.log.toggle(m) }},
-		{name: "next-error", key: bind("e", "error", "e"), foot: 5, when: jumps, where: inJumps, do: level(1, event.LevelError)},
-		{name: "previous-error", key: bind("E", "previous error", "E"), when: jumps, where: inJumps, do: level(-1, event.LevelError)},
-		{name: "next-warning", key: bind("w", "next warning", "w"), when: jumps, where: inJumps, do: level(1, event.LevelWarning)},
-		{name: "previous-warning", key: bind("W", "previous warning", "W"), when: jumps, where: inJumps, do: level(-1, event.LevelWarning)},
-		{name: "next-proof", key: bind("d", "proof", "d"), foot: 5, when: jumps, where: inJumps, do: evidence(1)},
-		{name: "previous-proof", key: bind("D", "previous line of the proof", "D"), when: jumps, where: inJumps, do: evidence(-1)},
-		{name: "next-silence", key: bind("s", "silence", "s"), foot: 5, when: jumps, where: inJumps, do: silence(1)},
-		{name: "previous-silence", key: bind("S", "previous silence", "S"), when: jumps, where: inJumps, do: silence(-1)},
-		{name: "mark", key: bind("m", "mark the line", "m"), when: also(in(viewLog), (*Model).something), where: inLog, do: func(m *Model) tea.Cmd { return m.log.mark(m) }},
-		{name: "next-mark", key: bind("'", "go to the next mark", "'"), when: func(m *Model) bool { return len(m.log.marks) > 0 }, where: "needs a mark; m in the log sets one", do: func(m *Model) tea.Cmd {
-			_ = m.show(viewLog)
-			return m.log.among(m, m.log.marked(m), 1, "mark")
-		}},
-		{name: "explain", key: bind("p", "explanation off and on", "p"), when: in(viewLog), where: inLog, do: func(m *Model) tea.Cmd { m.unexplained = !m.unexplained; return nil }},
-		{name: "log-alone", key: bind("+", "explanation off and on", "+"), when: in(viewLog), where: inLog, do: func(m *Model) tea.Cmd { m.unexplained = !m.unexplained; return nil }, hidden: true},
-		{name: "select", key: bind("v", "select", "v"), foot: 6, when: also(in(viewLog), (*Model).something), where: inLog, do: func(m *Model) tea.Cmd { return m.log.selects(m) }},
-		{name: "follow", key: bind("F", "follow new lines", "F"), foot: 3, when: func(m *Model) bool { return m.now.Live }, where: "works on a growing log: --follow, or logs piped in", do: func(m *Model) tea.Cmd {
-			_ = m.show(viewLog)
-			m.log.edge(m, true)
-			m.log.settle(m)
-			return nil
-		}},
+		{name: "search", key: bind("/", "search", "/"), foot: 4,
+			do: func(m *Model) tea.Cmd { return m.ask(promptSearch) }},
+		{name: "next-match", key: bind("n", "next match", "n"), foot: 2,
+			when: searched, where: "needs a search; press /", do: hit(1)},
+		{name: "previous-match", key: bind("N", "previous match", "N"),
+			when: searched, where: "needs a search; press /", do: hit(-1)},
+		{name: "same-message", key: bind("*", "next line with this message", "*"),
+			when: also(in(viewLog), (*Model).something), where: inLog, do: (*Model).alike},
+		{name: "filter", key: bind("f", "filter", "f"), foot: 4,
+			do: func(m *Model) tea.Cmd { return m.ask(promptFilter) }},
+		{name: "filter-off", key: bind("x", "toggle filter", "x"), foot: 3,
+			when:  also(in(viewLog), filtered),
+			where: "needs a filter; press f", do: func(m *Model) tea.Cmd { return m.log.toggle(m) }},
+		{name: "next-error", key: bind("e", "error", "e"), foot: 5,
+			when: jumps, where: inJumps, do: level(1, event.LevelError)},
+		{name: "previous-error", key: bind("E", "previous error", "E"),
+			when: jumps, where: inJumps, do: level(-1, event.LevelError)},
+		{name: "next-warning", key: bind("w", "next warning", "w"),
+			when: jumps, where: inJumps, do: level(1, event.LevelWarning)},
+		{name: "previous-warning", key: bind("W", "previous warning", "W"),
+			when: jumps, where: inJumps, do: level(-1, event.LevelWarning)},
+		{name: "next-evidence", key: bind("d", "evidence", "d"), foot: 5,
+			when: jumps, where: inJumps, do: evidence(1)},
+		{name: "previous-evidence", key: bind("D", "previous evidence", "D"),
+			when: jumps, where: inJumps, do: evidence(-1)},
+		{name: "next-gap", key: bind("s", "gap", "s"), foot: 5, when: jumps, where: inJumps, do: silence(1)},
+		{name: "previous-gap", key: bind("S", "previous gap", "S"), when: jumps, where: inJumps, do: silence(-1)},
+		{name: "mark", key: bind("m", "toggle mark", "m"),
+			when:  also(in(viewLog), (*Model).something),
+			where: inLog, do: func(m *Model) tea.Cmd { return m.log.mark(m) }},
+		{name: "next-mark", key: bind("'", "next mark", "'"),
+			when:  func(m *Model) bool { return len(m.log.marks) > 0 },
+			where: "needs a mark; press m on the Log page", do: func(m *Model) tea.Cmd {
+				_ = m.show(viewLog)
+				return m.log.among(m, m.log.marked(m), 1, "marks")
+			}},
+		{name: "explain", key: bind("p", "toggle explanation", "p"),
+			when:  in(viewLog),
+			where: inLog, do: func(m *Model) tea.Cmd { m.unexplained = !m.unexplained; return nil }},
+		{name: "log-alone", key: bind("+", "toggle explanation", "+"),
+			when:  in(viewLog),
+			where: inLog, do: func(m *Model) tea.Cmd { m.unexplained = !m.unexplained; return nil }, hidden: true},
+		{name: "select", key: bind("v", "select", "v"), foot: 6,
+			when:  also(in(viewLog), (*Model).something),
+			where: inLog, do: func(m *Model) tea.Cmd { return m.log.selects(m) }},
+		{name: "follow", key: bind("F", "follow new lines", "F"), foot: 3,
+			when:  func(m *Model) bool { return m.now.Live },
+			where: "only with --follow or piped input", do: func(m *Model) tea.Cmd {
+				_ = m.show(viewLog)
+				m.log.edge(m, true)
+				m.log.settle(m)
+				return nil
+			}},
 	}
 }
 
@@ -162,15 +206,21 @@ func takeActions() []action {
 	answered := func(m *Model) bool { return m.changes > 0 }
 	return []action{
 		{name: "copy", key: bind("y", "copy…", "y"), foot: 2, do: (*Model).copyMenu},
-		{name: "copy-this", key: bind("Y", "copy this", "Y"), foot: 8, when: (*Model).something, where: onLine, do: (*Model).copyThis},
-		{name: "accept", key: bind("i", "accept this", "i"), foot: 6, when: accepts, where: "needs a finding, or a kind of line that nobody explained", do: func(m *Model) tea.Cmd {
-			cmd := m.ask(promptAccept)
-			m.prompt.about = m.acceptable()
-			return cmd
-		}},
-		{name: "save", key: bind("^s", "save what is seen", "ctrl+s"), do: (*Model).save},
-		{name: "report", key: bind("r", "write the report", "r"), foot: 7, when: answered, do: func(m *Model) tea.Cmd { return m.writeReport("") }, where: "needs an answer; still reading"},
-		{name: "open-more", key: bind("o", "open more logs", "o"), when: func(m *Model) bool { return m.opt.Open != nil }, where: "works with files", do: func(m *Model) tea.Cmd { return m.ask(promptOpen) }},
+		{name: "copy-this", key: bind("Y", "copy row", "Y"), foot: 8,
+			when: (*Model).something, where: onLine, do: (*Model).copyThis},
+		{name: "ignore", key: bind("i", "ignore", "i"), foot: 6,
+			when: accepts, where: "needs a finding or an unrecognized message", do: func(m *Model) tea.Cmd {
+				cmd := m.ask(promptAccept)
+				m.prompt.about = m.acceptable()
+				return cmd
+			}},
+		{name: "save", key: bind("^s", "save this view (unredacted)", "ctrl+s"), do: (*Model).save},
+		{name: "report", key: bind("r", "save report", "r"), foot: 7,
+			when: answered,
+			do:   func(m *Model) tea.Cmd { return m.writeReport("") }, where: "not until the analysis finishes"},
+		{name: "open-more", key: bind("o", "open more logs", "o"),
+			when:  func(m *Model) bool { return m.opt.Open != nil },
+			where: "not with piped input", do: func(m *Model) tea.Cmd { return m.ask(promptOpen) }},
 	}
 }
 
@@ -188,13 +238,18 @@ func timeActions() []action {
 		{name: "earlier", key: bind("h/←", "earlier", "h", "left"), foot: 3, when: timed, where: inTime, do: step(-1)},
 		{name: "later", key: bind("l/→", "later", "l", "right"), foot: 3, when: timed, where: inTime, do: step(1)},
 		{name: "left", key: bind("h/←", "scroll left", "h", "left"), when: in(viewLog), where: inLog, do: columns(-8)},
-		{name: "right", key: bind("l/→", "scroll right", "l", "right"), when: in(viewLog), where: inLog, do: columns(8)},
-		{name: "far-left", key: bind("H", "left to the start", "H"), when: in(viewLog), where: inLog, do: columns(-100_000)},
-		{name: "far-right", key: bind("L", "right by half a screen", "L"), when: in(viewLog), where: inLog, do: half},
+		{name: "right", key: bind("l/→", "scroll right", "l", "right"),
+			when: in(viewLog), where: inLog, do: columns(8)},
+		{name: "far-left", key: bind("H", "scroll to line start", "H"),
+			when: in(viewLog), where: inLog, do: columns(-100_000)},
+		{name: "far-right", key: bind("L", "scroll right half a screen", "L"),
+			when: in(viewLog), where: inLog, do: half},
 		{name: "far-earlier", key: bind("H", "ten columns earlier", "H"), when: timed, where: inTime, do: step(-10)},
 		{name: "far-later", key: bind("L", "ten columns later", "L"), when: timed, where: inTime, do: step(10)},
-		{name: "zoom-in", key: bind("z", "zoom", "z", ">"), foot: 6, when: strip, where: "needs nodes that can be placed in time", do: scale(1)},
-		{name: "zoom-out", key: bind("Z", "zoom out", "Z", "<"), when: strip, where: "needs nodes that can be placed in time", do: scale(-1)},
+		{name: "zoom-in", key: bind("z", "zoom", "z", ">"), foot: 6,
+			when: strip, where: "needs timestamps", do: scale(1)},
+		{name: "zoom-out", key: bind("Z", "zoom out", "Z", "<"),
+			when: strip, where: "needs timestamps", do: scale(-1)},
 	}
 }
 
@@ -222,7 +277,6 @@ func pageActions() []action {
 func moveActions() []action {
 	move := func(rows int) func(*Model) tea.Cmd {
 		return func(m *Model) tea.Cmd {
-			m.stepping = rows == 1 || rows == -1
 			m.page().move(m, rows)
 			return nil
 		}
@@ -243,8 +297,8 @@ func moveActions() []action {
 		{name: "up", key: bind("k/↑", "up", "k", "up"), do: move(-1)},
 		{name: "half-down", key: bind("^d", "half a page down", "ctrl+d"), do: pages(1, 2)},
 		{name: "half-up", key: bind("^u", "half a page up", "ctrl+u"), do: pages(-1, 2)},
-		{name: "page-down", key: bind("PgDn/^f", "a page down", "pgdown", "ctrl+f"), do: pages(1, 1)},
-		{name: "page-up", key: bind("PgUp/^b", "a page up", "pgup", "ctrl+b"), do: pages(-1, 1)},
+		{name: "page-down", key: bind("PgDn/^f", "page down", "pgdown", "ctrl+f"), do: pages(1, 1)},
+		{name: "page-up", key: bind("PgUp/^b", "page up", "pgup", "ctrl+b"), do: pages(-1, 1)},
 		{name: "first", key: bind("g/Home", "first row", "g", "home"), do: edge(false)},
 		{name: "last", key: bind("G/End", "last row", "G", "end"), do: edge(true)},
 	}
@@ -252,12 +306,16 @@ func moveActions() []action {
 
 func programActions() []action {
 	return []action{
-		{name: "commands", key: bind(":", "commands", ":"), foot: 8, do: func(m *Model) tea.Cmd { return m.ask(promptPalette) }},
-		{name: "help", key: bind("?", "all keys", "?"), do: func(m *Model) tea.Cmd { return m.ask(promptHelp) }},
-		{name: "mouse", key: bind("F2", "mouse on and off", "f2"), do: (*Model).takeMouse},
-		{name: "quit-now", key: bind("^c", "quit at once", "ctrl+c"), do: func(m *Model) tea.Cmd { m.done = true; return tea.Quit }},
-		{name: "suspend", key: bind("^z", "suspend (fg comes back)", "ctrl+z"), do: func(*Model) tea.Cmd { return tea.Suspend }},
-		{name: "redraw", key: bind("^l", "draw the screen anew", "ctrl+l"), do: func(*Model) tea.Cmd { return tea.ClearScreen }},
+		{name: "commands", key: bind(":", "commands", ":"), foot: 8,
+			do: func(m *Model) tea.Cmd { return m.ask(promptPalette) }},
+		{name: "help", key: bind("?", "help", "?"), do: func(m *Model) tea.Cmd { return m.ask(promptHelp) }},
+		{name: "mouse", key: bind("F2", "toggle mouse capture", "f2"), do: (*Model).takeMouse},
+		{name: "quit-now", key: bind("^c", "quit immediately", "ctrl+c"),
+			do: func(m *Model) tea.Cmd { m.done = true; return tea.Quit }},
+		{name: "suspend", key: bind("^z", "suspend (resume with fg)", "ctrl+z"),
+			do: func(*Model) tea.Cmd { return tea.Suspend }},
+		{name: "redraw", key: bind("^l", "redraw the screen", "ctrl+l"),
+			do: func(*Model) tea.Cmd { return tea.ClearScreen }},
 	}
 }
 

@@ -2,11 +2,11 @@ package tui
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/report"
 	"zlog/internal/report/summary"
 )
 
@@ -118,35 +118,64 @@ func began(d *diagnosis.Diagnosis) diagnosis.Time {
 // finding tells why, proves it, and says what to do.
 func (b *builder) finding(d *diagnosis.Diagnosis) {
 	a := summary.About(b.m.result, d)
-	if head := bare(b.m.headline()); strings.HasSuffix(head, "…") || width(head) > b.m.w {
+	if width(b.m.headline()) > b.m.w && len(b.p.units) == 0 { // truncated above, and not in a list
 		b.text(b.m.st.bold.Render, a.Head)
 	}
 	if aside := b.m.untold(); aside != "" {
 		b.text(b.m.st.dim.Render, aside)
 	}
 	b.text(b.m.st.plain.Render, a.Why)
+	if d.Dial != nil {
+		b.dialPath(d.Dial.Path)
+	}
 	b.doubts()
 	b.blank()
-	b.proof(d, a)
+	b.evidence(d, a)
 	b.blank()
 	b.steps(d)
 	b.rest(d, a)
 }
 
-func (b *builder) proof(d *diagnosis.Diagnosis, a *summary.Answer) {
-	rows := a.Proof
-	if b.m.h < 30 && len(rows) > 4 { // the first step is to be in sight, too
-		least := 0
+// dialPath shows the hops of a failing dial, wrapping only between hops.
+func (b *builder) dialPath(hops []diagnosis.Hop) {
+	var lines []string
+	for i, label := range report.DialPath(hops) {
+		style := b.m.st.dim
+		switch hops[i].State {
+		case diagnosis.StepFailed:
+			style = b.m.st.critical
+		case diagnosis.StepOK:
+			style = b.m.st.plain
+		}
+		hop, last := style.Render(clean(label)), len(lines)-1
+		switch {
+		case i == 0:
+			lines = append(lines, hop)
+		case width(lines[last]+" → "+hop) < b.w:
+			lines[last] += " → " + hop
+		default:
+			lines = append(lines, "→ "+hop)
+		}
+	}
+	b.blank()
+	b.add(unit{lines: lines})
+}
+
+// evidence quotes the most informative lines of d, or all of them after Space.
+func (b *builder) evidence(d *diagnosis.Diagnosis, a *summary.Answer) {
+	rows := slices.Clone(a.Proof)
+	for b.m.h < 30 && len(rows) > 3 { // leave room for the first step
+		lightest := 0
 		for i := range rows {
-			if rows[i].Tells <= rows[least].Tells {
-				least = i
+			if rows[i].Tells <= rows[lightest].Tells {
+				lightest = i
 			}
 		}
-		rows = slices.Delete(slices.Clone(rows), least, least+1)
+		rows = slices.Delete(rows, lightest, lightest+1)
 	}
 	right := ""
 	if n := len(d.Evidence); n > len(rows) {
-		right = count(len(rows)) + " of " + plural(n, "line") + ", Space: all"
+		right = "Space: all " + plural(n, "line")
 	}
 	if b.p.all {
 		rows, right = nil, plural(len(d.Evidence), "line")+", Space: fewer"
@@ -157,65 +186,66 @@ func (b *builder) proof(d *diagnosis.Diagnosis, a *summary.Answer) {
 	if len(rows) == 0 {
 		return
 	}
-	clock := a.Clock
-	if one := day(rows[0].Time.Time); clock.Days && !slices.ContainsFunc(rows, func(l summary.Line) bool { return day(l.Time.Time) != one }) {
+	clock, firstDay := a.Clock, day(rows[0].Time.Time)
+	if clock.Days && !slices.ContainsFunc(rows, func(l summary.Line) bool { return day(l.Time.Time) != firstDay }) {
 		clock.Days = false
-		right = strings.TrimSuffix(one+" "+b.m.g.dot+" "+right, " "+b.m.g.dot+" ")
+		right = strings.TrimSuffix(firstDay+" "+b.m.g.dot+" "+right, " "+b.m.g.dot+" ")
 	}
-	b.heading("Proof", right)
-	top := -1
+	b.heading("Evidence", right)
+	places, placeWidth, timeWidth := make([]string, len(rows)), 0, 0
+	for i, l := range rows {
+		if l.Source != "" && b.w >= 60 {
+			places[i] = tail(b.m.place(l.Source, l.Line), b.w/4) + "  "
+		}
+		placeWidth, timeWidth = max(placeWidth, width(places[i])), max(timeWidth, width(clock.At(l.Time)))
+	}
+	context, heaviest := a.Head+" "+a.Why+" "+strings.Join(d.Nodes, " "), -1
 	for i := range rows {
 		l := &rows[i]
 		key := fmt.Sprint("line ", l.Source, ":", l.Line, " ", l.Time.UnixNano())
-		if l.Tells > top && !b.p.all {
-			top, b.p.best = l.Tells, key
+		if l.Tells > heaviest && !b.p.all {
+			heaviest, b.p.best = l.Tells, key
 		}
-		b.add(unit{key: key, lines: []string{b.row(clock, l)}, time: l.Time, source: l.Source, line: l.Line, accept: d.ID})
+		lead := fit(places[i], placeWidth) + fit(clock.At(l.Time), timeWidth) + "  "
+		b.add(unit{key: key, lines: b.quote(lead, l, context), time: l.Time, source: l.Source, line: l.Line, accept: d.ID})
 	}
 }
 
-// row is a line of proof: when, what it shows, and where it stands if there is room for that beside the whole of it.
-func (b *builder) row(clock summary.Clock, l *summary.Line) string {
-	says := l.Says
-	if says == "" {
-		says = b.m.evidenceText(&l.Evidence)
+// quote lays out one line of evidence after lead, in the words of the log.
+func (b *builder) quote(lead string, l *summary.Line, context string) []string {
+	text, suffix := l.Says, ""
+	if l.Source != "" {
+		text = report.Quote(l.Text, context)
 	}
-	if !l.Names && l.Node != "" && !strings.HasPrefix(says, l.Node) {
-		says = l.Node + ": " + says
+	sharesSource := func(n diagnosis.Node) bool { return n.Name != l.Node && slices.Contains(n.Sources, l.Source) }
+	if l.Node != "" && slices.ContainsFunc(b.m.result.Nodes, sharesSource) {
+		text = l.Node + ": " + text
 	}
 	if l.Count > 1 {
-		says += " " + b.m.g.times + count(l.Count)
+		suffix = " " + b.m.g.times + count(l.Count)
 	}
-	left := fit(clock.At(l.Time), map[bool]int{true: 15, false: 8}[clock.Days]) + "  "
-	right := ""
-	if l.Source != "" {
-		right = "  " + b.m.place(l.Source, l.Line)
+	room := max(b.w-1-width(lead), 8)
+	if b.m.h < 30 {
+		return []string{b.m.st.dim.Render(lead) + elideMiddle(clean(text), room-width(suffix)) + suffix}
 	}
-	says = clean(says)
-	if width(left)+width(says)+width(right) > b.w-1 && width(right) > b.w/4 || b.w < 60 {
-		right = ""
+	var lines []string
+	for _, part := range wrap(elideMiddle(clean(text), room*7/4)+suffix, room) {
+		lines = append(lines, b.m.st.dim.Render(lead)+part)
+		lead = strings.Repeat(" ", width(lead))
 	}
-	room := b.w - 1 - width(left) - width(right)
-	if width(says) > room { // a message is not cut while a path beside it is whole
-		right, room = "", b.w-1-width(left)
-	}
-	return b.m.st.dim.Render(left) + fit(says, room) + b.m.st.dim.Render(right)
+	return lines
 }
 
 // steps says what to do; each is a unit with its command and its danger.
 func (b *builder) steps(d *diagnosis.Diagnosis) {
 	if len(d.Remediation) > 0 {
-		title := "Do"
-		if d.Status == diagnosis.Over && d.Role != diagnosis.Transient {
-			title = "If it comes again"
-		}
-		b.heading(title, "")
+		b.heading("Next steps", "")
 	}
 	for i, s := range d.Remediation {
 		u := unit{key: fmt.Sprint("step ", i), accept: d.ID}
 		b.lead(&u, fmt.Sprintf("%d  ", i+1), s.Says(), b.m.st.plain.Render)
-		if s.Danger != "" {
-			b.lead(&u, b.m.g.danger+"  ", s.Danger, b.m.st.danger.Render)
+		if s.Danger != "" { // above the command, so that scrolling never shows the command alone
+			b.lead(&u, "   ", "Warning: "+summary.Sentence(s.Danger), b.m.st.danger.Render)
 		}
 		if s.Command != "" {
 			b.command(&u, s.Command)
@@ -224,10 +254,10 @@ func (b *builder) steps(d *diagnosis.Diagnosis) {
 	}
 	for i, c := range d.Confirm {
 		if i == 0 {
-			b.heading("Make sure that this is it", "these commands only read")
+			b.heading("Confirm the diagnosis", "read-only commands")
 		}
 		u := unit{key: fmt.Sprint("confirm ", i), accept: d.ID}
-		b.lead(&u, "", "It shows: "+c.Expect, b.m.st.plain.Render)
+		b.lead(&u, "", "Expected result: "+c.Expect, b.m.st.plain.Render)
 		b.command(&u, c.Command)
 		b.add(u)
 	}
@@ -254,28 +284,33 @@ func (b *builder) command(u *unit, text string) {
 
 // rest is what a second look wants: the cause in full, what else it could be, how to prevent it.
 func (b *builder) rest(d *diagnosis.Diagnosis, a *summary.Answer) {
-	b.heading("More about it", "")
+	b.heading("Details", "")
 	add := func(key, label, text string) {
 		if text != "" {
 			u := unit{key: key, accept: d.ID}
-			b.lead(&u, fit(label, 10), text, b.m.st.plain.Render)
+			b.lead(&u, fit(label, 12), text, b.m.st.plain.Render)
 			b.add(u)
 		}
 	}
-	if !strings.Contains(a.Why, d.Cause) {
-		add("cause", "In full", d.Cause)
+	if cause := d.EstablishedCause(); !strings.Contains(a.Why, cause) {
+		add("cause", "Cause", cause)
 	}
 	for i, r := range d.Rivals {
-		add(fmt.Sprint("rival ", i), "Or else", r.Cause+": "+r.Tell)
+		text := summary.Sentence(r.Cause)
+		if r.Tell != "" {
+			text += " Check: " + summary.Sentence(r.Tell)
+		}
+		add(fmt.Sprint("rival ", i), "Possibly", text)
 	}
-	add("prevent", "Prevent", d.Prevention)
+	add("prevent", "Prevention", d.Prevention)
 	if len(d.Explains) > 0 {
-		add("explains", "Explains", b.m.titles(d.Explains))
+		add("explains", "Led to", b.m.titles(d.Explains))
 	}
 	if d.ExplainedBy != "" {
-		add("follows", "Follows", b.m.titles([]string{d.ExplainedBy}))
+		add("follows", "Caused by", b.m.titles([]string{d.ExplainedBy}))
 	}
-	add("rated", "Rated", strings.Join([]string{string(d.Severity), strings.ReplaceAll(string(d.Role), "-", " "), string(d.Confidence), plural(d.Count, "line"), d.ID}, ", "))
+	role := strings.ReplaceAll(string(d.Role), "-", " ")
+	add("rated", "Rule", fmt.Sprintf("%s (%s, %s, %s)", d.ID, d.Severity, role, d.Confidence))
 	for i, r := range d.References {
 		add(fmt.Sprint("see ", i), "See", r)
 	}
@@ -287,9 +322,9 @@ func (b *builder) nothing(a *summary.Answer) {
 		b.text(b.m.st.plain.Render, a.Why)
 	}
 	if a.Mark == summary.Well {
-		says := "No rule found trouble in what was read."
+		says := "No rule found a problem in these logs."
 		if b.m.now.Live || b.m.now.Share < 1 {
-			says = "No trouble so far. What is found stays at the top of every page until you open it."
+			says = "A new finding will stay at the top of every page until you open it."
 		}
 		b.text(b.m.st.plain.Render, says)
 	}
@@ -303,7 +338,7 @@ func (b *builder) nothing(a *summary.Answer) {
 
 // doubts says what weakens the answer.
 func (b *builder) doubts() {
-	for _, d := range b.m.whole().Doubts {
+	for _, d := range slices.Concat(b.m.whole().Alerts, b.m.whole().Doubts) {
 		b.text(b.m.st.warning.Render, b.m.g.danger+" "+d)
 	}
 }
@@ -316,7 +351,7 @@ func (b *builder) also(a *summary.Answer, others []one) {
 	for _, o := range others {
 		right := strings.ReplaceAll(string(o.d.Role), "-", " ")
 		if o.d.Role == diagnosis.Transient {
-			right = "healed by itself"
+			right = "transient"
 		}
 		lead := b.m.g.severity(o.d.Severity) + " " + fit(a.Clock.At(o.d.First), map[bool]int{true: 15, false: 8}[a.Clock.Days]) + "  "
 		b.add(unit{key: "also " + o.key.finding, d: o.d, time: began(o.d), accept: o.d.ID, opens: o.key,
@@ -325,16 +360,13 @@ func (b *builder) also(a *summary.Answer, others []one) {
 	b.unknown()
 	b.ordinary()
 	for i, n := range notes {
-		if n = strings.TrimSpace(reportOnly.ReplaceAllString(n, "")); strings.Contains(n, "ordinary") {
-			continue // they are listed
-		}
 		u := unit{key: fmt.Sprint("note ", i)}
 		b.lead(&u, b.m.g.info+" ", n, b.m.st.plain.Render)
 		b.add(u)
 	}
 	for i, n := range b.m.result.Wanted {
 		u := unit{key: fmt.Sprint("wanted ", i)}
-		b.lead(&u, b.m.g.wanted+" ", n.What+" would tell more: "+n.Why, b.m.st.plain.Render)
+		b.lead(&u, b.m.g.wanted+" ", "Missing: "+n.What+". "+capitalize(summary.Sentence(n.Why)), b.m.st.plain.Render)
 		b.add(u)
 	}
 	if b.m.now.Live || b.p.d == nil {
@@ -347,11 +379,11 @@ func (b *builder) unknown() {
 	all := b.m.result.Unrecognised
 	if len(all) == 0 {
 		if b.m.understood() {
-			b.text(b.m.st.dim.Render, b.m.g.info+" nothing unexplained: zlog knows every warning and error")
+			b.text(b.m.st.dim.Render, b.m.g.info+" No unrecognized warnings or errors.")
 		}
 		return
 	}
-	b.heading("Nobody explained "+plural(len(all), "kind")+" of warnings and errors", "i accepts one")
+	b.heading("Unrecognized warnings and errors ("+count(len(all))+")", "i: ignore")
 	for i := range all {
 		u := &all[i]
 		sign, style := b.m.levelSign(u.Level)
@@ -360,9 +392,6 @@ func (b *builder) unknown() {
 			lines: []string{lead + cut(clean(u.Template), b.w-1-width(lead))}})
 	}
 }
-
-// reportOnly are words about options of the report.
-var reportOnly = regexp.MustCompile(` *\(--verbose[^)]*\)`)
 
 // ordinary lists the kinds of warnings that look bad and are not, the most frequent first.
 func (b *builder) ordinary() {
@@ -382,7 +411,7 @@ func (b *builder) ordinary() {
 		return
 	}
 	slices.SortStableFunc(all, func(x, y *diagnosis.Signature) int { return y.Count - x.Count })
-	b.heading(plural(len(all), "other kind")+" of warnings, all known", "")
+	b.heading("Other known warnings and errors ("+count(len(all))+")", "")
 	for _, s := range all {
 		lead := b.m.g.info + " " + fit(b.m.g.times+count(s.Count), 6) + " "
 		b.add(unit{key: "known " + s.ID, time: s.First, accept: s.ID, lines: []string{lead + cut(clean(s.Title), b.w-1-width(lead))}})
@@ -396,7 +425,7 @@ func (b *builder) last() {
 	if n == 0 {
 		return
 	}
-	b.heading("The last lines", "")
+	b.heading("Latest lines", "")
 	var ids []uint32
 	for row := max(0, n-8); row < n; row++ {
 		ids = append(ids, log.At(row))

@@ -1,7 +1,7 @@
 package tui
 
-// mostScrolled is by how many lines a step scrolls at most: each line that comes in sight is sent.
-func (p *answerPage) mostScrolled() int { return max(3, 400/max(p.w, 1)) }
+// maxScroll is the most that one step scrolls, so that no text passes by unseen.
+func (p *answerPage) maxScroll() int { return max(3, p.h-2) }
 
 // move goes to the next unit, or the one before, and first shows the rest of a long one. More than one row is a way through the text:
 // no line is passed over.
@@ -32,15 +32,15 @@ func (p *answerPage) step(d int) {
 	}
 	if at < 0 || at >= len(p.units) {
 		if d < 0 { // what stands above the first unit
-			p.scroll.move(-p.mostScrolled())
+			p.scroll.move(-p.maxScroll())
 		}
 		return
 	}
 	was := p.cur
 	p.cur = at
-	if first, last := p.span(); p.h > 0 && max(first+1-p.h-p.top, p.top-last+1) > p.mostScrolled() {
+	if first, last := p.span(); p.h > 0 && max(first+1-p.h-p.top, p.top-last+1) > p.maxScroll() {
 		p.cur = was
-		p.scroll.move(d * p.mostScrolled())
+		p.scroll.move(d * p.maxScroll())
 		return
 	}
 	p.reveal(d)
@@ -68,9 +68,9 @@ func (p *answerPage) reveal(d int) bool {
 		return false
 	}
 	if d > 0 {
-		by = max(0, min(last-p.h-p.top, p.mostScrolled()))
+		by = max(0, min(last-p.h-p.top, p.maxScroll()))
 	} else {
-		by = min(0, max(first-p.top, -p.mostScrolled()))
+		by = min(0, max(first-p.top, -p.maxScroll()))
 	}
 	p.top += by
 	return by != 0

@@ -99,7 +99,7 @@ func (m *Model) incidents() (found, others []one) {
 				row.Says += " (" + strings.Join(d.Nodes, ", ") + ")"
 			}
 			if !o.Until.IsZero() {
-				row.Says += ", for " + textutil.Duration(o.Until.Sub(o.From.Time))
+				row.Says += ", lasted " + textutil.Duration(o.Until.Sub(o.From.Time))
 			}
 			found = append(found, one{incidentKey{keyOf(r.Finding), o.From.String()}, &d, row, row.Mark})
 		}
@@ -169,14 +169,17 @@ func (p *answerPage) decide(m *Model) {
 	p.moment(m)
 }
 
+// moment shares the line and time under the cursor with the other pages.
 func (p *answerPage) moment(m *Model) {
-	if u := p.unit(); u != nil {
-		if id, ok := m.locate(u.source, u.line); ok && u.source != "" && !m.opt.Log.Moment(id).IsZero() {
-			m.at = m.opt.Log.Moment(id)
-		} else if !u.time.IsZero() {
-			m.at = u.time.Time
-		}
+	u := p.unit()
+	if u == nil || u.source == "" && u.time.IsZero() {
+		return
 	}
+	at := u.time.Time
+	if id, ok := m.locate(u.source, u.line); ok && !m.opt.Log.Moment(id).IsZero() {
+		at = m.opt.Log.Moment(id)
+	}
+	m.selectLine(u.source, u.line, at)
 }
 
 func (p *answerPage) unit() *unit {
@@ -211,7 +214,7 @@ func (p *answerPage) another(m *Model, step int) tea.Cmd {
 		}
 	}
 	if len(list) == 0 {
-		return m.refuse("there is one incident")
+		return m.refuse("there is only one incident")
 	}
 	p.tell(m, p.units[list[(at+step+len(list))%len(list)]].opens)
 	p.decide(m)
@@ -247,7 +250,7 @@ func (p *answerPage) draw(m *Model, w, h int) []string {
 	var right []string
 	if u := p.unit(); u != nil {
 		if id, ok := m.locate(u.source, u.line); ok {
-			right = m.explanation(id, side, h, 0)
+			right = m.explanation(id, side, h)
 		}
 	}
 	return m.side(left, w-side-3, right, side, h)
@@ -260,8 +263,8 @@ func (p *answerPage) rows(m *Model, w, h int) []string {
 	var unitAt []int // of each line
 	for i, u := range p.units {
 		for k, l := range u.lines {
-			if here := i == p.cur && u.key != ""; here && k > 0 {
-				l = m.g.cursor + cut(l, w-1)
+			if here := i == p.cur && u.key != ""; here && k > 0 && u.source == "" {
+				l = m.g.cursor + cut(l, w-1) // the rest of a step keeps the colors of its command and warning
 			} else {
 				l = m.line(l, here, w)
 			}
@@ -284,7 +287,7 @@ func (p *answerPage) rows(m *Model, w, h int) []string {
 	}
 	out := lines[p.top:min(p.top+h, len(lines))]
 	if below := len(lines) - p.top - h; below > 0 && h > 4 {
-		out = append(slices.Clone(out[:h-1]), m.st.dim.Render(" "+m.g.dn+" "+plural(below+1, "line")+" more"))
+		out = append(slices.Clone(out[:h-1]), m.st.dim.Render(" "+m.g.dn+" "+plural(below+1, "more line")))
 	}
 	return out
 }
@@ -314,7 +317,7 @@ func (p *answerPage) into(m *Model) tea.Cmd {
 	u := p.unit()
 	switch {
 	case u == nil:
-		return m.refuse("there is nothing to open here")
+		return m.refuse("nothing to open here")
 	case u.source != "":
 		return m.open(u.source, u.line)
 	case u.d != nil:
@@ -336,7 +339,7 @@ func (p *answerPage) into(m *Model) tea.Cmd {
 		m.at = u.time.Time
 		return m.show(viewLog)
 	}
-	return m.copy("this", u.text())
+	return m.copy("the text", u.text())
 }
 
 // text is what a unit says, in one line.

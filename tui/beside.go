@@ -58,7 +58,7 @@ func (m *Model) besides() []command {
 		}
 		out = append(out, command{name: strings.TrimSpace(o.row.When + "  " + o.row.Says), here: true, do: func(m *Model) tea.Cmd {
 			if m.answer.d == nil {
-				return m.refuse("there is no incident here to compare")
+				return m.refuse("no incident to compare")
 			}
 			return m.lay(m.tale(m.answer.d), m.tale(o.d))
 		}})
@@ -114,7 +114,7 @@ func (m *Model) lay(a, b tale) tea.Cmd {
 	p.a.all, p.b.all = single(a.all), single(b.all)
 	p.pair()
 	if len(p.pairs) == 0 {
-		return m.refuse("nothing that zlog knows happened in either")
+		return m.refuse("no events to compare")
 	}
 	p.cur = max(p.first, 0)
 	m.beside = p
@@ -241,7 +241,7 @@ func (p *beside) status(*Model) string {
 			same++
 		}
 	}
-	return count(same) + " the same, " + count(len(p.pairs)-same) + " differ"
+	return count(same) + " shared, " + count(len(p.pairs)-same) + " different"
 }
 
 func (p *beside) draw(m *Model, w, h int) []string {
@@ -276,9 +276,9 @@ func (p *beside) draw(m *Model, w, h int) []string {
 // whole tells the row under the cursor in full: there is little room beside each other.
 func (p *beside) whole(m *Model, w int) []string {
 	q := &p.pairs[p.cur]
-	title, who, o := "The row under the cursor", "In both", q.a
+	title, who, o := "Selected event", "In both", q.a
 	if p.cur == p.first {
-		title = "The first difference"
+		title = "First difference"
 	}
 	switch {
 	case q.b == nil:
@@ -286,7 +286,7 @@ func (p *beside) whole(m *Model, w int) []string {
 	case q.a == nil:
 		who, o = "Only in “"+clean(p.b.name)+"”", q.b
 	}
-	out := []string{m.heading(title, "d: the next difference", w)}
+	out := []string{m.heading(title, "d: next difference", w)}
 	for _, l := range wrap(who+": "+clean(o.Node)+" "+clean(o.What)+".", w-2) {
 		out = append(out, " "+m.st.bold.Render(l))
 	}
@@ -325,7 +325,7 @@ func (p *beside) differ(m *Model, d int) tea.Cmd {
 			return nil
 		}
 	}
-	return m.refuse("no more differences this way")
+	return m.refuse("no more differences")
 }
 
 func (p *beside) into(m *Model) tea.Cmd {
@@ -335,5 +335,5 @@ func (p *beside) into(m *Model) tea.Cmd {
 	if o := p.pairs[p.cur].b; o != nil && o.Source != "" && p.b.here {
 		return m.open(o.Source, o.Line)
 	}
-	return m.refuse("that line is in other logs: zlog tui " + p.b.name)
+	return m.refuse("that line is in the other logs; open them with: zlog tui " + p.b.name)
 }

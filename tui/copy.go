@@ -44,7 +44,7 @@ func (c clipboard) sequence(text string) (seq, way string) {
 // copy gives the command that copies text; what names it in the footer.
 func (m *Model) copy(what, text string) tea.Cmd {
 	if text == "" {
-		return m.refuse("there is nothing to copy here")
+		return m.refuse("nothing to copy here")
 	}
 	c := m.clip
 	return func() tea.Msg {
@@ -60,7 +60,7 @@ func (m *Model) copy(what, text string) tea.Cmd {
 		if err != nil {
 			return noteMsg{"cannot copy " + what + ": " + err.Error(), true}
 		}
-		return noteMsg{text: "this terminal cannot copy; " + what + " is in " + name}
+		return noteMsg{text: "no clipboard access; saved " + what + " to " + name}
 	}
 }
 
@@ -88,7 +88,7 @@ func fresh(dir, base, ext string, write func(io.Writer) error) (string, error) {
 		}
 		return name, err
 	}
-	return "", fmt.Errorf("%s: too many files of this name", filepath.Join(dir, base+ext))
+	return "", fmt.Errorf("%s: too many files with this name", filepath.Join(dir, base+ext))
 }
 
 // place is a line of the log under the cursor of whatever page.
@@ -121,7 +121,7 @@ func (m *Model) copyThis() tea.Cmd {
 	u := m.answer.unit()
 	switch {
 	case m.beside != nil:
-		return m.copy("this", strings.TrimSpace(m.beside.line(m.beside.cur, m.w)))
+		return m.copy("the text", strings.TrimSpace(m.beside.line(m.beside.cur, m.w)))
 	case m.view == viewLog && m.log.anchor:
 		return m.copySelected()
 	case m.view == viewFiles:
@@ -131,7 +131,7 @@ func (m *Model) copyThis() tea.Cmd {
 	case m.view == viewAnswer && u.offer > 0:
 		return m.copyOffer(offers(m.answer.d)[u.offer-1])
 	case m.view == viewAnswer:
-		return m.copy("this", u.text())
+		return m.copy("the text", u.text())
 	}
 	return m.copyFinding()
 }
@@ -141,7 +141,7 @@ func (m *Model) copyLine() tea.Cmd {
 	source, line, ok := m.cursorLine()
 	id, found := m.locate(source, line)
 	if !ok || !found {
-		return m.refuse("there is no line here to copy")
+		return m.refuse("no line to copy here")
 	}
 	return m.copy("the line", m.placed(m.opt.Log.Events([]uint32{id})[0]))
 }
@@ -155,7 +155,7 @@ const mostCopied = 2000
 
 func (m *Model) copyRows(from, to int) tea.Cmd {
 	if to-from >= mostCopied {
-		return m.refuse("that is " + plural(to-from+1, "line") + "; Ctrl-S saves them in a file")
+		return m.refuse("too many lines to copy (" + count(to-from+1) + "); press Ctrl-S to save them to a file")
 	}
 	var ids []uint32
 	for r := from; r <= to; r++ {
@@ -178,7 +178,7 @@ func (m *Model) copySelected() tea.Cmd {
 func (m *Model) copyView() tea.Cmd {
 	if m.view == viewLog {
 		if m.log.count(m) == 0 {
-			return m.refuse("there is nothing to copy here")
+			return m.refuse("nothing to copy here")
 		}
 		return m.copyRows(m.log.top, min(m.log.top+m.log.h, m.log.count(m))-1)
 	}
@@ -186,14 +186,14 @@ func (m *Model) copyView() tea.Cmd {
 	for _, l := range strings.Split(bare(m.View()), "\n") {
 		out = append(out, strings.TrimRight(l, " "))
 	}
-	return m.copy("what is in view", strings.Join(out, "\n"))
+	return m.copy("the screen", strings.Join(out, "\n"))
 }
 
 // copyCommand copies the command under the cursor, or else the first that loses nothing.
 func (m *Model) copyCommand() tea.Cmd {
 	o, ok := m.answer.command()
 	if !ok {
-		return m.refuse("this finding has no command; f copies it all")
+		return m.refuse("this finding has no command; press y, then f to copy the finding")
 	}
 	return m.copyOffer(o)
 }
@@ -204,13 +204,13 @@ func (m *Model) copyOffer(o offer) tea.Cmd {
 	return func() tea.Msg {
 		msg, ok := copied().(noteMsg)
 		if ok && o.danger != "" {
-			msg.text, msg.bad = msg.text+". DANGER: "+o.danger, true
+			msg.text, msg.bad = msg.text+". Warning: "+o.danger, true
 		}
 		return msg
 	}
 }
 
-// copyLink copies a command that opens this place again, with this filter.
+// copyLink copies a command that reopens this view again, with this filter.
 func (m *Model) copyLink() tea.Cmd {
 	args := []string{"zlog", "tui"}
 	if source, line, ok := m.cursorLine(); ok {
@@ -225,7 +225,7 @@ func (m *Model) copyLink() tea.Cmd {
 	for _, a := range m.opt.Args {
 		args = append(args, quoted(a))
 	}
-	return m.copy("a command that opens this place", strings.Join(args, " "))
+	return m.copy("a command that reopens this view", strings.Join(args, " "))
 }
 
 // quoted writes an argument for a shell.
@@ -239,7 +239,7 @@ func quoted(s string) string {
 }
 
 func (m *Model) copyFinding() tea.Cmd {
-	return m.copy("the finding as Markdown", m.markdown(m.answer.d))
+	return m.copy("the finding as unredacted Markdown", m.markdown(m.answer.d))
 }
 
 // markdown writes a finding for a ticket, as the report does; "" if there is none.

@@ -2,16 +2,18 @@ package tui
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
 )
 
-// countMsg says how many lines one of the queries finds: 0 is the whole, then its terms, then the offers.
+// countMsg reports how many lines a query matches. The queries are numbered in this order: the whole query, each of its
+// terms, each suggestion, and the query as a phrase.
 type countMsg struct {
 	seq, which, n int
-	next          <-chan countMsg
+	next          tea.Cmd // counts the next query
 }
 
 // understand reads what is typed as a query, and begins to count what it finds.
@@ -43,45 +45,40 @@ func (p *prompt) understand(m *Model) tea.Cmd {
 		}
 		queries = append(queries, other)
 	}
+	if p.kind == promptSearch {
+		queries = append(queries, q.asPhrase())
+	}
 	return p.count(m, queries)
 }
 
-// count runs the queries in the background, one after the other; the next letter ends it.
+// typingPause is how long counting waits for the next key when the log has more than largeLog records.
+const (
+	typingPause = 150 * time.Millisecond
+	largeLog    = 100_000
+)
+
+// count returns a command that counts the matches of the queries, one per message. The next key cancels it.
 func (p *prompt) count(m *Model, queries []*query) tea.Cmd {
 	ctx, cancel := context.WithCancel(context.Background())
 	p.live.cancel = cancel
-	ch, seq, log := make(chan countMsg), p.live.seq, m.opt.Log
-	scans := make([]*Scan, len(queries))
-	for i, q := range queries {
-		if q != nil && len(q.rules()) == 0 { // rules would have to read the logs again
-			scans[i] = &Scan{Keep: q.keep(m), Need: q.need(), Match: q.match()}
+	seq, log := p.live.seq, m.opt.Log
+	var next tea.Cmd
+	for i, q := range slices.Backward(queries) {
+		if q == nil || len(q.rules()) > 0 { // a rule: term would have to read the logs again
+			continue
+		}
+		scan, msg := Scan{Keep: q.keep(m), Need: q.need(), Match: q.match()}, countMsg{seq: seq, which: i, next: next}
+		next = func() tea.Msg {
+			if ctx.Err() != nil || log.Scan(ctx, scan, func(ids []uint32, _, _ int64) { msg.n += len(ids) }) != nil {
+				return nil
+			}
+			return msg
 		}
 	}
-	go func() {
-		defer close(ch)
-		if log.Len() > 100_000 { // whoever types on does not want to know yet
-			select {
-			case <-ctx.Done():
-				return
-			case <-time.After(150 * time.Millisecond):
-			}
-		}
-		for i, s := range scans {
-			if s == nil {
-				continue
-			}
-			n := 0
-			if log.Scan(ctx, *s, func(ids []uint32, _, _ int64) { n += len(ids) }) != nil {
-				return
-			}
-			select {
-			case ch <- countMsg{seq: seq, which: i, n: n, next: ch}:
-			case <-ctx.Done():
-				return
-			}
-		}
-	}()
-	return receive(ch)
+	if next == nil || log.Len() <= largeLog {
+		return next
+	}
+	return tea.Tick(typingPause, func(time.Time) tea.Msg { return next() })
 }
 
 func (p *prompt) counted(_ *Model, msg countMsg) tea.Cmd {
@@ -95,8 +92,10 @@ func (p *prompt) counted(_ *Model, msg countMsg) tea.Cmd {
 		p.live.each[i-1] = msg.n
 	case i-len(p.live.each)-1 < len(p.live.offers):
 		p.live.offers[i-len(p.live.each)-1] = msg.n
+	default:
+		p.live.phrase = msg.n
 	}
-	return receive(msg.next)
+	return msg.next
 }
 
 // offer lists what else may be meant: the last word as text, and what the line under the cursor has.
@@ -107,21 +106,21 @@ func (p *prompt) offer(m *Model, q *query) {
 	last := q.terms[len(q.terms)-1]
 	before := strings.TrimSuffix(q.text, last.text)
 	if last.head != nil && !strings.ContainsAny(last.text, `="`) {
-		add(before+`"`+last.text+`"`, "the word itself, whoever wrote the line")
+		add(before+`"`+last.text+`"`, "as literal text")
 	}
 	if m.log.count(m) == 0 || p.kind == promptSearch {
 		return
 	}
 	e := m.opt.Log.Events([]uint32{m.log.under(m)})[0]
 	if !e.Time.IsZero() {
-		add(q.text+" since:"+seconds(e.Time), "from the line under the cursor on")
+		add(q.text+" since:"+seconds(e.Time), "from the selected line onward")
 	}
 	for _, f := range e.Fields {
 		if value := f.Value; f.Key != "" && value != "" && len(value) < 60 && plainASCII(value) && !strings.ContainsAny(value, `"{[`) && len(p.items) < 4 {
 			if strings.Contains(value, " ") {
 				value = `"` + value + `"`
 			}
-			add(q.text+" "+f.Key+"="+value, "as in the line under the cursor")
+			add(q.text+" "+f.Key+"="+value, "same as the selected line")
 		}
 	}
 }
@@ -135,7 +134,7 @@ func (p *prompt) understood(m *Model, w, h int) []string {
 		return plural(n, "line")
 	}
 	if p.live.q == nil {
-		hint := `this|that  !not  "exact text"  key=value  /expression/  ~ltrs   a node, a level, a time: ctrl2 error 20:00-20:05`
+		hint := `this|that  !not  "exact text"  key=value  /regex/  ~fuzzy  ctrl2  error  20:00-20:05`
 		if p.bad != "" {
 			return []string{m.heading("", "", w), m.st.warning.Render(cut(m.g.danger+" "+p.bad, w))}
 		}
@@ -144,7 +143,10 @@ func (p *prompt) understood(m *Model, w, h int) []string {
 	title := map[promptKind]string{promptFilter: "Filter", promptSearch: "Search"}[p.kind]
 	right := number(p.live.all)
 	if len(p.live.each) > 1 {
-		right = "all of these: " + right
+		right = "all terms: " + right
+	}
+	if p.live.phrase > 0 {
+		return []string{m.heading(title, "exact phrase: "+number(p.live.phrase), w)}
 	}
 	out := []string{m.heading(title, right, w)}
 	row := func(text, says string, n int) string {
@@ -155,7 +157,7 @@ func (p *prompt) understood(m *Model, w, h int) []string {
 	for i, t := range p.live.q.terms {
 		says := t.says
 		if t.not {
-			says = "not " + says
+			says = "exclude: " + says
 		}
 		out = append(out, "  "+row(t.text, says, p.live.each[i]))
 	}
@@ -163,7 +165,7 @@ func (p *prompt) understood(m *Model, w, h int) []string {
 		out = append(out, m.st.warning.Render(cut(m.g.danger+" "+p.bad, w)))
 	}
 	if len(p.items) > 0 && len(out)+2 <= h {
-		out = append(out, m.heading("Or one of these", m.g.dn+" Enter", w))
+		out = append(out, m.heading("Suggestions", m.g.dn+" Enter", w))
 		for i, c := range p.items {
 			if len(out) < h {
 				out = append(out, m.line(" "+row(c.name, c.desc, p.live.offers[i]), i == p.cur, w))

@@ -8,25 +8,18 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/report/summary"
 )
 
-// explanation says what a line means, always beneath the log or at its side: nobody has to ask for it. Beneath it is in brief:
-// in so many letters, all for 0.
-func (m *Model) explanation(id uint32, w, h, letters int) []string {
+// explanation describes a record in at most h lines, for the pane below or beside the log.
+func (m *Model) explanation(id uint32, w, h int) []string {
 	if h < 2 {
 		return nil
 	}
 	e := m.opt.Log.Events([]uint32{id})[0]
 	k := m.meaning(id, &e)
 	var parts [][]string
-	says := m.sayings(&e, k)
-	if w < narrow {
-		letters = 0
-	}
-	if letters > 0 {
-		says = shorten(says, w-margin-1, letters)
-	}
-	for _, t := range says {
+	for _, t := range m.sayings(&e, k) {
 		s := &sheet{m: m, w: w, ind: margin}
 		s.para(t.label, t.text, t.style)
 		parts = append(parts, s.lines)
@@ -62,76 +55,29 @@ type saying struct {
 func (m *Model) sayings(e *event.Event, k *Meaning) []saying {
 	plain := m.st.plain.Render
 	proves, _ := m.proves(e)
-	out := []saying{{"Means", k.Means, plain}}
+	out := []saying{{"Meaning", k.Means, plain}}
 	switch {
 	case k.ID == "" && e.Level < event.LevelWarning && e.Level != event.LevelUnknown:
-		out[0] = saying{"Means", "no warning; zlog has no rule about it", m.st.dim.Render}
+		out[0] = saying{"Meaning", "Informational. No rule matches this message.", m.st.dim.Render}
 	case k.ID == "":
-		out[0] = saying{"Means", "nobody explained this line", m.st.dim.Render}
+		out[0] = saying{"Meaning", "No rule matches this message.", m.st.dim.Render}
 	case k.Title != "" && k.Title != proves && !strings.EqualFold(strings.TrimSuffix(k.Means, "."), k.Title):
 		out[0].text = k.Title + ". " + k.Means
 	}
 	if k.ID != "" {
 		out = append(out, saying{"Harmless?", m.harmless(k, e), plain})
 	} else {
-		out = append(out, saying{"Because", k.Because, plain})
+		out = append(out, saying{"Error", k.Because, plain})
 	}
-	out = append(out, saying{"Proves", proves, m.st.bold.Render})
+	out = append(out, saying{"Finding", proves, m.st.bold.Render})
 	for i, c := range k.Causes[:min(3, len(k.Causes))] {
-		out = append(out, saying{map[bool]string{true: "Why"}[i == 0], c, plain})
+		out = append(out, saying{map[bool]string{true: "Causes"}[i == 0], c, plain})
 	}
 	return out
 }
 
 // margin is the room for the labels of an explanation.
 const margin = 12
-
-// mostBrief is how many letters the explanation beneath the log may have: it is sent with each step of the cursor, and read in passing.
-// Where the log need not scroll, that saves as much again. Enter shows all of it.
-const (
-	mostBrief = 140
-	lessBrief = 300
-)
-
-// shorten leaves whole sentences out: the meaning gets most and what the others leave, in two rows, or four.
-func shorten(all []saying, w, letters int) []saying {
-	all = slices.Clone(all[:min(3, len(all))])
-	room, rows := letters, 2*letters/mostBrief
-	for i := len(all) - 1; i > 0; i-- {
-		all[i].text = sentences(all[i].text, min(w*rows/2, letters*4/9, room-letters*4/9))
-		room -= len(all[i].text)
-	}
-	for n := max(room, letters*5/8); ; n -= 10 { // words that go to the next row take room, too
-		all[0].text = sentences(all[0].text, n)
-		if len(wrap(all[0].text, w)) <= rows || n < w {
-			return all
-		}
-	}
-}
-
-// sentences gives as many of a text's sentences as there is room for.
-func sentences(text string, room int) string {
-	if width(text) <= room {
-		return text
-	}
-	end := 0
-	for at := 0; at+2 < min(len(text), room); at++ {
-		switch next := text[at+2]; {
-		case text[at:at+2] == "; ":
-			end = at
-		case text[at:at+2] == ". " && (next < 'a' || next > 'z'):
-			end = at + 1
-		}
-	}
-	if end == 0 {
-		text = cut(text, room)
-		if at := strings.LastIndexByte(text, ' '); at > 0 { // between words
-			text = text[:at] + "…"
-		}
-		return text
-	}
-	return text[:end]
-}
 
 // squeeze shows the first lines of each part in at most h lines: two of the first, one of the next two, and more of all, in
 // their order, as there is room.
@@ -166,17 +112,17 @@ func (m *Model) harmless(k *Meaning, e *event.Event) string {
 	proves, healed := m.proves(e)
 	switch {
 	case proves != "" && healed:
-		return "It healed by itself."
+		return "Yes. The problem resolved automatically."
 	case proves != "" && e.Level < event.LevelWarning && e.Level != event.LevelUnknown:
 		return "" // a part of the story that does not alarm
 	case proves != "" && k.Harmless != "":
-		return "Not here. Elsewhere: " + k.Harmless
+		return "No, it is evidence here. Otherwise: " + k.Harmless
 	case proves != "":
-		return "Not here."
+		return "No, it is evidence here."
 	case k.Normal != "":
-		return "Here, yes. " + k.Normal
+		return "Yes. " + k.Normal
 	case k.Harmless == "" && e.Level >= event.LevelWarning:
-		return "Nothing says so."
+		return "Not known to be harmless."
 	}
 	return k.Harmless
 }
@@ -213,7 +159,7 @@ func (m *Model) proves(e *event.Event) (titles string, healed bool) {
 	for i := range m.result.Diagnoses {
 		d := &m.result.Diagnoses[i]
 		if slices.ContainsFunc(d.Evidence, func(v diagnosis.Evidence) bool { return v.Line == e.Line && v.Source == e.Source }) {
-			out = append(out, d.Title)
+			out = append(out, summary.Title(d))
 			healed = healed && d.Role == diagnosis.Transient
 		}
 	}

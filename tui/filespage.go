@@ -24,7 +24,7 @@ func (p *filesPage) status(m *Model) string { return plural(len(m.result.Sources
 
 func (p *filesPage) into(m *Model) tea.Cmd {
 	if p.cur >= len(m.result.Sources) {
-		return m.refuse("there is no file to open")
+		return m.refuse("no file to open")
 	}
 	return m.open(m.result.Sources[p.cur].Name, 1)
 }
@@ -44,7 +44,7 @@ func (p *filesPage) draw(m *Model, w, h int) []string {
 	all := m.result.Sources
 	if len(all) == 0 {
 		if len(out) == 0 {
-			out = append(out, " Nothing was read yet.")
+			out = append(out, " No files have been read yet.")
 		}
 		return out
 	}
@@ -102,19 +102,19 @@ func (p *filesPage) detail(m *Model, s *diagnosis.Source, w int) []string {
 	for _, part := range []struct {
 		n    int
 		says string
-	}{{s.Continuation, "more of them"}, {s.Blank, "blank"}, {s.Unparsed, "not understood"}} {
+	}{{s.Continuation, "continuation"}, {s.Blank, "blank"}, {s.Unparsed, "not parsed"}} {
 		if part.n > 0 {
 			lines += ", " + count(part.n) + " " + part.says
 		}
 	}
 	sh.para("Lines", lines, plain)
 	if s.CutBytes > 0 {
-		sh.para("Cut", bytesText(s.CutBytes)+" of lines beyond the length limit", m.st.danger.Render)
+		sh.para("Skipped", bytesText(s.CutBytes)+" past the line length limit", m.st.danger.Render)
 	}
 	for i, g := range s.Gaps {
 		sh.para(map[bool]string{true: "Gaps"}[i == 0], span(g.From.Time, g.To.Time)+": "+g.Reason, m.st.danger.Render)
 	}
-	return append([]string{m.heading("The file under the cursor", "Enter: its lines", w)}, sh.lines...)
+	return append([]string{m.heading("Selected file", "Enter: show in log", w)}, sh.lines...)
 }
 
 // unread lists, a line each, the sources that gave nothing, and why; the first ten.
@@ -141,9 +141,9 @@ func why(s *diagnosis.Source) string {
 	case s.Error != "":
 		return s.Error
 	case s.Lines == 0:
-		return "it is empty"
+		return "the file is empty"
 	}
-	return "none of its " + plural(s.Lines, "line") + " was understood"
+	return plural(s.Lines, "line") + ", none parsed"
 }
 
 // understood says whether any line was.

@@ -76,7 +76,7 @@ func (m *Model) frame() []string {
 
 // small says that the screen is too small, in whatever room there is.
 func (m *Model) small() []string {
-	return wrap(fmt.Sprintf("Too small: %dx%d. zlog needs %dx%d. Ctrl-C quits.", m.w, m.h, leastWidth, leastHeight), max(m.w, 4))
+	return wrap(fmt.Sprintf("Too small: %dx%d. zlog needs at least %dx%d. Press Ctrl-C to quit.", m.w, m.h, leastWidth, leastHeight), max(m.w, 4))
 }
 
 // headline is the answer in a line. What came new while a log is followed stays there until it is opened.
@@ -85,20 +85,20 @@ func (m *Model) headline() string {
 		return m.st.critical.Render(m.g.critical + " " + clean(m.now.Err.Error()))
 	}
 	if m.changes == 0 {
-		return m.st.bold.Render("zlog is reading" + m.g.dots)
+		return m.st.bold.Render("Reading logs" + m.g.dots)
 	}
 	a := m.whole()
 	head, aside := a.Head, a.Aside
 	mark := a.Mark
 	if d := m.fresh(); d != nil {
 		about := summary.About(m.result, d)
-		head, aside, mark = "NEW: "+about.Head, about.Aside+" "+m.g.dot+" 1 opens it", about.Mark
+		head, aside, mark = "NEW: "+about.Head, about.Aside+" "+m.g.dot+" press 1 to open", about.Mark
 	} else if a.Mark == summary.Well && (m.now.Live || m.now.Share < 1) {
 		head += " so far"
 	}
 	sign, style := m.mark(mark)
 	left := style(sign + " " + clean(head))
-	for _, t := range []string{aside, strings.TrimSuffix(aside, ", goes on"), after(aside, " · "), strings.TrimSuffix(after(aside, " · "), ", goes on")} {
+	for _, t := range []string{aside, after(aside, " · ")} {
 		if t = clean(t); width(left)+2+width(t) <= m.w {
 			return left + strings.Repeat(" ", m.w-width(left)-width(t)) + m.st.dim.Render(t)
 		}
@@ -195,7 +195,7 @@ func (m *Model) extent() string {
 	}
 	t := plural(len(m.result.Nodes), "node") + " " + m.g.dot + " " + plural(lines, "line")
 	if failed > 0 {
-		t += fmt.Sprintf(", %s not read (4)", plural(failed, "file"))
+		t += fmt.Sprintf(", %s unreadable (page 4)", plural(failed, "file"))
 	}
 	return t
 }
@@ -217,7 +217,7 @@ func (m *Model) loading() string {
 		t = fmt.Sprintf("reading %d%% of %s", 100*done/max(total, 1), bytesText(total))
 	}
 	if m.changes > 0 && m.now.Share < 1 {
-		t += fmt.Sprintf(", answer from the first %.0f%%", 100*m.now.Share)
+		t += fmt.Sprintf(", first %.0f%% analyzed", 100*m.now.Share)
 	}
 	return t
 }
@@ -238,12 +238,12 @@ func (m *Model) liveness() string {
 
 // reading says that there is no answer yet.
 func (m *Model) reading(w int) []string {
-	text := "Reading. The answer comes as soon as enough is read; 2 shows the log meanwhile."
+	text := "Reading logs. Press 2 to browse them while the analysis runs."
 	switch {
 	case m.now.Err != nil:
 		text = m.now.Err.Error()
 	case m.now.Live && len(m.now.Loading) == 0:
-		text = "Nothing has come yet."
+		text = "Waiting for input."
 	}
 	var out []string
 	for _, l := range wrap(clean(text), min(w-1, 90)) {
@@ -266,7 +266,7 @@ func (m *Model) feet() []string {
 	}
 	if note == "" && m.view == viewLog && m.log.anchor {
 		from, to := m.log.selection(m)
-		note = plural(to-from+1, "line") + " selected: y copies, f keeps this time, z zooms into it, Esc ends"
+		note = plural(to-from+1, "line") + " selected: y copy, f filter by this time range, z zoom, Esc cancel"
 	}
 	if note == "" {
 		return []string{m.footer()}
@@ -283,7 +283,7 @@ func (m *Model) feet() []string {
 
 // footer names the keys that act here.
 func (m *Model) footer() string {
-	help := m.st.bold.Render("?") + " all keys"
+	help := m.st.bold.Render("?") + " help"
 	room := m.w - width(help)
 	acts := m.here()
 	sort.SliceStable(acts, func(i, j int) bool { return acts[i].foot < acts[j].foot })
@@ -294,7 +294,7 @@ func (m *Model) footer() string {
 		}
 		h := a.key.Help()
 		if a.foot == 1 && m.w >= 72 { // what comes after it stays where it is
-			h.Desc = fit(h.Desc, len("the line as written"))
+			h.Desc = fit(h.Desc, len("show details"))
 		}
 		t := m.st.bold.Render(h.Key) + " " + h.Desc + "  "
 		if width(b.String())+width(t) > room {
@@ -304,9 +304,6 @@ func (m *Model) footer() string {
 	}
 	return b.String() + help
 }
-
-// mostRuled is where the line of a heading ends at the latest: it is three bytes a cell.
-const mostRuled = 56
 
 // heading is the title line of a part, with a word at its end.
 func (m *Model) heading(title, right string, w int) string {
@@ -318,7 +315,7 @@ func (m *Model) heading(title, right string, w int) string {
 	if right != "" {
 		right = " " + right + " " + strings.Repeat(m.g.rule, 2)
 	}
-	return out + m.st.dim.Render(strings.Repeat(m.g.rule, max(2, min(w, mostRuled)-width(out)-width(right)))+right)
+	return out + m.st.dim.Render(strings.Repeat(m.g.rule, max(2, w-width(out)-width(right)))+right)
 }
 
 // side puts two blocks beside each other with a line between them.
@@ -337,24 +334,10 @@ func (m *Model) side(a []string, aw int, b []string, bw, h int) []string {
 	return out
 }
 
-// line draws a row; on the cursor's its beginning is reversed, which is seen without colours, too. The rest stays as it is: to draw
-// whole rows anew is felt over a slow line.
+// line draws a row. The selected row is shown in reverse video, which also works without color.
 func (m *Model) line(text string, selected bool, w int) string {
 	if !selected {
 		return " " + cut(text, w-1)
 	}
-	n := min(beginning(bare(text)), w-1)
-	return m.st.cursor.Render(m.g.cursor+fit(ansi.Truncate(bare(text), n, ""), n)) + cut(from(text, n), w-1-n)
-}
-
-// beginning gives how much of a row names it: a time, a number, a word or two.
-func beginning(text string) int {
-	const least, most = 3, 12
-	runes := []rune(text)
-	for i := least; i < min(most, len(runes)); i++ {
-		if runes[i] == ' ' && runes[i-1] != ' ' && (i+1 == len(runes) || runes[i+1] == ' ') {
-			return i
-		}
-	}
-	return most
+	return m.st.cursor.Render(m.g.cursor + fit(bare(text), w-1))
 }

@@ -82,8 +82,11 @@ func (j *job) start(m *Model, kind jobKind, q *query) tea.Cmd {
 	ctx, cancel := context.WithCancel(context.Background())
 	j.cancel, j.running, j.err, j.done, j.query, j.began = cancel, true, nil, 0, q, time.Now()
 	ch := make(chan jobMsg)
-	go m.scan(ctx, jobMsg{kind: kind, seq: j.seq, next: ch}, q, q.keep(m), ch)
-	return receive(ch)
+	head, keep := jobMsg{kind: kind, seq: j.seq, next: ch}, q.keep(m)
+	return func() tea.Msg {
+		go m.scan(ctx, head, q, keep, ch)
+		return receive(ch)()
+	}
 }
 
 // receive waits for the next message of a goroutine; nil when there are no more.
@@ -196,7 +199,7 @@ func (l *logPage) job(m *Model, msg jobMsg) tea.Cmd {
 		j = &l.search
 	}
 	if msg.seq != j.seq {
-		return nil
+		return receive(msg.next) // wait for the canceled scan to finish
 	}
 	if msg.err != nil {
 		j.running = false
@@ -227,6 +230,8 @@ func (l *logPage) job(m *Model, msg jobMsg) tea.Cmd {
 		if l.blamed = ""; msg.last && len(j.ids) == 0 {
 			next = tea.Batch(next, l.blame(m))
 		}
+	} else if wider := l.widenSearch(m); wider != nil {
+		next = wider
 	} else if l.find != nil && l.find.pending != 0 && (len(j.ids) > 0 || msg.last) {
 		step, reading := l.find.pending, m.changes == 0 || len(m.now.Loading) > 0
 		if msg.last && (len(j.ids) > 0 || !reading) || l.hitBeyond(m, step) {

@@ -16,7 +16,7 @@ func (l *logPage) jump(m *Model, id uint32) {
 		if row >= len(l.filter.ids) || l.filter.ids[row] != id {
 			l.off, l.query = l.query, nil
 			l.filter.stop()
-			m.say("the filter hid this line and is off now; x turns it on")
+			m.say("turned off the filter, which hid this line; press x to restore it")
 		}
 	}
 	l.whole, l.n = false, l.count(m)
@@ -30,7 +30,7 @@ func (l *logPage) jump(m *Model, id uint32) {
 // silence goes to the next time in which a node wrote nothing, or nobody did: to the line behind it.
 func (l *logPage) silence(m *Model, step int) tea.Cmd {
 	if l.count(m) == 0 {
-		return m.refuse("there is no line")
+		return m.refuse("no lines")
 	}
 	log := m.opt.Log
 	here := log.Row(l.under(m))
@@ -51,7 +51,7 @@ func (l *logPage) silence(m *Model, step int) tea.Cmd {
 		}
 	}
 	if best < 0 || best == here {
-		return m.refuse("no silence " + map[int]string{1: "after", -1: "before"}[step] + " this line")
+		return m.refuse("no gap " + map[int]string{1: "after", -1: "before"}[step] + " this line")
 	}
 	l.leave(m)
 	l.goTo(m, l.rowOf(m, log.At(best)), true)
@@ -106,10 +106,10 @@ func (l *logPage) evidence(m *Model) []uint32 {
 	return l.places
 }
 
-// among goes to the next of some records, in their order; it says what there is none of.
+// among moves to the next or previous of the records in ids. word names them, in the plural, for messages.
 func (l *logPage) among(m *Model, ids []uint32, step int, word string) tea.Cmd {
 	if len(ids) == 0 {
-		return m.refuse("there is no " + word)
+		return m.refuse("no " + word)
 	}
 	here := m.opt.Log.Row(l.id)
 	i := sort.Search(len(ids), func(i int) bool { return m.opt.Log.Row(ids[i]) >= here })
@@ -120,7 +120,7 @@ func (l *logPage) among(m *Model, ids []uint32, step int, word string) tea.Cmd {
 		i++
 	}
 	if i < 0 || i >= len(ids) {
-		m.say("no more " + word + "s; going round")
+		m.say("no more " + word + "; wrapped around")
 		i = (i + len(ids)) % len(ids)
 	}
 	l.jump(m, ids[i])
@@ -130,16 +130,16 @@ func (l *logPage) among(m *Model, ids []uint32, step int, word string) tea.Cmd {
 // mark sets or takes off a mark.
 func (l *logPage) mark(m *Model) tea.Cmd {
 	if l.count(m) == 0 {
-		return m.refuse("there is no line to mark")
+		return m.refuse("no line to mark")
 	}
 	id := l.under(m)
 	if l.marks[id] {
 		delete(l.marks, id)
-		m.say("mark taken off")
+		m.say("mark removed")
 		return nil
 	}
 	l.marks[id] = true
-	m.say(plural(len(l.marks), "mark") + "; ' goes to the next")
+	m.say(plural(len(l.marks), "mark") + "; press ' for the next one")
 	return nil
 }
 

@@ -20,11 +20,11 @@ var keyTests = map[string]struct {
 	"open-line":           {nil, func(s *screen) bool { return s.m.view == viewLog && s.m.log.cur == 9 }},
 	"copy-step":           {[]string{"j"}, func(s *screen) bool { return strings.HasSuffix(s.file(), "ziti rebuild\n") }},
 	"open-incident":       {[]string{"g"}, func(s *screen) bool { return strings.HasPrefix(s.m.answer.unit().key, "line ") }},
-	"as-written":          {[]string{"2"}, func(s *screen) bool { return s.m.log.whole && strings.Contains(s.text(), "As in the file") }},
+	"details":             {[]string{"2"}, func(s *screen) bool { return s.m.log.whole && strings.Contains(s.text(), "Raw line") }},
 	"open":                {[]string{"3"}, shows(viewLog)},
 	"next-incident":       {nil, func(s *screen) bool { return s.m.answer.d.ID == "slow-disk" && s.m.answer.unit().key != "" }},
 	"previous-incident":   {[]string{"J"}, func(s *screen) bool { return s.m.answer.d.ID == "quorum-lost" }},
-	"unfold":              {nil, func(s *screen) bool { return strings.Contains(s.text(), "3 lines, Space: fewer") }},
+	"all-evidence":        {nil, func(s *screen) bool { return strings.Contains(s.text(), "3 lines, Space: fewer") }},
 	"back":                {[]string{"2", "3"}, shows(viewLog)},
 	"quit":                {nil, func(s *screen) bool { return s.quit }},
 	"next-difference":     {[]string{"c", "enter"}, func(s *screen) bool { return s.m.beside != nil }},
@@ -32,29 +32,29 @@ var keyTests = map[string]struct {
 	"compare":             {nil, func(s *screen) bool { return s.m.prompt != nil && s.m.prompt.kind == promptBeside }},
 	"compare-here":        {nil, func(s *screen) bool { return s.m.prompt != nil && s.m.prompt.kind == promptBeside }},
 	"search":              {[]string{"2"}, func(s *screen) bool { return s.m.prompt != nil && s.m.prompt.kind == promptSearch }},
-	"next-hit":            {[]string{"2", "g", "/", "quorum", "enter"}, cursor(19)},
-	"previous-hit":        {[]string{"2", "g", "/", "quorum", "enter"}, cursor(59)},
-	"alike":               {[]string{"2", "g", "e"}, cursor(19)},
+	"next-match":          {[]string{"2", "g", "/", "quorum", "enter"}, cursor(19)},
+	"previous-match":      {[]string{"2", "g", "/", "quorum", "enter"}, cursor(59)},
+	"same-message":        {[]string{"2", "g", "e"}, cursor(19)},
 	"filter":              {[]string{"2"}, func(s *screen) bool { return s.m.prompt != nil && s.m.prompt.kind == promptFilter }},
 	"filter-off":          {[]string{"f", "error", "enter"}, func(s *screen) bool { return s.m.log.query == nil && s.m.log.cur == 9 }},
 	"next-error":          {[]string{"2", "g"}, cursor(9)},
 	"previous-error":      {[]string{"2", "G"}, cursor(49)},
 	"next-warning":        {[]string{"2", "g"}, cursor(6)},
 	"previous-warning":    {[]string{"2", "G"}, cursor(55)},
-	"next-proof":          {[]string{"2", "g"}, cursor(9)},
-	"previous-proof":      {[]string{"2", "G"}, cursor(39)},
-	"next-silence":        {[]string{"2", "g"}, cursor(31)},
-	"previous-silence":    {[]string{"2", "G"}, cursor(31)},
+	"next-evidence":       {[]string{"2", "g"}, cursor(9)},
+	"previous-evidence":   {[]string{"2", "G"}, cursor(39)},
+	"next-gap":            {[]string{"2", "g"}, cursor(31)},
+	"previous-gap":        {[]string{"2", "G"}, cursor(31)},
 	"mark":                {[]string{"2"}, func(s *screen) bool { return s.m.log.marks[9] }},
 	"next-mark":           {[]string{"2", "m", "G", "m"}, cursor(9)},
-	"explain":             {[]string{"2"}, func(s *screen) bool { return !strings.Contains(s.text(), "Means") }},
-	"log-alone":           {[]string{"2"}, func(s *screen) bool { return !strings.Contains(s.text(), "Means") }},
+	"explain":             {[]string{"2"}, func(s *screen) bool { return !strings.Contains(s.text(), "Meaning") }},
+	"log-alone":           {[]string{"2"}, func(s *screen) bool { return !strings.Contains(s.text(), "Meaning") }},
 	"select":              {[]string{"2"}, func(s *screen) bool { return s.m.log.anchor }},
 	"follow":              {[]string{"LIVE", "2", "g"}, func(s *screen) bool { return s.m.log.follow && s.m.log.cur == 59 }},
 	"copy":                {nil, func(s *screen) bool { return strings.Contains(s.text(), "copy  y line  c command  p link") }},
 	"copy-this":           {[]string{"2"}, func(s *screen) bool { return strings.Contains(s.file(), ":10:") }},
-	"copy-text":           {[]string{"G"}, func(s *screen) bool { return s.file() == "+ the log of ctrl2 would tell more: it was there\n" }},
-	"accept":              {nil, func(s *screen) bool { return s.m.prompt != nil && s.m.prompt.about == "quorum-lost" }},
+	"copy-text":           {[]string{"G"}, func(s *screen) bool { return s.file() == "+ Missing: the log of ctrl2. It was there.\n" }},
+	"ignore":              {nil, func(s *screen) bool { return s.m.prompt != nil && s.m.prompt.about == "quorum-lost" }},
 	"save":                {[]string{"2"}, func(s *screen) bool { return strings.Count(s.file(), "\n") == 60 }},
 	"report":              {nil, func(s *screen) bool { return s.file() == "text" && strings.Contains(joined(s), "zlog-report.txt") }},
 	"open-more":           {nil, func(s *screen) bool { return s.m.prompt != nil && s.m.prompt.kind == promptOpen }},
@@ -86,7 +86,7 @@ var keyTests = map[string]struct {
 	"first":               {[]string{"2"}, cursor(0)},
 	"last":                {[]string{"2"}, cursor(59)},
 	"commands":            {nil, func(s *screen) bool { return s.m.prompt != nil && s.m.prompt.kind == promptPalette }},
-	"help":                {nil, func(s *screen) bool { return strings.Contains(s.text(), "Keys in Answer") }},
+	"help":                {nil, func(s *screen) bool { return strings.Contains(s.text(), "Keys: Answer") }},
 	"mouse":               {nil, func(s *screen) bool { return has(s.sent, "tea.enableMouseCellMotionMsg") }},
 	"quit-now":            {[]string{"2", ":"}, func(s *screen) bool { return s.quit }},
 	"suspend":             {nil, func(s *screen) bool { return has(s.sent, "tea.SuspendMsg") }},
@@ -179,7 +179,7 @@ func TestOneKeyCopiesWhatIsUnderTheCursor(t *testing.T) {
 	for keys, want := range map[string]string{
 		"":      "ctrl1.log:10:{",
 		"j":     "ziti rebuild",
-		"G":     "+ the log of ctrl2 would tell more",
+		"G":     "+ Missing: the log of ctrl2",
 		"2 j":   "ctrl1.log:11:{",
 		"2 v j": "ctrl1.log:10:{",
 		"4":     "logs/ctrl1.log",
@@ -344,25 +344,6 @@ func TestFollowIsLeftByScrollingAndComesBack(t *testing.T) {
 	}
 }
 
-// TestALineIsExplainedOnceTheCursorRests: the explanation is most of what a step sends, so a held key does not wait for it.
-func TestALineIsExplainedOnceTheCursorRests(t *testing.T) {
-	s := newScreen(t, 120, 36)
-	s.m.opt.Rest = time.Nanosecond
-	s.press("2", "home")
-	s.m.Update(restMsg{s.m.log.under(s.m)})
-	for range 3 { // the commands are not carried out: the cursor moves on before it rests
-		s.m.Update(tea.KeyMsg{Type: tea.KeyDown})
-	}
-	if text := s.text(); !strings.Contains(text, "── ctrl1.log:1 ·") {
-		t.Fatalf("explained before the cursor rests:\n%s", text)
-	}
-	s.m.Update(restMsg{1}) // left long ago
-	s.m.Update(restMsg{3})
-	if text := s.text(); !strings.Contains(text, "── ctrl1.log:4 ·") {
-		t.Errorf("the line under the cursor is not explained:\n%s", text)
-	}
-}
-
 // TestEveryLineOfTheAnswerCanBeRead: row by row, by half pages and by pages, down and up, also of a step that is longer than the screen.
 func TestEveryLineOfTheAnswerCanBeRead(t *testing.T) {
 	for _, keys := range [][2]string{{"down", "up"}, {"ctrl+d", "ctrl+u"}, {"pgdown", "pgup"}} {
@@ -384,7 +365,7 @@ func TestEveryLineOfTheAnswerCanBeRead(t *testing.T) {
 				s.press(key)
 				seen += s.text()
 			}
-			if !strings.Contains(seen, "would tell more") || !strings.Contains(seen, "The disk is slow") {
+			if !strings.Contains(seen, "Missing: the log") || !strings.Contains(seen, "The disk is slow") {
 				t.Errorf("%s does not come to the end", key)
 			}
 			for i := range all {

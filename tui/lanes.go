@@ -12,7 +12,7 @@ func (g *signs) state(s string) string {
 	switch s {
 	case "leader":
 		return g.leader
-	case "follower", "up":
+	case "follower", "up", "running":
 		return g.follower
 	case "cut":
 		return g.cut
@@ -32,9 +32,9 @@ func (s *styles) state(state string) func(...string) string {
 		return s.good.Render
 	case "candidate", "waiting", "starting", "seeking", "cut":
 		return s.warning.Render
-	case "stopped", "gone", "down":
+	case "stopped", "gone", "down", "incident":
 		return s.failure.Render
-	case "follower", "up":
+	case "follower", "up", "running":
 		return s.accent.Render
 	}
 	return s.dim.Render

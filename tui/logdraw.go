@@ -47,17 +47,17 @@ func (l *logPage) draw(m *Model, w, h int) []string {
 	case w >= 140:
 		side := min(w/3, 80)
 		left := l.rows(m, w-side-3, h, y)
-		return append(out, m.side(left, w-side-3, m.explanation(l.rested, side, h, 0), side, h)...)
+		return append(out, m.side(left, w-side-3, m.explanation(l.under(m), side, h), side, h)...)
 	}
-	low, letters := 5, mostBrief+max(0, 120-w) // what shorter rows save explains more
+	low := max(5, h/4)
 	if l.count(m)+3 <= h-9 {
-		low, letters = 9, lessBrief
+		low = max(low, 9)
 	}
 	top := l.rows(m, w, h-low, y)
 	for len(top) < h-low {
 		top = append(top, "")
 	}
-	return append(append(out, top...), m.explanation(l.rested, w, low, letters)...)
+	return append(append(out, top...), m.explanation(l.under(m), w, low)...)
 }
 
 // headline tells what is filtered and what is searched for.
@@ -147,9 +147,9 @@ func (m *Model) silences() []silence {
 			if s.State != "down" || !s.From.After(m.result.Timeline.From.Time) {
 				continue
 			}
-			text := spell(s.To.Sub(s.From.Time)) + " without a line from " + clean(l.Node)
+			text := clean(l.Node) + " was down for " + spell(s.To.Sub(s.From.Time))
 			if !s.To.Before(end.Time) {
-				text = "no line from " + clean(l.Node) + " after this"
+				text = clean(l.Node) + " is down from here on"
 			}
 			m.quiet = append(m.quiet, silence{s.From.Time, s.To.Time, text})
 		}
@@ -174,7 +174,7 @@ func (l *logPage) between(m *Model, a, b time.Time) []string {
 		return out
 	}
 	if d := b.Sub(a); d >= leastSilence && l.query == nil && len(out) == 0 && (day(a) == "") == (day(b) == "") {
-		out = append(out, wrapped(spell(d)+" without a line"))
+		out = append(out, wrapped("no log lines for "+spell(d)))
 	}
 	if day(a) != day(b) && m.dates() {
 		out = append(out, m.g.rule+m.g.rule+" "+day(b)+" "+m.g.rule+m.g.rule)
@@ -205,12 +205,12 @@ func (l *logPage) text(m *Model, e *event.Event, id uint32, w, nw int) string {
 	}
 	node := m.node(e.Source, e.Stream)
 	when := clock(e.Time)
-	if w < 60 && !e.Time.IsZero() {
-		when = seconds(e.Time)
+	if w < 100 { // the message matters more than the milliseconds
+		when = fit(seconds(e.Time), len("15:04:05"))
 	}
 	left := when + sign
 	level, style := m.levelSign(e.Level.String())
-	if lanes := m.ofCluster(); len(lanes) > 1 && len(lanes) <= 5 && w >= 72 {
+	if lanes := m.ofCluster(); len(lanes) > 1 && len(lanes) <= 5 && (w >= 100 || w >= 72 && len(lanes) <= 3) {
 		left += m.upright(lanes, node, l.momentOf(m, id), level, style)
 	} else {
 		left += style(level) + " "
@@ -218,9 +218,11 @@ func (l *logPage) text(m *Model, e *event.Event, id uint32, w, nw int) string {
 	if len(m.result.Nodes) != 1 {
 		left += m.nodeStyle(node, fit(clean(node), nw)) + " "
 	}
-	text := from(m.message(e), l.left)
 	room := w - 1 - width(left)
-	text = cut(text, room)
+	text := m.fitMessage(e, room)
+	if l.left > 0 {
+		text = cut(from(m.message(e), l.left), room)
+	}
 	if l.find != nil {
 		text = l.find.show(m, text, e.Text, room)
 	}
@@ -263,7 +265,7 @@ func (l *logPage) wholeRecord(m *Model, w, h int) []string {
 	e := m.opt.Log.Events([]uint32{l.under(m)})[0]
 	lines := m.recordLines(&e, w)
 	l.record.show(len(lines), h-1)
-	title, right := "The line as written", "Enter or Esc: back"
+	title, right := "Line details", "Enter or Esc: back"
 	if len(lines) > h-1 {
 		right = "Ctrl-D: more, " + right
 	}
@@ -272,23 +274,23 @@ func (l *logPage) wholeRecord(m *Model, w, h int) []string {
 
 // empty says why no line is shown: every reason.
 func (l *logPage) empty(m *Model, w int) []string {
-	text := "No line was understood." + m.unread()
+	text := "No lines could be parsed." + m.unread()
 	switch {
 	case m.now.Live && m.opt.Log.Len() == 0:
-		text = "No line has come yet."
+		text = "Waiting for input."
 	case l.query != nil && l.filter.running:
-		text = "Nothing found so far; still looking."
+		text = "No matches yet; still searching."
 	case l.query != nil:
-		text = "No line passes the filter. "
+		text = "No lines match the filter. "
 		if l.blamed != "" {
-			text += "“" + l.blamed + "” leaves none of " + map[bool]string{true: "all.", false: "those that the terms before it keep."}[l.query.terms[0].text == l.blamed] + " "
+			text += "“" + l.blamed + "” excludes all remaining lines. "
 		}
-		text += "f changes it, x turns it off."
+		text += "Press f to edit the filter or x to turn it off."
 		if doubt := l.query.doubt(m); doubt != "" {
 			text += "\n" + m.g.danger + " " + doubt
 		}
 	case len(m.now.Loading) > 0 || m.changes == 0:
-		text = "Reading; lines show here as soon as they are in order."
+		text = "Reading logs. Lines appear here once they are sorted."
 	}
 	var out []string
 	for _, part := range cleanLines(text) {

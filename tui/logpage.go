@@ -12,8 +12,6 @@ type logPage struct {
 	list
 	id      uint32 // the record that the cursor clings to when rows move; a filter may hide it (see under)
 	has     bool
-	rested  uint32 // the record that is explained: the cursor's once it rests
-	shown   bool   // this page is the one that is seen
 	version uint64
 	left    int // columns scrolled sideways
 	follow  bool
@@ -45,22 +43,6 @@ func (l *logPage) under(m *Model) uint32 {
 		return l.at(m, min(l.cur, n-1))
 	}
 	return l.id
-}
-
-// restMsg says that the cursor may have come to rest on a record.
-type restMsg struct{ id uint32 }
-
-// rest has the record under the cursor explained. While a key is held down the explanation waits: it is most of what a step would
-// send, and over a slow line the cursor would lag behind the key.
-func (l *logPage) rest(m *Model) tea.Cmd {
-	id := l.under(m)
-	came := !l.shown
-	l.shown = m.view == viewLog
-	if came || id == l.rested || m.opt.Rest == 0 {
-		l.rested = id
-		return nil
-	}
-	return tea.Tick(m.opt.Rest, func(time.Time) tea.Msg { return restMsg{id} })
 }
 
 func newLogPage() *logPage { return &logPage{marks: map[uint32]bool{}, follow: true} }
@@ -107,29 +89,33 @@ func (l *logPage) goTo(m *Model, row int, centered bool) {
 	}
 	l.id, l.has = l.at(m, l.cur), true
 	l.record.top = 0
-	if t := m.opt.Log.Moment(l.id); !t.IsZero() {
+	t, e := m.opt.Log.Moment(l.id), m.opt.Log.Head(l.id)
+	if !t.IsZero() {
 		l.moment = t
-		m.at = t
 	}
+	m.selectLine(e.Source, e.Line, t)
 }
 
-// enter comes to the selected moment if another view changed it.
+// enter moves the cursor to the line, or else the time, that was selected on another page.
 func (l *logPage) enter(m *Model) {
-	l.n = l.count(m)
-	if l.n == 0 || m.at.IsZero() || m.at.Equal(l.moment) {
+	if l.n = l.count(m); l.n == 0 || l.follow && m.now.Live {
 		return
 	}
-	if l.follow && m.now.Live {
+	id, found := m.locate(m.selected.source, m.selected.line)
+	switch {
+	case found && m.selected.at.Equal(m.at):
+		if l.has && id == l.id {
+			return
+		}
+	case m.at.IsZero() || m.at.Equal(l.moment):
 		return
+	default:
+		id = m.opt.Log.At(m.opt.Log.Near(m.at))
 	}
 	l.leave(m)
 	l.whole = false
-	row := m.opt.Log.Near(m.at)
-	if l.query != nil {
-		row = l.rowOf(m, m.opt.Log.At(row))
-	}
-	at := m.at
-	l.h = max(l.h, m.h/2, 8) // it may not be drawn yet
+	at, row := m.at, l.rowOf(m, id)
+	l.h = max(l.h, m.h/2, 8) // the page may not have been drawn yet
 	l.center(row)
 	l.goTo(m, row, true)
 	m.at, l.moment = at, at

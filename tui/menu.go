@@ -27,7 +27,7 @@ func (n *menu) press(m *Model, k tea.KeyMsg) tea.Cmd {
 	if k.String() == "esc" {
 		return nil
 	}
-	return m.refuse(clean(k.String()) + " is none of these: " + bare(n.line(m)))
+	return m.refuse(clean(k.String()) + " is not an option: " + bare(n.line(m)))
 }
 
 func (n *menu) line(m *Model) string {
@@ -56,7 +56,7 @@ func (m *Model) copyMenu() tea.Cmd {
 	if m.answer.d != nil {
 		add("f", "finding", (*Model).copyFinding)
 	}
-	add("v", "all in view", (*Model).copyView)
+	add("v", "screen", (*Model).copyView)
 	m.menu = n
 	return nil
 }

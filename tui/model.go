@@ -29,14 +29,15 @@ type Model struct {
 	changes int               // results so far
 	news    string            // key of a finding that came while the log was followed and was not opened yet
 
-	view   viewID
-	pages  [viewCount]page
-	answer *answerPage
-	log    *logPage
-	time   *timePage
-	strip  strip
-	beside *beside   // two incidents beside each other, over any page
-	at     time.Time // the moment of the cursor, the same on all pages
+	view     viewID
+	pages    [viewCount]page
+	answer   *answerPage
+	log      *logPage
+	time     *timePage
+	strip    strip
+	beside   *beside   // two incidents beside each other, over any page
+	at       time.Time // the moment of the cursor, the same on all pages
+	selected selectedLine
 
 	trail       []step // what Esc takes back, the last first
 	prompt      *prompt
@@ -48,11 +49,10 @@ type Model struct {
 	clip        clipboard
 	acts        []action
 
-	stepping bool         // the last key went one row on
-	early    []tea.KeyMsg // typed before the size of the screen is known
-	click    []clickable
-	bodyTop  int // the row in which the page begins
-	done     bool
+	early   []tea.KeyMsg // typed before the size of the screen is known
+	click   []clickable
+	bodyTop int // the row in which the page begins
+	done    bool
 
 	// What is asked for once a moment or a line, and not once a drawing.
 	stateKept []diagnosis.State
@@ -62,6 +62,21 @@ type Model struct {
 	meantOf   [2]int
 	quiet     []silence
 	quietOf   int
+}
+
+// selectedLine is the log line that was last selected on any page. It applies only while Model.at equals at.
+type selectedLine struct {
+	source string
+	line   int
+	at     time.Time
+}
+
+// selectLine makes a log line and its time the cursor of every page. source is empty for an event without a line.
+func (m *Model) selectLine(source string, line int, at time.Time) {
+	if !at.IsZero() {
+		m.at = at
+	}
+	m.selected = selectedLine{source, line, m.at}
 }
 
 // New makes the model. It shows nothing until it is told its size.
@@ -103,7 +118,7 @@ func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		return m, cmd
 	}
 	m.strip.measure(m)
-	return m, tea.Batch(cmd, m.strip.count(m), m.log.rest(m))
+	return m, tea.Batch(cmd, m.strip.count(m))
 }
 
 func (m *Model) take(msg tea.Msg) tea.Cmd {
@@ -118,7 +133,7 @@ func (m *Model) take(msg tea.Msg) tea.Cmd {
 			return nil
 		}
 		m.learn(msg.u)
-		return tea.Batch(m.wait(), m.log.refresh(m), m.begin())
+		return tea.Batch(m.wait(), m.log.refresh(m), m.log.widenSearch(m), m.begin())
 	case jobMsg:
 		return m.log.job(m, msg)
 	case rerunMsg:
@@ -134,10 +149,6 @@ func (m *Model) take(msg tea.Msg) tea.Cmd {
 	case countMsg:
 		if m.prompt != nil {
 			return m.prompt.counted(m, msg)
-		}
-	case restMsg:
-		if msg.id == m.log.under(m) {
-			m.log.rested = msg.id
 		}
 	case blameMsg:
 		if msg.seq == m.log.filter.seq {
@@ -195,7 +206,7 @@ func (m *Model) refuse(text string) tea.Cmd {
 func (m *Model) learn(u Update) {
 	fresh := u.Result != nil && u.Result != m.now.Result
 	if m.now.Live && !u.Live && u.Err == nil {
-		m.say("the input has ended; all that came is read")
+		m.say("end of input")
 	}
 	if d := m.newest(u.Result); fresh && u.Live && m.changes > 0 && d != nil {
 		m.news = keyOf(d)
@@ -253,13 +264,13 @@ func (m *Model) press(k tea.KeyMsg) tea.Cmd {
 	if m.tooSmall() {
 		return nil
 	}
-	m.note, m.stepping = "", false
+	m.note = ""
 	if m.log.find != nil {
 		m.log.find.pending = 0 // whoever goes on does not want to be taken to the hit later
 	}
 	switch {
 	case k.Paste && m.prompt == nil:
-		return m.refuse("pasted text is taken only where something is typed: / f :")
+		return m.refuse("open a prompt with /, f or : before pasting")
 	case m.prompt != nil:
 		return m.prompt.press(m, k)
 	case m.menu != nil:
@@ -280,12 +291,12 @@ func (m *Model) press(k tea.KeyMsg) tea.Cmd {
 		other = a
 	}
 	if several {
-		return m.refuse(other.key.Help().Key + ": there is nothing here that it could act on")
+		return m.refuse(other.key.Help().Key + " does not apply here")
 	}
 	if other != nil {
-		return m.refuse(other.key.Help().Key + " (" + other.key.Help().Desc + ") " + other.where)
+		return m.refuse(other.key.Help().Key + " (" + other.key.Help().Desc + "): " + other.where)
 	}
-	return m.refuse(clean(name) + " does nothing here; ? lists the keys")
+	return m.refuse(clean(name) + " is not bound; press ? for help")
 }
 
 func (m *Model) tooSmall() bool { return m.w < leastWidth || m.h < leastHeight }

@@ -66,7 +66,7 @@ func (m *Model) open(source string, line int) tea.Cmd {
 	}
 	if !ok {
 		if len(m.now.Loading) > 0 {
-			return m.refuse("that line is not in the log yet; still reading")
+			return m.refuse("that line has not been loaded yet")
 		}
 		return m.refuse(clean(source) + ":" + itoa(line) + " is not in the log")
 	}
@@ -115,7 +115,7 @@ func (m *Model) escape() tea.Cmd {
 		m.view = viewAnswer
 		return nil
 	}
-	m.say("q quits")
+	m.say("press q to quit")
 	return nil
 }
 
@@ -173,9 +173,9 @@ func (m *Model) mouse(e tea.MouseMsg) tea.Cmd {
 // takeMouse gives clicks and the wheel to zlog, or back to the terminal, which then selects text by dragging.
 func (m *Model) takeMouse() tea.Cmd {
 	if m.mouseOn = !m.mouseOn; m.mouseOn {
-		m.say("the mouse is zlog's: click and scroll; F2 gives it back for selecting text")
+		m.say("mouse capture on: click and scroll; press F2 to select text again")
 		return tea.EnableMouseCellMotion
 	}
-	m.say("the mouse is the terminal's: drag to select text")
+	m.say("mouse capture off: drag to select text")
 	return tea.DisableMouse
 }

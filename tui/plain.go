@@ -34,27 +34,29 @@ type verb struct {
 
 func verbs() []verb {
 	return []verb{
-		{[]string{"next", "n"}, "", "the next finding", func(p *plain, _ string) { p.step(1) }},
-		{[]string{"previous", "p"}, "", "the previous finding", func(p *plain, _ string) { p.step(-1) }},
+		{[]string{"next", "n"}, "", "show the next finding", func(p *plain, _ string) { p.step(1) }},
+		{[]string{"previous", "p"}, "", "show the previous finding", func(p *plain, _ string) { p.step(-1) }},
 		{[]string{"findings"}, "", "list all findings", func(p *plain, _ string) { p.findings() }},
-		{[]string{"finding"}, "NUMBER", "read a finding", func(p *plain, a string) { p.finding(number(a)) }},
-		{[]string{"evidence", "e"}, "", "the lines that show this finding", func(p *plain, _ string) { p.evidence() }},
-		{[]string{"open", "o"}, "NUMBER", "read the log from a line of the evidence", func(p *plain, a string) { p.open(number(a)) }},
-		{[]string{"log", "l"}, "", "read on in the log, twenty lines; Enter repeats", func(p *plain, _ string) { p.lines() }},
+		{[]string{"finding"}, "NUMBER", "show a finding", func(p *plain, a string) { p.finding(number(a)) }},
+		{[]string{"evidence", "e"}, "", "list the evidence for this finding", func(p *plain, _ string) { p.evidence() }},
+		{[]string{"open", "o"}, "NUMBER", "show the log from a line of evidence", func(p *plain, a string) { p.open(number(a)) }},
+		{[]string{"log", "l"}, "", "show the next 20 log lines; Enter repeats", func(p *plain, _ string) { p.lines() }},
 		{[]string{"error"}, "", "go to the next error in the log", func(p *plain, _ string) { p.jump(event.LevelError) }},
 		{[]string{"warning"}, "", "go to the next warning in the log", func(p *plain, _ string) { p.jump(event.LevelWarning) }},
-		{[]string{"search", "/"}, "TEXT", "go to the next line with a text", func(p *plain, a string) { p.search(a) }},
-		{[]string{"filter", "f"}, "FILTER", "keep only some lines, such as level>=warn node=ctrl2; nothing takes it off", func(p *plain, a string) { p.filter(a) }},
-		{[]string{"timeline", "t"}, "", "what happened, in order", func(p *plain, _ string) { p.timeline() }},
-		{[]string{"nodes"}, "", "the nodes at the moment of this finding", func(p *plain, _ string) { p.nodes() }},
-		{[]string{"unrecognised", "u"}, "", "warnings and errors that no rule knows", func(p *plain, _ string) { p.unknown() }},
-		{[]string{"sources", "s"}, "", "what was read and what was not", func(p *plain, _ string) { p.sources() }},
-		{[]string{"copy", "c"}, "[NUMBER]", "copy a command of the finding, by its place; without a number one that loses nothing", func(p *plain, a string) { p.copy(a) }},
-		{[]string{"save"}, "", "save the log as it is filtered into a file", func(p *plain, _ string) { p.m.view = viewLog; p.run(p.m.save()) }},
-		{[]string{"markdown"}, "", "copy the finding as Markdown", func(p *plain, _ string) { p.run(p.m.copy("the finding as Markdown", p.m.markdown(p.diagnosis()))) }},
-		{[]string{"report", "r"}, "[KIND]", "write the report into a file", func(p *plain, a string) { p.run(p.m.writeReport(a)) }},
-		{[]string{"help", "h", "?"}, "", "this list", func(p *plain, _ string) { p.help() }},
-		{[]string{"quit", "q"}, "", "leave", func(p *plain, _ string) { p.quit = true }},
+		{[]string{"search", "/"}, "TEXT", "go to the next line that contains TEXT", func(p *plain, a string) { p.search(a) }},
+		{[]string{"filter", "f"}, "FILTER", "filter the log, as in level>=warn node=ctrl2; omit FILTER to clear it", func(p *plain, a string) { p.filter(a) }},
+		{[]string{"timeline", "t"}, "", "list events in time order", func(p *plain, _ string) { p.timeline() }},
+		{[]string{"nodes"}, "", "show each node's state at the time of this finding", func(p *plain, _ string) { p.nodes() }},
+		{[]string{"unrecognized", "u", "unrecognised"}, "", "list warnings and errors that match no rule", func(p *plain, _ string) { p.unknown() }},
+		{[]string{"sources", "s"}, "", "list the input files", func(p *plain, _ string) { p.sources() }},
+		{[]string{"copy", "c"}, "[NUMBER]", "copy one of the finding's commands; by default, the first without a warning", func(p *plain, a string) { p.copy(a) }},
+		{[]string{"save"}, "", "save the filtered log, unredacted, to a file", func(p *plain, _ string) { p.m.view = viewLog; p.run(p.m.save()) }},
+		{[]string{"markdown"}, "", "copy the finding as Markdown", func(p *plain, _ string) {
+			p.run(p.m.copy("the finding as unredacted Markdown", p.m.markdown(p.diagnosis())))
+		}},
+		{[]string{"report", "r"}, "[KIND]", "save a redacted report", func(p *plain, a string) { p.run(p.m.writeReport(a)) }},
+		{[]string{"help", "h", "?"}, "", "show this list", func(p *plain, _ string) { p.help() }},
+		{[]string{"quit", "q"}, "", "exit", func(p *plain, _ string) { p.quit = true }},
 	}
 }
 
@@ -79,7 +81,7 @@ func Plain(ctx context.Context, opt Options, in io.Reader, out io.Writer) error 
 			}
 		}
 	}()
-	p.say("zlog: reading. Type help for the commands, quit to leave.")
+	p.say("zlog: reading logs. Type help for a list of commands, or quit to exit.")
 	updates, typed := opt.Updates, lines
 	for !p.quit && p.out.Flush() == nil {
 		select {
@@ -159,12 +161,12 @@ func (p *plain) learn(u Update) {
 	}
 	switch {
 	case u.Err != nil:
-		p.say("Trouble: %s", clean(u.Err.Error()))
+		p.say("Error: %s", clean(u.Err.Error()))
 	case fresh && first:
 		p.overview()
 		if len(p.m.result.Diagnoses) > 0 {
 			p.finding(1)
-			p.say("Type copy for the command, evidence for the lines, next for the next finding, help for all that can be done.")
+			p.say("Type copy to copy a command, evidence to list the evidence, next for the next finding, or help.")
 		}
 	case fresh:
 		p.m.note = ""
@@ -198,9 +200,10 @@ func (p *plain) command(line string) {
 		}
 	}
 	if name == "" {
-		name = "nothing"
+		p.say("Type help for a list of commands.")
+		return
 	}
-	p.say("%s is no command. Type help for the commands.", clean(name))
+	p.say("Unknown command “%s”. Type help for a list of commands.", clean(name))
 }
 
 func number(s string) int {

@@ -6,13 +6,15 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/report"
+	"zlog/internal/report/summary"
 )
 
 func (p *plain) overview() {
 	r := p.m.result
 	share := ""
 	if p.m.now.Share < 1 {
-		share = fmt.Sprintf(" This rests on the first %.0f percent; reading goes on.", 100*p.m.now.Share)
+		share = fmt.Sprintf(" Based on the first %.0f percent of the input; still reading.", 100*p.m.now.Share)
 	}
 	p.say("Verdict: %s. %s. %s.%s", r.Verdict, plural(len(r.Diagnoses), "finding"), strings.ReplaceAll(bare(p.m.extent()), " "+p.m.g.dot+" ", ", "), share)
 }
@@ -23,7 +25,7 @@ func (p *plain) findings() {
 	p.overview()
 	for i := range p.m.result.Diagnoses {
 		d := &p.m.result.Diagnoses[i]
-		p.say("%d: %s, %s, %s. %s", i+1, d.Severity, d.Role, clean(d.Title), clean(strings.Join(d.Nodes, ", ")))
+		p.say("%d: %s, %s, %s. %s", i+1, d.Severity, d.Role, clean(summary.Title(d)), clean(strings.Join(d.Nodes, ", ")))
 	}
 }
 
@@ -31,7 +33,7 @@ func (p *plain) findings() {
 func (p *plain) finding(n int) {
 	all := p.m.result.Diagnoses
 	if n < 1 || n > len(all) {
-		p.say("There is no finding %d; there are %d.", n, len(all))
+		p.say("There is no finding %d. The logs have %s.", n, plural(len(all), "finding"))
 		return
 	}
 	d := &all[n-1]
@@ -39,30 +41,31 @@ func (p *plain) finding(n int) {
 	if !d.First.IsZero() {
 		p.m.at = d.First.Time
 	}
-	p.say("Finding %d of %d: %s.", n, len(all), clean(d.Title))
+	p.say("Finding %d of %d: %s.", n, len(all), clean(summary.Title(d)))
 	p.say("Severity %s, %s, %s, on %s, %s.", d.Severity, strings.ReplaceAll(string(d.Role), "-", " "), d.Confidence, clean(strings.Join(d.Nodes, ", ")), span(d.First.Time, d.Last.Time))
-	p.labelled("What", d.Summary)
-	p.labelled("Why", d.Cause)
+	p.labeled("Summary", d.Summary)
+	p.labeled("Cause", d.Cause)
 	for i, s := range d.Remediation {
-		p.labelled(fmt.Sprintf("Do, step %d", i+1), s.Says())
-		p.labelled("Danger", s.Danger)
+		p.labeled(fmt.Sprintf("Step %d", i+1), s.Says())
+		p.labeled("Warning", s.Danger)
 		p.copyable("Command", s.Command)
 	}
 	for _, c := range d.Confirm {
-		p.copyable("Confirm with the safe command", c.Command)
-		p.labelled("It shows", c.Expect)
+		p.copyable("To confirm, run this read-only command", c.Command)
+		p.labeled("Expected result", c.Expect)
 	}
 	for _, r := range d.Rivals {
-		p.labelled("Or else", r.Cause+": "+r.Tell)
+		p.labeled("Other possible cause", r.Cause)
+		p.labeled("Check", r.Tell)
 	}
-	p.labelled("Prevent", d.Prevention)
+	p.labeled("Prevention", d.Prevention)
 	for _, r := range d.References {
-		p.labelled("See", r)
+		p.labeled("See", r)
 	}
 	p.say("Evidence: %s.", plural(len(d.Evidence), "line"))
 }
 
-func (p *plain) labelled(label, text string) {
+func (p *plain) labeled(label, text string) {
 	if text != "" {
 		p.say("%s: %s", label, clean(text))
 	}
@@ -102,12 +105,12 @@ func (p *plain) copy(n string) {
 func (p *plain) evidence() {
 	d := p.diagnosis()
 	if d == nil {
-		p.say("There is no finding.")
+		p.say("There are no findings.")
 		return
 	}
 	for i := range d.Evidence {
 		e := &d.Evidence[i]
-		p.say("%d: %s %s, %s. %s", i+1, full(e.Time.Time), clean(e.Node), clean(e.Says), p.m.place(e.Source, e.Line))
+		p.say("%d: %s %s, %s. %s", i+1, full(e.Time.Time), clean(e.Node), clean(report.Message(e.Text)), p.m.place(e.Source, e.Line))
 	}
 }
 
@@ -144,7 +147,7 @@ func (p *plain) lines() {
 	for _, e := range p.m.opt.Log.Events(ids) {
 		p.whole("%s %s %s: %s", clock(e.Time), clean(p.m.node(e.Source, e.Stream)), e.Level, p.m.message(&e))
 	}
-	p.say("To line %s of %s.", count(l.cur+len(ids)), count(n))
+	p.say("Shown up to line %s of %s.", count(l.cur+len(ids)), count(n))
 	l.goTo(p.m, l.cur+plainPage, false)
 	p.last = "log"
 }
@@ -164,8 +167,8 @@ func (p *plain) here() {
 	e := p.m.opt.Log.Events([]uint32{l.id})[0]
 	p.whole("%s %s %s: %s", clock(e.Time), clean(p.m.node(e.Source, e.Stream)), e.Level, p.m.message(&e))
 	if k := p.m.meaning(l.id, &e); k.ID != "" {
-		p.labelled("Means", k.Title+". "+k.Means)
-		p.labelled("Harmless?", p.m.harmless(k, &e))
+		p.labeled("Meaning", k.Title+". "+k.Means)
+		p.labeled("Harmless?", p.m.harmless(k, &e))
 	}
 }
 
@@ -207,7 +210,7 @@ func (p *plain) filter(text string) {
 
 func (p *plain) timeline() {
 	if len(p.m.now.Story) == 0 {
-		p.say("Nothing that the rules know happened.")
+		p.say("No events found.")
 	}
 	for i := range p.m.now.Story {
 		o := &p.m.now.Story[i]
@@ -221,7 +224,7 @@ func (p *plain) timeline() {
 
 func (p *plain) nodes() {
 	if p.m.now.States == nil {
-		p.say("No node is known yet.")
+		p.say("No nodes found yet.")
 		return
 	}
 	p.say("At %s:", full(p.m.at))
@@ -232,13 +235,13 @@ func (p *plain) nodes() {
 
 func (p *plain) unknown() {
 	if !p.m.understood() {
-		p.say("No line was understood.")
+		p.say("No lines could be parsed.")
 	} else if len(p.m.result.Unrecognised) == 0 {
-		p.say("Every warning and error that was read is known to a rule.")
+		p.say("There are no unrecognized warnings or errors.")
 	}
 	for i := range p.m.result.Unrecognised {
 		u := &p.m.result.Unrecognised[i]
-		p.say("%s times, %s: %s. First at %s.", count(u.Count), u.Level, clean(u.Template), p.m.place(u.Source, u.Line))
+		p.say("%s, %s: %s. First at %s.", plural(u.Count, "line"), u.Level, clean(u.Template), p.m.place(u.Source, u.Line))
 	}
 }
 
@@ -251,9 +254,9 @@ func (p *plain) sources() {
 func (m *Model) describe(s *diagnosis.Source) string {
 	t := m.source(s.Name) + ": "
 	if s.Error != "" {
-		t += "trouble: " + clean(s.Error) + "; "
+		t += "error: " + clean(s.Error) + "; "
 	}
-	t += plural(s.Lines, "line") + ", " + plural(s.Events, "event") + ", " + count(s.Unparsed) + " not understood"
+	t += plural(s.Lines, "line") + ", " + plural(s.Events, "event") + ", " + count(s.Unparsed) + " not parsed"
 	for _, g := range s.Gaps {
 		t += "; gap " + span(g.From.Time, g.To.Time) + ": " + clean(g.Reason)
 	}

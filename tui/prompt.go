@@ -141,7 +141,7 @@ func (p *prompt) accept(m *Model) tea.Cmd {
 	switch p.kind {
 	case promptPalette, promptHelp:
 		m.prompt = nil
-		return m.refuse("no command is called “" + clean(text) + "”")
+		return m.refuse("unknown command “" + clean(text) + "”")
 	case promptAccept:
 		m.prompt = nil
 		return m.accept(p.about, strings.TrimSpace(text))
@@ -185,7 +185,7 @@ func (p *prompt) stop() {
 
 // line draws the prompt in the footer.
 func (p *prompt) line(m *Model) string {
-	label := [...]string{"search /", "filter ", ":", "help: a few letters of what you want: ", "why is it accepted? ", "beside ", "open as well: "}[p.kind]
+	label := [...]string{"search /", "filter ", ":", "search help: ", "reason: ", "compare with: ", "add logs: "}[p.kind]
 	p.in.Width = max(4, m.w-width(label)-2)
 	return m.st.accent.Render(label) + p.in.View()
 }
@@ -196,16 +196,16 @@ func (p *prompt) suggest(m *Model, w, h int) []string {
 	case promptFilter, promptSearch:
 		return p.understood(m, w, h)
 	case promptAccept:
-		return []string{m.heading("Accept", "Enter writes it to .zlogignore", w), " " + clean(p.about) + " is left out of every answer from now on. Esc takes it back afterwards."}
+		return []string{m.heading("Ignore", "Enter: add to .zlogignore", w), " zlog will no longer report " + clean(p.about) + "."}
 	case promptOpen:
-		return []string{m.heading("Open more logs", "a file, a folder, an archive", w)}
+		return []string{m.heading("Open more logs", "file, directory or archive", w)}
 	}
 	title, right, n := "Commands", "", min(h-1, 12)
 	switch p.kind {
 	case promptBeside:
-		title, right = "Put beside", "or type the path of other logs"
+		title, right = "Compare with", "or type the path to other logs"
 	case promptHelp:
-		title, right, n = "Keys in "+viewNames[m.view], "Enter does it, Esc closes", h-1
+		title, right, n = "Keys: "+viewNames[m.view], "Enter: run, Esc: close", h-1
 	}
 	out := []string{m.heading(title, right, w)}
 	n = max(1, n)
@@ -272,24 +272,25 @@ func (m *Model) commands(notes bool) []command {
 			continue
 		}
 		c.desc += " (" + a.where + ")"
-		c.do = func(m *Model) tea.Cmd { return m.refuse(a.key.Help().Desc + " " + a.where) }
+		c.do = func(m *Model) tea.Cmd { return m.refuse(a.name + ": " + a.where) }
 		not = append(not, c)
 	}
 	for _, kind := range m.opt.Kinds {
-		here = append(here, command{name: "report " + kind, desc: "write the report as " + kind, here: true,
+		here = append(here, command{name: "report " + kind, desc: "save a redacted report as " + kind, here: true,
 			do: func(m *Model) tea.Cmd { return m.writeReport(kind) }})
 	}
 	here = append(here, not...)
 	if notes {
 		for _, n := range [][2]string{
 			{"filter, search", `word  this|that  !not  "exact text"`},
-			{"filter, search", "key=value  /expression/  ~ltrs (letters in order)"},
-			{"filter, search", "ctrl2  error  20:00:50-20:00:58: in quotes they are text"},
+			{"filter, search", "key=value  /regex/  ~fuzzy"},
+			{"filter, search", "ctrl2  error  20:00-20:05 (quote to match as text)"},
 			{"filter, search", "level=error  node!=ctrl1  rule:raft-*  source:ctrl1*"},
-			{"filter, search", "since:10m (before the end)  until:19:40"},
-			{"strip", m.g.leader + " leads  " + m.g.follower + " runs  " + m.g.cut + " link lost  " + m.g.candidate + " no leader  " + m.g.down + " down  " + m.g.here + " cursor"},
-			{"lines", m.g.critical + " error  " + m.g.warning + " warning  " + m.g.evidence + " line of a finding  " + m.g.mark + " mark"},
-			{"mouse", "drag to select text; F2 gives clicks and the wheel to zlog"},
+			{"filter, search", "since:10m (last 10 minutes)  until:19:40"},
+			{"timeline", m.g.leader + " leader  " + m.g.follower + " running  " + m.g.cut + " connection down"},
+			{"timeline", m.g.candidate + " no leader  " + m.g.down + " down  " + m.g.incident + " incident"},
+			{"log", m.g.critical + " error  " + m.g.warning + " warning  " + m.g.evidence + " evidence  " + m.g.mark + " mark"},
+			{"mouse", "drag to select text; F2 enables clicks and scrolling"},
 		} {
 			here = append(here, command{name: n[0], desc: n[1], here: true, do: func(*Model) tea.Cmd { return nil }})
 		}
@@ -305,4 +306,5 @@ type counting struct {
 	all    int   // lines that all terms keep, -1: not counted yet
 	each   []int // and each alone
 	offers []int // and each of the offers
+	phrase int   // lines that contain the query as a phrase
 }

@@ -129,7 +129,7 @@ func tokens(s string) ([]token, error) {
 		case s[0] == '"':
 			n := strings.IndexByte(s[1:], '"')
 			if n < 0 {
-				return nil, fmt.Errorf(`a " is missing at the end`)
+				return nil, fmt.Errorf(`missing closing quote`)
 			}
 			t.text, t.exact, s = s[1:n+1], true, s[n+2:]
 		case s[0] == '/' && len(s) > 1 && strings.IndexByte(s[1:], '/') > 0:
@@ -139,7 +139,7 @@ func tokens(s string) ([]token, error) {
 			if at := strings.Index(s, `="`); at >= 0 && at < end { // key="more words"
 				n := strings.IndexByte(s[at+2:], '"')
 				if n < 0 {
-					return nil, fmt.Errorf(`a " is missing at the end`)
+					return nil, fmt.Errorf(`missing closing quote`)
 				}
 				end = at + 3 + n
 			}
@@ -169,11 +169,11 @@ func (q *query) term(t token, known names) (term, error) {
 		return made, nil
 	}
 	if f, ok := parseField(t); ok {
-		q.suspect(f.key, "=", "a field of the line")
-		return term{says: "a field of the line", not: f.not, need: f.need(), match: func(line, _ []byte) bool { return f.re.Match(line) }, shows: regexp.QuoteMeta(f.value)}, nil
+		q.suspect(f.key, "=", "a field match")
+		return term{says: "field match", not: f.not, need: f.need(), match: func(line, _ []byte) bool { return f.re.Match(line) }, shows: regexp.QuoteMeta(f.value)}, nil
 	}
 	if key, _, ok := strings.Cut(t.text, ":"); ok {
-		q.suspect(key, ":", "text")
+		q.suspect(key, ":", "plain text")
 	}
 	made, err = words(t.text)
 	made.not = t.not
@@ -183,7 +183,7 @@ func (q *query) term(t token, known names) (term, error) {
 // exactly looks for a text as it stands, in any case.
 func exactly(s string) term {
 	text := []byte(strings.ToLower(s))
-	return term{text: `"` + s + `"`, says: "the text itself", need: text, match: func(_, low []byte) bool { return bytes.Contains(low, text) }, shows: regexp.QuoteMeta(s)}
+	return term{text: `"` + s + `"`, says: "exact text", need: text, match: func(_, low []byte) bool { return bytes.Contains(low, text) }, shows: regexp.QuoteMeta(s)}
 }
 
 // words reads this|that, /expression/ and ~ltrs. A word with the signs of an expression is found as one, too.
@@ -193,11 +193,11 @@ func words(s string) (term, error) {
 		if err != nil {
 			return term{}, fmt.Errorf("%s: %s", s, strings.TrimPrefix(err.Error(), "error parsing regexp: "))
 		}
-		return term{says: "an expression", match: func(line, _ []byte) bool { return re.Match(line) }, shows: s[1 : len(s)-1]}, nil
+		return term{says: "regular expression", match: func(line, _ []byte) bool { return re.Match(line) }, shows: s[1 : len(s)-1]}, nil
 	}
 	if letters, ok := strings.CutPrefix(strings.ToLower(s), "~"); ok && len(letters) > 1 {
 		text := []byte(letters)
-		return term{says: "these letters in one word", match: func(_, low []byte) bool { return fuzzyWord(low, text) }}, nil
+		return term{says: "fuzzy match", match: func(_, low []byte) bool { return fuzzyWord(low, text) }}, nil
 	}
 	var any [][]byte
 	var shows []string
@@ -210,16 +210,16 @@ func words(s string) (term, error) {
 	if len(any) == 0 {
 		any, shows = [][]byte{[]byte(s)}, []string{regexp.QuoteMeta(s)}
 	}
-	t := term{says: "this word", shows: strings.Join(shows, "|")}
+	t := term{says: "word", shows: strings.Join(shows, "|")}
 	if len(any) == 1 {
 		t.need = any[0]
 	} else {
-		t.says = "one of these words"
+		t.says = "any of these words"
 	}
 	var re *regexp.Regexp
 	if strings.ContainsAny(s, `\^$*+?()[]{}`) {
 		if re, _ = regexp.Compile("(?i)" + s); re != nil {
-			t.need, t.says = nil, "this text or expression"
+			t.need, t.says = nil, "text or regular expression"
 			t.shows += "|" + s
 		}
 	}
@@ -238,12 +238,12 @@ func words(s string) (term, error) {
 func itself(s string, known names) (term, bool) {
 	parts := strings.Split(s, "|")
 	if !slices.ContainsFunc(parts, func(p string) bool { return !slices.Contains(known.nodes, p) }) {
-		return term{says: "written by " + strings.Join(parts, " or "), head: func(h *heads) bool { return anyWild(parts, h.node()) }}, true
+		return term{says: "logged by " + strings.Join(parts, " or "), head: func(h *heads) bool { return anyWild(parts, h.node()) }}, true
 	}
 	if l := event.ParseLevel(s); l != event.LevelUnknown && len(parts) == 1 && s == strings.ToLower(s) {
-		says := map[event.Level]string{event.LevelWarning: "warnings and worse", event.LevelError: "errors and worse"}[l]
+		says := map[event.Level]string{event.LevelWarning: "warning or above", event.LevelError: "error or above"}[l]
 		if says == "" {
-			says = "this level and worse"
+			says = "this level or above"
 		}
 		return term{says: says, head: func(h *heads) bool { return h.e.Level >= l }}, true
 	}
@@ -259,7 +259,7 @@ func itself(s string, known names) (term, bool) {
 	if !ranged {
 		b += lasts(to) // 20:00 is the whole minute
 	}
-	return term{says: "at this time", head: func(h *heads) bool {
+	return term{says: "time range", head: func(h *heads) bool {
 		day := h.day
 		from, to := day.Add(a), day.Add(b)
 		if b < a {

@@ -63,7 +63,7 @@ var keys = []struct{ name, want string }{{"level", "level>=warn"}, {"node", "nod
 func (q *query) suspect(key, sign, taken string) {
 	for _, k := range keys {
 		if near(strings.ToLower(key), k.name) {
-			q.doubts = append(q.doubts, "“"+key+sign+"” is taken for "+taken+"; is "+k.want+" meant?")
+			q.doubts = append(q.doubts, "“"+key+sign+"” is treated as "+taken+"; did you mean "+k.want+"?")
 			return
 		}
 	}
@@ -107,14 +107,14 @@ func (q *query) doubt(m *Model) string {
 		if hasKey(strings.TrimPrefix(t.text, "!"), "node") && op != "" && len(known.nodes) > 0 {
 			for _, n := range strings.Split(v, ",") {
 				if !slices.ContainsFunc(known.nodes, func(name string) bool { return wild(n, name) }) {
-					out = append(out, "no node is called “"+n+"”; there is "+clean(strings.Join(known.nodes, ", ")))
+					out = append(out, "unknown node “"+n+"”; known nodes: "+clean(strings.Join(known.nodes, ", ")))
 				}
 			}
 		}
 		if p := strings.TrimPrefix(t.text, "!"); hasKey(p, "source") && len(known.sources) > 0 {
 			_, p = operator(p[len("source"):])
 			if !slices.ContainsFunc(known.sources, func(s string) bool { return wild(p, s) || wild(p, path.Base(s)) }) {
-				out = append(out, "no source is called “"+p+"”; 4 lists them")
+				out = append(out, "unknown source “"+p+"”; press 4 for the list")
 			}
 		}
 	}

@@ -18,12 +18,12 @@ func keyed(s string) (t term, ok bool, err error) {
 	case hasKey(s, "node"):
 		op, v := operator(s[len("node"):])
 		list := strings.Split(v, ",")
-		t = term{says: "written by " + strings.Join(list, " or "), not: op == "!=", head: func(h *heads) bool { return anyWild(list, h.node()) }}
+		t = term{says: "logged by " + strings.Join(list, " or "), not: op == "!=", head: func(h *heads) bool { return anyWild(list, h.node()) }}
 	case hasKey(s, "rule"):
 		if _, t.rule = operator(s[len("rule"):]); t.rule == "" {
-			return t, true, fmt.Errorf("rule: wants a rule's id; * allowed")
+			return t, true, fmt.Errorf("rule: needs a rule ID, which may contain *")
 		}
-		t.says = "known to this rule"
+		t.says = "matched by this rule"
 	case hasKey(s, "source"):
 		_, v := operator(s[len("source"):])
 		t = term{says: "from this file", head: func(h *heads) bool {
@@ -35,7 +35,7 @@ func keyed(s string) (t term, ok bool, err error) {
 		if err != nil {
 			return t, true, err
 		}
-		t = term{says: s[:5] + " then", head: func(h *heads) bool {
+		t = term{says: s[:5] + " this time", head: func(h *heads) bool {
 			at := bound(h)
 			if s[0] == 's' {
 				return !h.e.Time.Before(at)
@@ -81,7 +81,7 @@ func levelTerm(s string) (term, error) {
 	if holds == nil {
 		return term{}, fmt.Errorf("level%s: want =, !=, <, <=, > or >=", op)
 	}
-	return term{says: "of this level", head: func(h *heads) bool { return holds(h.e.Level) }}, nil
+	return term{says: "log level", head: func(h *heads) bool { return holds(h.e.Level) }}, nil
 }
 
 // parseBound reads a moment, a time of day, or a span before the end of the log.
@@ -97,7 +97,7 @@ func parseBound(s string) (func(h *heads) time.Time, error) {
 			return func(*heads) time.Time { return t }, nil
 		}
 	}
-	return nil, fmt.Errorf("%q: want a span such as 10m, a time such as 19:36:20, or a date and time", s)
+	return nil, fmt.Errorf("%q: want a duration such as 10m, a time such as 19:36:20, or a date and time", s)
 }
 
 func anyWild(patterns []string, name string) bool {

@@ -2,29 +2,69 @@ package tui
 
 import (
 	"fmt"
+	"path"
+	"slices"
 	"strconv"
 	"strings"
 
-	"zlog/internal/diagnosis"
+	"github.com/charmbracelet/x/ansi"
+
 	"zlog/internal/event"
 )
 
 func itoa(n int) string { return strconv.Itoa(n) }
 
-// message is what a record says in one line: the message, then its data, and of that first why something failed: a row may end soon.
+// errorFields are the names of the fields that say why something failed.
+var errorFields = []string{"error", "err", "reason", "cause"}
+
+// message formats a record on one line: the message, its error, then the other fields.
 func (m *Model) message(e *event.Event) string {
-	var why, rest strings.Builder
+	var errs, rest strings.Builder
 	for _, f := range e.Fields {
-		switch f.Key {
-		case "_context", "_channels":
-			continue
-		case "error", "err", "reason", "cause":
-			why.WriteString("  " + clean(f.Key) + "=" + clean(clip(f.Value, 400)))
-		default:
-			rest.WriteString("  " + clean(f.Key) + "=" + clean(clip(f.Value, 400)))
+		field := "  " + clean(f.Key) + "=" + clean(clip(f.Value, 400))
+		if slices.Contains(errorFields, f.Key) {
+			errs.WriteString(field)
+		} else if f.Key != "_context" && f.Key != "_channels" {
+			rest.WriteString(field)
 		}
 	}
-	return clean(e.Msg) + why.String() + rest.String()
+	return subjectAndMessage(e) + errs.String() + rest.String()
+}
+
+// subjectAndMessage returns the message of e. A message of one word gets the name of the function that logged it,
+// because next to a node's name it would read as a statement about the node.
+func subjectAndMessage(e *event.Event) string {
+	if e.Func == "" || e.Msg == "" || strings.Contains(e.Msg, " ") {
+		return clean(e.Msg)
+	}
+	return clean(path.Base(e.Func) + ": " + e.Msg)
+}
+
+// fitMessage formats a record in at most w cells. It gives up the other fields first, then the middle of the message
+// and its error, because the end of an error chain names the cause.
+func (m *Model) fitMessage(e *event.Event, w int) string {
+	msg := subjectAndMessage(e)
+	i := slices.IndexFunc(e.Fields, func(f event.Field) bool { return f.Value != "" && slices.Contains(errorFields, f.Key) })
+	if i < 0 {
+		if e.Level >= event.LevelWarning && width(msg) > w {
+			return elideMiddle(msg, w)
+		}
+		return cut(m.message(e), w)
+	}
+	reason := clean(clip(e.Fields[i].Value, 8<<10))
+	if width(msg+"  "+e.Fields[i].Key+"="+reason) < w {
+		return cut(m.message(e), w)
+	}
+	return elideMiddle(msg+": "+reason, w)
+}
+
+// elideMiddle shortens s to w cells, keeping its first third and its end.
+func elideMiddle(s string, w int) string {
+	if width(s) <= w || w < 12 {
+		return cut(s, w)
+	}
+	head := ansi.Truncate(s, w/3, "")
+	return cut(head+tail(s, w-width(head)), w)
 }
 
 func clip(s string, n int) string {
@@ -43,7 +83,7 @@ func (m *Model) recordLines(e *event.Event, w int) []string {
 	plain := m.st.plain.Render
 	head := full(e.Time) + "  " + m.node(e.Source, e.Stream) + "  " + m.st.level(e.Level).Render(levelName(e.Level))
 	s.lines = append(s.lines, " "+head)
-	s.para("Says", clip(e.Msg, 16<<10), m.st.bold.Render)
+	s.para("Message", clip(e.Msg, 16<<10), m.st.bold.Render)
 	for _, f := range e.Fields {
 		k := clean(f.Key)
 		if width(k)+1 < s.ind {
@@ -70,20 +110,11 @@ func (m *Model) recordLines(e *event.Event, w int) []string {
 	}
 	s.para("Line", where, m.st.dim.Render)
 	if e.Cut > 0 {
-		s.para("Cut", plural(e.Cut, "byte")+" more are in the file", m.st.danger.Render)
+		s.para("Truncated", plural(e.Cut, "byte")+" omitted", m.st.danger.Render)
 	}
-	s.lines = append(s.lines, "", m.heading("As in the file", "", w))
+	s.lines = append(s.lines, "", m.heading("Raw line", "", w))
 	for _, part := range cleanLines(clip(strings.TrimRight(e.Text, "\n"), 64<<10)) {
 		s.lines = append(s.lines, wrap(part, w)...)
 	}
 	return s.lines
-}
-
-// evidenceText is what a line of evidence says, as the log shows it.
-func (m *Model) evidenceText(e *diagnosis.Evidence) string {
-	if id, ok := m.locate(e.Source, e.Line); ok {
-		ev := m.opt.Log.Events([]uint32{id})[0]
-		return m.message(&ev)
-	}
-	return clean(e.Text)
 }

@@ -18,7 +18,7 @@ func (m *Model) save() tea.Cmd {
 			texts, ext = strings.Split(m.markdown(d), "\n"), ".md"
 		}
 		if len(texts) == 0 {
-			return m.refuse("there is nothing to save here")
+			return m.refuse("nothing to save here")
 		}
 		return func() tea.Msg {
 			name, err := fresh(dir, "zlog-view", ext, func(w io.Writer) error { return writeLines(w, texts) })
@@ -27,7 +27,7 @@ func (m *Model) save() tea.Cmd {
 	}
 	n, log := m.log.count(m), m.opt.Log
 	if n == 0 {
-		return m.refuse("there is nothing to save here")
+		return m.refuse("nothing to save here")
 	}
 	var ids []uint32 // of a filtered view; nil for all
 	if m.log.query != nil {
@@ -70,13 +70,13 @@ func saved(what, name string, err error) tea.Msg {
 	if err != nil {
 		return noteMsg{"cannot save: " + err.Error(), true}
 	}
-	return noteMsg{text: what + " saved in " + name}
+	return noteMsg{text: what + " saved to " + name}
 }
 
 // writeReport saves a redacted report in the given format, or in the preferred one if kind is empty.
 func (m *Model) writeReport(kind string) tea.Cmd {
 	if m.changes == 0 {
-		return m.refuse("there is no answer to report yet")
+		return m.refuse("the analysis has not finished yet")
 	}
 	if kind == "" && len(m.opt.Kinds) > 0 {
 		kind = m.opt.Kinds[0]

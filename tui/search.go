@@ -1,18 +1,22 @@
 package tui
 
 import (
+	"slices"
 	"sort"
 	"strings"
 	"unicode/utf8"
 
 	tea "github.com/charmbracelet/bubbletea"
+
+	"zlog/internal/textutil"
 )
 
 // search is what is searched for, in the language of filters.
 type search struct {
 	*query
-	pending int  // the direction to go in when there is an answer
-	past    bool // the cursor's line does not count: others are looked for
+	pending int    // the direction to go in when there is an answer
+	past    bool   // the cursor's line does not count: others are looked for
+	terms   *query // if query is a phrase: the same words as separate terms, for when the phrase does not occur
 }
 
 // mark marks what was found in text that has no styles yet.
@@ -93,15 +97,15 @@ func (l *logPage) hits() []uint32 {
 
 // found says which hit the cursor is at, and of how many.
 func (l *logPage) found(m *Model) string {
-	t := "no hit"
+	t := "no matches"
 	ids := l.hits()
 	if n := len(ids); n > 0 {
 		here := m.opt.Log.Row(l.id)
 		i := sort.Search(n, func(i int) bool { return m.opt.Log.Row(ids[i]) >= here })
 		if i < n && ids[i] == l.id {
-			t = "hit " + count(i+1) + " of " + count(n)
+			t = "match " + count(i+1) + " of " + count(n)
 		} else {
-			t = plural(n, "hit")
+			t = textutil.Count(n, "match", "matches")
 		}
 	}
 	if l.search.running && !l.search.again {
@@ -122,7 +126,7 @@ func (l *logPage) hitBeyond(m *Model, step int) bool {
 // nextHit goes to the next hit; here counts if the search has just begun.
 func (l *logPage) nextHit(m *Model, step int, here bool) tea.Cmd {
 	if l.find == nil {
-		return m.refuse("nothing was searched for; / searches")
+		return m.refuse("no active search; press / to search")
 	}
 	ids := l.hits()
 	if len(ids) == 0 {
@@ -130,7 +134,10 @@ func (l *logPage) nextHit(m *Model, step int, here bool) tea.Cmd {
 			l.find.pending = step
 			return nil
 		}
-		return m.refuse("“" + l.find.text + "” is in no line" + map[bool]string{true: " that the filter keeps"}[l.query != nil])
+		if l.query != nil {
+			return m.refuse("no matches in the filtered lines for " + l.find.text)
+		}
+		return m.refuse("no matches for " + l.find.text)
 	}
 	if here && step > 0 && l.has {
 		row := m.opt.Log.Row(l.id)
@@ -139,7 +146,7 @@ func (l *logPage) nextHit(m *Model, step int, here bool) tea.Cmd {
 			return nil
 		}
 	}
-	return l.among(m, ids, step, "hit")
+	return l.among(m, ids, step, "matches")
 }
 
 // searchFor goes to the next line that a query finds, from the cursor on; nil ends the search.
@@ -165,7 +172,7 @@ func (m *Model) alike() tea.Cmd {
 	e := m.opt.Log.Events([]uint32{m.log.under(m)})[0]
 	text := constant(e.Msg)
 	if text == "" {
-		return m.refuse("this line has no words to look for")
+		return m.refuse("this line has no fixed text to search for")
 	}
 	q, err := m.parse(`"` + text + `"`)
 	if err != nil {
@@ -203,5 +210,32 @@ func (l *logPage) seekAll(m *Model, q *query) tea.Cmd {
 		return nil
 	}
 	l.find = &search{query: q}
-	return l.search.start(m, jobSearch, q)
+	if phrase := q.asPhrase(); phrase != nil {
+		l.find.query, l.find.terms = phrase, q
+	}
+	return l.search.start(m, jobSearch, l.find.query)
+}
+
+// widenSearch searches for the separate words once it is certain that the phrase does not occur.
+func (l *logPage) widenSearch(m *Model) tea.Cmd {
+	stillReading := m.changes == 0 || len(m.now.Loading) > 0
+	if l.find == nil || l.find.terms == nil || l.search.running || stillReading || len(l.hits()) > 0 {
+		return nil
+	}
+	l.find.query, l.find.terms = l.find.terms, nil
+	m.say("the exact phrase was not found; searching for lines that match every term")
+	return l.search.start(m, jobSearch, l.find.query)
+}
+
+// asPhrase returns a query for the text of q as one phrase, or nil if q is a single term or uses operators.
+func (q *query) asPhrase() *query {
+	usesOperator := func(t term) bool { return t.not || strings.ContainsAny(t.text, `"|=<>~`) || t.text[0] == '/' }
+	if len(q.terms) < 2 || slices.ContainsFunc(q.terms, usesOperator) {
+		return nil
+	}
+	phrase, err := parseQuery(`"`+q.text+`"`, names{})
+	if err != nil {
+		return nil
+	}
+	return phrase
 }

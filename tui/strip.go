@@ -18,7 +18,6 @@ import (
 type strip struct {
 	from, to time.Time
 	cols     int
-	of       int       // the result that from and to were chosen for
 	zoomed   int       // halved so often around the moment; -1: all is shown though the incident is short
 	center   time.Time // of a zoomed strip
 	counts   []int     // warnings and errors a column
@@ -39,13 +38,10 @@ type spreadMsg struct {
 	counts []int
 }
 
-// window chooses the time that is shown. While one goes row by row it stands still: to draw it anew is felt over a slow line.
+// window chooses the time range to show.
 func (s *strip) window(m *Model) {
 	a, b := m.result.Timeline.From.Time, m.result.Timeline.To.Time
-	if m.stepping && s.of == m.changes {
-		return
-	}
-	s.from, s.to, s.of = a, b, m.changes
+	s.from, s.to = a, b
 	if !b.After(a) {
 		return
 	}
@@ -85,8 +81,8 @@ func (s *strip) measure(m *Model) {
 	s.window(m)
 }
 
-// laneName is the room at the left: for names, and for the word errors.
-func (m *Model) laneName() int { return max(m.nodeWidth(), len("errors")) }
+// laneName returns the width of the label column.
+func (m *Model) laneName() int { return max(m.nodeWidth(), len("incident")) }
 
 // roleWidth is the room at the right for what each node is.
 func (m *Model) roleWidth() int {
@@ -209,12 +205,15 @@ func (m *Model) drawStrip(w, room int) []string {
 		role := ""
 		for i := range states {
 			if states[i].Node == l.Node && states[i].Role != "unknown" {
-				if role = states[i].Role; states[i].Term != "" && side > 10 {
-					role += ", term " + clean(states[i].Term)
+				if role = states[i].Role; side > 10 {
+					role = roleText(&states[i])
 				}
 			}
 		}
 		out = append(out, " "+m.nodeStyle(l.Node, fit(clean(l.Node), nw))+" "+s.lane(m, l, here)+" "+m.st.dim.Render(cut(role, side-1)))
+	}
+	if found := summary.Findings(m.result); len(found) > 0 && (m.h >= 28 || m.view == viewTime) {
+		out = append(out, " "+m.st.dim.Render(fit("incident", nw))+" "+s.incidents(m, found, here))
 	}
 	out = append(out, s.spread(m, nw, here), s.axis(m, nw, w))
 	for i := range out {
@@ -245,6 +244,31 @@ func (s *strip) lane(m *Model, l *diagnosis.Lane, here int) string {
 		}
 		state := laneIn(l, s.at(c), s.at(c+1))
 		p.state(state, m.g.state(state))
+	}
+	return p.String()
+}
+
+// incidents marks the columns during which any of the findings was present.
+func (s *strip) incidents(m *Model, found []*diagnosis.Diagnosis, here int) string {
+	present := make([]bool, s.cols)
+	for _, d := range found {
+		for _, o := range summary.Spans(m.result, d) {
+			first, last := s.column(later(o.From.Time, s.from)), s.column(earlier(o.Until.Time, s.to))
+			for c := first; first >= 0 && c <= last; c++ {
+				present[c] = true
+			}
+		}
+	}
+	p := painted{m: m}
+	for c := range present {
+		switch {
+		case present[c]:
+			p.state("incident", m.g.incident)
+		case c == here:
+			p.text(m.st.dim.Render(m.g.here))
+		default:
+			p.state("", " ")
+		}
 	}
 	return p.String()
 }
@@ -340,7 +364,7 @@ func (s *strip) busy() bool { return s.asked != s.counted }
 func (s *strip) scale(m *Model, d int) tea.Cmd {
 	a, b := m.result.Timeline.From.Time, m.result.Timeline.To.Time
 	if !b.After(a) {
-		return m.refuse("there is no time to zoom into")
+		return m.refuse("the logs have no time range to zoom into")
 	}
 	if s.zoomed == 0 { // from what is shown, which may be the incident
 		for s.zoomed < 40 && b.Sub(a)>>(s.zoomed+1) >= s.to.Sub(s.from) {
@@ -358,7 +382,7 @@ func (s *strip) scale(m *Model, d int) tea.Cmd {
 func (s *strip) fit(m *Model, from, to time.Time) tea.Cmd {
 	a, b := m.result.Timeline.From.Time, m.result.Timeline.To.Time
 	if !b.After(a) || from.IsZero() {
-		return m.refuse("there is no time to zoom into")
+		return m.refuse("the logs have no time range to zoom into")
 	}
 	for s.zoomed = 0; s.zoomed < 40 && b.Sub(a)>>(s.zoomed+1) > to.Sub(from); {
 		s.zoomed++

@@ -69,7 +69,7 @@ type signs struct {
 	rule, cursor, dots, dot, times                          string
 	danger, mark, evidence, here                            string
 	leader, follower, cut, candidate, running, down, silent string
-	closed, dn                                              string
+	closed, dn, incident                                    string
 	gap, pause, quiet                                       string
 	bars                                                    []string // how many, from few to most
 }
@@ -77,10 +77,10 @@ type signs struct {
 func newSigns(ascii bool) *signs {
 	if ascii {
 		return &signs{"X", "E", "!", "i", "OK", "?", "+", "-", ">", "...", "-", "x", "!", "m", "*", "|",
-			"#", "=", "-", "?", "~", "x", " ", ">", "v", "..", "||", ".", []string{".", ":", "#"}}
+			"#", "=", "-", "?", "~", "x", " ", ">", "v", "!", "..", "||", ".", []string{".", ":", "#"}}
 	}
 	return &signs{"✘", "●", "▲", "·", "✔", "?", "+", "─", "▌", "…", "·", "×", "▲", "⚑", "◆", "│",
-		"█", "━", "┅", "≈", "─", "╳", " ", "▸", "▾", "‥", "‖", "•", []string{"▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"}}
+		"█", "━", "┅", "≈", "─", "╳", " ", "▸", "▾", "▒", "‥", "‖", "•", []string{"▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"}}
 }
 
 // upright gives the sign of a state in the strip along the lines of the log, which is drawn from top to bottom.
@@ -155,7 +155,7 @@ func (m *Model) fold(s string) string {
 }
 
 var folder = strings.NewReplacer("–", "-", "—", "-", "…", "~", "·", "-", "⏎", "/", "←", "<", "→", ">", "↓", "v", "↑", "^", "“", `"`, "”", `"`, "‥", "..", "‖", "|", "•", ".",
-	"✔", "+", "×", "x", "≥", ">=", "’", "'")
+	"✔", "+", "✘", "X", "×", "x", "≥", ">=", "’", "'")
 
 // nodeColors are those of the 16 that can be read on light and on dark backgrounds, and say nothing else.
 var nodeColors = []string{"6", "5", "4", "2"}

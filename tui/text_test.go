@@ -230,13 +230,3 @@ func BenchmarkFuzzyWord(b *testing.B) {
 		match(line)
 	}
 }
-
-// TestWholeSentencesAreLeftOut: what does not fit is cut after a sentence, or between two words.
-func TestWholeSentencesAreLeftOut(t *testing.T) {
-	text := "It is v1.2. of ziti. The router waits; it asks again."
-	for room, want := range map[int]string{60: text, 45: "It is v1.2. of ziti. The router waits", 30: "It is v1.2. of ziti.", 9: "It is…", 3: "It…"} {
-		if got := sentences(text, room); got != want {
-			t.Errorf("in %d letters it is %q, not %q", room, got, want)
-		}
-	}
-}

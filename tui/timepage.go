@@ -8,6 +8,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
 )
 
 // timePage is the third page: the strip with all its lanes, what happened beneath it, and how the nodes stood at the moment.
@@ -19,18 +20,22 @@ type timePage struct {
 
 func (p *timePage) enter(m *Model) { p.sync(m) }
 
-// sync brings the list of what happened to the moment.
+// sync moves the cursor to the selected line or, if that is not an event, to the last event up to the selected time.
 func (p *timePage) sync(m *Model) {
 	if m.at.IsZero() {
 		return
 	}
-	row := 0
-	for i := range m.now.Story {
-		if !m.now.Story[i].Time.After(m.at) {
+	events, row := m.now.Story, 0
+	for i := range events {
+		if s := m.selected; s.source != "" && s.at.Equal(m.at) && events[i].Source == s.source && events[i].Line == s.line {
+			row = i
+			break
+		}
+		if !events[i].Time.After(m.at) {
 			row = i
 		}
 	}
-	p.n = len(m.now.Story)
+	p.n = len(events)
 	p.center(row)
 }
 
@@ -39,9 +44,8 @@ func (p *timePage) move(m *Model, d int) {
 	p.show(len(m.now.Story), p.h)
 	p.list.move(d)
 	if p.cur < len(m.now.Story) {
-		if t := m.now.Story[p.cur].Time.Time; !t.IsZero() {
-			m.at = t
-		}
+		e := &m.now.Story[p.cur]
+		m.selectLine(e.Source, e.Line, e.Time.Time)
 	}
 }
 
@@ -68,7 +72,7 @@ func (p *timePage) texts(m *Model) []string {
 func (p *timePage) step(m *Model, d int) tea.Cmd {
 	s := &m.strip
 	if s.cols == 0 || !s.to.After(s.from) {
-		return m.refuse("there is no time to move in")
+		return m.refuse("the logs have no time range")
 	}
 	col := s.column(m.at)
 	if col < 0 {
@@ -99,13 +103,13 @@ func (p *timePage) draw(m *Model, w, h int) []string {
 		if m.changes == 0 {
 			return m.reading(w)
 		}
-		return []string{" Nothing that zlog knows happened to a node."}
+		return []string{" No events found."}
 	}
 	nodes := m.standing(w, h/2)
 	if h < 12 {
 		nodes = nil
 	}
-	out := []string{m.legend(w), m.heading("What happened", "Enter: the line", w)}
+	out := []string{m.legend(w), m.heading("Events", "", w)}
 	out = append(out, p.moments(m, w, h-len(out)-len(nodes), m.bodyTop+len(out))...)
 	for len(out) < h-len(nodes) {
 		out = append(out, "")
@@ -113,16 +117,26 @@ func (p *timePage) draw(m *Model, w, h int) []string {
 	return append(out, nodes...)
 }
 
-// legend explains the signs of the strip.
+// legend explains the symbols that occur in the lanes.
 func (m *Model) legend(w int) string {
-	line := ""
-	for _, s := range [][2]string{{"leader", "leads"}, {"up", "runs"}, {"cut", "link lost"}, {"seeking", "no leader"}, {"down", "down"}, {"", "no log"}} {
-		part := m.st.state(s[0])(m.g.state(s[0])) + " " + s[1]
-		if s[0] == "" {
-			part = "blank " + s[1]
+	occurs := map[string]bool{}
+	for _, l := range m.ofCluster() {
+		occurs["cut"] = occurs["cut"] || len(l.Links) > 0
+		for _, s := range l.Spans {
+			occurs[s.State] = true
 		}
-		if width(line)+2+width(part) < w {
-			line += "  " + part
+	}
+	line := ""
+	for _, s := range []struct{ state, label string }{
+		{"leader", "leader"}, {"up", "running"}, {"cut", "connection down"}, {"seeking", "no leader"}, {"down", "down"},
+		{"unseen", "no log"},
+	} {
+		symbol := m.st.state(s.state)(m.g.state(s.state))
+		if s.state == "unseen" {
+			symbol = "blank:"
+		}
+		if part := "  " + symbol + " " + s.label; occurs[s.state] && width(line+part) < w {
+			line += part
 		}
 	}
 	return line
@@ -135,7 +149,9 @@ func (p *timePage) moments(m *Model, w, h, y int) []string {
 	if p.namesOf != m.changes {
 		p.names, p.namesOf = m.nodeWidth(), m.changes
 		for i := range all {
-			p.names = max(p.names, min(width(clean(all[i].Node)), 20))
+			if !all[i].IsIncident() {
+				p.names = max(p.names, min(width(clean(all[i].Node)), 20))
+			}
 		}
 	}
 	nw := p.names
@@ -154,6 +170,13 @@ func (p *timePage) moments(m *Model, w, h, y int) []string {
 		says := clean(o.What)
 		if o.Count > 1 {
 			says += " " + m.g.times + count(o.Count)
+		}
+		if o.IsIncident() { // spans the node column, because a headline needs the room
+			sign, style := m.mark(summary.Wrong)
+			if o.Kind == diagnosis.IncidentResolved {
+				sign, style = m.mark(summary.Well)
+			}
+			left, says = clock(o.Time.Time)+"  ", style(sign+" "+says)
 		}
 		right := ""
 		if o.Source != "" {
@@ -214,32 +237,46 @@ func (m *Model) standing(w, h int) []string {
 		nw = max(nw, min(width(clean(all[i].Node)), 16))
 	}
 	out := []string{m.heading("Nodes at "+m.moment(), "", w)}
+	roleWidth := 0
+	for i := range all {
+		roleWidth = max(roleWidth, width(roleText(&all[i])))
+	}
 	for i := range all {
 		s := &all[i]
-		role, links, up := s.Role, "", 0
-		if s.Term != "" {
-			role += ", term " + s.Term
-		}
-		for _, l := range s.Links {
-			if l.Up == "yes" {
-				up++
-			}
-		}
-		if len(s.Links) > 0 && s.Role != "stopped" {
-			links = itoa(up) + " of " + plural(len(s.Links), "link") + " up"
-		}
-		facts := []string{s.Why}
-		if s.Sure != "known" {
-			facts = append(facts, s.Sure)
-		}
-		if s.Voter == "no" {
-			facts = append(facts, "no voter")
-		}
-		facts = append(facts, s.Version)
-		out = append(out, cut(" "+m.st.state(s.Role)(m.g.state(s.Role))+" "+m.nodeStyle(s.Node, fit(clean(s.Node), nw))+"  "+
-			fit(clean(role), 18)+fit(links, 17)+clean(strings.Trim(strings.Join(facts, " "+m.g.dot+" "), " "+m.g.dot)), w))
+		lead := " " + m.st.state(s.Role)(m.g.state(s.Role)) + " " + m.nodeStyle(s.Node, fit(clean(s.Node), nw)) + "  "
+		facts := clean(strings.Join(stateFacts(s), " "+m.g.dot+" "))
+		out = append(out, cut(lead+fit(roleText(s), roleWidth)+"  "+facts, w))
 	}
 	return out
+}
+
+// roleText returns a node's role, with its Raft term if that is known.
+func roleText(s *diagnosis.State) string {
+	if s.Term != "" && s.Role != "stopped" && s.Role != "gone" {
+		return s.Role + ", term " + clean(s.Term)
+	}
+	return s.Role
+}
+
+// stateFacts describes a node's state, most important first: what is down, any doubt about its role, then what is up.
+func stateFacts(s *diagnosis.State) []string {
+	var down, up []string
+	for _, l := range s.Links {
+		switch {
+		case s.Role == "stopped" || s.Role == "gone":
+		case l.Up == "no":
+			down = append(down, l.Describe())
+		case l.Up == "yes":
+			up = append(up, l.Describe())
+		}
+	}
+	if s.Sure != "known" || s.Role != "running" && len(down)+len(up) == 0 {
+		down = append(down, s.Why)
+	}
+	if s.Raft && s.Voter == "no" {
+		down = append(down, "non-voter")
+	}
+	return append(down, up...)
 }
 
 // moment writes the time of the cursor, with its day if the logs are of several.
@@ -253,7 +290,7 @@ func (m *Model) moment() string {
 	return clock(m.at)
 }
 
-// stateText tells how a node stands, for those who read line by line.
+// stateText describes a node's state in one sentence, for plain mode.
 func stateText(s *diagnosis.State) string {
-	return clean(s.Node) + ": " + s.Role + ", " + s.Sure + ", " + clean(s.Why) + "."
+	return clean(s.Node+": "+strings.Join(append([]string{roleText(s)}, stateFacts(s)...), "; ")) + "."
 }

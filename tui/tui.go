@@ -98,9 +98,8 @@ type Options struct {
 	At     string                             // FILE:LINE to begin at
 	Filter string                             // to begin with
 	Env    func(string) string
-	Dir    string        // where files are written
-	Rest   time.Duration // how long the cursor stands on a line before that is explained
-	ASCII  bool          // no signs beyond ASCII
+	Dir    string // where files are written
+	ASCII  bool   // no signs beyond ASCII
 	Color  bool
 	Width  int // of a line in Plain, 0: 80
 }
@@ -108,9 +107,8 @@ type Options struct {
 // Run shows the screen until the user leaves it or ctx is done. Keys come from keys, the terminal's input.
 func Run(ctx context.Context, opt Options, keys io.Reader, out *os.File) error {
 	m := New(opt)
-	screen := &terminal{File: out}
-	m.clip.out = screen
-	po := []tea.ProgramOption{tea.WithContext(ctx), tea.WithInput(keys), tea.WithOutput(screen), tea.WithAltScreen(), tea.WithFPS(120)}
+	m.clip.out = out // an os.File serializes writes, so a copy never lands in the middle of a frame
+	po := []tea.ProgramOption{tea.WithContext(ctx), tea.WithInput(keys), tea.WithOutput(out), tea.WithAltScreen()}
 	_, err := tea.NewProgram(m, po...).Run()
 	m.stop()
 	if ctx.Err() != nil {

@@ -46,7 +46,7 @@ func TestFieldFilters(t *testing.T) {
 		{"peer=*", `{"level":"info"}`, false},
 	} {
 		q, err := parseQuery(test.filter, names{})
-		if err != nil || q.terms[0].says != "a field of the line" {
+		if err != nil || q.terms[0].says != "field match" {
 			t.Errorf("%s: %v, %+v", test.filter, err, q)
 			continue
 		}
@@ -61,13 +61,13 @@ func TestFieldFilters(t *testing.T) {
 
 func TestAFilterThatMayBeATypoSaysSo(t *testing.T) {
 	for filter, want := range map[string]string{
-		"nod=ctrl1":     "is node=ctrl2 meant?",
-		"lvl=error":     "is level>=warn meant?",
-		"levl:error":    "is level>=warn meant?",
-		"sorce:x":       "is source:ctrl1* meant?",
-		"rlue:raft-*":   "is rule:raft-* meant?",
-		"node=ctrl9":    "no node is called “ctrl9”; there is ctrl1",
-		"source:nosuch": "no source is called “nosuch”",
+		"nod=ctrl1":     "did you mean node=ctrl2?",
+		"lvl=error":     "did you mean level>=warn?",
+		"levl:error":    "did you mean level>=warn?",
+		"sorce:x":       "did you mean source:ctrl1*?",
+		"rlue:raft-*":   "did you mean rule:raft-*?",
+		"node=ctrl9":    "unknown node “ctrl9”; known nodes: ctrl1",
+		"source:nosuch": "unknown source “nosuch”",
 	} {
 		s := newScreen(t, 80, 24)
 		s.press("2", "f")
@@ -136,11 +136,11 @@ func TestTheFooterNamesOnlyWhatActsHere(t *testing.T) {
 						t.Errorf("%s at %d: the footer offers %s: %s", viewNames[v], w, a.name, foot)
 					}
 				}
-				if !strings.Contains(foot, "? all keys") {
+				if !strings.Contains(foot, "? help") {
 					t.Errorf("%s at %d: the footer lacks help: %s", viewNames[v], w, foot)
 				}
 			}
-			if foot := empty.text(); strings.Contains(foot, "the line as written") || strings.Contains(foot, "open in the log") {
+			if foot := empty.text(); strings.Contains(foot, "show details") || strings.Contains(foot, "open in log") {
 				t.Errorf("%s is empty and offers to open a line:\n%s", viewNames[v], foot)
 			}
 		}
@@ -163,9 +163,9 @@ func TestEmptyPagesSayWhy(t *testing.T) {
 		name  string
 		wants [viewCount]string
 	}{
-		{made(nil), "reading", [viewCount]string{"Reading.", "Reading;", "Reading.", "Nothing was read yet"}},
-		{made(&Update{Share: 1, Result: failed}), "failed", [viewCount]string{"a.log: trouble: permission denied", "none of its 25 lines was understood", "Nothing that zlog knows happened", "permission denied"}},
-		{made(&Update{Share: 1, Result: healthy}), "healthy", [viewCount]string{"No rule found trouble in what was read.", "No line was understood", "Nothing that zlog knows happened", "a.log"}},
+		{made(nil), "reading", [viewCount]string{"Reading logs.", "Reading logs.", "Reading logs.", "No files have been read yet"}},
+		{made(&Update{Share: 1, Result: failed}), "failed", [viewCount]string{"a.log: error: permission denied", "25 lines, none parsed", "No events found", "permission denied"}},
+		{made(&Update{Share: 1, Result: healthy}), "healthy", [viewCount]string{"No rule found a problem", "No lines could be parsed", "No events found", "a.log"}},
 	} {
 		for v, want := range test.wants {
 			test.s.press(string(rune('1' + v)))
@@ -216,7 +216,7 @@ func TestANewProblemStaysAtTheTopUntilItIsOpened(t *testing.T) {
 		}
 	}
 	tell(diagnosis.Over)
-	if got := s.text(); !strings.HasPrefix(got, "● NEW: A disk was full") {
+	if got := s.text(); !strings.HasPrefix(got, "● NEW: Resolved: A disk is full") {
 		t.Errorf("what is over is not told as past:\n%s", got)
 	}
 	s.press("1")
@@ -225,7 +225,7 @@ func TestANewProblemStaysAtTheTopUntilItIsOpened(t *testing.T) {
 	}
 	u.Live = false
 	s.send(updateMsg{u, true})
-	if got := s.text(); !strings.Contains(got, "the input has ended") {
+	if got := s.text(); !strings.Contains(got, "end of input") {
 		t.Errorf("the end of the input is not told:\n%s", got)
 	}
 }
@@ -254,7 +254,7 @@ func TestHealthyIsSoFarWhileMoreMayCome(t *testing.T) {
 	s.send(tea.WindowSizeMsg{Width: 80, Height: 24})
 	u := Update{Share: 1, Live: true, Result: &diagnosis.Result{Verdict: diagnosis.Healthy}}
 	s.send(updateMsg{u, true})
-	if got := s.text(); !strings.Contains(got, "Nothing wrong so far") || !strings.Contains(got, "No trouble so far.") {
+	if got := s.text(); !strings.Contains(got, "No problems found so far") || !strings.Contains(got, "A new finding will stay") {
 		t.Errorf("live:\n%s", got)
 	}
 	u.Live = false
@@ -369,13 +369,13 @@ func TestWhatATypedFilterKeepsIsCounted(t *testing.T) {
 	s.press("2", "f")
 	s.typed("error !quorum")
 	got := s.text()
-	for _, want := range []string{"all of these: 0 lines", "errors and worse", "6 lines", "not this word", "54 lines"} {
+	for _, want := range []string{"all terms: 0 lines", "error or above", "6 lines", "exclude: word", "54 lines"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is not said:\n%s", want, got)
 		}
 	}
 	s.press("enter")
-	if got := strings.Join(strings.Fields(s.text()), " "); !strings.Contains(got, "“!quorum” leaves none of those that the terms before it keep") {
+	if got := strings.Join(strings.Fields(s.text()), " "); !strings.Contains(got, "“!quorum” excludes all remaining lines") {
 		t.Errorf("the term that empties it is not named:\n%s", s.text())
 	}
 	s.press("esc", "f")
@@ -468,7 +468,7 @@ func TestAFilterKeepsFollowing(t *testing.T) {
 	}
 	log.events = nil
 	s.press("esc")
-	if got := s.text(); !strings.Contains(got, "No line has come yet.") {
+	if got := s.text(); !strings.Contains(got, "Waiting for input.") {
 		t.Errorf("an empty live log:\n%s", got)
 	}
 }

@@ -33,7 +33,7 @@ func (s *Story) Lanes() diagnosis.Timeline {
 		l := add(n.Name)
 		l.Spans = append(l.Spans, n.lives(end, dead[n.Name])...)
 		for _, c := range s.campaigns(n) {
-			l.Spans = append(l.Spans, stretch(c.from, c.to, "seeking", "", "looks for a leader in vain"))
+			l.Spans = append(l.Spans, stretch(c.from, c.to, "seeking", "", "no leader"))
 		}
 		for _, o := range s.outages(n) {
 			if o.to.After(o.from) {
@@ -43,9 +43,7 @@ func (s *Story) Lanes() diagnosis.Timeline {
 	}
 	for _, r := range s.reigns {
 		l := add(r.node)
-		why := map[string]string{"stepped-down": "stepped down", "stopped": "its process stopped", "gone": "its process ended",
-			"newer": "a newer leader was elected", "log-end": "led to the end of its log", "unseen": "a follower's log says so"}[r.how]
-		l.Spans = append(l.Spans, stretch(r.from, r.to, "leader", r.term, why))
+		l.Spans = append(l.Spans, stretch(r.from, r.to, "leader", r.term, reignEndings[r.how]))
 	}
 	for i := range t.Lanes {
 		l := &t.Lanes[i]
@@ -57,10 +55,28 @@ func (s *Story) Lanes() diagnosis.Timeline {
 	return t
 }
 
-// endings in plain words.
-var endings = map[Ending]string{Clean: "stopped cleanly", Panic: "ended with a panic or an error", Aborted: "was ended by SIGQUIT",
-	Snapshot: "restarted to load a snapshot", NoTrace: "ended without a word",
-	Unseen: "ended in a hole of its log"}
+// endings describes how a process exited.
+var endings = map[Ending]string{
+	Clean:    "stopped cleanly",
+	Panic:    "exited with a panic or fatal error",
+	Aborted:  "exited on SIGQUIT",
+	Snapshot: "exited to load a snapshot",
+	NoTrace:  "exited without logging a shutdown",
+	Unseen:   "exited during a gap in the log",
+}
+
+// exitSeenByPeers describes an exit that only the other nodes' logs show.
+const exitSeenByPeers = "exited without logging a shutdown; peers got connection refused"
+
+// reignEndings describes how a term as leader ended.
+var reignEndings = map[string]string{
+	"stepped-down": "stepped down",
+	"stopped":      "stopped",
+	"gone":         "exited",
+	"newer":        "replaced by a new leader",
+	"log-end":      "still leader at the end of its log",
+	"unseen":       "according to a follower's log",
+}
 
 // dead gives the nodes whose logs stop, and whose ports their peers find closed from then on.
 func (s *Story) dead() map[string]bool {
@@ -91,10 +107,10 @@ func (n *Node) lives(end time.Time, dead bool) []diagnosis.Span {
 		}
 		why := endings[r.How]
 		if r.How == LogEnd && dead {
-			why = "ended without a word: its peers find the port closed"
+			why = exitSeenByPeers
 		}
 		if state == "unseen" {
-			why = "its log ends"
+			why = "log ends"
 		}
 		if next.Sub(r.To) > 100*time.Millisecond {
 			out = append(out, stretch(r.To, next, state, "", why))

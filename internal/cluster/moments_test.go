@@ -25,7 +25,7 @@ func TestMomentsAlikeAreToldAsOneUnlessThatTurnsTheirOrderRound(t *testing.T) {
 			in = append(in, &moment{Moment: diagnosis.Moment{Time: diagnosis.Time{Time: at.Add(after)}, Node: node, What: what, Count: 1}})
 		}
 		var out []string
-		for _, m := range fold2(in) {
+		for _, m := range foldMoments(in) {
 			s := m.Node + " " + m.What
 			if m.Count > 1 {
 				s += fmt.Sprintf(" ×%d", m.Count)

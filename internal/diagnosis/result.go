@@ -79,7 +79,7 @@ type Question struct {
 	Empty   bool     `json:"empty"`             // nothing that was read lies within since and until
 }
 
-// Moment is one line of the story: what happened to a node, in plain words.
+// Moment is one event on the timeline. Node lists one or more names, separated by ", ".
 type Moment struct {
 	Time   Time   `json:"time"`
 	Node   string `json:"node"`
@@ -87,6 +87,8 @@ type Moment struct {
 	Source string `json:"source"`
 	Line   int    `json:"line"`
 	Count  int    `json:"count"`
+
+	Kind MomentKind `json:"kind,omitempty"`
 }
 
 // Source accounts for one input. Lines = Events + Continuation + Blank + Unparsed (a record of many lines is one

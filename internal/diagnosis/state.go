@@ -1,27 +1,69 @@
 package diagnosis
 
-// State is what is known of a node at a moment.
+// State is what the logs show about a node at a given time.
 type State struct {
 	Node      string `json:"node"`
+	Kind      Kind   `json:"kind"`
+	Raft      bool   `json:"raft"` // the node runs Raft; Term, Voter and Index apply only if it does
 	ID        string `json:"id"`
 	Address   string `json:"address"`
 	Version   string `json:"version"`
 	ClusterID string `json:"cluster_id"`
-	Role      string `json:"role"`   // leader, follower, candidate, waiting, starting, stopped, gone, unknown
-	Term      string `json:"term"`   // the last that its log shows, "" if none
+	Role      string `json:"role"`   // leader, follower, candidate, waiting, starting, running, stopped, gone, unknown
+	Term      string `json:"term"`   // the latest in its log; "" if there is none
 	Voter     string `json:"voter"`  // yes, no, unknown
-	Index     uint64 `json:"index"`  // the last raft index that it is known to have applied, 0 if none
-	Sure      string `json:"sure"`   // known: its own log says so; inferred: others' logs do; unknown
-	Why       string `json:"why"`    // what the role rests on, in plain words
-	Links     []Link `json:"links"`  // to every other member
-	Since     Time   `json:"since"`  // since when it has the role
-	Source    string `json:"source"` // of the line that the role rests on
+	Index     uint64 `json:"index"`  // the last Raft index it is known to have applied; 0 if there is none
+	Sure      string `json:"sure"`   // known (from its own log), inferred (from other logs), unknown
+	Why       string `json:"why"`    // the basis for Role
+	Links     []Link `json:"links"`  // its connections, according to its own log
+	Since     Time   `json:"since"`  // when it assumed the role
+	Source    string `json:"source"` // the line that shows the role
 	Line      int    `json:"line"`
 }
 
-// Link is one mesh connection as one side sees it.
+// Link is the state of one of a node's connections.
 type Link struct {
-	Peer string `json:"peer"`
-	Up   string `json:"up"` // yes, no, unknown
-	Why  string `json:"why"`
+	Kind LinkKind `json:"kind"`
+	Peer string   `json:"peer"` // the node or service at the other end; "" if the log does not name it
+	Up   string   `json:"up"`   // yes, no, unknown
+	Why  string   `json:"why"`
+}
+
+// LinkKind is the type of a connection.
+type LinkKind string
+
+// The kinds of link.
+const (
+	RaftPeer       LinkKind = "raft"            // between two controllers
+	ControlChannel LinkKind = "control-channel" // between a router and a controller
+	RouterLink     LinkKind = "link"            // between two routers
+	EdgeRouter     LinkKind = "edge-router"     // from a tunneler or SDK to a router
+	Authentication LinkKind = "authentication"  // of a tunneler or SDK
+	HostedService  LinkKind = "hosting"         // Peer is the service
+)
+
+// Describe returns the connection and its state as a phrase, such as "link to er-1 down".
+func (l Link) Describe() string {
+	up, to := l.Up == "yes", ""
+	if l.Peer != "" {
+		to = " to " + l.Peer
+	}
+	state := map[string]string{"yes": " up", "no": " down", "unknown": " unknown"}[l.Up]
+	switch {
+	case l.Kind == Authentication && up:
+		return "authenticated"
+	case l.Kind == Authentication:
+		return "authentication failing"
+	case l.Kind == HostedService && up:
+		return "hosting " + l.Peer
+	case l.Kind == HostedService:
+		return "not hosting " + l.Peer
+	case l.Kind == ControlChannel:
+		return "control channel" + to + state
+	case l.Kind == RouterLink:
+		return "link" + to + state
+	case l.Kind == EdgeRouter:
+		return "connection to edge router " + l.Peer + state
+	}
+	return "connection" + to + state
 }

@@ -29,5 +29,20 @@ type DownLink struct {
 	From Time   `json:"from"`
 	To   Time   `json:"to"`
 	Peer string `json:"peer"`
-	Why  string `json:"why"` // refused, timeout, missed
+	Why  string `json:"why"` // refused, timeout, missed; closed for the connections of routers and tunnelers
 }
+
+// MomentKind classifies the timeline events that views treat specially. It is empty for all others.
+type MomentKind string
+
+// The kinds of moment.
+const (
+	ProcessStarted   MomentKind = "process-started"
+	ProcessExited    MomentKind = "process-exited"
+	LogBoundary      MomentKind = "log-boundary" // a log starts later or ends earlier than the others
+	IncidentStarted  MomentKind = "incident-started"
+	IncidentResolved MomentKind = "incident-resolved"
+)
+
+// IsIncident reports whether the moment is the start or resolution of a finding rather than an event on a node.
+func (m *Moment) IsIncident() bool { return m.Kind == IncidentStarted || m.Kind == IncidentResolved }

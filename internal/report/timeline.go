@@ -104,24 +104,14 @@ func (t *table) columns(moments []diagnosis.Moment) {
 			fmt.Fprintln(t.w, strings.TrimRight(line, " "))
 		}
 		for n := range at {
-			if s, ok := stands(m.What); ok {
-				down[n] = !s
+			switch m.Kind {
+			case diagnosis.ProcessStarted:
+				down[n] = false
+			case diagnosis.ProcessExited:
+				down[n] = true
 			}
 		}
 	}
-}
-
-// stands says whether a process runs after a moment, if the moment tells.
-func stands(what string) (runs, ok bool) {
-	if strings.HasPrefix(what, "started") {
-		return true, true
-	}
-	for _, end := range []string{"stopped", "ended", "failed to start", "its log ends"} {
-		if strings.HasPrefix(what, end) {
-			return false, true
-		}
-	}
-	return false, false
 }
 
 // distinct shortens names to so many cells so that they still differ: at their end, their beginning, or in the middle.

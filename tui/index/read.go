@@ -69,7 +69,7 @@ func (f *File) fetch(ids []uint32, places []int, out []event.Event) {
 		e, ok := byLine[int(r.line)]
 		switch {
 		case err != nil:
-			h.Msg = "cannot be read back: " + err.Error()
+			h.Msg = "cannot reread this line: " + err.Error()
 			e = h
 		case !ok:
 			h.Text = string(nthLines(raw, int(r.line)-from, int(r.lines)))

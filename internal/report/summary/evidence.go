@@ -150,13 +150,13 @@ func inOccurrence(d *diagnosis.Diagnosis, at diagnosis.Time) bool {
 	return at.IsZero() || end.IsZero() || !at.Before(startOf(d).Add(-incidentSlack)) && !at.After(end.Add(incidentSlack))
 }
 
-// silentExits returns a row for each timeline entry during d that no line shows. The start and end of a log ("its log
-// ends") are not evidence.
+// silentExits returns a row for each timeline entry during d that no line shows. The start and end of a log are
+// not evidence.
 func silentExits(r *diagnosis.Result, d *diagnosis.Diagnosis) []Line {
 	var out []Line
 	for _, m := range r.Story {
 		during := !m.Time.Before(d.First.Add(-time.Minute)) && !m.Time.After(d.Last.Time)
-		if m.Source == "" && during && !strings.HasPrefix(m.What, "its ") {
+		if m.Source == "" && during && m.Kind != diagnosis.LogBoundary {
 			evidence := diagnosis.Evidence{Time: m.Time, Node: m.Node, Count: 1}
 			out = append(out, Line{Evidence: evidence, Says: join(" ", m.Node, m.What), Names: true, Tells: silentWeight})
 		}

@@ -1,0 +1,273 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/internal/event/effect"
+)
+
+// momentList accumulates timeline events. Each description is a phrase that follows the node's name.
+type momentList []*moment
+
+// add appends an event. line is the match that shows it, or nil if there is none.
+func (l *momentList) add(weight int, at time.Time, node, what string, line *event.Match) *moment {
+	m := &moment{diagnosis.Moment{Time: diagnosis.Time{Time: at}, Node: node, What: what, Count: 1}, weight}
+	if line != nil {
+		m.Source, m.Line = line.Source, line.Line
+	}
+	*l = append(*l, m)
+	return m
+}
+
+// collectMoments returns the events of one cluster in time order.
+func (s *Story) collectMoments() []*moment {
+	var l momentList
+	for _, n := range s.Nodes {
+		for i := range n.Runs {
+			s.addStart(&l, n, i)
+			l.addExit(n, i)
+		}
+	}
+	s.addElections(&l)
+	for _, n := range s.Nodes {
+		l.addGaps(n)
+	}
+	s.addFacts(&l)
+	s.addRaftEvents(&l)
+	slices.SortStableFunc(l, func(a, b *moment) int { return a.Time.Compare(b.Time.Time) })
+	return l
+}
+
+// addStart adds the start of the node's i-th run, if the log shows it.
+func (s *Story) addStart(l *momentList, n *Node, i int) {
+	r, version := n.Runs[i], ""
+	if r.Version != "" && r.Version != "v0.0.0" {
+		version = " (" + r.Version + ")"
+	}
+	switch {
+	case r.Start != nil && i == 0:
+		l.add(routine, r.Start.At, n.Name, "started"+version, r.Start).Kind = diagnosis.ProcessStarted
+	case r.Start != nil:
+		weight, what := notable, "restarted"
+		if n.Runs[i-1].How == Clean {
+			weight = routine
+		}
+		if downtime := r.From.Sub(s.ended(n, i-1)); downtime > 0 {
+			what += " after " + spell(downtime)
+		}
+		l.add(weight, r.Start.At, n.Name, what+version, r.Start).Kind = diagnosis.ProcessStarted
+	case r.begins && i > 0 && !isController(n):
+		what := "restarted"
+		if previous := n.Runs[i-1]; previous.How != NoTrace { // otherwise the time of the exit is unknown
+			what += " after " + spell(r.From.Sub(previous.To))
+		}
+		l.add(routine, r.From, n.Name, what, r.fresh).Kind = diagnosis.ProcessStarted
+	case r.Failed:
+		l.add(alarming, r.From, n.Name, "failed to start", r.End).Kind = diagnosis.ProcessExited
+	case r.begins && !isController(n):
+		l.add(detail, r.From, n.Name, "started", r.fresh).Kind = diagnosis.ProcessStarted
+	}
+}
+
+// addExit adds the end of the node's i-th run, if the process exited.
+func (l *momentList) addExit(n *Node, i int) {
+	r, weight := n.Runs[i], alarming
+	switch {
+	case r.How == LogEnd, r.How == Unseen, r.How == Panic && r.Failed, r.How == NoTrace && i == len(n.Runs)-1:
+		return
+	case r.How == Clean:
+		weight = routine
+	case r.How == Snapshot:
+		weight = notable
+	}
+	l.add(weight, r.To, n.Name, endings[r.How], r.End).Kind = diagnosis.ProcessExited
+}
+
+func (s *Story) addElections(l *momentList) {
+	for _, r := range s.reigns {
+		what := "was elected leader"
+		switch {
+		case r.how == "unseen":
+			what = "was leader, according to " + r.start.Node
+		case r.moved && len(s.reigns) > 1:
+			what = "became leader by transfer"
+		}
+		if r.term != "" && r.how != "unseen" {
+			what += " (term " + r.term + ")"
+		}
+		l.add(notable, r.from, r.node, what, r.start)
+	}
+}
+
+func (l *momentList) addGaps(n *Node) {
+	for _, g := range n.gaps {
+		switch g.kind {
+		case gapLate:
+			l.add(routine, g.to, n.Name, "log starts", nil).Kind = diagnosis.LogBoundary
+		case gapHole:
+			l.add(notable, g.from, n.Name, "log has a gap until "+timeOfDay(g.to), nil)
+		case gapEarly:
+			l.add(notable, g.from, n.Name, "log ends", nil).Kind = diagnosis.LogBoundary
+		case gapStart:
+			l.add(notable, g.from, n.Name, "log ends during startup", nil).Kind = diagnosis.LogBoundary
+		}
+	}
+}
+
+// normalElection is how long a cluster may be without a leader or a peer before the timeline mentions it.
+const normalElection = 2 * time.Second
+
+func (s *Story) addFacts(l *momentList) {
+	quorumLost := map[time.Time]bool{}
+	for _, f := range s.Facts {
+		if f.Signature == "fact:quorum-lost" || f.Signature == "fact:quorum-unreachable" {
+			quorumLost[f.At] = true
+		}
+	}
+	for _, f := range s.Facts {
+		if d, err := time.ParseDuration(f.Capture("for")); err == nil && d < normalElection {
+			continue
+		}
+		name, _ := f.Fact()
+		weight, what := describeFact(name, f)
+		if what == "" || name == "no-leader" && quorumLost[f.At] {
+			continue
+		}
+		at := f.At
+		var line *event.Match
+		if len(f.Because) > 0 {
+			line = f.Because[0]
+		}
+		if name == "clock-skew" && f.Capture("line") != "" && line != nil {
+			at = line.At
+		}
+		if m := l.add(weight, at, f.Node, what, line); name == "killed" {
+			m.Kind = diagnosis.ProcessExited
+		}
+	}
+}
+
+// describeFact returns the weight and description of a fact, or "" if the timeline does not show it.
+func describeFact(name string, f *event.Match) (weight int, what string) {
+	get := f.Capture
+	switch name {
+	case "killed":
+		if get("away") == "to the end" {
+			return alarming, exitSeenByPeers
+		}
+	case "quorum-lost", "quorum-unreachable":
+		const format = "lost quorum: %s of %s voters unreachable for %s"
+		return alarming, fmt.Sprintf(format, get("gone"), get("voters"), get("for"))
+	case "shut-out":
+		return notable, "had no leader for " + get("for") + " while other members had one"
+	case "no-leader":
+		return routine, "had no leader for " + get("for")
+	case "link-down":
+		reason := map[string]string{"refused": " (connection refused)", "timeout": " (timeout)"}[get("why")]
+		return notable, "lost contact with " + get("peer") + " for " + get("for") + reason
+	case "frozen":
+		return alarming, "logged nothing for " + get("for") + " and did not respond to peers"
+	case "same-id":
+		return alarming, "ran as a second process with ID " + get("id")
+	case "member-replaced":
+		return alarming, fmt.Sprintf("replaced member %s at %s with one at %s", get("member"), get("old"), get("new"))
+	case "history-conflict":
+		return alarming, "applied a different entry from " + get("other") + " at index " + get("index")
+	case "blank-again":
+		return alarming, "started without its previous Raft state"
+	case "rolled-back":
+		const format = "restarted with a Raft log that ends at index %s, after applying index %s"
+		return alarming, fmt.Sprintf(format, get("last"), get("had"))
+	case "clock-skew":
+		return alarming, describeClockSkew(f)
+	case "start-stuck":
+		return alarming, "started but never opened its database"
+	}
+	return detail, ""
+}
+
+func describeClockSkew(f *event.Match) string {
+	offset, err := time.ParseDuration(f.Capture("offset"))
+	switch jumped := f.Capture("line") != ""; {
+	case err != nil:
+		return "clock differs from the other nodes"
+	case jumped && offset < 0:
+		return "clock jumped back by " + spell(-offset)
+	case jumped:
+		return "clock jumped forward by " + spell(offset)
+	case offset < 0:
+		return "clock is " + spell(-offset) + " behind"
+	}
+	return "clock is " + spell(offset) + " ahead"
+}
+
+// addRaftEvents adds the events that a single log line shows.
+func (s *Story) addRaftEvents(l *momentList) {
+	next, ledUntil := 0, map[string]time.Time{} // the next reign to begin, and the end of each node's latest one
+	for _, m := range s.telling {
+		if m.Effect != effect.BecameFollower {
+			if weight, what := describeRaftEvent(m); what != "" {
+				l.add(weight, m.At, m.Node, what, m)
+			}
+			continue
+		}
+		before := m.At.Add(-time.Millisecond)
+		for ; next < len(s.reigns) && !s.reigns[next].from.After(before); next++ {
+			r := s.reigns[next]
+			ledUntil[r.node] = later(ledUntil[r.node], r.to)
+		}
+		if leader := m.Capture("leader"); leader != "" && ledUntil[m.Node].After(before) {
+			l.add(alarming, m.At, m.Node, "stepped down and followed "+leader, m)
+		} else if leader != "" {
+			l.add(routine, m.At, m.Node, "followed leader "+leader, m)
+		}
+	}
+}
+
+// describeRaftEvent returns the weight and description of a match, or "" if the timeline does not show it.
+func describeRaftEvent(m *event.Match) (weight int, what string) {
+	get := m.Capture
+	switch m.Effect {
+	case effect.Founded:
+		return notable, "bootstrapped a Raft cluster"
+	case effect.ClusterID:
+		return routine, "set cluster ID " + get("cluster")
+	case effect.MembersChanged:
+		switch get("command") { // a raft.ConfigurationChangeCommand
+		case "0", "1": // AddVoter, AddNonvoter
+			return notable, "added member " + get("member") + " at " + get("address")
+		case "3": // RemoveServer
+			return notable, "removed member " + get("member")
+		}
+	case effect.SteppedDown:
+		return notable, "stepped down: could not reach a quorum"
+	case effect.NewerTerm:
+		return notable, "saw a newer term on " + get("peer")
+	case effect.RefusedCluster:
+		return alarming, "rejected a peer with a different cluster ID"
+	case effect.ReadOnly:
+		return notable, "became read-only: member versions differ"
+	case effect.ReadWrite:
+		return notable, "became writable again"
+	case effect.SnapshotReceived:
+		return notable, "installed a snapshot"
+	case effect.Leaderless:
+		if d, err := time.ParseDuration(get("elapsed")); err == nil {
+			return notable, "reported no leader for " + spell(d)
+		}
+		return notable, "reported no leader"
+	case effect.VoteRefused:
+		return notable, "rejected a vote request from non-member " + get("address")
+	case effect.ApplyFailed:
+		return routine, "failed to apply index " + get("index")
+	case effect.WriteFailed:
+		return routine, "failed a write: no leader"
+	}
+	return detail, ""
+}
+
+func timeOfDay(t time.Time) string { return t.UTC().Format(time.TimeOnly) }
