@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 
+	"zlog/internal/diagnosis"
 	"zlog/internal/evidence"
 )
 
@@ -47,19 +48,32 @@ func (w *walk) evidence(name string, kind evidence.Kind, r io.Reader) {
 	if w.opt.Evidence != nil {
 		w.opt.Evidence(file)
 	}
-	if w.tap == nil || kind == evidence.KindSecret || kind == evidence.KindCertificates || kind == evidence.KindCollection {
-		return
+	if w.tap != nil {
+		w.tapEvidence(file)
 	}
-	if file.Err != nil {
-		w.fail(name, file.Err)
-		return
+}
+
+// tapEvidence passes the lines of a configuration or a list to Raw's caller, without their secrets.
+func (w *walk) tapEvidence(file EvidenceFile) {
+	skip := func(notice string) {
+		w.sources = append(w.sources, diagnosis.Source{Name: file.Name, Gaps: []diagnosis.Gap{}, Evidence: true, Notice: notice})
 	}
-	scrubbed, err := evidence.Scrub(kind, file.Data)
-	if err != nil {
-		w.fail(name, fmt.Errorf("%s: %w", name, err))
-		return
+	switch {
+	case file.Kind == evidence.KindCollection || file.Kind == evidence.KindSummary:
+	case file.Kind == evidence.KindSecret:
+		skip(evidence.SecretNotice)
+	case file.Kind == evidence.KindCertificates:
+		skip("skipped: a certificate cannot be redacted; zlog bundle includes a summary of it")
+	case file.Err != nil:
+		w.fail(file.Name, file.Err)
+	default:
+		scrubbed, err := evidence.Scrub(file.Kind, file.Data)
+		if err != nil {
+			w.fail(file.Name, fmt.Errorf("%s: %w", file.Name, err))
+			return
+		}
+		w.inEvidence = true
+		w.lines(file.Name, bytes.NewReader(scrubbed), nil)
+		w.inEvidence = false
 	}
-	w.inEvidence = true
-	w.lines(name, bytes.NewReader(scrubbed), nil)
-	w.inEvidence = false
 }

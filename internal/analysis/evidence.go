@@ -31,7 +31,7 @@ func (r *Reading) addEvidence(file parser.EvidenceFile) {
 	}
 	switch {
 	case file.Kind == evidence.KindSecret:
-		source.Notice = "skipped: keys, identity files and environment files are never read"
+		source.Notice = evidence.SecretNotice
 	case evidence.HasPrivateKey(file.Data):
 		source.Notice = "the private key in this file was ignored"
 	}

@@ -72,6 +72,9 @@ func CopyLogs(ctx context.Context, in Input, r *redact.Redactor, opts CopyOption
 				logName(src.Name), textutil.Count(c.longLines, "line", "lines"), in.Limits.Line))
 		}
 		for _, log := range logs {
+			if log.Notice != "" {
+				result.Warnings = append(result.Warnings, logName(log.Name)+": "+log.Notice)
+			}
 			if log.Error != "" {
 				result.Errors = append(result.Errors, r.Text(log.Error))
 			}

@@ -64,6 +64,9 @@ func Redact(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redact
 	for _, node := range res.Nodes {
 		r.Keep(node.ID)
 	}
+	if o.Evidence != nil {
+		r.Keep(o.Evidence.Names()...)
+	}
 	r.AssignRoles(res.Nodes)
 	if scope == Excerpts {
 		rep.excerpt = rep.selectExcerpt(ctx)
@@ -78,6 +81,7 @@ func Redact(ctx context.Context, in Input, o *analysis.Outcome, r *redact.Redact
 	if r.Mode() != redact.Off {
 		rep.logs.omitLongLines(res)
 	}
+	rep.evidenceSummary() // teaches r the names that only certificates and lists contain
 	contexts := rep.redactContext(sources, held)
 	if scope == CitedLines { // there is no copy, so cite the original files
 		res.TurnLines()

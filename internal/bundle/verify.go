@@ -89,6 +89,9 @@ func (v *Verification) checkCitations(ctx context.Context, b Reader, m *diagnosi
 	byFile := map[string]map[int][]*citation{}
 	for _, d := range slices.Concat(r.Diagnoses, r.Inconclusive) {
 		for _, e := range d.Evidence {
+			if strings.HasPrefix(e.Signature, "evidence:") { // the file is summarized, not copied
+				continue
+			}
 			c := &citation{Evidence: e, diagnosisID: d.ID, file: fileOf[e.Source]}
 			all = append(all, c)
 			if byFile[c.file] == nil {

@@ -127,6 +127,9 @@ func (w *writer) archive(ctx context.Context, keep lineSet, reason string) (*Arc
 	if err != nil {
 		return nil, err
 	}
+	if summary := w.rep.evidenceSummary(); summary != nil {
+		files = append(files, textFile(evidenceFile, summary))
+	}
 	files = append(files, logs...)
 	for _, f := range files {
 		m.Files = append(m.Files, f.TicketFile)
@@ -221,6 +224,9 @@ func (w *writer) copyLogs(ctx context.Context, keep lineSet) ([]file, error) {
 		copies, names := map[int]*spooledLog{}, rep.logs.members[src.Name]
 		var stream *redact.Stream
 		logs := src.Raw(ctx, rep.input.Limits, func(l parser.RawLine) {
+			if l.Evidence {
+				return
+			}
 			c := copies[l.Member]
 			if c == nil {
 				stream = r.SourceAt(src.Name, l.Member) // flushes the previous member, so it precedes spool.Size

@@ -24,6 +24,9 @@ const (
 	KindSecret       Kind = "secret" // a private key, an identity or an environment file; never parsed or copied
 )
 
+// SecretNotice tells the user why a file of KindSecret was not used.
+const SecretNotice = "skipped: private keys, identity files and environment files are never used or copied"
+
 // MaxBytes returns the size limit for a file of this kind.
 func (k Kind) MaxBytes() int64 {
 	switch k {

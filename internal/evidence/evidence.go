@@ -49,6 +49,8 @@ func (s *Set) Add(name string, kind Kind, data []byte) error {
 		err = s.addRouters(name, data)
 	case KindCollection:
 		err = s.addCollection(name, data)
+	case KindSummary:
+		err = s.addSummary(data)
 	}
 	if err == nil {
 		return nil

@@ -87,6 +87,11 @@ func Checklist(r *diagnosis.Result) []diagnosis.Asked {
 		raftLog,
 		dump,
 	}
+	for _, s := range r.Sources {
+		if i, ok := map[string]int{"member-list": 1, "certificates": 3}[s.Format]; ok && s.Error == "" {
+			asked[i].State, asked[i].Says = "present", "in evidence.json"
+		}
+	}
 	mayBeController := func(n diagnosis.Node) bool { return !slices.Contains(otherKinds, n.Kind) }
 	if len(r.Nodes) > 0 && !slices.ContainsFunc(r.Nodes, mayBeController) { // the rest applies only to controllers
 		return []diagnosis.Asked{logs, versions}
@@ -102,6 +107,8 @@ func ChecklistMarkdown(w io.Writer, m *diagnosis.Manifest) error {
 	for _, f := range m.Files {
 		what := "report"
 		switch {
+		case f.Name == "evidence.json":
+			what = "the checked values of the configurations, certificates and lists"
 		case f.Source != "" && m.Logs == "whole":
 			what = fmt.Sprintf("log of %s, %d lines", cell(show(f.Node)), f.Lines)
 		case f.Source != "":

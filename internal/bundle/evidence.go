@@ -1,0 +1,26 @@
+package bundle
+
+import (
+	ev "zlog/internal/evidence"
+	"zlog/internal/redact"
+)
+
+// evidenceFile holds what the checks need of the configurations, certificates and lists. The files themselves are
+// never part of a bundle.
+const evidenceFile = "evidence.json"
+
+// evidenceSummary returns the redacted content of evidenceFile, or nil if there is no evidence. As a side effect, the
+// redactor learns every private value in it.
+func (rep *Report) evidenceSummary() []byte {
+	if rep.outcome.Evidence == nil {
+		return nil
+	}
+	as := func(c redact.Class) func(string) string {
+		return func(value string) string { return rep.Redactor.Alias(c, value) }
+	}
+	return rep.outcome.Evidence.Summary(ev.Aliases{
+		File: rep.logName, Text: rep.Redactor.Text,
+		Node: as(redact.Node), Host: as(redact.Host), Service: as(redact.Service), Router: as(redact.Router),
+		Name: as(redact.Name), ID: as(redact.ID), Fingerprint: as(redact.Fingerprint),
+	})
+}

@@ -1,0 +1,22 @@
+package redact
+
+import "net/netip"
+
+// Alias returns the replacement for a value whose class is known, such as a SAN from a certificate. It is the same
+// alias that the value has in the logs, and texts that are redacted afterward use it too.
+func (r *Redactor) Alias(c Class, value string) string {
+	if r.mode == Off || value == "" {
+		return value
+	}
+	r.settle()
+	_, err := netip.ParseAddr(value)
+	switch {
+	case c == Node:
+		return r.nodeName(value)
+	case c == Host && err == nil, c.from() > r.mode:
+		return r.Text(value)
+	case c == Host:
+		return r.host(value)
+	}
+	return r.put(c, value)
+}
