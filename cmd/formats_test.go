@@ -61,11 +61,11 @@ func TestReport_EveryInputRendersInEveryFormat(t *testing.T) {
 	for _, dir := range dirs {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			out, args := t.TempDir(), []string{"report", dir}
-			for _, format := range kindNames() {
+			for _, format := range reportFormats() {
 				args = append(args, "-o", format+"="+filepath.Join(out, format))
 			}
 			_, errOut, _ := zlog(t, "", args...)
-			for _, format := range kindNames() {
+			for _, format := range reportFormats() {
 				if info, err := os.Stat(filepath.Join(out, format)); err != nil || info.Size() == 0 {
 					t.Errorf("no %s report: %s", format, errOut)
 				}

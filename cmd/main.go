@@ -164,6 +164,7 @@ func rootCommand(e *env) *cobra.Command {
 		redactCommand(e),
 		reportCommand(e),
 		bundleCommand(e),
+		mcpCommand(e),
 		fleetCommand(e),
 		rulesCommand(e),
 		versionCommand(e),

@@ -10,7 +10,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"zlog/internal/analysis"
 	"zlog/internal/builtin"
 	"zlog/internal/bundle"
 	"zlog/internal/redact"
@@ -56,16 +55,12 @@ func (e *env) redactLogs(ctx context.Context, rep *replay, x *redaction, dir str
 	if err != nil {
 		return err
 	}
-	if r.Mode() >= redact.Standard { // identify the nodes, so that they get the same aliases as in a report
-		set, err := builtin.Load(e.pack, nil)
-		if err != nil {
-			return err
-		}
-		o, err := (&analysis.Run{Rules: set, Limits: rep.in.limits}).Read(ctx, sources, nil)
-		if err != nil {
-			return err
-		}
-		r.AssignRoles(o.Result.Nodes)
+	set, err := builtin.Load(e.pack, nil)
+	if err != nil {
+		return err
+	}
+	if err := bundle.AssignRoles(ctx, rep.logs(), set, r); err != nil {
+		return err
 	}
 	opts := bundle.CopyOptions{Dir: dir}
 	if dir == "-" {

@@ -12,6 +12,7 @@ import (
 
 	"zlog/internal/analysis"
 	"zlog/internal/bundle"
+	"zlog/internal/diagnosis"
 	"zlog/internal/fileio"
 	"zlog/internal/redact"
 	"zlog/internal/textutil"
@@ -47,7 +48,7 @@ func (x *redaction) redactor(pack fs.FS, sources []*parser.Source) (*redact.Reda
 	return bundle.NewRedactor(pack, sources, bundle.RedactOptions{Level: level, Configs: x.configs, MapFile: x.mapFile})
 }
 
-// redactedReport diagnoses the input and redacts the result. Unreadable logs set the exit status.
+// redactedReport diagnoses the input and redacts the result.
 func (e *env) redactedReport(c *cobra.Command, x *redaction, rep *replay, scope bundle.Scope) (*bundle.Report, error) {
 	o, r, err := e.analyzeForSharing(c, x, rep)
 	if err != nil {
@@ -57,18 +58,21 @@ func (e *env) redactedReport(c *cobra.Command, x *redaction, rep *replay, scope 
 	if err != nil {
 		return nil, err
 	}
-	for _, s := range shared.Page.Result.Sources {
+	e.reportUnreadable(shared.Page.Result)
+	return shared, nil
+}
+
+// reportUnreadable prints the read errors in a redacted result.
+func (e *env) reportUnreadable(r *diagnosis.Result) {
+	for _, s := range r.Sources {
 		if s.Error != "" {
 			fmt.Fprintf(e.err, "zlog: %s\n", textutil.Escape(s.Error))
 		}
 	}
-	if o.Failed {
-		e.code = exitTrouble
-	}
-	return shared, nil
 }
 
-// analyzeForSharing diagnoses the input and returns the outcome with a redactor for it.
+// analyzeForSharing diagnoses the input and returns the outcome with a redactor for it. Unreadable logs set
+// the exit status.
 func (e *env) analyzeForSharing(
 	c *cobra.Command, x *redaction, rep *replay,
 ) (*analysis.Outcome, *redact.Redactor, error) {
@@ -78,6 +82,9 @@ func (e *env) analyzeForSharing(
 	e.in = stdin
 	if err != nil {
 		return nil, nil, err
+	}
+	if o.Failed {
+		e.code = exitTrouble
 	}
 	r, err := x.redactor(e.pack, rep.logs().Open())
 	return o, r, err

@@ -4,30 +4,43 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"io"
+	"slices"
 
 	"github.com/spf13/cobra"
 
 	"zlog/internal/analysis"
 	"zlog/internal/bundle"
+	"zlog/internal/diagnosis"
 	"zlog/internal/fileio"
+	"zlog/internal/report"
 )
+
+// briefFormat is the one format that only the report command has, because it needs another pass over the logs.
+const briefFormat = "brief"
+
+func reportFormats() []string { return append(kindNames(), briefFormat) }
 
 func reportCommand(e *env) *cobra.Command {
 	in, x := &input{}, &redaction{}
-	timestamp := ""
+	timestamp, briefSize := "", 0
 	c := &cobra.Command{
 		Use:   "report [PATH…] -o FILE…",
 		Short: "Write an HTML, Markdown, JSON, SARIF or JUnit report",
 		Long: `Diagnose the logs and write a report to each output file. The extension selects the format: .html, .md, .json,
 .sarif, .xml, .junit or .txt. To use another extension, write FORMAT=FILE. Secrets, addresses and names are redacted
-by default; see --level. The same logs always produce the same report.`,
+by default; see --level. The same logs always produce the same report.
+
+-o brief writes a short summary in Markdown, to paste into a chat, a forum post or an AI assistant.`,
 		Example: `  zlog report ctrl1.log ctrl2.log ctrl3.log -o report.html -o report.md
   journalctl -u ziti-controller | zlog report -o report.html
+  zlog report logs/ -o brief
   zlog report logs/ -o sarif=results.json --level strict`,
 	}
 	in.flags(e, c)
 	x.flags(c)
-	formats := outputFlag(c, "", kindNames()...)
+	formats := outputFlag(c, "", reportFormats()...)
+	c.Flags().IntVar(&briefSize, "brief-size", report.DefaultBriefSize, "`BYTES` size limit for -o brief")
 	c.Flags().StringVar(&timestamp, "time", "", "`TIME` timestamp of the report (default: the last time in the logs)")
 	c.RunE = func(cc *cobra.Command, args []string) error {
 		outs, err := e.outputs(formats)
@@ -36,6 +49,9 @@ by default; see --level. The same logs always produce the same report.`,
 		}
 		if len(outs) == 0 {
 			return errors.New("report: -o FILE is required, such as -o report.html")
+		}
+		if briefSize < report.MinBriefSize {
+			return fmt.Errorf("--brief-size %d: must be at least %d", briefSize, report.MinBriefSize)
 		}
 		at, err := analysis.ParseTime(timestamp)
 		if err != nil {
@@ -46,38 +62,62 @@ by default; see --level. The same logs always produce the same report.`,
 		if err != nil {
 			return err
 		}
-		shared, err := e.redactedReport(cc, x, rep, bundle.CitedLines)
+		o, r, err := e.analyzeForSharing(cc, x, rep)
 		if err != nil {
 			return err
 		}
-		shared.Page.Made = at
-		if err := e.writeSharedReports(outs, shared); err != nil {
+		render := map[string]func(io.Writer) error{}
+		var result *diagnosis.Result
+		if slices.ContainsFunc(outs, func(o output) bool { return o.kind != briefFormat }) {
+			shared, err := bundle.Redact(cc.Context(), rep.logs(), o, r, bundle.CitedLines)
+			if err != nil {
+				return err
+			}
+			shared.Page.Made, result = at, shared.Page.Result
+			for name, write := range kinds {
+				render[name] = func(w io.Writer) error { return write(w, shared.Page, sharedText) }
+			}
+		}
+		if slices.ContainsFunc(outs, func(o output) bool { return o.kind == briefFormat }) {
+			set, err := e.ruleSet(in.rules)
+			if err != nil {
+				return err
+			}
+			brief, err := bundle.Brief(cc.Context(), rep.logs(), o, set, r)
+			if err != nil {
+				return err
+			}
+			result = brief.Result
+			render[briefFormat] = func(w io.Writer) error { return brief.Write(w, briefSize) }
+		}
+		e.reportUnreadable(result)
+		if err := e.writeSharedReports(outs, result, render); err != nil {
 			return err
 		}
-		if err := bundle.WriteMap(x.mapFile, shared.Redactor); err != nil {
+		if err := bundle.WriteMap(x.mapFile, r); err != nil {
 			return err
 		}
-		e.printRedactionSummary(shared.Redactor)
+		e.printRedactionSummary(r)
 		return nil
 	}
 	return c
 }
 
 // writeSharedReports renders a redacted report to each output.
-func (e *env) writeSharedReports(outs []output, shared *bundle.Report) error {
-	if err := e.headline(outs, shared.Page.Result); err != nil {
+func (e *env) writeSharedReports(outs []output, r *diagnosis.Result, render map[string]func(io.Writer) error) error {
+	if err := e.headline(outs, r); err != nil {
 		return err
 	}
 	for _, o := range outs {
 		var b bytes.Buffer
-		err := kinds[o.kind](&b, shared.Page, sharedText)
+		err := render[o.kind](&b)
 		switch {
 		case err != nil:
 			err = fmt.Errorf("report %s: %w", o.kind, err)
 		case o.file == "":
 			err = e.print(b.Bytes())
 		default:
-			note := " (redaction: " + shared.Redactor.Mode().String() + ")"
+			note := " (redaction: " + r.Redaction.Mode + ")"
 			err = e.written(o.file, note, fileio.WritePrivate(o.file, &b))
 		}
 		if err != nil {

@@ -9,10 +9,12 @@ import (
 	"io/fs"
 	"strings"
 
+	"zlog/internal/analysis"
 	"zlog/internal/diagnosis"
 	"zlog/internal/fileio"
 	"zlog/internal/redact"
 	"zlog/parser"
+	"zlog/rules"
 )
 
 const (
@@ -98,6 +100,18 @@ func WriteMap(name string, r *redact.Redactor) error {
 		return err
 	}
 	return fileio.WritePrivate(name, bytes.NewReader(append(data, '\n')))
+}
+
+// AssignRoles identifies the nodes in the logs, so that CopyLogs gives them the same kind of aliases as a report does.
+func AssignRoles(ctx context.Context, in Input, set *rules.Set, r *redact.Redactor) error {
+	if r.Mode() < redact.Standard {
+		return nil
+	}
+	o, err := (&analysis.Run{Rules: set, Limits: in.Limits}).Read(ctx, in.Open(), nil)
+	if err == nil {
+		r.AssignRoles(o.Result.Nodes)
+	}
+	return err
 }
 
 // logIndex describes the logs found during learning. A source is one log, unless it is an archive.

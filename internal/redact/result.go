@@ -82,7 +82,7 @@ var treatments = func() map[string]treatment {
 		asIs: `Result.Schema Tool.Version Source.Format Source.Wrapper Node.LastState Node.Installation Diagnosis.ID
 			Diagnosis.Explains Diagnosis.ExplainedBy Diagnosis.References Defect.Issue Defect.FixedIn
 			Evidence.Signature Signature.ID Signature.ExplainedBy Signature.AliasOf Unassessed.ID Unknown.Level
-			HiddenFinding.ID Span.State DownLink.Why Step.Versions Recipe.ID`,
+			HiddenFinding.ID Span.State DownLink.Why Step.Versions Recipe.ID Hop.Role Hop.State`,
 		asNode: `Question.Node Moment.Node Source.Node Node.Name Node.ID Node.Cluster Cluster.Name Cluster.Nodes
 			Diagnosis.Nodes Diagnosis.Cluster Occurrence.Nodes Step.Member Evidence.Node Signature.Nodes Unknown.Nodes
 			Wanted.Node HiddenFinding.Nodes Lane.Node DownLink.Peer`,

@@ -1,0 +1,90 @@
+package cmd
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"zlog/internal/bundle"
+	"zlog/internal/mcpserver"
+	"zlog/parser"
+)
+
+func mcpCommand(e *env) *cobra.Command {
+	in, x := &input{limits: parser.DefaultLimits()}, &redaction{}
+	c := &cobra.Command{
+		Use:   "mcp PATH…",
+		Short: "Serve the logs to an AI assistant, redacted",
+		Long: `Run a Model Context Protocol server on standard input and output. Its read-only tools diagnose and search a
+redacted snapshot of the given logs, taken at startup. zlog opens no port and contacts no service, but the assistant
+may send the results to its provider.`,
+		Example: `  zlog mcp /var/log/ziti/ --map aliases.json`,
+	}
+	x.flags(c)
+	c.Flags().StringSliceVar(&in.rules, "rules", nil, "`FILE` additional rule file or directory")
+	heading(c.Flags(), forRules, "rules")
+	c.RunE = func(cc *cobra.Command, paths []string) error {
+		if len(paths) == 0 || slices.Contains(paths, "-") {
+			return errors.New("mcp: name the log files or directories to serve; standard input carries the protocol")
+		}
+		e.writes("--map", x.mapFile)
+		rep, err := e.replayable(cc, in, paths)
+		if err != nil {
+			return err
+		}
+		sources, unopened := rep.open()
+		if len(unopened) > 0 {
+			return errors.Join(unopened...)
+		}
+		r, err := x.redactor(e.pack, sources)
+		if err != nil {
+			return err
+		}
+		analyzer, err := e.prepare(in)
+		if err != nil {
+			return err
+		}
+		analyzer.Copy = nil // the snapshot stands in for the originals
+		e.running.patient.Store(true)
+		return mcpserver.Serve(cc.Context(), e.in, unescaped(e.out), mcpserver.Options{
+			Version:  version(),
+			Analyzer: analyzer,
+			Snapshot: func(ctx context.Context, dir string) ([]string, error) {
+				logs := bundle.Input{Limits: in.limits, Open: func() []*parser.Source { return sources }}
+				if err := bundle.AssignRoles(ctx, logs, analyzer.Rules, r); err != nil {
+					return nil, err
+				}
+				copies, err := bundle.CopyLogs(ctx, logs, r, bundle.CopyOptions{Dir: dir})
+				if err != nil {
+					return nil, err
+				}
+				return copies.Errors, bundle.WriteMap(x.mapFile, r)
+			},
+			Query: func(ctx context.Context, args ...string) ([]byte, error) { return e.query(ctx, in.rules, args) },
+		})
+	}
+	return c
+}
+
+// query runs one of zlog's commands within this process and returns its output. Going through the command line keeps
+// the answers identical to those in a terminal.
+func (e *env) query(ctx context.Context, ruleFiles, args []string) ([]byte, error) {
+	flags := []string{"--color=never"}
+	for _, name := range ruleFiles {
+		flags = append(flags, "--rules="+name)
+	}
+	at := slices.Index(args, "--")
+	if at < 0 {
+		at = len(args)
+	}
+	var out, errOut bytes.Buffer
+	code := newEnv(strings.NewReader(""), &out, &errOut, e.pack).run(ctx, slices.Concat(args[:at], flags, args[at:]))
+	if code == exitTrouble && out.Len() == 0 {
+		return nil, errors.New(strings.TrimPrefix(strings.TrimSpace(errOut.String()), "zlog: "))
+	}
+	return out.Bytes(), nil
+}

@@ -1,0 +1,212 @@
+package mcpserver
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/analysis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/internal/fileio"
+	"zlog/parser"
+	"zlog/rules"
+	"zlog/tui"
+	"zlog/tui/index"
+)
+
+// snapshot is a redacted copy of the logs in a temporary directory, with its diagnosis and index. Sources are named
+// relative to dir. It is read-only once loaded.
+type snapshot struct {
+	dir      string
+	problems []string
+	analyzer *analysis.Run
+	sources  []*parser.Source
+	result   *diagnosis.Result
+	nodeOf   func(source, stream string) string
+	index    *index.Index
+	temp     fileio.TempFiles
+}
+
+func (s *snapshot) load(ctx context.Context, opts Options) (err error) {
+	if s.dir, err = os.MkdirTemp("", "zlog-mcp-"); err != nil {
+		return err
+	}
+	if s.problems, err = opts.Snapshot(ctx, s.dir); err != nil {
+		return err
+	}
+	var files []string
+	err = filepath.WalkDir(s.dir, func(name string, d fs.DirEntry, err error) error {
+		if err == nil && !d.IsDir() && !strings.HasPrefix(d.Name(), ".") {
+			files = append(files, name)
+		}
+		return err
+	})
+	if err != nil || len(files) == 0 {
+		return cmp.Or(err, errors.New(strings.Join(append([]string{"no log lines could be read"}, s.problems...), "; ")))
+	}
+	s.analyzer = opts.Analyzer
+	s.sources, _ = parser.Expand(files, nil, s.analyzer.Limits)
+	o, err := s.analyzer.Read(ctx, s.sources, nil)
+	if err != nil {
+		return err
+	}
+	s.result = o.Result
+	s.result.RenameSources(s.relative)
+	if err := s.buildIndex(ctx, o); err != nil {
+		return err
+	}
+	return ctx.Err()
+}
+
+func (s *snapshot) relative(name string) string {
+	return filepath.ToSlash(strings.TrimPrefix(name, s.dir+string(filepath.Separator)))
+}
+
+func (s *snapshot) buildIndex(ctx context.Context, o *analysis.Outcome) error {
+	options := parser.Options{Limits: s.analyzer.Limits, Loose: true}
+	parse := func(ctx context.Context, r io.Reader, emit func(*event.Event)) {
+		sources, _ := parser.Expand([]string{"-"}, r, options.Limits)
+		sources[0].Read(ctx, options, emit)
+	}
+	s.index = index.New(func(chunk io.Reader, emit func(*event.Event)) { parse(context.Background(), chunk, emit) })
+	nodes := map[[2]string]string{} // by source and stream
+	for _, src := range s.sources {
+		name := s.relative(src.Name)
+		noteNode := func(e *event.Event) {
+			if _, ok := nodes[[2]string{name, e.Stream}]; !ok {
+				nodes[[2]string{name, strings.Clone(e.Stream)}] = o.Story.NodeOf(src.Name, e.Stream)
+			}
+			e.Source = name
+		}
+		if src.Plain() {
+			f, err := s.index.Open(name, src.Name)
+			if err != nil {
+				return err
+			}
+			parse(ctx, f.Reader(src.Size()), func(e *event.Event) { noteNode(e); f.Add(e, 0) })
+			continue
+		}
+		spool, err := s.temp.NewSpool() // the records are not lines of the file, so the index needs its own copy
+		if err != nil {
+			return err
+		}
+		f := s.index.Spooled(name, spool.File, 0)
+		src.Read(ctx, options, func(e *event.Event) { noteNode(e); err = cmp.Or(err, f.Keep(e)) })
+		if err != nil {
+			return err
+		}
+	}
+	s.nodeOf = func(source, stream string) string { return nodes[[2]string{source, stream}] }
+	s.index.SetClock(func(source, stream string) time.Duration {
+		for _, n := range s.result.Nodes {
+			if n.Name == s.nodeOf(source, stream) {
+				return time.Duration(n.ClockOffsetMS) * time.Millisecond
+			}
+		}
+		return 0
+	})
+	s.index.Order()
+	return nil
+}
+
+func (s *snapshot) close() {
+	if s.index != nil {
+		_ = s.index.Close()
+	}
+	s.temp.RemoveAll()
+	if s.dir != "" {
+		_ = os.RemoveAll(s.dir)
+	}
+}
+
+// search returns a page of the records that match a filter expression, in time order, and the number of matches.
+func (s *snapshot) search(ctx context.Context, filter string, offset, limit int) (ids []uint32, total int, err error) {
+	f, err := tui.ParseFilter(filter, s.index, s.result, s.nodeOf)
+	if err != nil {
+		return nil, 0, fmt.Errorf("invalid filter: %w", err)
+	}
+	ruled, err := s.matchRules(ctx, f.Rules)
+	if err != nil {
+		return nil, 0, err
+	}
+	var matched []bool // by record ID
+	err = s.index.Scan(ctx, f.Scan, func(found []uint32, _, _ int64) {
+		for _, id := range found {
+			if ruled == nil || ruled[id] {
+				matched = append(matched, make([]bool, max(0, int(id)+1-len(matched)))...)
+				matched[id] = true
+				total++
+			}
+		}
+	})
+	for row, seen := 0, 0; seen < total && len(ids) < limit; row++ {
+		if id := s.index.At(row); int(id) < len(matched) && matched[id] {
+			if seen++; seen > offset {
+				ids = append(ids, id)
+			}
+		}
+	}
+	return ids, total, err
+}
+
+// matchRules returns the records that match a signature named by one of patterns, or nil if there are no patterns.
+func (s *snapshot) matchRules(ctx context.Context, patterns []string) (map[uint32]bool, error) {
+	if len(patterns) == 0 {
+		return nil, nil
+	}
+	set := s.analyzer.Rules
+	wanted := func(id string) bool {
+		return slices.ContainsFunc(patterns, func(p string) bool { ok, _ := path.Match(p, id); return ok })
+	}
+	if !slices.ContainsFunc(set.Signatures, func(sig *rules.Signature) bool { return wanted(sig.ID) }) {
+		return nil, errors.New("invalid filter: no signature has that ID")
+	}
+	ids, matcher := map[uint32]bool{}, set.Matcher()
+	options := parser.Options{
+		Limits: s.analyzer.Limits, Filter: set.Filter(parser.PlainAlarms(), nil), Alarms: true, Told: true, Loose: true,
+	}
+	for _, src := range s.sources {
+		src.Read(ctx, options, func(e *event.Event) {
+			if slices.ContainsFunc(matcher.Match(e), func(m *event.Match) bool { return wanted(m.Signature) }) {
+				if id, ok := s.index.Find(s.relative(src.Name), e.Line); ok {
+					ids[id] = true
+				}
+			}
+		})
+	}
+	return ids, ctx.Err()
+}
+
+// around returns the record at a line, with up to the given numbers of records before and after it in the same log.
+func (s *snapshot) around(source string, line, before, after int) ([]uint32, error) {
+	if !slices.ContainsFunc(s.result.Sources, func(src diagnosis.Source) bool { return src.Name == source }) {
+		return nil, errors.New("unknown source; use a name exactly as diagnose or search_logs returns it")
+	}
+	id, ok := s.index.Find(source, line)
+	if !ok {
+		return nil, fmt.Errorf("%s has no record at line %d", source, line)
+	}
+	sameLog := func(e *event.Event) bool { return e.Source == source }
+	neighbors := func(step, n int) (ids []uint32) {
+		for row := s.index.Row(id); len(ids) < n; {
+			if row = s.index.Next(row, step, sameLog); row < 0 {
+				break
+			}
+			ids = append(ids, s.index.At(row))
+		}
+		return ids
+	}
+	ids := neighbors(-1, before)
+	slices.Reverse(ids)
+	return slices.Concat(ids, []uint32{id}, neighbors(1, after)), nil
+}
