@@ -12,7 +12,8 @@ import (
 )
 
 // ending is what logs' names end in: ctrl1.log, ctrl1.log.2.gz, ctrl1.json-20261122.zst. All else may be a host's.
-var ending = later(`(?s)^(.*?)((?:\.(?:log|json|jsonl|ndjson|txt|out|err|gz|zst|zip|tar|tgz)(?:[.-]\d[\dT:_-]{0,24})?)*)$`)
+var ending = later(`(?s)^(.*?)((?:\.(?:log|json|jsonl|ndjson|txt|out|err|gz|zst|zip|tar|tgz|yml|yaml|pem|crt|cert|cas)` +
+	`(?:[.-]\d[\dT:_-]{0,24})?)*)$`)
 
 // Name redacts the name of a source or a file. A name without dots, but for its ending, stays unless it is known.
 func (r *Redactor) Name(name string) string {
@@ -82,13 +83,14 @@ var treatments = func() map[string]treatment {
 		asIs: `Result.Schema Tool.Version Source.Format Source.Wrapper Node.LastState Node.Installation Diagnosis.ID
 			Diagnosis.Explains Diagnosis.ExplainedBy Diagnosis.References Defect.Issue Defect.FixedIn
 			Evidence.Signature Signature.ID Signature.ExplainedBy Signature.AliasOf Unassessed.ID Unknown.Level
-			HiddenFinding.ID Span.State DownLink.Why Step.Versions Recipe.ID Hop.Role Hop.State`,
+			HiddenFinding.ID Span.State DownLink.Why Step.Versions Recipe.ID Hop.Role Hop.State
+			RuledOut.ID Source.Notice`,
 		asNode: `Question.Node Moment.Node Source.Node Node.Name Node.ID Node.Cluster Cluster.Name Cluster.Nodes
 			Diagnosis.Nodes Diagnosis.Cluster Occurrence.Nodes Step.Member Evidence.Node Signature.Nodes Unknown.Nodes
-			Wanted.Node HiddenFinding.Nodes Lane.Node DownLink.Peer`,
-		asSource: `Moment.Source Source.Name Source.Repeats Node.Sources Evidence.Source Unknown.Source`,
+			Wanted.Node HiddenFinding.Nodes Lane.Node DownLink.Peer RuledOut.Nodes`,
+		asSource: `Moment.Source Source.Name Source.Repeats Node.Sources Evidence.Source Unknown.Source RuledOut.Source`,
 		asRuleText: `Diagnosis.Prevention Step.Do Step.Machine Step.Danger Confirm.Expect Rival.Cause Rival.Tell
-			Signature.Normal Unknown.Because Diagnosis.Caveat Wanted.Why Recipe.Title`,
+			Signature.Normal Unknown.Because Diagnosis.Caveat Wanted.Why Recipe.Title RuledOut.Title`,
 		asQuoting: `Diagnosis.Title Diagnosis.Headline Diagnosis.Cause Signature.Title HiddenFinding.Title`,
 		asCommand: `Step.Command Confirm.Command`,
 		asRecord:  `Diagnosis.Error Evidence.Text Unknown.Text Unknown.Template`,
