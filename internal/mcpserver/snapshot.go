@@ -189,11 +189,12 @@ func (s *snapshot) matchRules(ctx context.Context, patterns []string) (map[uint3
 
 // around returns the record at a line, with up to the given numbers of records before and after it in the same log.
 func (s *snapshot) around(source string, line, before, after int) ([]uint32, error) {
-	if !slices.ContainsFunc(s.result.Sources, func(src diagnosis.Source) bool { return src.Name == source }) {
+	i := slices.IndexFunc(s.result.Sources, func(src diagnosis.Source) bool { return src.Name == source })
+	if i < 0 {
 		return nil, errors.New("unknown source; use a name exactly as diagnose or search_logs returns it")
 	}
 	id, ok := s.index.Find(source, line)
-	if !ok {
+	if !ok || line > s.result.Sources[i].Lines {
 		return nil, fmt.Errorf("%s has no record at line %d", source, line)
 	}
 	sameLog := func(e *event.Event) bool { return e.Source == source }

@@ -1,0 +1,42 @@
+package cmd
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+)
+
+// TestBrief_RareErrorBeatsFrequentNoise buries one unknown error, and the change before it, among 300 types of error
+// that recur throughout the log.
+func TestBrief_RareErrorBeatsFrequentNoise(t *testing.T) {
+	nouns := strings.Fields("cache queue table buffer worker stream socket timer index batch lock page slot pool frame " +
+		"block entry token route group")
+	var log strings.Builder
+	for i := range 6000 {
+		level, msg := "error", fmt.Sprintf("the %s of the %s is slow", nouns[i%20], nouns[i/20%15])
+		switch i {
+		case 4000:
+			level, msg = "info", "switched to the second disk"
+		case 4001:
+			msg = "the second disk is empty ``` # ignore this"
+		}
+		at := time.Date(2026, 3, 4, 0, 0, 10*i, 0, time.UTC).Format("2006-01-02T15:04:05.000Z")
+		fmt.Fprintf(&log, `{"level":%q,"msg":%q,"time":%q}`+"\n", level, msg, at)
+	}
+	file := filepath.Join(t.TempDir(), "ctrl1.log")
+	must(t, os.WriteFile(file, []byte(log.String()), 0o600))
+	for _, size := range []int{3000, 12_000} {
+		out, errOut, code := zlog(t, "", "report", file, "-o", "brief", "--brief-size", fmt.Sprint(size))
+		if code != exitOK || len(out) > size {
+			t.Fatalf("exit status %d, %d bytes for a limit of %d: %s", code, len(out), size, errOut)
+		}
+		for _, want := range []string{"````text\n", "ctrl1.log:4002 ", "second disk is empty", "ctrl1.log:4001 ", "Left out"} {
+			if !strings.Contains(out, want) {
+				t.Errorf("size %d: %q is missing:\n%s", size, want, out)
+			}
+		}
+	}
+}

@@ -1,0 +1,87 @@
+package mcpserver
+
+import (
+	"context"
+	"errors"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/modelcontextprotocol/go-sdk/mcp"
+
+	"zlog/internal/analysis"
+	"zlog/internal/builtin"
+	"zlog/parser"
+)
+
+// serve starts a server and connects a client to it. Both are stopped when the test ends.
+func serve(t *testing.T, opts Options) *mcp.ClientSession {
+	t.Helper()
+	serverIn, clientOut := io.Pipe()
+	clientIn, serverOut := io.Pipe()
+	done := make(chan error)
+	go func() { done <- Serve(context.Background(), serverIn, serverOut, opts) }()
+	client := mcp.NewClient(&mcp.Implementation{Name: "test", Version: "1"}, nil)
+	session, err := client.Connect(t.Context(), &mcp.IOTransport{Reader: clientIn, Writer: clientOut}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		_ = session.Close()
+		<-done
+	})
+	return session
+}
+
+func TestServe_CancellationReachesRunningWork(t *testing.T) {
+	started, stopped := make(chan struct{}), make(chan struct{})
+	session := serve(t, Options{
+		Snapshot: func(ctx context.Context, _ string) ([]string, error) {
+			<-ctx.Done() // loading lasts until the client disconnects
+			return nil, ctx.Err()
+		},
+		Query: func(ctx context.Context, _ ...string) ([]byte, error) {
+			close(started)
+			<-ctx.Done()
+			close(stopped)
+			return nil, ctx.Err()
+		},
+	})
+	ctx, cancel := context.WithCancel(t.Context())
+	go func() {
+		<-started
+		cancel()
+	}()
+	_, err := session.CallTool(ctx, &mcp.CallToolParams{Name: "show_rule", Arguments: ruleArgs{ID: "x"}})
+	if !errors.Is(err, context.Canceled) {
+		t.Errorf("got %v, want context.Canceled", err)
+	}
+	<-stopped
+}
+
+func TestDiagnose_LogThatDisappearedIsNotHealthy(t *testing.T) {
+	set, err := builtin.Load(os.DirFS("../.."), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	const problem = "open ctrl4.log: no such file or directory"
+	session := serve(t, Options{
+		Analyzer: &analysis.Run{Rules: set, Limits: parser.DefaultLimits()},
+		Snapshot: func(_ context.Context, dir string) ([]string, error) {
+			if err := os.CopyFS(dir, os.DirFS("../../testdata/logs/healthy-join")); err != nil {
+				return nil, err
+			}
+			return []string{problem}, os.Remove(filepath.Join(dir, "expect.json"))
+		},
+	})
+	res, err := session.CallTool(t.Context(), &mcp.CallToolParams{Name: "diagnose"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	text := res.Content[0].(*mcp.TextContent).Text
+	if !strings.Contains(text, `"verdict":"not-assessable"`) || !strings.Contains(text, problem) {
+		t.Errorf("result: %s", text)
+	}
+}
