@@ -154,6 +154,9 @@ func (t *telling) urgency() int {
 	if t.past {
 		n -= 100
 	}
+	if t.quiet {
+		n -= 15
+	}
 	if t.certain() {
 		n += 50
 	}

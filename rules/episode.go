@@ -41,10 +41,11 @@ const (
 // A timeline holds what can end the episodes of one subject. All times are in order.
 type timeline struct {
 	successes []time.Time
-	restarts  []time.Time   // only for a state that is held in memory
-	end       time.Time     // of the log
-	gap       time.Duration // the silence that separates episodes; 0 if silence means nothing
-	limit     time.Duration // how long a retried failure may last; 0 for other failures
+	restarts  []time.Time                            // only for a state that is held in memory
+	asleep    func(from, to time.Time) time.Duration // how long the host slept; nil if that does not matter
+	end       time.Time                              // of the log
+	gap       time.Duration                          // the silence that separates episodes; 0 if silence means nothing
+	limit     time.Duration                          // how long a retried failure may last; 0 for other failures
 }
 
 // split groups failures, which must be in order of their start, into episodes. The last episode is left open unless
@@ -93,6 +94,8 @@ func (tl *timeline) finish(e *episode, next time.Time, pause time.Duration) bool
 	case next.IsZero() || tl.gap == 0 || silence <= tl.gap:
 		return false
 	case repeats && silence <= backoffGap && silence <= 3*pause:
+		return false
+	case tl.asleep != nil && silence > unrelatedGap && silence-tl.asleep(e.last, next) <= tl.gap:
 		return false
 	default:
 		e.until, e.end = e.last, bySilence

@@ -24,6 +24,7 @@ type telling struct {
 	brief   []episode    // that recovered, and are not part of the finding
 	latest  *problem     // the last problem that consists of several episodes
 	past    bool         // it has recovered or is stale
+	quiet   bool         // it has not been logged recently
 	retried bool         // its lines were judged by episode
 	stack   *event.Match // below the last line, if that is the head of one
 	asked   bool         // a controller's line that another program's failure comes with
@@ -249,7 +250,9 @@ func (t *telling) judge(sv *solver) {
 		t.findReason()
 		var d diagnosis.Diagnosis
 		t.setStatus(&d, sv)
-		t.past = d.Past()
+		last := t.all[len(t.all)-1]
+		_, end := sv.extent(last.Node)
+		t.past, t.quiet = d.Past(), end.Sub(last.LastAt) > unrelatedGap && (t.latest == nil || d.Past())
 	}
 }
 

@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -124,65 +123,4 @@ func (m *member) adopt(effect *member, all []diagnosis.Diagnosis) {
 
 func intersects(a, b []string) bool {
 	return slices.ContainsFunc(a, func(v string) bool { return slices.Contains(b, v) })
-}
-
-// The sections of a report, in order.
-const (
-	ongoingSection = iota
-	unresolvedSection
-	earlierSection
-	infoSection
-	consequenceSection
-	transientSection
-)
-
-func section(d *diagnosis.Diagnosis, all []diagnosis.Diagnosis) int {
-	switch {
-	case d.Role == diagnosis.Transient:
-		return transientSection
-	case d.Role == diagnosis.Consequence:
-		return consequenceSection
-	case !d.Alarming():
-		return infoSection
-	case !d.Current(all):
-		return earlierSection
-	case d.Status == diagnosis.UnknownStatus:
-		return unresolvedSection
-	}
-	return ongoingSection
-}
-
-// impact weighs a past incident by its severity and duration. A brief critical incident outweighs hours of warnings.
-func impact(d *diagnosis.Diagnosis) float64 {
-	weight := map[diagnosis.Severity]float64{diagnosis.Warning: 1, diagnosis.Error: 4, diagnosis.Critical: 100}
-	return weight[d.Severity] * (d.Duration() + together).Minutes()
-}
-
-// rank sorts findings into report order: current problems, earlier incidents by impact, information, consequences and
-// transient events. Within a section, root causes come first, then the most severe, most certain and oldest.
-func rank(ds []diagnosis.Diagnosis) {
-	type key struct{ id, cluster string }
-	sections := map[key]int{}
-	for i := range ds {
-		sections[key{ds[i].ID, ds[i].Cluster}] = section(&ds[i], ds)
-	}
-	contributes := func(d *diagnosis.Diagnosis) int {
-		if d.Role == diagnosis.RootCause {
-			return 0
-		}
-		return 1
-	}
-	slices.SortStableFunc(ds, func(a, b diagnosis.Diagnosis) int {
-		in := sections[key{a.ID, a.Cluster}]
-		order := cmp.Compare(in, sections[key{b.ID, b.Cluster}])
-		if order == 0 && in == earlierSection {
-			order = cmp.Compare(impact(&b), impact(&a))
-		}
-		return cmp.Or(order,
-			cmp.Compare(contributes(&a), contributes(&b)),
-			cmp.Compare(b.Severity.Rank(), a.Severity.Rank()),
-			cmp.Compare(b.Confidence.Rank(), a.Confidence.Rank()),
-			a.First.Compare(b.First.Time),
-			cmp.Compare(a.ID, b.ID))
-	})
 }

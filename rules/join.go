@@ -33,7 +33,7 @@ func Join(all []Finding) Finding {
 			}
 		}
 	}
-	rank(out.Diagnoses)
+	diagnosis.Rank(out.Diagnoses)
 	slices.SortStableFunc(out.Signatures, func(a, b diagnosis.Signature) int {
 		return cmp.Or(cmp.Compare(b.Severity.Rank(), a.Severity.Rank()), cmp.Compare(a.ID, b.ID))
 	})

@@ -20,7 +20,9 @@ const (
 
 	minWidespreadLines = 10
 	minPeriodicRuns    = 5
+	minUnrelieved      = 3
 	minRisingEpisodes  = 20
+	minRisingPerDay    = 8
 	// rateFactor is how many times higher than elsewhere in the log a rate must be to count as a change.
 	rateFactor = 8
 	// demandBaseline is long enough to include a working day, so that a Monday is not compared with a weekend.
@@ -67,6 +69,32 @@ func poissonTail(mean float64, n int) float64 {
 		term *= mean / float64(k+1)
 	}
 	return 1 - below
+}
+
+// unrelieved finds requests that keep failing, however rarely they are made, with no success in between although the
+// log records successes. It returns those problems and the remaining episodes.
+func (j *retryJudge) unrelieved(episodes []episode, successes []time.Time) (problems []problem, rest []episode) {
+	if !j.provable || len(j.sv.moments(j.success, nil)[j.node]) == 0 {
+		return nil, episodes
+	}
+	for len(episodes) > 0 {
+		n := len(episodes)
+		success, recovered := firstBetween(successes, episodes[0].last, time.Time{})
+		if recovered {
+			n, _ = slices.BinarySearchFunc(episodes, episode{from: success}, byStart)
+			n = max(n, 1)
+		}
+		if all := merged(episodes[:n]); n >= minUnrelieved && all.last.Sub(all.from) > j.limit {
+			if recovered && !success.Before(all.last) {
+				all.until, all.end = success, bySuccess
+			}
+			problems = append(problems, problem{episode: all, pattern: diagnosis.Persistent, count: n})
+		} else {
+			rest = append(rest, episodes[:n]...)
+		}
+		episodes = episodes[n:]
+	}
+	return problems, rest
 }
 
 // widespread finds runs in which many subjects fail briefly, one after another, at a rate well above that of the rest
@@ -168,8 +196,12 @@ func longestChain(episodes []episode, period time.Duration) (chain []episode, am
 
 // rising returns the index of the episode from which the rate stays far above the log's earlier rate, or -1.
 func (j *retryJudge) rising(episodes []episode) int {
+	minEpisodes, minPerDay := minRisingEpisodes, float64(minRisingPerDay)
+	if j.onDemand { // each episode is a failed request, and there may be few requests
+		minEpisodes, minPerDay = minEpisodes*3/5, minPerDay/2
+	}
 	best, bestScore := -1, 0.0
-	for i := 0; i+minRisingEpisodes <= len(episodes); i++ {
+	for i := 0; i+minEpisodes <= len(episodes); i++ {
 		before := episodes[i].from.Sub(j.begin)
 		after := episodes[len(episodes)-1].last.Sub(episodes[i].from)
 		if before <= 0 || after <= time.Hour || j.onDemand && before < demandBaseline {
@@ -177,7 +209,7 @@ func (j *retryJudge) rising(episodes []episode) int {
 		}
 		n := float64(len(episodes) - i)
 		rate, earlier := n/after.Hours(), float64(i+1)/before.Hours()
-		if rate < rateFactor*earlier || rate*day.Hours() < rateFactor {
+		if rate < rateFactor*earlier || rate*day.Hours() < minPerDay {
 			continue
 		}
 		// The change point with the highest likelihood.
@@ -196,11 +228,17 @@ func (p *problem) sentence(captures []string) string {
 	// Tokens and session IDs identify a subject, but mean nothing to a reader and may be secret.
 	if names := strings.ToLower(strings.Join(captures, " ")); p.subject != "" &&
 		!strings.Contains(names, "token") && !strings.Contains(names, "session") {
-		subject = " (" + textutil.Clip(p.subject, 100) + ")"
+		subject = textutil.Clip(p.subject, 100)
+		if len(captures) == 1 && captures[0] != "error" {
+			subject = captures[0] + " " + subject
+		}
+		subject = " (" + subject + ")"
 	}
 	switch p.pattern {
 	case diagnosis.Frequent:
 		return fmt.Sprintf("The failure recurred %d times in %s%s.", p.count, span, subject)
+	case diagnosis.Persistent:
+		return fmt.Sprintf("The failure recurred %d times in %s with no success in between%s.", p.count, span, subject)
 	case diagnosis.Widespread:
 		return fmt.Sprintf("There were %d separate failures in %s, far more than in the rest of the log.", p.count, span)
 	case diagnosis.Rising:

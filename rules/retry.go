@@ -36,6 +36,7 @@ type retryPolicy struct {
 	success  []string
 	once     bool
 	onDemand bool
+	provable bool          // every recovery of an on-demand failure logs a success line
 	noise    *Circumstance // its Times, In and Same; nil if no rate is harmless
 	rateOnly bool          // a brief episode is not harmless, only a rare one
 }
@@ -56,6 +57,7 @@ func (s *Set) retryPolicy(sig *Signature) *retryPolicy {
 	}
 	p.limit, p.subject, p.once = cmp.Or(r.Limit.Duration, defaultLimit), r.Subject, r.Once
 	p.success = slices.Concat(p.success, r.Success)
+	p.provable = p.onDemand && len(r.Success) > 0
 	if r.Noise > 0 {
 		p.noise = &Circumstance{Times: r.Noise, In: Span{time.Hour}}
 	}
@@ -170,9 +172,14 @@ func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems [
 	} else {
 		tl.gap = retryGap
 	}
+	if !j.onDemand {
+		tl.asleep = j.sv.lifecycle(j.node).idleBetween
+	}
 	episodes := slices.DeleteFunc(tl.split(failuresOf(ms)), func(e episode) bool { return j.expected(&e) })
+	total := len(episodes)
+	problems, episodes = j.unrelieved(episodes, tl.successes)
 	for _, series := range runs(episodes, seriesGap) {
-		found, rest := j.judgeSeries(series, len(episodes))
+		found, rest := j.judgeSeries(series, total)
 		problems, brief = append(problems, found...), append(brief, rest...)
 	}
 	slow, brief := j.slow(brief)
@@ -244,7 +251,7 @@ func (j *retryJudge) settle(p *problem) {
 			p.status = diagnosis.UnknownStatus
 		}
 	}
-	if p.pattern == "" && (p.end != stillOpen || j.once) {
+	if p.pattern == "" && (p.end != stillOpen || j.once) || p.pattern == diagnosis.Persistent && p.end == bySuccess {
 		return
 	}
 	floor := settleTime
@@ -254,6 +261,8 @@ func (j *retryJudge) settle(p *problem) {
 	switch {
 	case j.end.Sub(p.last) <= p.patience(floor):
 		p.end = stillOpen
+	case p.pattern == diagnosis.Persistent:
+		p.end, p.status = stillOpen, diagnosis.UnknownStatus
 	case p.end == stillOpen && !j.once:
 		p.until, p.end = p.last, bySilence
 	}

@@ -142,9 +142,15 @@ func (s *solver) step(i int, a *solution) {
 	st := &s.way.Steps[i]
 	was := a.size()
 	var alike []*event.Match // of which nobody asks which it was: one solution has them all
-	together := i > 0 && i == len(s.way.Steps)-1 && !st.names(a)
+	last := i > 0 && i == len(s.way.Steps)-1
+	together := last && !st.names(a)
 	try := func(m *event.Match) bool {
-		if together {
+		// Once the share of solutions is nearly used up, the remaining matches of one node form a single solution.
+		overflow := last && len(s.found) >= s.most-1 && len(st.Bind) == 0
+		if overflow && !together && len(alike) > 0 && m.Node != alike[0].Node {
+			return true
+		}
+		if together || overflow {
 			// Of too many, keep the first ones and the last, which shows how long the trouble lasted.
 			alike = append(alike[:min(len(alike), max(1, s.most-len(s.found)-1))], m)
 			return len(alike) < s.most-len(s.found) || s.looks > mostLooks/2

@@ -328,7 +328,13 @@ func (s *Story) slowFlapping(changes []*event.Match) {
 		begin, end := period[0], period[len(period)-1]
 		every := end.At.Sub(begin.At) / time.Duration(len(period)-1)
 		captures := []event.Field{{Key: "times", Value: itoa(len(period))}, {Key: "every", Value: spell(every.Round(time.Minute))}}
-		lasts(s.fact("flapping", end.Node, begin.At, captures, because...), end.At)
+		var leaders []string
+		for _, c := range period {
+			add(&leaders, c.Node)
+		}
+		for _, node := range leaders {
+			lasts(s.fact("flapping", node, begin.At, captures, because...), end.At)
+		}
 	}
 }
 

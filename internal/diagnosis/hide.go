@@ -158,7 +158,9 @@ func (a *Accepted) Hide(r *Result) {
 		}
 		d.Explains = slices.DeleteFunc(slices.Clone(d.Explains), func(id string) bool { return gone[id] })
 	}
-	sort.SliceStable(r.Diagnoses, func(i, j int) bool { return roleOrder[r.Diagnoses[i].Role] < roleOrder[r.Diagnoses[j].Role] })
+	if len(gone) > 0 {
+		Rank(r.Diagnoses)
+	}
 	count := func(n *int, file string) bool {
 		if file != "" {
 			h.by(file)
@@ -174,9 +176,6 @@ func (a *Accepted) Hide(r *Result) {
 	})
 	r.Hidden = h
 }
-
-// roleOrder is the order of roles in a report.
-var roleOrder = map[Role]int{RootCause: 0, Contributing: 1, Consequence: 2, Transient: 3}
 
 // by gives the file of the first list that accepts something, "" for none.
 func (a *Accepted) by(accepts func(*acceptedList) bool) string {

@@ -11,6 +11,7 @@ type Pattern string
 // The patterns. docs/design/episodes.md has their thresholds.
 const (
 	Frequent   Pattern = "frequent"   // many episodes within an hour
+	Persistent Pattern = "persistent" // repeated failures with no success in between
 	Widespread Pattern = "widespread" // continuous failures across many subjects
 	Periodic   Pattern = "periodic"   // a scheduled request fails every time
 	Rising     Pattern = "rising"     // a lasting increase over the log's earlier rate

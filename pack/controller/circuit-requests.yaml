@@ -9,11 +9,16 @@ signatures:
     attempt: dial a service
     texts:
       - service %s has no terminators # controller/network/network.go
-    capture: [error, routerId, operation, token]
+    capture:
+      error: error
+      routerId: routerId
+      operation: operation
+      token: token
+      serviceId: [{field: error, regex: 'service (\S+) has no terminators'}, {field: msg, regex: 'service (\S+) has no terminators'}]
     normal: This is expected for a few seconds after the hosting application or its router restarts.
     harmless:
       - {after: [dial-router-disconnected], within: 2m} # its host connects to another router
-    retried: {subject: [error]}
+    retried: {subject: [serviceId], success: [terminator-created]}
     meaning: >-
       No router, tunneler or application is currently hosting the service, so dials fail. The message identifies the
       service by ID.

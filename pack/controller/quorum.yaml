@@ -30,6 +30,7 @@ signatures:
     title: 'Write rejected: cluster has no leader'
     category: raft
     severity: error
+    retried: {limit: 1m}
     when:
       - {msg: "Cluster has no leader, unable to make model updates"}
       - {error: "Cluster has no leader, unable to make model updates"}

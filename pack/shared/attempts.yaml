@@ -55,7 +55,7 @@ attempts:
   - {attempt: connect to a controller, cannot: cannot connect to its controller, works: [router-accepted, router-reached-controller, router-side-reconnected]}
   - {attempt: keep a connection to a controller, cannot: lost its control channel, works: [router-accepted, router-reached-controller, router-side-reconnected], needs: [connect to a controller]}
   - {attempt: connect to an edge router, cannot: cannot connect to an edge router, works: [client-reached-router, router-got-logins]}
-  - {attempt: keep a connection to an edge router, cannot: lost its edge router connection, works: [client-reached-router], needs: [connect to an edge router]}
+  - {attempt: keep a connection to an edge router, cannot: lost its edge router connection, works: [client-reached-router], needs: [connect to an edge router, log in, renew a login, keep a login alive]}
   - {attempt: build a link, cannot: cannot establish a link, works: [link-registered]}
   - {attempt: keep a link, cannot: lost a router link, works: [link-registered], needs: [build a link]}
   - {attempt: keep the network in order, cannot: cannot synchronize network state}

@@ -126,6 +126,21 @@ signatures:
       An application or the built-in tunneler is hosting a service through this router, and the controller has
       registered it.
 
+  - id: terminator-created
+    title: Controller created a terminator
+    category: circuits
+    severity: info
+    program: controller
+    when:
+      - {msg: {is: created terminator}, serviceId: {exists: true}}
+    capture: [serviceId]
+    meaning: A router, tunneler or application started hosting the service.
+    samples:
+      match:
+        - '{"level":"info","msg":"created terminator","routerId":"rb","service":"billing","serviceId":"sv1","time":"2026-04-02T08:00:00.000Z"}'
+      other:
+        - '{"level":"info","msg":"created terminator","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}'
+
   - id: events-broker-reached
     title: Controller connected to the event broker
     category: controllers
