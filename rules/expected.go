@@ -99,7 +99,11 @@ func newExpectations(sv *solver, found map[string]*diagnosis.Diagnosis) *expecta
 		}
 	}
 	for _, f := range sv.byID["fact:restart"] {
-		x.restarts[f.Node] = append(x.restarts[f.Node], around(f.At, f.LastAt))
+		all, v := x.restarts[f.Node], around(f.At, f.LastAt)
+		if n := len(all); n > 0 && !v.from.After(all[n-1].to) { // such as a second restart to install a snapshot
+			all, v.from = all[:n-1], all[n-1].from
+		}
+		x.restarts[f.Node] = append(all, v)
 	}
 	return x
 }
@@ -110,10 +114,13 @@ func (x *expectations) explains(e *episode) bool {
 	if slices.ContainsFunc(x.events, contains) {
 		return true
 	}
-	if x.sv.c.Whose == nil || len(e.lines) == 0 || len(x.restarts) == 0 {
+	if x.sv.c.Whose == nil || len(x.restarts) == 0 {
 		return false
 	}
-	peer := cmp.Or(x.sv.c.Whose(e.lines[0].Capture("address")), x.sv.c.Whose(e.lines[0].Capture("peer")))
+	peer := ""
+	for _, m := range few(e.lines) {
+		peer = cmp.Or(peer, x.sv.c.Whose(m.Capture("address")), x.sv.c.Whose(m.Capture("peer")))
+	}
 	return peer != "" && slices.ContainsFunc(x.restarts[peer], contains)
 }
 

@@ -168,19 +168,22 @@ func longestChain(episodes []episode, period time.Duration) (chain []episode, am
 		return nil, 0
 	}
 	tolerance := min(max(period/50, time.Minute), 10*time.Minute)
-	steps := 1
-	if (period - day).Abs() <= tolerance {
-		steps = 3
-	}
+	daily := (period - day).Abs() <= tolerance
 	length, previous := make([]int, len(episodes)), make([]int, len(episodes))
 	best := 0
 	for i, e := range episodes {
 		length[i], previous[i] = 1, -1
-		for step := 1; step <= steps && previous[i] < 0; step++ {
-			want := e.from.Add(-time.Duration(step) * period)
+		steps := []time.Duration{period}
+		// The job's time zone is unknown, so its Monday may be Sunday or Tuesday in UTC.
+		if daily && e.from.UTC().Weekday() <= time.Tuesday {
+			steps = append(steps, 3*period)
+		}
+		for _, step := range steps {
+			want := e.from.Add(-step)
 			k, _ := slices.BinarySearchFunc(episodes, episode{from: want.Add(-tolerance)}, byStart)
 			if k < i && episodes[k].from.Sub(want) <= tolerance {
 				length[i], previous[i] = length[k]+1, k
+				break
 			}
 		}
 		if length[i] >= length[best] {

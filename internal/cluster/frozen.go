@@ -16,6 +16,9 @@ const unmissed = 5 * time.Second
 // breaks is missed in the moment in which it writes of that itself. Those that stood still together miss each other afterwards.
 const leastMissed = 2 * time.Second
 
+// maxUnnoticed is the longest that a node can stall before a peer reports it.
+const maxUnnoticed = 20 * time.Second
+
 // frozen makes the fact frozen: a node is silent for seconds while its peers miss it, and wakes to find time passed.
 //
 //	peers   ··✗ missed it ✗✗✗✗✗·······
@@ -55,7 +58,8 @@ func (s *Story) frozen(n *Node) {
 			soon = awake
 		}
 		if !s.cutOff(n, from, m.At) && s.heardAgain(n, m, soon) {
-			lasts(s.fact("frozen", n.Name, from, []event.Field{{Key: "for", Value: spell(silence)}}, m, missed), first.At)
+			// An idle node may have logged nothing for minutes before it stalled.
+			lasts(s.fact("frozen", n.Name, later(from, missed.At.Add(-maxUnnoticed)), []event.Field{{Key: "for", Value: spell(silence)}}, m, missed), first.At)
 			first = nil
 		}
 	}

@@ -8,8 +8,8 @@ import (
 
 // The sections of a report, in order.
 const (
-	ongoingSection = iota
-	unresolvedSection
+	currentSection = iota
+	dormantSection // not known to be resolved, but last seen long before a problem that is ongoing
 	earlierSection
 	infoSection
 	consequenceSection
@@ -26,10 +26,11 @@ func section(d *Diagnosis, all []Diagnosis) int {
 		return infoSection
 	case !d.Current(all):
 		return earlierSection
-	case d.Status != Ongoing && !d.Past():
-		return unresolvedSection
+	case d.Status == UnknownStatus && d.Severity != Critical && !d.Last.IsZero() &&
+		slices.ContainsFunc(all, func(o Diagnosis) bool { return o.Status == Ongoing && o.Last.Sub(d.Last.Time) > 24*time.Hour }):
+		return dormantSection
 	}
-	return ongoingSection
+	return currentSection
 }
 
 // impact weighs a past incident by its severity and duration. A brief critical incident outweighs hours of warnings.

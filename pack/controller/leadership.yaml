@@ -262,7 +262,7 @@ diagnoses:
     program: any
     kind: fault
     severity: warning
-    retried: {limit: 30s, once: true}
+    retried: {limit: 1m, once: true}
     summary: '{node} logged nothing and was unreachable for {pause.for}, then resumed without restarting.'
     cause: >-
       Typical causes are a suspended or migrated VM, a slow disk, memory pressure or a debugger. To peers, a stall
@@ -284,4 +284,11 @@ diagnoses:
     over:
       - {see: [raft-entering-follower, raft-entering-leader, peer-connected, raft-pipelining], at: node}
     when:
+      - name: the stalls keep costing the leadership
+        confidence: likely
+        blame: [node]
+        summary: "{node} stalled without restarting. Repeated stalls caused {flap.times} leader elections."
+        steps:
+          - {see: "fact:frozen", at: node, as: pause}
+          - {see: "fact:flapping", as: flap, during: pause}
       - {confidence: likely, blame: [node], steps: [{see: fact:frozen, at: node, as: pause}]}

@@ -269,6 +269,7 @@ diagnoses:
     resolved-headline: A network partition separated {node} and {link.peer} for {duration}
     kind: fault
     severity: critical
+    retried: {limit: 20s, once: true}
     summary: '{node} and {link.peer} were both running but could not reach each other for {link.for}.'
     cause: >-
       Dials timed out instead of being refused, which indicates packet loss. The majority side keeps a leader, while
@@ -339,6 +340,7 @@ diagnoses:
     resolved-headline: A partial network partition separated {node} and {link.peer} for {duration}
     kind: fault
     severity: error
+    retried: {limit: 20s, once: true}
     summary: '{node} and {link.peer} lost contact for {link.for}, although both could reach the other members.'
     cause: >-
       One network path failed, possibly in only one direction. The affected follower keeps starting elections, which

@@ -26,10 +26,12 @@ signatures:
     title: Raft leader failed to install a snapshot on a follower
     category: raft
     severity: error
+    retried: {limit: 10m, success: [raft-pipelining]}
     when:
       - {msg: failed to install snapshot}
       - {msg: failed to send snapshot to}
     capture:
+      address: {shared: address}
       error: error
     meaning: >-
       The follower stays behind until a transfer succeeds. An `EOF` error is not necessarily a network failure: the

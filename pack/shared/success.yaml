@@ -141,6 +141,21 @@ signatures:
       other:
         - '{"level":"info","msg":"created terminator","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}'
 
+  - id: tunnel-server-reached
+    title: Tunneler connected a client to the backend
+    category: tunnel
+    severity: info
+    program: tunnel
+    when:
+      - {msg: {prefix: successful connection}, service: {exists: true}}
+    capture: [service]
+    meaning: The hosting tunneler accepted a dial and opened a connection to the server behind the service.
+    samples:
+      match:
+        - '{"level":"info","msg":"successful connection zitiConn connId=2147483649 svcId=billing","service":"billing","time":"2026-04-02T08:00:00.000Z"}'
+      other:
+        - '{"level":"error","msg":"dial failed","error":"EOF","service":"billing","time":"2026-04-02T08:00:00.000Z"}'
+
   - id: events-broker-reached
     title: Controller connected to the event broker
     category: controllers

@@ -310,7 +310,7 @@ signatures:
     normal: An occasional `complete accept success failed` is expected when clients exit while connecting.
     harmless:
       - {when: {msg: complete accept success failed}}
-    retried: {subject: [service], success: [story-tunnel-connection]}
+    retried: {subject: [service], success: [tunnel-server-reached]}
     meaning: >-
       A dial reached this tunneler, but the backend connection failed or, with `complete accept success failed`,
       completed after the client had left.
