@@ -15,17 +15,17 @@ import (
 
 // meter says on a terminal how far the reading is, once it takes more than a second. The nil meter says nothing.
 type meter struct {
-	mu      sync.Mutex  // of a pipe's timer and those who read
-	open    *time.Timer // tells that a pipe is open, also if nothing comes
-	over    bool
-	w       io.Writer
-	size    int64 // of all sources, 0 if it is not known
-	wide    int   // cells of the terminal's line
-	start   time.Time
-	drawn   time.Time
-	name    string
-	before  int64 // bytes of the sources that are done
-	current int64
+	mu    sync.Mutex  // of a pipe's timer and those who read
+	open  *time.Timer // tells that a pipe is open, also if nothing comes
+	over  bool
+	w     io.Writer
+	size  int64 // of all sources, 0 if it is not known
+	wide  int   // cells of the terminal's line
+	start time.Time
+	drawn time.Time
+	name  string
+	read  map[string]int64 // bytes so far, by source
+	total int64
 }
 
 // The meter waits before it shows at all, and between two looks.
@@ -62,10 +62,11 @@ func (m *meter) report(name string, bytes int64) { m.at(time.Now(), name, bytes)
 func (m *meter) at(now time.Time, name string, bytes int64) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if name != m.name {
-		m.before, m.name, m.current = m.before+m.current, name, 0
+	if m.read == nil {
+		m.read = map[string]int64{}
 	}
-	m.current = bytes
+	m.total += bytes - m.read[name]
+	m.name, m.read[name] = name, bytes
 	if now.Sub(m.start) >= meterWait && now.Sub(m.drawn) >= meterEvery {
 		m.draw(now)
 	}
@@ -96,7 +97,7 @@ func (m *meter) fetched(done, all, wire int64) {
 
 // line gives "1.2 GB of 3.0 GB  410.0 MB/s  ctrl1.log".
 func (m *meter) line(took time.Duration) string {
-	done := m.before + m.current
+	done := m.total
 	if m.open != nil && m.name == "-" && took >= openWait {
 		return fmt.Sprintf("still reading, %s so far; Ctrl-C shows the answer up to here", report.Bytes(done))
 	}

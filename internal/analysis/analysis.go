@@ -15,7 +15,6 @@ import (
 	"zlog/internal/cluster"
 	"zlog/internal/diagnosis"
 	"zlog/internal/dial"
-	"zlog/internal/event"
 	"zlog/internal/evidence"
 	"zlog/parser"
 	"zlog/rules"
@@ -37,9 +36,9 @@ type Run struct {
 	NoIgnore     bool                // show what files of the folder hide
 	Service      string              // whose dials are asked about; "" for all
 
-	Progress func(name string, bytes int64)
-	Copy     func(name string) bool // whether a file is a redacted copy that zlog wrote; nil for none
-	Stored   *Stored                // of sources from a store; nil for files
+	Progress func(name string, bytes int64) // may be called concurrently
+	Copy     func(name string) bool         // whether a file is a redacted copy that zlog wrote; nil for none
+	Stored   *Stored                        // of sources from a store; nil for files
 
 	repeats *repeats // lines that are in more than one source, once that is known
 }
@@ -65,40 +64,14 @@ type Outcome struct {
 	Rules    *rules.Set       // the rules that produced Result
 }
 
-// Read reads the sources one after the other and diagnoses them as one cluster. unusable are those that could not be opened.
+// Read reads the sources and diagnoses them together. unusable lists the sources that could not be opened.
 func (a *Run) Read(ctx context.Context, sources []*parser.Source, unusable []diagnosis.Source) (*Outcome, error) {
 	r := a.Begin()
 	r.Options.Near = sync.OnceValue(func() time.Time { return firstDate(ctx, sources, a.Limits) })
-	all := append(make([]diagnosis.Source, 0, len(unusable)+len(sources)), unusable...)
 	var rec recorder
-	take := func(e *event.Event) {
-		rec.add(e)
-		r.Take(e)
-	}
-	for _, src := range sources {
-		if a.repeats != nil {
-			if known, ok := a.repeats.account[src.Name]; ok {
-				all = append(all, known)
-				continue
-			}
-		}
-		if a.Progress != nil {
-			r.Options.Progress = func(n int64) { a.Progress(src.Name, n) }
-		}
-		got := src.Read(ctx, r.Options, take)
-		for i := range got {
-			if a.Stored != nil {
-				a.Stored.Amend(&got[i])
-			}
-			a.repeats.amend(&got[i])
-			if !a.repeats.whole(got[i].Name) {
-				r.Story.AddSource(got[i])
-			}
-		}
-		all = append(all, got...)
-		if err := ctx.Err(); err != nil {
-			return nil, err
-		}
+	all := slices.Concat(unusable, r.readAll(ctx, sources, &rec))
+	if err := ctx.Err(); err != nil {
+		return nil, err
 	}
 	if a.repeats == nil && a.Stored == nil {
 		if a.repeats = a.repeatsAmong(all); a.repeats != nil {

@@ -36,6 +36,13 @@ func (rec *recorder) add(e *event.Event) {
 	rec.events = append(rec.events, c)
 }
 
+// merge appends the events of a later source.
+func (rec *recorder) merge(later *recorder) {
+	if rec.overflow = rec.overflow || later.overflow || len(rec.events)+len(later.events) > maxExcerptRecords; !rec.overflow {
+		rec.events = append(rec.events, later.events...)
+	}
+}
+
 // asPasted analyzes a small input again, treating unparsed lines that a rule recognizes as records. It returns the
 // strict outcome if that already rests on log records, or if nothing more is recognized.
 func (r *Reading) asPasted(rec *recorder, sources []diagnosis.Source, strict *Outcome) *Outcome {

@@ -73,14 +73,13 @@ func (a *Run) begin() *Reading {
 		r.to = a.Until.at
 	}
 	r.Story.Within(r.from, r.to)
-	r.Take = r.taker()
+	r.Take = r.taker(a.Rules.Matcher(), r.network.Add)
 	return r
 }
 
 // taker returns the function that adds an event's matches to the story, or counts the event as unrecognized.
-func (r *Reading) taker() func(*event.Event) {
-	set := r.run.Rules
-	m, from, to, repeats := set.Matcher(), r.from, r.to, r.run.repeats
+func (r *Reading) taker(matcher *rules.Matcher, addDial func(*event.Match)) func(*event.Event) {
+	set, from, to, repeats := r.run.Rules, r.from, r.to, r.run.repeats
 	return func(e *event.Event) {
 		if !e.Loose && (e.Level >= event.LevelWarning || e.Level == event.LevelUnknown) {
 			r.warnings++
@@ -89,9 +88,9 @@ func (r *Reading) taker() func(*event.Event) {
 			return
 		}
 		explained := false
-		for _, m := range m.Match(e) {
+		for _, m := range matcher.Match(e) {
 			if dial.Speaks(m) {
-				r.network.Add(m)
+				addDial(m)
 				continue
 			}
 			// The process exits after a fatal line, whatever a rule says about the same text at another level.

@@ -147,6 +147,15 @@ func (r *repeats) note(s, kept *diagnosis.Source, alike int) {
 	}
 }
 
+// known returns the account of a source that need not be read again.
+func (r *repeats) known(source string) (diagnosis.Source, bool) {
+	if r == nil {
+		return diagnosis.Source{}, false
+	}
+	account, ok := r.account[source]
+	return account, ok
+}
+
 // whole says whether all lines of a source are in another.
 func (r *repeats) whole(source string) bool {
 	return r != nil && len(r.of[source]) > 0 && r.of[source][0].all

@@ -28,14 +28,19 @@ type Builder struct {
 	growing bool             // the sources grow: an end is only the end so far
 	kinds   map[string]int32 // the number of each command's type, as written and without its packages
 	names   []string         // the type of each number, without its packages; 0 is none that is known
-	applied map[string]int   // entries kept, by source
-	mu      sync.Mutex       // of applied
+	applied *appliedCounts   // shared with forks
 	key     []byte
-	keeper  event.Keeper
+	keeper  *event.Keeper
 	kept    int
 	seq     int
 
 	from, to time.Time // see Within
+}
+
+// appliedCounts is the number of applied entries that are kept, by source.
+type appliedCounts struct {
+	mu       sync.Mutex
+	bySource map[string]int
 }
 
 type streamKey struct{ source, name string }
@@ -43,16 +48,16 @@ type streamKey struct{ source, name string }
 // Enough says whether no more applied entries of a source are kept, so that they need not be looked for. It may be asked
 // while Add runs, for reading runs ahead; asked too early, it says no, and Add leaves out what comes.
 func (b *Builder) Enough(source string) bool {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	return b.applied[source] >= MostApplied
+	b.applied.mu.Lock()
+	defer b.applied.mu.Unlock()
+	return b.applied.bySource[source] >= MostApplied
 }
 
 // count counts applied entries that are kept of a source, or forgotten.
 func (b *Builder) count(source string, n int) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	b.applied[source] += n
+	b.applied.mu.Lock()
+	defer b.applied.mu.Unlock()
+	b.applied.bySource[source] += n
 }
 
 // stream is what one writer wrote into one source, in the order written.
@@ -118,7 +123,10 @@ const MostApplied = 20_000
 
 // NewBuilder gives an empty Builder.
 func NewBuilder() *Builder {
-	return &Builder{streams: map[streamKey]*stream{}, kinds: map[string]int32{"": 0}, names: []string{""}, applied: map[string]int{}}
+	return &Builder{
+		streams: map[streamKey]*stream{}, kinds: map[string]int32{"": 0}, names: []string{""},
+		applied: &appliedCounts{bySource: map[string]int{}}, keeper: &event.Keeper{},
+	}
 }
 
 // Add takes a match; what it keeps of it, it copies. Matches of one source and stream come in the

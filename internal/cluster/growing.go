@@ -37,8 +37,8 @@ func (b *Builder) Rename(from, to string) bool {
 			continue
 		}
 		delete(b.streams, s.key)
-		b.count(to, b.applied[from])
-		b.count(from, -b.applied[from])
+		b.count(to, b.applied.bySource[from])
+		b.count(from, -b.applied.bySource[from])
 		s.key.source = to
 		b.streams[s.key] = s
 		for _, m := range s.matches {

@@ -1,0 +1,170 @@
+package analysis
+
+import (
+	"context"
+	"runtime"
+	"sync"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/parser"
+	"zlog/rules"
+)
+
+// Sources are parsed and matched concurrently, each into a fork of the Reading, and merged in the order given. The
+// steps are the same for any number of workers, so the result is too.
+const (
+	// readWindow is how many sources may be read before the earliest of them is merged. It bounds memory.
+	readWindow = 8
+
+	// maxPendingDials is how many dial matches a source buffers before it waits for the earlier sources. The dial
+	// collector cannot be forked, because its limits apply across sources.
+	maxPendingDials = 20_000
+)
+
+// job is the reading of one source.
+type job struct {
+	source *parser.Source
+	kept   int           // matches in the story when the job was queued
+	turn   chan struct{} // closed once all earlier sources are merged
+	done   chan struct{}
+
+	forks    []*fork // one for each rule set
+	accounts []diagnosis.Source
+	evidence []parser.EvidenceFile
+	recorder recorder
+}
+
+// fork collects one source's share of a Reading.
+type fork struct {
+	Reading
+	parent *Reading
+	turn   <-chan struct{}
+	dials  []*event.Match
+	keeper event.Keeper // for dials
+}
+
+// worker holds the memory that the jobs of one goroutine reuse.
+type worker struct {
+	matchers map[*rules.Set]*rules.Matcher
+	keeper   event.Keeper
+}
+
+// readAll reads the sources into r and returns their accounts, in order. It stops early if ctx is canceled.
+func (r *Reading) readAll(ctx context.Context, sources []*parser.Source, rec *recorder) []diagnosis.Source {
+	queue := make(chan *job, readWindow)
+	var workers sync.WaitGroup
+	for range min(runtime.GOMAXPROCS(0), readWindow, len(sources)) {
+		workers.Go(func() {
+			w := worker{matchers: map[*rules.Set]*rules.Matcher{}}
+			for j := range queue {
+				w.read(ctx, r, j)
+			}
+		})
+	}
+	defer workers.Wait()
+	defer close(queue)
+
+	var accounts []diagnosis.Source
+	var pending []*job
+	for {
+		for ; len(pending) < readWindow && len(sources) > 0 && ctx.Err() == nil; sources = sources[1:] {
+			j := &job{source: sources[0], kept: r.Story.Kept(), turn: make(chan struct{}), done: make(chan struct{})}
+			pending = append(pending, j)
+			queue <- j
+		}
+		if len(pending) == 0 {
+			return accounts
+		}
+		j := pending[0]
+		close(j.turn)
+		<-j.done
+		r.merge(j)
+		rec.merge(&j.recorder)
+		accounts = append(accounts, j.accounts...)
+		pending[0], pending = nil, pending[1:]
+	}
+}
+
+// read does a job.
+func (w *worker) read(ctx context.Context, r *Reading, j *job) {
+	defer close(j.done)
+	if known, ok := r.run.repeats.known(j.source.Name); ok {
+		j.accounts = []diagnosis.Source{known}
+		return
+	}
+	for parent := r; parent != nil; parent = parent.without {
+		j.forks = append(j.forks, w.fork(parent, j))
+	}
+	options := r.Options
+	options.Evidence = func(file parser.EvidenceFile) { j.evidence = append(j.evidence, file) }
+	if progress := r.run.Progress; progress != nil {
+		options.Progress = func(n int64) { progress(j.source.Name, n) }
+	}
+	j.accounts = j.source.Read(ctx, options, func(e *event.Event) {
+		j.recorder.add(e)
+		for _, f := range j.forks {
+			f.Take(e)
+		}
+	})
+}
+
+func (w *worker) fork(parent *Reading, j *job) *fork {
+	set := parent.run.Rules
+	if w.matchers[set] == nil {
+		w.matchers[set] = set.Matcher()
+	}
+	f := &fork{parent: parent, turn: j.turn, Reading: Reading{
+		run: parent.run, from: parent.from, to: parent.to,
+		Story: parent.Story.Fork(j.kept, &w.keeper), unknown: rules.NewUnknowns(),
+	}}
+	f.Take = f.taker(w.matchers[set], f.addDial)
+	return f
+}
+
+// addDial passes a match to the dial collector if it is this source's turn, and buffers it otherwise.
+func (f *fork) addDial(m *event.Match) {
+	if len(f.dials) == maxPendingDials {
+		<-f.turn
+	}
+	select {
+	case <-f.turn:
+		f.flushDials()
+		f.parent.network.Add(m)
+	default:
+		f.dials = append(f.dials, f.keeper.Keep(m))
+	}
+}
+
+func (f *fork) flushDials() {
+	for _, m := range f.dials {
+		f.parent.network.Add(m)
+	}
+	f.dials = nil
+}
+
+// merge adds the results of a finished job to r.
+func (r *Reading) merge(j *job) {
+	if j.forks == nil { // a copy of another source, which was not read again
+		return
+	}
+	for _, f := range j.forks {
+		f.flushDials()
+		f.parent.Story.Merge(f.Story)
+		f.parent.unknown.Merge(f.unknown)
+		f.parent.warnings += f.warnings
+	}
+	for _, file := range j.evidence {
+		r.Options.Evidence(file)
+	}
+	for i := range j.accounts {
+		account := &j.accounts[i]
+		if r.run.Stored != nil {
+			r.run.Stored.Amend(account)
+		}
+		r.run.repeats.amend(account)
+		if !r.run.repeats.whole(account.Name) {
+			r.Story.AddSource(*account)
+		}
+	}
+}

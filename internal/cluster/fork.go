@@ -1,0 +1,34 @@
+package cluster
+
+import "zlog/internal/event"
+
+// Fork returns an empty Builder for the matches of one source, which Merge later adds to b. Forks may be filled
+// concurrently with each other and with calls on b.
+//
+// kept is how many matches count as kept already when the fork applies the limit for all logs. The fork copies matches
+// with keeper, which must not be in use by another goroutine.
+func (b *Builder) Fork(kept int, keeper *event.Keeper) *Builder {
+	fork := NewBuilder()
+	fork.applied, fork.keeper, fork.kept = b.applied, keeper, kept
+	return fork
+}
+
+// Merge adds the matches of a fork as if they had been passed to b.Add. The fork must not be used afterwards.
+func (b *Builder) Merge(fork *Builder) {
+	kinds := make([]int32, len(fork.names))
+	for i, name := range fork.names {
+		kinds[i] = b.intern(name)
+	}
+	for _, s := range fork.order {
+		for _, m := range s.matches {
+			m.Seq += b.seq
+		}
+		for i := range s.applied {
+			s.applied[i].kind = kinds[s.applied[i].kind]
+		}
+		b.kept += len(s.matches)
+		b.streams[s.key] = s
+		b.order = append(b.order, s)
+	}
+	b.seq += fork.seq
+}
