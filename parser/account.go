@@ -121,9 +121,13 @@ func (a *account) slow(p []byte, m *meta) {
 	if a.doubtful(p, s, m.line) && (a.unwrap.document(p, &w) || s.kind == kindJSON && !a.unwrap.own && event.IsJSONBytes(p) && a.stamps.judgeJSON(p).kind != kindJSON) {
 		s, a.close = shape{}, m.line+closeFirst
 	}
-	if w = (wrapped{}); mayBeEnvelope(p, &s) && a.unwrap.quoted(p, &w) {
+	if w = (wrapped{}); mayBeEnvelope(p, &s, a.closely(m.line)) && a.unwrap.quoted(p, &w) {
 		a.unwrap.sticky = wrapQuoted
 		a.take(&w, wrapQuoted, m)
+		return
+	}
+	if a.unwrap.relayed(p, &s, &w) {
+		a.take(&w, wrapPrefix, m)
 		return
 	}
 	if s.kind != kindUnknown || len(p) == 0 || m.cut > 0 && p[0] == '{' && !bytes.HasPrefix(p, dockerHead) {

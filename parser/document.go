@@ -3,6 +3,7 @@ package parser
 import (
 	"bytes"
 	"cmp"
+	"encoding/json"
 	"slices"
 	"strconv"
 	"strings"
@@ -38,6 +39,8 @@ type document struct {
 	name      string // of the node, and
 	nameRank  int
 	container string
+	details   string // an object with a record's fields, whose message and level were moved or renamed
+	level     string
 	at        stamp
 	fields    int
 }
@@ -64,7 +67,10 @@ func (u *unwrapper) document(line []byte, w *wrapped) bool {
 		return false
 	}
 	payload := d.record
-	if payload == "" {
+	if payload == "" && d.details != "" && d.textRank < len(event.ShipperLine) {
+		payload = d.reassemble()
+		d.record = payload
+	} else if payload == "" {
 		payload = strings.TrimRight(d.text, "\r\n")
 	} else if d.recordKey != u.lineKey {
 		u.lineKey = strings.Clone(d.recordKey)
@@ -89,6 +95,12 @@ func (u *unwrapper) document(line []byte, w *wrapped) bool {
 	// A level beside the record hides the record's own from the filter, and some escape letters that others do not.
 	w.always, w.decoded = alarming(u.scratch) || bytes.Contains(line, []byte(`\u00`)), true
 	return true
+}
+
+// reassemble returns the record that a pipeline split into a message, a level and attributes.
+func (d *document) reassemble() string {
+	head, _ := json.Marshal(map[string]string{"level": strings.ToLower(d.level), "msg": d.text}) // strings cannot fail
+	return string(head[:len(head)-1]) + "," + d.details[1:]
 }
 
 // reader gives what reads the objects that lie so deep in others.
@@ -128,6 +140,9 @@ func (d *document) value(key string, v *value, depth int) {
 		} else if ok && len(keys) == 1 && strings.HasSuffix(keys[0].key, "Value") { // {"stringValue":"…"}
 			d.value(key, &keys[0].value, depth+1)
 		} else if ok {
+			if has(keys, "func") {
+				d.details = v.raw
+			}
 			d.read(keys, key[max(0, len(key)-longestName):]+".", depth+1)
 		}
 	case v.array():
@@ -174,11 +189,14 @@ func (d *document) string(key, s string, depth int) {
 	if key == d.u.lineKey { // which held the records of other lines
 		k.line = -1
 	}
-	if k.line < d.textRank {
+	if k.line < d.textRank || k.line < 0 { // in Loki's [time, line] pairs, the line comes last
 		d.text, d.textRank = s, k.line
 	}
 	if k.node < d.nameRank && isName([]byte(s)) {
 		d.name, d.nameRank = s, k.node
+	}
+	if k.level {
+		d.level = cmp.Or(d.level, s)
 	}
 	if k.container && isName([]byte(s)) {
 		d.container = cmp.Or(d.container, s)
@@ -235,8 +253,8 @@ func (u *unwrapper) writer(host, container string) string {
 
 // keyMeaning is what a field's name says of it: which of event.ShipperLine and of event.ShipperNode it is, their number if none.
 type keyMeaning struct {
-	line, node       int
-	container, stamp bool
+	line, node              int
+	container, stamp, level bool
 }
 
 // meaning gives what a name says, and keeps it.
@@ -248,8 +266,10 @@ func (u *unwrapper) meaning(key string) keyMeaning {
 	switch strings.ToLower(strings.TrimLeft(key[strings.LastIndexByte(key, '.')+1:], "_@")) {
 	case "container_name", "containername", "container", "tag":
 		k.container = true
-	case "timestamp", "time", "ts", "timeunixnano", "timegenerated":
+	case "timestamp", "time", "ts", "timeunixnano", "timegenerated", "date":
 		k.stamp = true
+	case "level", "severity", "severity_text", "severitytext", "status":
+		k.level = true
 	}
 	if u.keys == nil || len(u.keys) >= documentFields {
 		u.keys = map[string]keyMeaning{}

@@ -27,6 +27,7 @@ type envelope struct {
 	learned bool
 	key     string // under which the last record was found; may be empty
 	width   int    // number of fields in that line
+	caller  []byte // function that logged that line, if it names one
 	padded  bool   // it began with a space; rsyslog keeps the one that follows the tag
 }
 
@@ -58,6 +59,7 @@ func (u *unwrapper) quoted(line []byte, w *wrapped) bool {
 	if e.padded {
 		w.payload = bytes.TrimPrefix(w.payload, []byte(" "))
 	}
+	w.ident = behindPrefix
 	w.always = alarming(w.payload) // the envelope's own level hides the record's from the filter
 	u.readEnvelope(line, i, w)
 	return true
@@ -67,17 +69,22 @@ func (u *unwrapper) quoted(line []byte, w *wrapped) bool {
 func (u *unwrapper) findQuoted(line []byte) int {
 	e := &u.envelope
 	hasMessage := e.index("msg") >= 0
-	// OpenZiti names the calling function and shippers do not, so this is a record that merely quotes something.
-	isRecord := hasMessage && (e.index("func") >= 0 || e.index("function") >= 0)
+	// A line that names its calling function is usually a record that merely quotes something. It is an envelope only
+	// if it relays the quotation as its whole message, or under a key that shippers use.
+	caller := e.value("func", "function")
+	isRecord := hasMessage && caller != nil
 	for i := range e.fields {
 		f := &e.fields[i]
-		if f.quote == 0 || len(f.value) < len("panic: x") || isErrorKey(f.key) ||
-			isRecord && shipperRank(event.ShipperLine, string(f.key)) == len(event.ShipperLine) {
+		if f.quote == 0 || len(f.value) < len("panic: x") || isErrorKey(f.key) {
+			continue
+		}
+		relayed := string(f.key) == "msg" && e.level() < event.LevelWarning
+		if isRecord && !relayed && shipperRank(event.ShipperLine, string(f.key)) == len(event.ShipperLine) {
 			continue
 		}
 		e.text = f.unquote(e.text[:0])
 		kind := u.innermost(e.text)
-		if kind == kindUnknown || kind == kindDump && hasMessage && e.level() >= event.LevelWarning {
+		if kind == kindUnknown || kind == kindDump && (isRecord || hasMessage && e.level() >= event.LevelWarning) {
 			continue
 		}
 		if at, _ := format.In(lent(line[:f.start])); at > 0 || at == 0 && !bytes.HasSuffix(line[:f.start], []byte("=")) {
@@ -87,9 +94,10 @@ func (u *unwrapper) findQuoted(line []byte) int {
 			e.key = string(f.key)
 		}
 		e.learned, e.width, e.padded = true, len(e.fields), e.text[0] == ' '
+		e.caller = append(e.caller[:0], caller...)
 		return i
 	}
-	if !e.learned || isRecord || (hasMessage || e.key == "") && len(e.fields) != e.width {
+	if !e.learned || isRecord && !bytes.Equal(caller, e.caller) || (hasMessage || e.key == "") && len(e.fields) != e.width {
 		return -1
 	}
 	return slices.IndexFunc(e.fields, func(f envelopeField) bool {
@@ -132,7 +140,7 @@ func (u *unwrapper) readEnvelope(line []byte, payload int, w *wrapped) {
 			w.at = at
 		}
 	}
-	if prefix := line[:e.fields[payload].start]; w.stream == nil && !bytes.ContainsAny(prefix, `{"'`) {
+	if prefix := line[:e.fields[payload].start]; w.stream == nil && !bytes.ContainsAny(prefix, `{"'=`) {
 		var named wrapped
 		u.prefixes.read(u, prefix, &named)
 		w.stream = named.stream
@@ -146,10 +154,17 @@ func (e *envelope) index(key string) int {
 
 // level returns the envelope's own level.
 func (e *envelope) level() event.Level {
-	if i := e.index("level"); i >= 0 {
-		return event.ParseLevel(lent(e.fields[i].value))
+	return event.ParseLevel(lent(e.value("level")))
+}
+
+// value returns the value of the first of the keys that the line has, or nil.
+func (e *envelope) value(keys ...string) []byte {
+	for _, key := range keys {
+		if i := e.index(key); i >= 0 {
+			return e.fields[i].value
+		}
 	}
-	return event.LevelUnknown
+	return nil
 }
 
 // split tokenizes a line into fields. A token followed by ":", "=" or "=>" is the key of the next token.
@@ -184,7 +199,7 @@ func (e *envelope) split(line []byte, stamps *secondCache) {
 // An unterminated string extends to the end of the line and counts as a bare word.
 func nextToken(line []byte, i int, stamps *secondCache) (envelopeField, int) {
 	end := i
-	if quote := line[i]; quote == '"' || quote == '\'' && (i == 0 || !isNameByte(line[i-1])) {
+	if quote := line[i]; quote == '"' || quote == '\'' && (i == 0 || !isNameByte(line[i-1]) || isBytesPrefix(line[:i])) {
 		for end++; end < len(line); end++ {
 			switch line[end] {
 			case '\\':
@@ -202,6 +217,12 @@ func nextToken(line []byte, i int, stamps *secondCache) (envelopeField, int) {
 		end++
 	}
 	return envelopeField{value: line[i:end], start: i}, end
+}
+
+// isBytesPrefix reports whether text ends with the b of a Python bytes literal.
+func isBytesPrefix(text []byte) bool {
+	rest, ok := bytes.CutSuffix(text, []byte("b"))
+	return ok && (len(rest) == 0 || !isNameByte(rest[len(rest)-1]))
 }
 
 // unquote appends the field's value to out with the escapes of JSON, Go or Python resolved.
@@ -232,13 +253,35 @@ func (f *envelopeField) unquote(out []byte) []byte {
 }
 
 // mayBeEnvelope reports whether a line that looks like a record could be a shipper's envelope with a level and message
-// of its own. It is a quick test that rules out nearly all of OpenZiti's records.
-func mayBeEnvelope(p []byte, s *shape) bool {
+// of its own. Unless thorough is set, it rules out lines that name a calling function, as nearly all of OpenZiti's do.
+func mayBeEnvelope(p []byte, s *shape, thorough bool) bool {
 	switch {
 	case s.kind == kindJSON:
-		return s.format != FormatEvents && !bytes.Contains(p, []byte(`"func":`)) && !bytes.Contains(p, []byte(`"function":`))
+		return s.format != FormatEvents &&
+			(thorough || !bytes.Contains(p, []byte(`"func":`)) && !bytes.Contains(p, []byte(`"function":`)))
 	case s.text == &format.Logrus || s.text == &format.SlogText:
-		return bytes.Count(p, []byte("level=")) > 1 || !bytes.Contains(p, []byte(" func="))
+		return thorough || !bytes.Contains(p, []byte(" func="))
 	}
 	return false
+}
+
+// relayed unwraps a line that a supervisor logged as the message of a record of its own:
+//
+//	2026-11-22T19:32:09.476Z [INFO]  task: panic: runtime error: …
+//	2026/11/22 19:32:09 INFO {"level":"error",…}
+func (u *unwrapper) relayed(line []byte, s *shape, w *wrapped) bool {
+	if s.text != &format.Golog && s.text != &format.Hclog {
+		return false
+	}
+	if h, _ := s.text.Cut(lent(line)); h.Level >= event.LevelWarning {
+		return false
+	}
+	if n, payload := u.prefixes.find(&u.stamps, line); n > 0 {
+		if u.innermost(payload) == kindUnknown {
+			return false
+		}
+		u.relaying = true
+	}
+	*w = wrapped{}
+	return u.relaying && u.prefix(line, w)
 }

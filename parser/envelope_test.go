@@ -1,6 +1,7 @@
 package parser
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -40,6 +41,36 @@ func TestEnvelope_RecordThatQuotesStaysARecord(t *testing.T) {
 		if len(events) != 1 || events[0].Level != event.LevelError || src.Wrapper == "quoted" {
 			t.Errorf("%s: got %+v in wrapper %q", line, events, src.Wrapper)
 		}
+	}
+}
+
+func TestEnvelope_RelayedLinesAndMarkup(t *testing.T) {
+	const record = `[70329.476]    INFO ziti/router.run: started`
+	for name, form := range map[string]string{
+		"Go logger":     "2026/11/22 19:32:09 INFO %s",
+		"hclog":         "2026-11-22T19:32:09.476Z [INFO]  task: %s",
+		"with a caller": `{"func":"main.pipe","level":"info","msg":%q,"time":"2026-11-22T19:32:09.476Z"}`,
+		"XML":           "<Event><Data>%s</Data></Event>",
+		"table":         "| 17 | %s |",
+		"Python bytes":  "b'%s'",
+		"diff":          "+%s",
+	} {
+		input := fmt.Sprintf(form+"\n"+form+"\n", record, "panic: send on closed channel")
+		events, _ := readText(t, input, Options{})
+		if len(events) != 2 || events[0].Msg != "started" || events[1].Msg != "panic: send on closed channel" ||
+			events[1].Level != event.LevelPanic {
+			t.Errorf("%s: got %+v", name, events)
+		}
+	}
+}
+
+func TestDocument_ReassemblesASplitRecord(t *testing.T) {
+	const line = `{"timestamp":"2026-11-22T19:34:25.178Z","severity_text":"ERROR","body":"no quorum",` +
+		`"attributes":{"func":"raft.run","term":2}}`
+	events, _ := readText(t, line+"\n", Options{})
+	if len(events) != 1 || events[0].Msg != "no quorum" || events[0].Level != event.LevelError ||
+		!slices.Contains(events[0].Fields, event.Field{Key: "term", Value: "2"}) {
+		t.Errorf("got %+v", events)
 	}
 }
 

@@ -19,7 +19,7 @@ const maxLayers = 4
 func (u *unwrapper) peel(w *wrapped, outer wrapper) shape {
 	s := u.stamps.lookPayload(w)
 	for ; u.depth+1 < maxLayers; u = u.inner {
-		if s.kind != kindUnknown && !mayBeEnvelope(w.payload, &s) {
+		if s.kind != kindUnknown && !mayBeEnvelope(w.payload, &s, false) {
 			break
 		}
 		var in wrapped

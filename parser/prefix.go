@@ -2,6 +2,7 @@ package parser
 
 import (
 	"bytes"
+	"html"
 	"slices"
 	"strings"
 
@@ -88,7 +89,7 @@ func (x *prefixes) find(c *secondCache, line []byte) (int, []byte) {
 		}
 		payload := line[i:]
 		if line[i] == '{' {
-			payload = withoutTail(x.unquote(payload))
+			payload = withoutSuffix(line[:i], withoutTail(x.unquote(payload)))
 		}
 		if bytes.Count(line[:i], []byte(`"`))%2 == 1 && (line[i-1] != '"' || line[i] != '{' || &payload[0] == &line[i]) {
 			continue // a part of what another program says
@@ -122,6 +123,28 @@ func withoutTail(p []byte) []byte {
 		return p[:i+1]
 	}
 	return p
+}
+
+// withoutSuffix removes the end of a payload that closes what its prefix opened: markup, a table row or braces.
+func withoutSuffix(prefix, payload []byte) []byte {
+	prefix = bytes.TrimSpace(prefix)
+	switch {
+	case len(prefix) == 0:
+	case prefix[0] == '<' && prefix[len(prefix)-1] == '>':
+		if i := bytes.Index(payload, []byte("</")); i >= 0 {
+			return []byte(html.UnescapeString(string(payload[:i])))
+		}
+	case prefix[0] == '|' && prefix[len(prefix)-1] == '|':
+		return bytes.TrimSuffix(trimEnd(payload), []byte(" |"))
+	case bytes.Count(prefix, []byte("{")) > bytes.Count(prefix, []byte("}")):
+		if i := bytes.LastIndexByte(payload, '}'); i >= 0 && !event.IsJSONBytes(payload) {
+			payload = payload[:i]
+			if bytes.HasSuffix(prefix, []byte(`"`)) {
+				payload = bytes.TrimSuffix(payload, []byte(`"`))
+			}
+		}
+	}
+	return payload
 }
 
 // unquote takes an object out of quotes, in which its own were guarded by a backslash, or doubled as CSV has it.
@@ -214,7 +237,8 @@ func isNameByte(b byte) bool {
 
 // take gives the payload behind a prefix, with what the prefix says.
 func (x *prefixes) take(u *unwrapper, line []byte, n int, payload []byte, w *wrapped) bool {
-	w.payload = payload
+	w.payload = withoutSuffix(line[:n], payload)
+	w.decoded = w.decoded || len(w.payload) != len(payload)
 	if !bytes.Equal(x.last, line[:n]) { // most are the same in every line, but for their times
 		x.last = append(x.last[:0], line[:n]...)
 		x.said = wrapped{}

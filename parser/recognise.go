@@ -243,7 +243,7 @@ func (c *secondCache) judgeJSON(p []byte) shape {
 			kindOf = true
 		case "event_src_id":
 			src = v.Str
-		case "time", "timestamp", "@timestamp":
+		case "time", "_time", "timestamp", "@timestamp":
 			if at, n, digits, z := c.readStamp([]byte(v.Str)); n > 0 && n == len(v.Str) && s.at.clock == event.ClockNone {
 				s.at = localZ(at, digits, z)
 			} else if n == 0 {

@@ -93,6 +93,7 @@ type unwrapper struct {
 	hosts    map[string]string // of containers, by name
 	prefixes prefixes
 	envelope envelope
+	relaying bool // a supervisor's record has held another record
 
 	depth int        // number of layers around the one that this unwrapper removes
 	ident []byte     // writer of the last record that had this layer

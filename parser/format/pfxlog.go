@@ -61,7 +61,7 @@ func beginsWithLocation(s string) bool {
 // isSourceFile tells file.c:12 from host.example:443.
 func isSourceFile(name string) bool {
 	switch path.Ext(name) {
-	case ".c", ".h", ".cpp", ".m", ".swift", ".kt", ".java", ".go":
+	case ".c", ".h", ".cpp", ".m", ".swift", ".kt", ".java":
 		return true
 	}
 	return false
