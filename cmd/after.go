@@ -72,11 +72,11 @@ func (e *env) earlierReport(name string) (*diagnosis.Result, error) {
 	if err != nil || json.Unmarshal(data, r) != nil {
 		data, err := bundle.ReadReport(name)
 		if err != nil || json.Unmarshal(data, r) != nil {
-			return nil, fmt.Errorf("neither a JSON report nor a ticket of zlog; make one with zlog report -o report.json: %w", cmp.Or(err, fs.ErrInvalid))
+			return nil, fmt.Errorf("not a zlog JSON report or bundle; create one with zlog report -o report.json: %w", cmp.Or(err, fs.ErrInvalid))
 		}
 	}
 	if r.Schema != diagnosis.Schema {
-		return nil, fmt.Errorf("not a report of zlog: schema %q, want %q", r.Schema, diagnosis.Schema)
+		return nil, fmt.Errorf("not a zlog report: schema %q, want %q", r.Schema, diagnosis.Schema)
 	}
 	return r, nil
 }
@@ -278,17 +278,19 @@ func (c *comparison) wait(d *diagnosis.Diagnosis, nodes, words []string) string 
 	missing := slices.DeleteFunc(slices.Clone(d.Nodes), func(n string) bool { return c.nodes[n] != "" })
 	switch {
 	case !c.until.After(c.ends):
-		return "These logs end no later than the earlier report's. Take the logs of now."
+		return "These logs end no later than the earlier report. Export the current logs."
 	case len(missing) > 0 && (len(nodes) == 0 || !c.anywhere(d.ID)):
-		return "Give the log of " + strings.Join(missing, ", ") + ", too: it is not among these."
+		return "Include the log from " + strings.Join(missing, ", ") + "."
 	case len(words) > 0:
 		on := ""
 		if !c.anywhere(d.ID) {
 			on = " from " + strings.Join(nodes, ", ")
 		}
-		return fmt.Sprintf("Not seen again so far. Wait for a line%s that says: %s.", on, strings.Join(words[:min(3, len(words))], "; or "))
+		return fmt.Sprintf("Not seen again. Wait for a message%s that shows recovery: %s.",
+			on, strings.Join(words[:min(3, len(words))], "; "))
 	case len(d.Confirm) > 0:
-		return fmt.Sprintf("Not seen again so far, and no line proves that it is over. Ask: %s. As long as it is wrong: %s", d.Confirm[0].Command, d.Confirm[0].Expect)
+		return fmt.Sprintf("Not seen again, but nothing shows a recovery. Run `%s`. If the problem persists, expect: %s",
+			d.Confirm[0].Command, d.Confirm[0].Expect)
 	}
-	return "Not seen again so far, and no line proves that it is over. Do once more what failed, and look then."
+	return "Not seen again, but nothing shows a recovery. Retry the operation that failed, then check again."
 }

@@ -46,8 +46,8 @@ func TestLaterLogsTellWhatBecameOfAFinding(t *testing.T) {
 		{"the earlier report is in a ticket", ticket, linesOf(t, log, 291, 400), "✔ Mended: The cluster has lost its quorum (ctrl1)", exitOK},
 		{"the log has all from the beginning", old, log, "entering leader state", exitOK},
 		{"its lines go on", old, linesOf(t, log, 291, 300), "✘ Still there: The cluster has lost its quorum (ctrl1)", exitFound},
-		{"nothing is newer", old, linesOf(t, log, 1, 290), "Take the logs of now.", exitTrouble},
-		{"another node's log", old, "../testdata/logs/quorum-loss/ctrl2.log", "Give the log of ctrl1, too", exitTrouble},
+		{"nothing is newer", old, linesOf(t, log, 1, 290), "Export the current logs.", exitTrouble},
+		{"another node's log", old, "../testdata/logs/quorum-loss/ctrl2.log", "Include the log from ctrl1", exitTrouble},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			if got := run(c.code, "diagnose", "--after", c.earlier, c.log); !strings.Contains(got, c.want) {
@@ -55,7 +55,7 @@ func TestLaterLogsTellWhatBecameOfAFinding(t *testing.T) {
 			}
 		})
 	}
-	if _, errs, code := zlog(t, "", "diagnose", "--after", log, log); code != exitTrouble || !strings.Contains(errs, "neither a JSON report nor a ticket") {
+	if _, errs, code := zlog(t, "", "diagnose", "--after", log, log); code != exitTrouble || !strings.Contains(errs, "not a zlog JSON report or bundle") {
 		t.Errorf("a log is no report: %d %s", code, errs)
 	}
 }

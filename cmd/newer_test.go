@@ -20,11 +20,11 @@ func TestLogsOfALaterReleaseAreSaidToBe(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		const want = "These logs are from OpenZiti 2.3; this zlog knows up to 2.1."
+		const want = "These logs are from OpenZiti 2.3; this version of zlog supports up to 2.1."
 		if out, _, _ := zlog(t, "", "diagnose", dir); !strings.Contains(strings.Join(strings.Fields(out), " "), want) {
 			t.Errorf("%s: it is not said:\n%.600s", name, out)
 		}
-		if out, _, _ := zlog(t, "", "diagnose", filepath.Dir(caseLogs(t, name)[0])); strings.Contains(out, "knows up to") {
+		if out, _, _ := zlog(t, "", "diagnose", filepath.Dir(caseLogs(t, name)[0])); strings.Contains(out, "supports up to") {
 			t.Errorf("%s: it is said of %s", name, released)
 		}
 	}

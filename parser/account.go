@@ -315,10 +315,10 @@ func (a *account) end() diagnosis.Source {
 	a.source.Zoned = a.zone != nil
 	a.gaps.into(&a.source)
 	if vague := cmp.Or(a.stamps.vague, a.unwrap.stamps.vague); vague != "" && a.undated {
-		a.lose(a.source.First.Time, a.source.Last.Time, fmt.Sprintf("its dates were left out, since %q has day and month in either order; --date-order day, or month, settles it", vague))
+		a.lose(a.source.First.Time, a.source.Last.Time, fmt.Sprintf("dates were ignored because %q is ambiguous; use --date-order day or --date-order month", vague))
 	}
 	if a.omitted > 0 {
-		a.lose(a.source.First.Time, a.source.Last.Time, fmt.Sprintf("journalctl left %d long messages out, which it prints only with --all", a.omitted))
+		a.lose(a.source.First.Time, a.source.Last.Time, fmt.Sprintf("journalctl omitted %d long messages; export the log with --all", a.omitted))
 	}
 	return a.source
 }

@@ -38,9 +38,9 @@ const (
 
 // unread says what is to be done about inputs that are not read.
 var unread = map[magic]string{
-	magicOther:   "compressed in a way that is not read (only gzip, zstd, tar and zip are); unpack it first",
-	magicCpio:    "an archive of cpio, which is not read; unpack it first",
-	magicJournal: "a journal as systemd stores it; write it as text with: journalctl -o json --all --file FILE > journal.json",
+	magicOther:   "unsupported compression (gzip, zstd, tar and zip are supported); unpack it first",
+	magicCpio:    "cpio archives are not supported; unpack it first",
+	magicJournal: "binary systemd journal; export it with: journalctl -o json --all --file FILE > journal.json",
 }
 
 func magicOf(head []byte) magic {
@@ -98,7 +98,7 @@ func (w *walk) layer(name string, r io.Reader, depth int) {
 	}
 	kind := magicOf(head)
 	if kind != magicPlain && unread[kind] == "" && depth >= w.opt.Limits.Depth {
-		w.fail(name, fmt.Errorf("%s: more than %d archives or compressions inside each other; raise --max-depth", name, w.opt.Limits.Depth))
+		w.fail(name, fmt.Errorf("%s: more than %d nested archives or compression layers; raise --max-depth", name, w.opt.Limits.Depth))
 		return
 	}
 	switch kind {
@@ -255,7 +255,7 @@ func (w *walk) refuse(archive, name string, entry int, why string) {
 func (w *walk) member(archive, name string, entry int, r io.Reader, depth int) {
 	name = strings.TrimLeft(name, "/") // of tar --absolute-names; nothing is written anywhere
 	if !inside(name) {
-		w.refuse(archive, name, entry, "leaves the archive")
+		w.refuse(archive, name, entry, "has a path outside the archive")
 		return
 	}
 	br := bufio.NewReaderSize(r, headBytes)

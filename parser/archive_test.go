@@ -106,16 +106,16 @@ func TestContainers(t *testing.T) {
 		"zstd":              {"c", zst([]byte(oneRecord)), Limits{}, []string{"c 1 "}},
 		"tar":               {"b.tar", tarOf(t, two...), Limits{}, []string{"b.tar/b/ctrl2.log 1 ", "b.tar/a/ctrl1.log 2 "}},
 		"two tars joined":   {"b.tar", append(tarOf(t, two[0]), tarOf(t, two[1:]...)...), Limits{}, []string{"b.tar/b/ctrl2.log 1 ", "b.tar/a/ctrl1.log 2 "}},
-		"cpio":              {"b", []byte("070701" + oneRecord), Limits{}, []string{"b 0 b: an archive of cpio, which is not read; unpack it first"}},
-		"a stored journal":  {"b", []byte("LPKSHHRH\x00" + oneRecord), Limits{}, []string{"b 0 b: a journal as systemd stores it; write it as text with: journalctl -o json --all --file FILE > journal.json"}},
-		"a spreadsheet":     {"b.xlsx", zipOf(t, member{name: "xl/sharedStrings.xml", text: "x"}), Limits{}, []string{"b.xlsx 0 b.xlsx: a spreadsheet; save it as CSV and give that"}},
+		"cpio":              {"b", []byte("070701" + oneRecord), Limits{}, []string{"b 0 b: cpio archives are not supported; unpack it first"}},
+		"a stored journal":  {"b", []byte("LPKSHHRH\x00" + oneRecord), Limits{}, []string{"b 0 b: binary systemd journal; export it with: journalctl -o json --all --file FILE > journal.json"}},
+		"a spreadsheet":     {"b.xlsx", zipOf(t, member{name: "xl/sharedStrings.xml", text: "x"}), Limits{}, []string{"b.xlsx 0 b.xlsx: spreadsheets are not supported; save it as CSV"}},
 		"tgz":               {"b.tgz", gz(tarOf(t, two...)), Limits{Depth: 1}, []string{"b.tgz/b/ctrl2.log 1 ", "b.tgz/a/ctrl1.log 2 "}},
 		"tar.zst":           {"b.tar.zst", zst(tarOf(t, two...)), Limits{}, []string{"b.tar.zst/b/ctrl2.log 1 ", "b.tar.zst/a/ctrl1.log 2 "}},
 		"zip is sorted":     {"b.zip", zipOf(t, two...), Limits{}, []string{"b.zip/a/ctrl1.log 2 ", "b.zip/b/ctrl2.log 1 "}},
 		"gzip inside a zip": {"b.zip", zipOf(t, member{name: "x.gz", text: string(gz([]byte(oneRecord)))}), Limits{}, []string{"b.zip/x.gz 1 "}},
 		"zip in tgz in zip": {"b.zip", zipOf(t, member{name: "b.tgz", text: string(gz(tarOf(t, member{name: "c.zip", text: string(zipOf(t, two[0]))})))}), Limits{}, []string{"b.zip/b.tgz/c.zip/b/ctrl2.log 1 "}},
 		"too deep": {"b.gz", gz(gz(gz(gz([]byte(oneRecord))))), Limits{},
-			[]string{"b.gz 0 b.gz: more than 3 archives or compressions inside each other; raise --max-depth"}},
+			[]string{"b.gz 0 b.gz: more than 3 nested archives or compression layers; raise --max-depth"}},
 		"too many files": {"b.zip", zipOf(t, two...), Limits{Entries: 3},
 			[]string{"b.zip/a/ctrl1.log 2 ", "b.zip 0 b.zip: entry 4: more than 3 files; raise --max-entries"}},
 		"too many bytes": {"b.gz", gz(bytes.Repeat([]byte(oneRecord), 1000)), Limits{Bytes: 1000},
@@ -123,9 +123,9 @@ func TestContainers(t *testing.T) {
 		"a bomb beside a log": {"b.zip", zipOf(t, member{name: "a.log", text: bomb}, two[0]), Limits{},
 			[]string{"b.zip/a.log ? read b.zip/a.log: b.zip/a.log: decompresses to more than 1000 times its size; raise --max-ratio", "b.zip/b/ctrl2.log 1 "}},
 		"names that leave, links and devices": {"b.tar", tarOf(t, member{name: "../x.log", text: oneRecord}, member{name: "/y.log", text: oneRecord}, member{name: "l.log", flag: tar.TypeSymlink}, member{name: "d", flag: tar.TypeChar}, two[0]), Limits{},
-			[]string{`b.tar/../x.log 0 b.tar: entry 1: "../x.log" leaves the archive`, "b.tar/y.log 1 ", `b.tar/l.log 0 b.tar: entry 3: "l.log" is a link, not a file`, `b.tar/d 0 b.tar: entry 4: "d" is a device, not a file`, "b.tar/b/ctrl2.log 1 "}},
+			[]string{`b.tar/../x.log 0 b.tar: entry 1: "../x.log" has a path outside the archive`, "b.tar/y.log 1 ", `b.tar/l.log 0 b.tar: entry 3: "l.log" is a link, not a file`, `b.tar/d 0 b.tar: entry 4: "d" is a device, not a file`, "b.tar/b/ctrl2.log 1 "}},
 		"binary": {"x.log", bytes.Repeat([]byte{1, 2, 3, 0xff, 'a'}, 100), Limits{}, []string{"x.log 0 x.log: not a log: binary data"}},
-		"xz":     {"x.xz", []byte("\xfd7zXZ\x00abc"), Limits{}, []string{"x.xz 0 x.xz: compressed in a way that is not read (only gzip, zstd, tar and zip are); unpack it first"}},
+		"xz":     {"x.xz", []byte("\xfd7zXZ\x00abc"), Limits{}, []string{"x.xz 0 x.xz: unsupported compression (gzip, zstd, tar and zip are supported); unpack it first"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, acc := readFile(t, c.file, c.bytes, Options{Limits: c.lim})
@@ -181,7 +181,7 @@ func TestExpand(t *testing.T) {
 		{"logs/case.md", "logs/case.md", ""},
 		{"no.log a.log", "a.log", "open no.log: no such file or directory"},
 		{"no*.log", "", "no*.log: no file matches"},
-		{"empty", "", "empty: no logs in this folder"},
+		{"empty", "", "empty: no logs in this directory"},
 		{"- a.log -", "- a.log", ""},
 	} {
 		sources, errs := Expand(strings.Fields(c.args), strings.NewReader(""), Limits{})

@@ -30,7 +30,7 @@ func (d *Dates) Read(zone string) error {
 	}
 	var err error
 	if d.Zone, err = time.LoadLocation(zone); err != nil {
-		return fmt.Errorf("--zone %s: want a zone such as Europe/Berlin, or its distance from UTC such as +01:00", zone)
+		return fmt.Errorf("--zone %s: want a zone such as Europe/Berlin, or a UTC offset such as +01:00", zone)
 	}
 	return nil
 }

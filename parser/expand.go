@@ -40,7 +40,7 @@ const mostFiles = 100_000
 // mostKept is how many bytes of small files in folders are kept until they are read: opening each twice takes a third of the time.
 const mostKept = 16 << 20
 
-var errFiles = fmt.Errorf("more than %d files in one call; give fewer, such as the logs of one cluster or of some days", mostFiles)
+var errFiles = fmt.Errorf("more than %d files; limit the input to one cluster or a few days", mostFiles)
 
 type expansion struct {
 	stdin   io.Reader
@@ -194,7 +194,7 @@ func (x *expansion) folder(p string) error {
 		}
 	}
 	if !found && len(x.errs) == before {
-		return fmt.Errorf("%s: no logs in this folder", p)
+		return fmt.Errorf("%s: no logs in this directory", p)
 	}
 	return nil
 }

@@ -162,7 +162,7 @@ func (l *jsonList) take(begun string) error {
 			return nil
 		}
 		if len(l.text) > mostJSON {
-			return fmt.Errorf("%s: a JSON value of more than %d MiB; make it one record a line, such as with: jq -c '.[]' (of what a console exports: jq -c '.events[]', of a search's answer: jq -c '.hits.hits[]')", l.name, mostJSON>>20)
+			return fmt.Errorf("%s: JSON value larger than %d MiB; convert it to one record per line with jq -c '.[]' (console export: '.events[]', search response: '.hits.hits[]')", l.name, mostJSON>>20)
 		}
 	}
 }

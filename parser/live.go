@@ -63,7 +63,7 @@ func (l *Live) Write(p []byte) (int, error) {
 	n := len(p)
 	if !l.started && n > 0 {
 		if magicOf(p) != magicPlain {
-			return 0, fmt.Errorf("%s: compressed or an archive, which cannot be followed", l.acc.source.Name)
+			return 0, fmt.Errorf("%s: cannot follow a compressed file or an archive", l.acc.source.Name)
 		}
 		if binaryData(p[:min(n, headBytes)]) {
 			return 0, fmt.Errorf("%s: not a log: binary data", l.acc.source.Name)

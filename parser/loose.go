@@ -89,7 +89,7 @@ func (a *account) dropped(st *stream, p []byte, wrap stamp) {
 	if !ok || !found || err != nil || len(a.source.Gaps) >= gapCount {
 		return
 	}
-	a.lose(a.zoned(st.time.last).time(), a.zoned(st.time.beside(wrap)).time(), fmt.Sprintf("journald dropped %d lines of %s, for more came than it takes (RateLimitBurst in journald.conf)", n, of))
+	a.lose(a.zoned(st.time.last).time(), a.zoned(st.time.beside(wrap)).time(), fmt.Sprintf("journald dropped %d lines of %s because of rate limiting (RateLimitBurst in journald.conf)", n, of))
 }
 
 // lose notes a gap that the collector itself tells of.

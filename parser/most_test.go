@@ -62,7 +62,7 @@ func TestALogIsReadAsFarAsAllowed(t *testing.T) {
 				t.Fatalf("%d logs", len(got))
 			}
 			for _, s := range got {
-				if s.Bytes != c.bytes || strings.Contains(s.Error, "what follows was not read; raise --max-log") != c.more || len(s.Gaps) > 0 != c.more {
+				if s.Bytes != c.bytes || strings.Contains(s.Error, "the rest was not read; raise --max-log") != c.more || len(s.Gaps) > 0 != c.more {
 					t.Errorf("%d bytes, error %q, gaps %v", s.Bytes, s.Error, s.Gaps)
 				}
 			}

@@ -27,7 +27,7 @@ func turn(name string, b *bufio.Reader) (io.Reader, int, error) {
 	}
 	text, err := io.ReadAll(io.LimitReader(b, mostTurned+1))
 	if err == nil && len(text) > mostTurned {
-		err = fmt.Errorf("%s: its newest line is first, and it has more than %d MiB; turn it first, such as with: tac", name, mostTurned>>20)
+		err = fmt.Errorf("%s: log is in newest-first order and larger than %d MiB; reverse it first with tac", name, mostTurned>>20)
 	}
 	if err != nil {
 		return nil, 0, err

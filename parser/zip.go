@@ -28,7 +28,7 @@ func (w *walk) zip(name string, r io.Reader, depth int) {
 	}
 	w.raw.n = max(w.raw.n, size)
 	if slices.ContainsFunc(z.File, func(f *zip.File) bool { return strings.HasPrefix(f.Name, "xl/") }) {
-		w.fail(name, fmt.Errorf("%s: a spreadsheet; save it as CSV and give that", name))
+		w.fail(name, fmt.Errorf("%s: spreadsheets are not supported; save it as CSV", name))
 		return
 	}
 	files := slices.Clone(z.File)
@@ -80,7 +80,7 @@ func (w *walk) readerAt(r io.Reader, depth int) (io.ReaderAt, int64, error) {
 	}
 	b, err := io.ReadAll(io.LimitReader(r, zipInMemory+1))
 	if err == nil && len(b) > zipInMemory {
-		err = fmt.Errorf("a zip inside an archive or on standard input may have %d MiB; unpack it first", zipInMemory>>20)
+		err = fmt.Errorf("a zip file inside an archive or on standard input is limited to %d MiB; unpack it first", zipInMemory>>20)
 	}
 	return bytes.NewReader(b), int64(len(b)), err
 }

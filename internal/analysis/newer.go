@@ -22,6 +22,6 @@ func newer(nodes []diagnosis.Node) []diagnosis.Unassessed {
 	if major == knownMajor && minor == knownMinor {
 		return nil
 	}
-	return []diagnosis.Unassessed{{ID: diagnosis.NewerRelease, Need: "a zlog that knows this release",
-		Reason: fmt.Sprintf("these logs are from OpenZiti %d.%d; this zlog knows up to %d.%d", major, minor, knownMajor, knownMinor)}}
+	return []diagnosis.Unassessed{{ID: diagnosis.NewerRelease, Need: "a newer version of zlog",
+		Reason: fmt.Sprintf("these logs are from OpenZiti %d.%d; this version of zlog supports up to %d.%d", major, minor, knownMajor, knownMinor)}}
 }

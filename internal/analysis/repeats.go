@@ -133,8 +133,8 @@ func sameLog(a, b *diagnosis.Source, alike int, stride int64) bool {
 // note keeps that a source has lines of one that is kept.
 func (r *repeats) note(s, kept *diagnosis.Source, alike int) {
 	if s.Beats.Coarse && alike < leastAlikeCoarse {
-		r.unsure = append(r.unsure, diagnosis.Unassessed{ID: diagnosis.LinesTwice, Need: "to leave one of them out, if they are one log",
-			Reason: fmt.Sprintf("%s and %s are alike where both have lines, but tell whole seconds only: they may be one log, or two nodes that did the same", s.Name, kept.Name)})
+		r.unsure = append(r.unsure, diagnosis.Unassessed{ID: diagnosis.LinesTwice, Need: "only one of the two files, if they are the same log",
+			Reason: fmt.Sprintf("%s and %s match where they overlap, but have only whole-second timestamps, so they may be copies of one log", s.Name, kept.Name)})
 		return
 	}
 	x := repeated{from: kept.First.Time, to: kept.Last.Time, in: kept.Name}

@@ -46,7 +46,7 @@ func ParseWhen(s string) (When, error) {
 	if n, err := strconv.ParseInt(strings.TrimPrefix(s, "@"), 10, 64); err == nil && s[0] == '@' {
 		return When{at: time.Unix(n, 0).UTC()}, nil
 	}
-	return When{}, fmt.Errorf("%q: want a time such as 2026-11-22T19:32:20Z, a time of day such as 19:32:20, or a span before the end such as 10m", s)
+	return When{}, fmt.Errorf("%q: want a time such as 2026-11-22T19:32:20Z, a time of day such as 19:32:20, or a duration before the end of the logs such as 10m", s)
 }
 
 // units are how journalctl calls spans; what is shorter is read as Go does.
@@ -64,7 +64,7 @@ func ago(s string) (time.Duration, error) {
 			unit := units[strings.TrimSuffix(parts[i], "s")]
 			d, err = time.Duration(n)*unit, nil
 			if unit == 0 {
-				return 0, fmt.Errorf("%q is no unit of time", parts[i])
+				return 0, fmt.Errorf("%q is not a unit of time", parts[i])
 			}
 		}
 		if err != nil {
