@@ -136,6 +136,12 @@ func (s *solver) classify(set *Set, sig *Signature, ms []*event.Match) (retried,
 	return retried, fatal
 }
 
+// The effects of the lines that the start, stop and restart conditions refer to.
+var (
+	startEffects = []string{"effect:started", "effect:starting"}
+	stopEffects  = []string{"effect:stopping", "effect:stopped"}
+)
+
 // circumstance returns a function that reports whether c, the nth circumstance of its signature, holds for a match.
 // It ignores the timed fields of c.
 func (s *solver) circumstance(c *Circumstance, n int) func(*event.Match) bool {
@@ -160,10 +166,10 @@ func (s *solver) circumstance(c *Circumstance, n int) func(*event.Match) bool {
 		near(false, c.Without, c.Same, 0, within)
 	}
 	if c.Start.Duration > 0 {
-		near(true, []string{"effect:started", "effect:starting", "effect:begins"}, nil, -c.Start.Duration, 0)
+		near(true, startEffects, nil, -c.Start.Duration, 0)
 	}
 	if c.Stop.Duration > 0 {
-		near(true, []string{"effect:stopping", "effect:stopped", "effect:ends"}, nil, -c.Stop.Duration, c.Stop.Duration)
+		near(true, stopEffects, nil, -c.Stop.Duration, c.Stop.Duration)
 	}
 	if d := c.Restart.Duration; d > 0 {
 		all = append(all, func(m *event.Match) bool { return between(s.turns(), m.At.Add(-d), m.LastAt.Add(d)) })
@@ -173,27 +179,30 @@ func (s *solver) circumstance(c *Circumstance, n int) func(*event.Match) bool {
 	}
 }
 
-// moments gives when lines of some signatures came, in order, by node and the values of some captures. An id that begins with effect:
-// stands for all signatures of that effect.
+// moments returns the times, in order, of the lines of some signatures, keyed by valuesOf. An id that starts with
+// "effect:" stands for all signatures with that effect.
 func (s *solver) moments(ids, same []string) map[string][]time.Time {
 	key := strings.Join(ids, " ") + "\x00" + strings.Join(same, " ")
-	if known := s.when[key]; known != nil { // many signatures ask the same
+	if known := s.when[key]; known != nil {
 		return known
 	}
 	out := map[string][]time.Time{}
 	s.when[key] = out
-	add := func(m *event.Match) {
-		v := valuesOf(m, same)
-		out[v] = append(out[v], m.At, m.LastAt)
-	}
 	for _, id := range ids {
-		effect, is := strings.CutPrefix(id, "effect:")
-		for _, m := range s.byID[id] {
-			add(m)
+		matches := s.byID[id]
+		if name, ok := strings.CutPrefix(id, "effect:"); ok {
+			matches = s.effects()[name]
 		}
-		for _, m := range s.effects()[effect] {
-			if is {
-				add(m)
+		for _, m := range matches {
+			v := valuesOf(m, same)
+			out[v] = append(out[v], m.At, m.LastAt)
+			// In a very large log, one match stands for hours of lines about any subject. Assume an even spread.
+			if span := m.LastAt.Sub(m.At); span > backoffGap {
+				v = valuesOf(&event.Match{Node: m.Node}, same)
+				step := max(time.Minute, span/time.Duration(max(1, m.Count)))
+				for at := m.At.Add(step); at.Before(m.LastAt); at = at.Add(step) {
+					out[v] = append(out[v], at)
+				}
 			}
 		}
 	}
@@ -203,10 +212,10 @@ func (s *solver) moments(ids, same []string) map[string][]time.Time {
 	return out
 }
 
-// turns gives when any program started or ended, in order.
+// turns returns the times, in order, at which any program started or stopped.
 func (s *solver) turns() []time.Time {
 	if s.turned == nil {
-		for _, node := range s.moments([]string{"effect:started", "effect:starting", "effect:begins", "effect:stopping", "effect:stopped", "effect:ends"}, nil) {
+		for _, node := range s.moments(slices.Concat(startEffects, stopEffects), nil) {
 			s.turned = append(s.turned, node...)
 		}
 		slices.SortFunc(s.turned, time.Time.Compare)
@@ -214,7 +223,7 @@ func (s *solver) turns() []time.Time {
 	return s.turned
 }
 
-// valuesOf gives what matches alike have in common: the node, and the values of some captures.
+// valuesOf returns a key made of the node of m and the values of some of its captures.
 func valuesOf(m *event.Match, same []string) string {
 	out := m.Node
 	for _, name := range same {
@@ -223,13 +232,13 @@ func valuesOf(m *event.Match, same []string) string {
 	return out
 }
 
-// between says whether one of some moments in order lies in a span.
+// between reports whether one of the sorted times is in [from, to].
 func between(when []time.Time, from, to time.Time) bool {
 	i, _ := slices.BinarySearchFunc(when, from, time.Time.Compare)
 	return i < len(when) && !when[i].After(to)
 }
 
-// extent gives from when until when a node's log goes.
+// extent returns the start and end of a node's log.
 func (s *solver) extent(node string) (from, to time.Time) {
 	if s.spans == nil {
 		s.spans = s.extents()
@@ -264,7 +273,7 @@ func (s *solver) extents() map[string][2]time.Time {
 	return all
 }
 
-// effects gives the matches by effect.
+// effects returns the matches by effect.
 func (s *solver) effects() map[string][]*event.Match {
 	if s.byEffect == nil {
 		s.byEffect = map[string][]*event.Match{}

@@ -59,7 +59,11 @@ func (s *Story) frozen(n *Node) {
 		}
 		if !s.cutOff(n, from, m.At) && s.heardAgain(n, m, soon) {
 			// An idle node may have logged nothing for minutes before it stalled.
-			lasts(s.fact("frozen", n.Name, later(from, missed.At.Add(-maxUnnoticed)), []event.Field{{Key: "for", Value: spell(silence)}}, m, missed), first.At)
+			if missed.At.Sub(from) > maxUnnoticed {
+				from = missed.At.Add(-unmissed)
+			}
+			captures := []event.Field{{Key: "for", Value: spell(first.At.Sub(from))}}
+			lasts(s.fact("frozen", n.Name, from, captures, m, missed), first.At)
 			first = nil
 		}
 	}

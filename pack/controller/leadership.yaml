@@ -266,7 +266,7 @@ diagnoses:
     summary: '{node} logged nothing and was unreachable for {pause.for}, then resumed without restarting.'
     cause: >-
       Typical causes are a suspended or migrated VM, a slow disk, memory pressure or a debugger. To peers, a stall
-      looks like a network failure.
+      looks like a network failure. Each stall of the leader causes an election.
     remedy:
       - do: Check the host for hypervisor events, CPU steal, disk latency or memory pressure at that time.
         command: sudo journalctl -k | grep -iE 'hung|stall|oom|i/o error|clocksource' | tail
@@ -284,11 +284,4 @@ diagnoses:
     over:
       - {see: [raft-entering-follower, raft-entering-leader, peer-connected, raft-pipelining], at: node}
     when:
-      - name: the stalls keep costing the leadership
-        confidence: likely
-        blame: [node]
-        summary: "{node} stalled without restarting. Repeated stalls caused {flap.times} leader elections."
-        steps:
-          - {see: "fact:frozen", at: node, as: pause}
-          - {see: "fact:flapping", as: flap, during: pause}
       - {confidence: likely, blame: [node], steps: [{see: fact:frozen, at: node, as: pause}]}
