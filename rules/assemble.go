@@ -152,6 +152,15 @@ func (s *Set) prove(sv *solver, d *diagnosis.Diagnosis, a *answer, sols []*solut
 	sv.owns(d, proof)
 	sv.owns(d, shown)
 	d.Evidence = s.evidence(proof, inOrder(over), shown)
+	key := map[line]bool{}
+	for _, m := range slices.Concat(bestOf(sols, d).evidence, over) {
+		for _, logged := range underlying(m) {
+			key[lineOf(logged)] = true
+		}
+	}
+	for i, e := range d.Evidence {
+		d.Evidence[i].Key = key[line{e.Source, e.Line}]
+	}
 }
 
 // concerns says whether a line may tell of some nodes: not if it is one node's about another, and neither is among them.
@@ -175,7 +184,11 @@ func (s *Set) tell(sv *solver, d *diagnosis.Diagnosis, dg *Diagnosis, best *solu
 	value := sv.told(best, d)
 	d.Summary, d.Cause = Fill(summary, value), Fill(d.Cause, value)
 	d.Headline = dg.headline(best.way, d, value)
-	for _, st := range s.Steps(dg.Remedy.Get(), value, d.Evidence...) {
+	steps := dg.Remedy.Get()
+	if after := dg.AfterRecovery.Get(); len(after) > 0 && d.Status == diagnosis.Over {
+		steps, d.AfterRecovery = after, true
+	}
+	for _, st := range s.Steps(steps, value, d.Evidence...) {
 		if fitsVersions(st.Versions, d.Nodes, sv) {
 			d.Remediation = append(d.Remediation, st)
 		}
@@ -195,6 +208,10 @@ func (s *solver) told(a *solution, d *diagnosis.Diagnosis) Value {
 		switch name {
 		case "nodes":
 			return strings.Join(d.Nodes, ", ")
+		case "incident-start":
+			return journalTime(d.From.Add(-time.Minute))
+		case "incident-end":
+			return journalTime(d.Until.Add(time.Minute))
 		case "count":
 			return strconv.Itoa(d.Count)
 		}

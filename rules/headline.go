@@ -2,6 +2,7 @@ package rules
 
 import (
 	"cmp"
+	"time"
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/textutil"
@@ -27,4 +28,12 @@ func (dg *Diagnosis) headline(variant *Way, d *diagnosis.Diagnosis, value Value)
 		return ""
 	}
 	return headline
+}
+
+// journalTime formats t for journalctl's --since and --until, or returns "" if t has no real date.
+func journalTime(t time.Time) string {
+	if t.Year() <= 1970 {
+		return ""
+	}
+	return t.UTC().Format("2006-01-02 15:04 UTC")
 }

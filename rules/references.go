@@ -161,6 +161,7 @@ func (c *checker) effect(sig *Signature) {
 // words checks the texts that a diagnosis shows: severities of ways, commands, ranges of versions.
 func (c *checker) words(dg *Diagnosis) {
 	c.todos(dg.pos, dg.ID, "remedy", dg.Remedy.Get())
+	c.todos(dg.pos, dg.ID, "after-recovery", dg.AfterRecovery.Get())
 	for i := range dg.When {
 		v := &dg.When[i]
 		if v.Severity != "" && v.Severity.Rank() < 0 {

@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event/effect"
+	"zlog/internal/textutil"
 )
 
 // Weigh adds to the danger of each step that stops, removes or empties a member what would remain of the cluster, by the last that the
@@ -185,17 +186,17 @@ func (st *standing) take(what diagnosis.Taking, members []string) string {
 		if what == diagnosis.TakesProcess && len(st.story.absent()) == 0 && len(st.story.Nodes) < 2 {
 			return "" // a controller that stands alone
 		}
-		return "These logs do not tell who votes: see `ziti agent cluster list` first."
+		return "The logs do not show the voters, so check the member list first."
 	}
 	at := slices.IndexFunc(st.voters, func(v voter) bool {
 		return slices.Contains(members, v.name) || slices.Contains(members, v.id) || slices.Contains(members, v.address)
 	})
 	all := len(st.voters)
 	if at < 0 && !st.known(members) {
-		return "These logs do not tell whether it votes: see `ziti agent cluster list` first."
+		return "The logs do not show whether this member is a voter, so check the member list first."
 	}
 	if at < 0 {
-		return fmt.Sprintf("Safe as %s: it has no vote.", st.when())
+		return "This member is not a voter."
 	}
 	if what == diagnosis.TakesProcess && (all == 1 || st.voters[at].state == down) {
 		return "" // nothing is taken that was there, or that anybody else needs
@@ -206,17 +207,18 @@ func (st *standing) take(what diagnosis.Taking, members []string) string {
 		before++
 	}
 	if what == diagnosis.TakesProcess && before < need { // who waits for a majority would wait for ever
-		return fmt.Sprintf("There was no majority as %s, so a restart costs the cluster nothing.", st.when())
+		return "The logs show that quorum is already lost."
 	}
 	if what == diagnosis.TakesVote {
 		if all == 1 {
-			return "It is the only voter, and cannot be taken out."
+			return "The only voter cannot be removed."
 		}
 		if before < need {
 			if st.voters[at].state == down {
 				away = append(away, st.voters[at].name)
 			}
-			return fmt.Sprintf("Not now: as %s, %s away, and without a majority nobody can be taken out; %s.", st.when(), subject(away, "is", "are"), look)
+			return fmt.Sprintf("Wait: the logs show that %s down, and no member can be removed without quorum.",
+				subject(away, "is", "are"))
 		}
 		need = (all-1)/2 + 1
 		st.gone = append(st.gone, st.voters[at].id, st.voters[at].name)
@@ -224,21 +226,20 @@ func (st *standing) take(what diagnosis.Taking, members []string) string {
 	} else {
 		st.voters[at].state = down
 	}
-	left := fmt.Sprintf("%d of %d voters stay", len(stay), all)
-	if len(stay) == 1 {
-		left = fmt.Sprintf("1 of %d voters stays", all)
-	}
+	left := fmt.Sprintf("%d of %d voters", len(stay), all)
 	switch {
 	case len(stay) >= need && len(members) > 1:
-		return fmt.Sprintf("Safe for one at a time as %s: %s. Before each, %s.", st.when(), left, look)
+		return fmt.Sprintf("Quorum holds with %s if you do one member at a time and the others are still up.", left)
 	case len(stay) >= need:
-		return fmt.Sprintf("Safe as %s: %s. First %s.", st.when(), left, look)
+		return fmt.Sprintf("Quorum holds with %s if the others are still up.", left)
 	case len(stay)+len(dark) >= need:
-		return fmt.Sprintf("Not before it is known that %s: without, %s, which is no majority. See `ziti agent cluster list`.", subject(dark, "runs", "run"), left)
+		return fmt.Sprintf("Confirm first that %s up; otherwise this leaves %s and loses quorum.",
+			subject(dark, "is", "are"), left)
 	case len(away) > 0:
-		return fmt.Sprintf("Not now: as %s, %s away, and only %s, which is no majority; %s.", st.when(), subject(away, "is", "are"), left, look)
+		return fmt.Sprintf("Wait: the logs show that %s down, so this leaves %s and loses quorum.",
+			subject(away, "is", "are"), left)
 	}
-	return fmt.Sprintf("Only %s, which is no majority: nothing can be changed until it is back.", left)
+	return fmt.Sprintf("This leaves %s, so writes fail until the member is back.", left)
 }
 
 // known says whether all of these are controllers whose logs are here, or who had a vote.
@@ -251,12 +252,6 @@ func (st *standing) known(members []string) bool {
 		return !slices.Contains(st.gone, m) && (n == nil || !isController(n))
 	})
 }
-
-// look is the command that checks what the logs tell.
-const look = "see whether `ziti agent cluster list` still says so"
-
-// when says until when the logs tell.
-func (st *standing) when() string { return "of " + clock(st.at) + " UTC" }
 
 // without gives the voters but one: those that took part, those that did not, and those of which no line tells.
 func (st *standing) without(at int) (stay, away, dark []string) {
@@ -291,9 +286,9 @@ func (st *standing) takeData(members []string) string {
 			}
 		}
 		if len(have) == 0 {
-			return "No log shows that another member has all of its changes: this may be the only copy."
+			return "No log shows another member with all of its changes, so this may be the only copy."
 		}
-		return fmt.Sprintf("Safe as %s: %s all of its changes, too.", st.when(), subject(have, "has", "have"))
+		return fmt.Sprintf("The logs show that %s all of its changes.", subject(have, "has", "have"))
 	}
 	return ""
 }
@@ -301,9 +296,9 @@ func (st *standing) takeData(members []string) string {
 // subject gives names with the verb for one or for several.
 func subject(names []string, one, several string) string {
 	if len(names) > 1 {
-		return both(names) + " " + several
+		return textutil.And(names) + " " + several
 	}
-	return both(names) + " " + one
+	return textutil.And(names) + " " + one
 }
 
 // both gives "a", "a and b", "a, b and c".

@@ -257,6 +257,8 @@ type Diagnosis struct {
 
 	// Headline is Title with the nodes and values of this incident, in the tense of its status. It may be empty.
 	Headline string `json:"headline,omitempty"`
+	// AfterRecovery is set if Remediation investigates a resolved incident instead of fixing a current one.
+	AfterRecovery bool `json:"after_recovery,omitempty"`
 	// Caveat explains why an excerpt supports the finding only as a possibility.
 	Caveat string `json:"caveat,omitempty"`
 	// Dial is set if the finding explains why the dials of a service fail.
@@ -321,6 +323,7 @@ type Evidence struct {
 	Text      string `json:"text"`
 	Count     int    `json:"count"`
 	Last      Time   `json:"last"`
+	Key       bool   `json:"key,omitempty"` // the diagnosis rests on this line, or it shows the recovery; other lines are symptoms
 }
 
 // Signature sums up the matches of one signature.

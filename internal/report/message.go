@@ -128,7 +128,7 @@ func objectPairs(text string) []pair {
 
 // compose puts the telling parts together: message: error, and key=value.
 func compose(pairs []pair, text string) message {
-	msg, err := "", ""
+	msg, err, cause := "", "", ""
 	var more, long []string
 	for _, p := range pairs {
 		switch {
@@ -136,6 +136,8 @@ func compose(pairs []pair, text string) message {
 			msg = p.value
 		case p.key == "error":
 			err = p.value
+		case p.key == "cause":
+			cause = p.value
 		case dull[p.key] || p.value == "" || p.value == "{}":
 		case len(p.value) <= 24:
 			more = append(more, Safe(p.key+"="+p.value))
@@ -150,6 +152,9 @@ func compose(pairs []pair, text string) message {
 		msg = err
 	case err != "" && !strings.Contains(msg, err):
 		msg += ": " + err
+	}
+	if !strings.Contains(msg, cause) && cause != "{}" && cause != "<nil>" {
+		msg += ": " + cause
 	}
 	return message{strings.TrimSpace(Safe(msg)), append(more, long...), len(more)}
 }

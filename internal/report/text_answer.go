@@ -128,15 +128,22 @@ func (t *text) briefFinding(a *summary.Answer) (omitted string) {
 		{maxCauses, 5, maxNextSteps}, {maxCauses, 3, maxNextSteps}, {maxCauses, 2, 2},
 		{0, 5, maxNextSteps}, {0, 4, maxNextSteps}, {0, 3, maxNextSteps}, {0, 3, 2}, {0, 2, 2},
 	}
+	stepsTitle := "Next steps"
+	if a.Mark == summary.Over && !a.Finding.AfterRecovery {
+		stepsTitle = "Next steps, if it recurs"
+	}
 	const headlineLines = 2
 	var body *text
 	for _, l := range layouts {
 		body = &text{page: newPage(t.o), r: t.r, o: t.o, pl: t.pl}
 		body.filled = true
 		body.paragraph(a.Why)
+		if dial := a.Finding.Dial; dial != nil {
+			body.dialPath(dial.Path)
+		}
 		body.briefEvidence(a, l.evidence)
 		body.causeList("Possible causes", causes[:min(len(causes), l.causes)], false)
-		body.stepList("Next steps", a.Steps[:min(len(a.Steps), l.steps)])
+		body.stepList(stepsTitle, a.Steps[:min(len(a.Steps), l.steps)])
 		omitted = "the timeline and all evidence"
 		switch moreSteps, moreCauses := len(a.Finding.Remediation) > min(len(a.Steps), l.steps), len(causes) > 0; {
 		case moreSteps && moreCauses:

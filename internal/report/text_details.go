@@ -46,6 +46,9 @@ func (t *text) details(a *summary.Answer) {
 func (t *text) fullFinding(d *diagnosis.Diagnosis, why string, shown map[*diagnosis.Diagnosis]bool) {
 	shown[d] = true
 	t.paragraph(why)
+	if d.Dial != nil {
+		t.dialPath(d.Dial.Path)
+	}
 	if len(d.Evidence) > 0 {
 		t.head("Evidence", "")
 		t.allEvidence(d.Evidence)

@@ -2,6 +2,7 @@ package report
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -47,8 +48,8 @@ func (t *text) briefEvidence(a *summary.Answer, n int) {
 		}
 	}
 	maxLines := 2
-	if len(rows) <= 2 {
-		maxLines = 4
+	if len(rows) <= 3 {
+		maxLines = 6 - len(rows)
 	}
 	context := a.Head + " " + a.Why + " " + strings.Join(a.Finding.Nodes, " ")
 	t.head("Evidence", "")
@@ -85,6 +86,9 @@ func (t *text) evidenceRow(e *diagnosis.Evidence, at string) evidenceRow {
 	return row
 }
 
+// timestamp matches the times in a message, which do not make it a different message.
+var timestamp = regexp.MustCompile(`\d{4}-\d\d-\d\dT[\d:.]+`)
+
 // evidenceRows writes rows in aligned columns, each in at most maxLines lines. Fields whose value appears in context
 // are quoted with the message.
 func (p *page) evidenceRows(rows []evidenceRow, maxLines int, context string) {
@@ -106,10 +110,10 @@ func (p *page) evidenceRows(rows []evidenceRow, maxLines int, context string) {
 		}
 		room := p.width - textutil.Width(lead)
 		quote := textutil.Escape(r.message.withDecisiveFields(context))
-		if quote == previous && textutil.Width(quote) > room && !strings.HasPrefix(previous, "(same") {
+		if shape := timestamp.ReplaceAllString(quote, ""); shape == previous && textutil.Width(quote) > room {
 			quote = "(same message)"
 		} else {
-			previous = quote
+			previous = shape
 		}
 		if r.node != "" {
 			quote = textutil.Escape(r.node) + ": " + quote
@@ -118,11 +122,34 @@ func (p *page) evidenceRows(rows []evidenceRow, maxLines int, context string) {
 		if r.count > 1 {
 			suffix = " ×" + textutil.Thousands(r.count)
 		}
+		quote = dropMiddleCauses(quote, room*maxLines-len(suffix)-room/4)
 		for _, l := range abridge(quote, suffix, room, maxLines) {
 			p.line(span{lead, dim}, span{l, plain})
 			lead = strings.Repeat(" ", textutil.Width(lead))
 		}
 	}
+}
+
+// dropMiddleCauses shortens an error chain ("a: b: c: d") that is wider than width by dropping whole links. It keeps
+// as many of the innermost links as fit, and the outermost one if there is room left.
+func dropMiddleCauses(chain string, width int) string {
+	links := strings.Split(chain, ": ")
+	if textutil.Width(chain) <= width || len(links) < 3 {
+		return chain
+	}
+	// The last link may be a mere detail, such as the dates after "certificate has expired", so keep at least two.
+	first := len(links) - 2
+	tail := func() string { return "… " + strings.Join(links[first:], ": ") }
+	for first > 1 && textutil.Width(links[0]+" "+links[first-1]+": "+tail()) <= width {
+		first--
+	}
+	if first == 1 {
+		return chain
+	}
+	if textutil.Width(links[0]+" "+tail()) <= width {
+		return links[0] + " " + tail()
+	}
+	return tail()
 }
 
 // abridge wraps quote and suffix into at most maxLines lines. It removes words from the middle, because the start of

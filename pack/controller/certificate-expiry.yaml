@@ -131,20 +131,19 @@ diagnoses:
       {node} cannot connect to the controller at {refusal.address}, whose certificate expired at {refusal.until}.
     cause: Established connections stay up, which can make the cluster look healthy until a controller restarts.
     remedy:
-      - do: Check the dates of the `identity.server_cert` certificate.
+      - do: Check the certificate's dates.
         command: sudo openssl x509 -noout -subject -dates -in "${CERT:?the identity.server_cert path}"
         machine: '{refusal.address.name,refusal.address|the rejected controller}'
-      - do: If the file holds a valid certificate, restart the controller to load it.
+      - do: 'If that certificate has expired, reissue it:'
+      - recipe: recipe-controller-certificate
+        with: {node: '{refusal.address.name,refusal.address|the rejected controller}', id: '{refusal.address.id}'}
+      - do: If the file was already renewed, restart the controller to load it.
         command: sudo systemctl restart ziti-controller
         machine: '{refusal.address.name,refusal.address|the rejected controller}'
         danger: >-
-          do not restart with an expired certificate, because the controller will not start. Restart one controller at
-          a time. Its routers and clients must fail over or wait.
+          the controller will not start with an expired certificate, and its routers and clients must fail over.
         takes: stop
         member: '{refusal.address.name,refusal.address}'
-      - do: If the certificate has expired, reissue it as follows.
-      - recipe: recipe-controller-certificate
-        with: {node: '{refusal.address.name,refusal.address|the rejected controller}', id: '{refusal.address.id}'}
       - do: Check whether the other controllers' certificates expire soon.
         command: sudo openssl x509 -noout -subject -dates -in "${CERT:?the identity.server_cert path}"
         machine: every other controller

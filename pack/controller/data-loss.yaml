@@ -117,7 +117,7 @@ diagnoses:
         danger: >-
           do not make changes through this controller until it has been reset. It may serve an almost empty data
           model.
-      - do: Reset the member's data directory and rejoin it as follows.
+      - do: "Reset the member's data directory and rejoin it:"
       - recipe: recipe-rejoin-node
         with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
       - do: If this is the only member, recover the database from a Raft snapshot with this procedure.
@@ -157,7 +157,7 @@ diagnoses:
         danger: do not make changes until all members are consistent. They could be lost.
       - recipe: recipe-copy-model
         with: {node: each member}
-      - do: Reset the diverged member's data directory and rejoin it as follows.
+      - do: "Reset the diverged member's data directory and rejoin it:"
         danger: anything that exists only on that member will be lost, except in its backup.
       - recipe: recipe-rejoin-node
         with: {node: the affected member}

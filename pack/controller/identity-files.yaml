@@ -250,7 +250,7 @@ diagnoses:
       - do: Check the subject, issuer and dates of `identity.server_cert` and any certificates in the `web` section.
         command: sudo openssl x509 -noout -subject -issuer -dates -in "${CERT:?the identity.server_cert path}"
         machine: '{node}'
-      - do: Reissue the invalid certificate as follows.
+      - do: "Reissue the invalid certificate:"
       - recipe: recipe-controller-certificate
         with: {node: '{node}'}
     confirm:

@@ -340,7 +340,7 @@ diagnoses:
       Controller names come from their certificates and must be unique, so every update to the second controller's
       record fails.
     remedy:
-      - do: Reissue one controller's server certificate with a unique common name and the same ID, as follows.
+      - do: "Reissue one controller's server certificate with a unique common name and the same ID:"
       - recipe: recipe-controller-certificate
         with: {node: one of the two controllers}
     confirm:

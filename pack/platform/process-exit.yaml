@@ -369,6 +369,10 @@ diagnoses:
         machine: '{node}'
         danger: >-
           confirm first that it was not stopped on purpose. A controller removed from its cluster must stay stopped.
+    after-recovery:
+      - do: Check the system journal for an OOM kill or a reboot.
+        command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'
+        machine: '{node}'
     confirm:
       - command: last -x reboot
         expect: whether the host rebooted at that time

@@ -269,7 +269,7 @@ recipes:
       - recipe: recipe-restore-alone
         versions: <2.1
         with: {node: the member with the highest index}
-      - do: Reset and rejoin the other controllers one at a time, as follows.
+      - do: "Reset and rejoin the other controllers one at a time:"
       - recipe: recipe-fresh-data
         with: {node: each of the other members}
 

@@ -129,6 +129,8 @@ func (c Clock) When(d *diagnosis.Diagnosis) string {
 		return "seen " + textutil.Count(d.Count, "time", "times")
 	case from == "":
 		return ""
+	case d.Stale:
+		return "last seen " + c.dateTime(d.Last)
 	case d.Status == diagnosis.Ongoing && !Dated(start) && start.Sub(time.Unix(0, 0)) < time.Minute:
 		return "ongoing since startup" // this clock counts from the start of the process
 	case d.Status == diagnosis.Ongoing:

@@ -21,8 +21,9 @@ type Line struct {
 const (
 	maxEvidence   = 5
 	minWeight     = 2                // lighter rows are shown only if there are hardly any others
-	silentWeight  = 3                // of an event without a line
-	fileWeight    = 5                // of a line from a configuration, certificate or list
+	keyWeight     = 3                // added for a line that the diagnosis rests on
+	silentWeight  = 6                // of an event without a line
+	fileWeight    = 8                // of a line from a configuration, certificate or list
 	incidentSlack = 10 * time.Minute // how far outside an occurrence a line may be and still belong to it
 )
 
@@ -63,6 +64,7 @@ func mergeRepeats(r *diagnosis.Result, d *diagnosis.Diagnosis) []Line {
 		n, ok := rowOf[k]
 		if ok {
 			rows[n].Count += max(e.Count, 1)
+			rows[n].Tells = max(rows[n].Tells, w.row(e).Tells)
 		} else {
 			n, rowOf[k] = len(rows), len(rows)
 			rows = append(rows, w.row(e))
@@ -109,6 +111,9 @@ func newWeigher(r *diagnosis.Result, d *diagnosis.Diagnosis) *weigher {
 func (w *weigher) row(e *diagnosis.Evidence) Line {
 	l := Line{Evidence: *e, Tells: w.severity[e.Signature]}
 	l.Count = max(e.Count, 1)
+	if e.Key {
+		l.Tells += keyWeight
+	}
 	if slices.Contains(w.d.Nodes, e.Node) {
 		l.Tells++
 	}

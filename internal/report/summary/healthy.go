@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/textutil"
@@ -46,51 +47,42 @@ func unjoinedClusters(r *diagnosis.Result) *diagnosis.Diagnosis {
 // maxEventNotes is how many routine events, such as a planned restart, are described individually.
 const maxEventNotes = 2
 
-// eventNotes describes what happened in healthy logs: routine events individually, and interruptions in one line.
+// eventNotes describes the routine events and brief interruptions in healthy logs.
 func (a *Answer) eventNotes(r *diagnosis.Result) []string {
 	var out []string
-	var rest []*diagnosis.Diagnosis
+	more := 0
 	for i := range r.Diagnoses {
 		switch d := &r.Diagnoses[i]; {
 		case d == a.Finding:
-		case len(out) < maxEventNotes && !isInterruption(d):
+		case len(out) < maxEventNotes:
 			note := strings.TrimSuffix(a.Clock.rewriteTimestamps(firstSentence(d.Summary)), ".")
 			if at := a.Clock.At(d.First); at != "" {
 				note += " (" + at + ")"
 			}
 			out = append(out, note+".")
 		default:
-			rest = append(rest, d)
+			more++
 		}
 	}
-	return append(out, countInterruptions(rest)...)
-}
-
-// isInterruption reports whether d stands for failures that recovered, as opposed to a routine event.
-func isInterruption(d *diagnosis.Diagnosis) bool {
-	return len(d.Evidence) > 0 && d.Evidence[0].Signature == d.ID
-}
-
-// recoveredNote sums up the brief interruptions that are unrelated to any finding.
-func recoveredNote(r *diagnosis.Result, lead *diagnosis.Diagnosis) []string {
-	var brief []*diagnosis.Diagnosis
-	for i := range r.Diagnoses {
-		if d := &r.Diagnoses[i]; d != lead && d.Role == diagnosis.Transient && d.ExplainedBy == "" && isInterruption(d) {
-			brief = append(brief, d)
-		}
+	if more > 0 {
+		out = append(out, textutil.Count(more, "more routine event is", "more routine events are")+" not shown.")
 	}
-	return countInterruptions(brief)
+	return append(out, interruptionNote(r)...)
 }
 
-func countInterruptions(ds []*diagnosis.Diagnosis) []string {
-	n := 0
-	for _, d := range ds {
-		n += max(len(d.Occurrences), 1)
-	}
-	if n == 0 {
+// interruptionNote sums up the brief failures that recovered.
+func interruptionNote(r *diagnosis.Result) []string {
+	switch i := r.Interruptions; {
+	case i == nil:
 		return nil
+	case i.Longest() < time.Second:
+		return []string{textutil.Count(i.Count, "brief interruption", "brief interruptions") + " recovered."}
+	case i.Count == 1:
+		return []string{"1 brief interruption recovered after " + textutil.Duration(i.Longest()) + "."}
+	default:
+		return []string{fmt.Sprintf("%s brief interruptions recovered; the longest lasted %s.",
+			textutil.Thousands(i.Count), textutil.Duration(i.Longest()))}
 	}
-	return []string{textutil.Count(n, "brief interruption", "brief interruptions") + " recovered without intervention."}
 }
 
 // harmlessNotes counts the types of warning that point to no problem. It cannot count lines, because one line may

@@ -15,6 +15,11 @@ const MostUnread = 3
 // limits returns a sentence for each thing that limits how far the answer can be trusted.
 func (a *Answer) limits(r *diagnosis.Result) []string {
 	out := append(missingLogs(r), unreadLogs(r)...)
+	if d := a.Finding; d != nil && d.Dial != nil {
+		for _, log := range d.Dial.Missing {
+			out = append(out, "Missing: "+Sentence(log))
+		}
+	}
 	for i := range r.Sources {
 		if s := &r.Sources[i]; s.Notice != "" {
 			out = append(out, sourceName(s, Folder(r))+": "+Sentence(s.Notice))

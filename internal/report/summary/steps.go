@@ -1,7 +1,9 @@
 package summary
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"zlog/internal/diagnosis"
 )
@@ -10,7 +12,8 @@ import (
 const maxInlineSteps = 2
 
 // collapseProcedures replaces each long recipe with one step that refers to it, so that a summary never stops halfway
-// through a procedure. The reference keeps the recipe's most serious warning.
+// through a procedure. The reference keeps the recipe's most serious warning. A step that ends with a colon
+// introduces the recipe after it, and supplies the reference's text.
 func collapseProcedures(steps []diagnosis.Step) []diagnosis.Step {
 	var out []diagnosis.Step
 	for len(steps) > 0 {
@@ -19,11 +22,13 @@ func collapseProcedures(steps []diagnosis.Step) []diagnosis.Step {
 			n++
 		}
 		if n > maxInlineSteps {
-			out = append(out, diagnosis.Step{
-				Do:      Sentence(recipe.Title),
-				Command: "zlog rules show " + recipe.ID,
-				Danger:  mostSeriousWarning(steps[:n]),
-			})
+			reference := diagnosis.Step{Do: Sentence(recipe.Title)}
+			if last := len(out) - 1; last >= 0 && out[last].Command == "" && strings.HasSuffix(out[last].Do, ":") {
+				reference, out = out[last], out[:last]
+			}
+			reference.Command = "zlog rules show " + recipe.ID
+			reference.Danger = cmp.Or(reference.Danger, mostSeriousWarning(steps[:n]))
+			out = append(out, reference)
 		} else {
 			out = append(out, steps[:n]...)
 		}

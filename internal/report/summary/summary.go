@@ -64,8 +64,9 @@ func Of(r *diagnosis.Result) *Answer {
 		if len(found) > 1 {
 			a.listFindings(r, found)
 		}
+		a.Notes = append(a.Notes, consequenceNote(r, a.Finding)...)
 		a.Notes = append(a.Notes, ruledOutNote(a.Finding)...)
-		a.Notes = append(a.Notes, recoveredNote(r, a.Finding)...)
+		a.Notes = append(a.Notes, interruptionNote(r)...)
 	case r.Verdict == diagnosis.Healthy:
 		a.describeHealthy(r)
 	default:
@@ -82,34 +83,26 @@ func Of(r *diagnosis.Result) *Answer {
 	return a
 }
 
-// Findings returns the problems in r, without consequences and transient events. Resolved problems come last;
-// otherwise the order is that of r.
+// Findings returns the finding that leads each incident, current ones first.
 func Findings(r *diagnosis.Result) []*diagnosis.Diagnosis {
-	var out []*diagnosis.Diagnosis
-	for i := range r.Diagnoses {
-		d := &r.Diagnoses[i]
-		isCause := d.Role == diagnosis.RootCause || d.Role == diagnosis.Contributing
-		if isCause && d.Severity.Rank() >= diagnosis.Warning.Rank() {
-			out = append(out, d)
-		}
+	current, earlier := r.Incidents()
+	found := slices.Concat(current, earlier)
+	if len(found) == 0 && r.Verdict == diagnosis.Problem && len(r.Diagnoses) > 0 {
+		return []*diagnosis.Diagnosis{&r.Diagnoses[0]}
 	}
-	if len(out) == 0 && r.Verdict == diagnosis.Problem && len(r.Diagnoses) > 0 { // a flag filtered out the cause
-		out = append(out, &r.Diagnoses[0])
-	}
-	slices.SortStableFunc(out, func(a, b *diagnosis.Diagnosis) int { return cmp.Compare(markOf(a), markOf(b)) })
-	return out
+	return found
 }
 
-func markOf(d *diagnosis.Diagnosis) Mark {
-	if d.Status == diagnosis.Over {
-		return Over
+func markOf(r *diagnosis.Result, d *diagnosis.Diagnosis) Mark {
+	if d.Current(r.Diagnoses) {
+		return Wrong
 	}
-	return Wrong
+	return Over
 }
 
 // About returns the answer for d as if it were the only finding in r.
 func About(r *diagnosis.Result, d *diagnosis.Diagnosis) *Answer {
-	a := &Answer{Clock: ClockOf(r), Finding: d, Mark: markOf(d), Head: Title(d), Proof: selectEvidence(r, d)}
+	a := &Answer{Clock: ClockOf(r), Finding: d, Mark: markOf(r, d), Head: Title(d), Proof: selectEvidence(r, d)}
 	severity := string(d.Severity)
 	if d.Confidence == diagnosis.Possible {
 		severity += ", unconfirmed"
@@ -135,6 +128,16 @@ func Title(d *diagnosis.Diagnosis) string {
 		return "Resolved: " + d.Title
 	}
 	return d.Title
+}
+
+// consequenceNote names a consequence of d that has outlasted it.
+func consequenceNote(r *diagnosis.Result, d *diagnosis.Diagnosis) []string {
+	for _, c := range r.Diagnoses {
+		if d.Past() && c.ExplainedBy == d.ID && c.Cluster == d.Cluster && c.Alarming() && c.Status == diagnosis.Ongoing {
+			return []string{"Still ongoing as a consequence: " + Sentence(Title(&c))}
+		}
+	}
+	return nil
 }
 
 // ruledOutNote names the possible causes of d that evidence files exclude.
@@ -175,7 +178,7 @@ func (a *Answer) Lead() string {
 // listFindings adds a row for each finding. If all of them are resolved, the headline says so.
 func (a *Answer) listFindings(r *diagnosis.Result, found []*diagnosis.Diagnosis) {
 	for _, d := range found {
-		row := Row{Finding: d, Mark: markOf(d), Says: cmp.Or(d.Headline, d.Title), When: "now"}
+		row := Row{Finding: d, Mark: markOf(r, d), Says: cmp.Or(d.Headline, d.Title), When: "now"}
 		if d.Status != diagnosis.Ongoing || d.SeenOnce() {
 			row.When = a.Clock.dayOrTime(startOf(d))
 		}
@@ -185,7 +188,7 @@ func (a *Answer) listFindings(r *diagnosis.Result, found []*diagnosis.Diagnosis)
 		}
 		if n := len(d.Occurrences); n > 1 {
 			details = append(details, fmt.Sprintf("%d times", n))
-		} else if row.Mark == Over && d.Headline == "" && d.Until.After(startOf(d).Time) {
+		} else if d.Status == diagnosis.Over && d.Headline == "" && d.Until.After(startOf(d).Time) {
 			details = append(details, "lasted "+textutil.Duration(d.Until.Sub(startOf(d).Time)))
 		}
 		if s := join(", ", details...); s != "" {
