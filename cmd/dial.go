@@ -13,25 +13,27 @@ import (
 	"zlog/internal/report"
 )
 
-// dialCommand says why a service cannot be dialled, from the logs of everybody on the way.
+// dialCommand returns the command that traces the dials of a service through the logs.
 func dialCommand(e *env) *cobra.Command {
 	in := &input{}
 	service := ""
 	c := &cobra.Command{
-		Use:   "dial [SERVICE] PATH…",
-		Short: "why a service cannot be dialled",
-		Long: `Follows the dials of a service through the logs of the client, its router, the controllers, the host's router and the host, and says at which step they fail. Clocks may differ. Without a service it lists those that were dialled.
-
-A word that exists as a file or folder is a log; --service settles a doubt.
-
-Exit status: 0 the dials work, 1 they fail, 2 the logs cannot tell, or trouble.`,
+		Use:   "dial [SERVICE] PATH...",
+		Short: "Find out why dials to a service fail",
+		Long: "Trace the dials of a service through the logs of the client, the routers, the controllers and the " +
+			"hosting tunneler, and report where and why they fail. Circuit events are used too, and terminator and " +
+			"edge router lists supply the names that they lack. Clocks do not need to agree.\n\n" +
+			"Without a service, list the services that were dialed. If a file or directory has the same name as the " +
+			"service, use --service.\n\n" +
+			"Exit status: 0 dials succeed, 1 dials fail, 2 unknown service, not enough data or an error.",
 		Example: `  zlog dial billing client.log router-a.log ctrl1.log router-b.log host.log
+  zlog dial billing events.json terminators.json
   zlog dial *.log`,
 	}
 	in.flags(e, c)
 	kind := outputFlag(c, "text", "text", "json")
 	f := c.Flags()
-	f.StringVar(&service, "service", "", "`NAME` the service, by name or id")
+	f.StringVar(&service, "service", "", "`NAME` name or ID of the service")
 	heading(f, forShowing, "service")
 	hide(f, "node", "only", "skip", "baseline")
 	c.RunE = func(cc *cobra.Command, args []string) error {
@@ -43,7 +45,7 @@ Exit status: 0 the dials work, 1 they fail, 2 the logs cannot tell, or trouble.`
 			service, args = args[0], args[1:]
 		}
 		if i := slices.IndexFunc(args, func(a string) bool { return !exists(a) && !strings.ContainsAny(a, "*?[") }); i >= 0 {
-			return fmt.Errorf("no log %s; one service at a time is followed: zlog dial %s LOG…", args[i], service)
+			return fmt.Errorf("%s: no such file or directory; usage: zlog dial [SERVICE] PATH...", args[i])
 		}
 		a, sources, bad, err := e.open(cc, in, args)
 		if err != nil {
@@ -55,9 +57,9 @@ Exit status: 0 the dials work, 1 they fail, 2 the logs cannot tell, or trouble.`
 			return err
 		}
 		if service == "" {
-			return e.dialled(outs, o)
+			return e.listDials(outs, o)
 		}
-		return e.dialSays(outs, a, o)
+		return e.reportDial(outs, a, o)
 	}
 	return c
 }
@@ -67,24 +69,25 @@ func exists(path string) bool {
 	return err == nil || path == "-"
 }
 
-// dialled lists the services that were dialled.
-func (e *env) dialled(outs []output, o *analysis.Outcome) error {
-	all := o.Network.List()
-	if e.code = troubleOnly(o); len(all) == 0 {
+// listDials lists the services that were dialed.
+func (e *env) listDials(outs []output, o *analysis.Outcome) error {
+	services := o.Network.List()
+	switch {
+	case o.Failed || len(services) == 0:
 		e.code = exitTrouble
+	case slices.ContainsFunc(services, func(s diagnosis.Dialled) bool { return s.Trouble > 0 }):
+		e.code = exitFound
 	}
-	return e.either(outs, map[string]any{"schema": diagnosis.DialSchema, "services": all}, func() error { return report.Dialled(e.out, all, e.textOptions()) })
+	doc := map[string]any{"schema": diagnosis.DialSchema, "services": services}
+	return e.either(outs, doc, func() error { return report.DialedServices(e.out, services, e.textOptions()) })
 }
 
-// dialSays says how the dials of one service went.
-func (e *env) dialSays(outs []output, a *analysis.Run, o *analysis.Outcome) error {
-	d := o.Network.Answer(o.Network.Dial(a.Service), o.Story.NodeOf)
-	about := a.Rules.UsedBy("fact:dial-fails")
-	for i := range o.Result.Diagnoses {
-		if slices.Contains(about, o.Result.Diagnoses[i].ID) {
-			d.Diagnosis = &o.Result.Diagnoses[i]
-			break
-		}
+// reportDial reports on the dials of one service.
+func (e *env) reportDial(outs []output, a *analysis.Run, o *analysis.Outcome) error {
+	d := o.Network.Answer(a.Service)
+	i := slices.IndexFunc(o.Result.Diagnoses, func(f diagnosis.Diagnosis) bool { return f.Dial != nil })
+	if i >= 0 && d.Suggestion == "" {
+		d.Diagnosis = &o.Result.Diagnoses[i]
 	}
 	for i := range d.Changed {
 		if sig := a.Rules.Signature(d.Changed[i].Signature); sig != nil && d.Changed[i].Says == "" {
@@ -92,12 +95,12 @@ func (e *env) dialSays(outs []output, a *analysis.Run, o *analysis.Outcome) erro
 		}
 	}
 	switch {
-	case o.Failed || d.Step == "":
+	case o.Failed || d.Unknown || d.Step == "" && d.Diagnosis == nil:
 		e.code = exitTrouble
 	case d.Step != diagnosis.StepNone:
 		e.code = exitFound
 	}
-	return e.either(outs, d, func() error { return report.Dial(e.out, d, e.textOptions()) })
+	return e.either(outs, d, func() error { return report.Dial(e.out, d, o.Result, e.textOptions()) })
 }
 
 func (e *env) textOptions() report.TextOptions {

@@ -3,19 +3,20 @@ package analysis
 import (
 	"zlog/internal/cluster"
 	"zlog/internal/diagnosis"
-	"zlog/internal/dial"
-	"zlog/internal/event"
 	"zlog/rules"
 )
 
 // judge diagnoses each cluster by itself, as if its logs had been given alone.
 func (x *Reading) judge(story *cluster.Story) rules.Finding {
 	var all []rules.Finding
-	a, dials := x.run, x.dials(story)
+	a, dials := x.run, x.dialFacts(story)
 	for _, p := range story.Parts() {
 		c := p.Case()
 		f := a.Rules.Diagnose(&rules.Case{Matches: c.Matches, Facts: append(c.Facts, dials...), Nodes: c.Nodes, Missing: p.Missing, End: p.EndOf, Whose: p.Called, Loud: x.loud})
-		dials = nil // the first has them
+		if len(dials) > 0 {
+			x.addDialIncidents(f.Diagnoses)
+		}
+		dials = nil // they belong to the first cluster only
 		p.DropCompletedSteps(f.Diagnoses)
 		p.Weigh(f.Diagnoses)
 		for i := range f.Diagnoses {
@@ -56,16 +57,4 @@ func clustersOf(story *cluster.Story, r *diagnosis.Result, part bool) []diagnosi
 		out = append(out, c)
 	}
 	return out
-}
-
-// dials gives what fails about dials: of the service that was asked for, or else of all whose dials go on failing.
-func (x *Reading) dials(story *cluster.Story) []*event.Match {
-	logs := dial.Logs{Node: story.NodeOf, End: story.EndOf}
-	if x.run.Service == "" {
-		return x.network.Facts(logs)
-	}
-	if f := x.network.Fact(x.network.Dial(x.run.Service), logs); f != nil {
-		return append(x.network.LostLinks(logs), f)
-	}
-	return nil
 }

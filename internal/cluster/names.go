@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"path"
 	"regexp"
 	"slices"
@@ -52,6 +53,32 @@ func name(ns []*Node) {
 			}
 		}
 	}
+}
+
+// A StreamNamer returns the router or identity name of the process that wrote a stream, or "" if it is unknown.
+type StreamNamer func(source, stream string) string
+
+// rename gives nodes their router or identity names, which are the names that OpenZiti's messages and commands use.
+// A controller keeps its ID, and a name that would not be unique is not used.
+func (nameOf StreamNamer) rename(ns []*Node) []*Node {
+	if nameOf == nil {
+		return ns
+	}
+	names, uses := map[*Node]string{}, map[string]int{}
+	for _, n := range ns {
+		for _, st := range n.streams {
+			names[n] = cmp.Or(names[n], nameOf(st.key.source, st.key.name))
+		}
+		if uses[n.Name]++; names[n] != n.Name {
+			uses[names[n]]++
+		}
+	}
+	for _, n := range ns {
+		if name := names[n]; name != "" && name != n.Name && n.ID == "" && uses[name] == 1 {
+			n.Name, n.Alias = name, n.Name
+		}
+	}
+	return ns
 }
 
 // fileName gives the name of a node's first source without folders, what rotation adds, and extension.

@@ -29,7 +29,7 @@ func (s *Story) Parts() []Part {
 }
 
 // tellSeveral tells each cluster's story, and makes one of them for those who look at all nodes at once.
-func (b *Builder) tellSeveral(clusters [][]*stream, loose []*stream, stubs map[*stream]bool) *Story {
+func (b *Builder) tellSeveral(clusters [][]*stream, loose []*stream, stubs map[*stream]bool, nameOf StreamNamer) *Story {
 	names := []string{""} // of one cluster there is nothing to tell apart
 	if len(clusters) > 1 {
 		names = nameClusters(clusters)
@@ -41,7 +41,7 @@ func (b *Builder) tellSeveral(clusters [][]*stream, loose []*stream, stubs map[*
 	ns := make([][]*Node, len(clusters))
 	called := map[string][]*Node{}
 	for i, streams := range clusters {
-		ns[i] = nodes(streams, stubs)
+		ns[i] = nameOf.rename(nodes(streams, stubs))
 		for _, n := range ns[i] {
 			called[n.Name] = append(called[n.Name], n)
 		}

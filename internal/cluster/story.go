@@ -34,6 +34,7 @@ type Story struct {
 // Node is one controller or router that wrote events.
 type Node struct {
 	Name      string
+	Alias     string // the name of its file or host, if Name is its router or identity name instead
 	ID        string
 	Address   string
 	Addresses []string // every address it was seen under, in order of appearance
@@ -95,8 +96,11 @@ const (
 	Unseen   Ending = "unseen"
 )
 
-// Tell makes the story of all that was added.
-func (b *Builder) Tell() *Story {
+// Tell builds the story from everything that was added.
+func (b *Builder) Tell() *Story { return b.TellNamed(nil) }
+
+// TellNamed is like Tell, but names routers and tunnelers as nameOf does. nameOf may be nil.
+func (b *Builder) TellNamed(nameOf StreamNamer) *Story {
 	b.reach()
 	stubs := b.stubs()
 	var parts []*stream
@@ -110,9 +114,9 @@ func (b *Builder) Tell() *Story {
 	}
 	var s *Story
 	if clusters, loose := partition(parts); len(clusters) > 1 || len(loose) > 0 {
-		s = b.tellSeveral(clusters, loose, stubs)
+		s = b.tellSeveral(clusters, loose, stubs, nameOf)
 	} else {
-		s = b.tell(nodes(parts, stubs), b.sources, stubs)
+		s = b.tell(nameOf.rename(nodes(parts, stubs)), b.sources, stubs)
 	}
 	s.mixed = mixed
 	return s

@@ -3,70 +3,113 @@ package dial
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/textutil"
 )
 
-// mostShown is how many lines show that a step failed.
-const mostShown = 3
+const (
+	maxEvidence       = 3
+	maxListedServices = 10
+)
 
-// Answer says how the dials of a service went, step by step.
-func (n *Network) Answer(d *Dial, nodeOf func(source, stream string) string) *diagnosis.Dial {
-	out := &diagnosis.Dial{Schema: diagnosis.DialSchema, Service: d.Service, ServiceID: n.names.services.idOf[d.Service], Dials: d.Dials, Failed: d.Failed,
-		Step: d.Step, Why: d.Why, Steps: []diagnosis.DialStep{}, Missing: append([]string{}, d.Missing...), Changed: []diagnosis.Evidence{}}
-	span := d.all
-	out.Whom = d.whom
-	if len(d.failing) > 0 {
-		span = d.failing
-		out.Trouble, out.Among = d.troubles(), max(d.among, d.troubles())
+// Answer returns the report for a service, given by name or ID.
+func (n *Network) Answer(service string) *diagnosis.Dial {
+	d := n.Dial(service)
+	suggestion, known := n.checkName(d)
+	out := &diagnosis.Dial{
+		Schema: diagnosis.DialSchema, Service: d.Service, ServiceID: n.names.services.idOf[d.Service],
+		Unknown: !known, Suggestion: suggestion,
+		Dials: d.Dials, Failed: d.Failed, Trouble: countDials(d.failing), Among: d.among,
+		Step: d.Step, Why: d.Why, Whom: d.whom, Path: n.path(d),
+		Missing: append([]string{}, d.Missing...), Evidence: []diagnosis.Evidence{}, Changed: []diagnosis.Evidence{},
 	}
-	for _, c := range d.changes[max(0, len(d.changes)-mostShown):] {
-		e := n.evidence(c.match, nodeOf)
+	for _, m := range d.evidence() {
+		out.Evidence = append(out.Evidence, n.evidence(m))
+	}
+	for _, c := range d.changes[max(0, len(d.changes)-maxEvidence):] {
+		e := n.evidence(c.match)
 		e.Says = c.says
 		out.Changed = append(out.Changed, e)
 	}
-	for _, k := range span {
-		if t := k.when(); !t.IsZero() {
-			out.First.Time = cmp.Or(out.First.Time, t)
-			out.Last.Time = t
+	marks := d.failing
+	if len(marks) == 0 {
+		marks = d.all
+	}
+	for _, k := range marks {
+		out.First.Time = cmp.Or(out.First.Time, k.when())
+		if k.until().After(out.Last.Time) {
+			out.Last.Time = k.until()
 		}
 	}
-	reached := d.reached()
-	stations := n.stations(d, nodeOf)
-	for i, step := range Steps {
-		s := diagnosis.DialStep{Step: step, State: diagnosis.StepNotSeen, Node: stations[step], Evidence: []diagnosis.Evidence{}}
-		switch {
-		case step == d.Step:
-			s.State = diagnosis.StepFailed
-			for _, m := range d.shown() {
-				s.Evidence = append(s.Evidence, n.evidence(m, nodeOf))
-			}
-		case i <= reached:
-			s.State = diagnosis.StepOK
+	nodes := n.nodesByStep(d)
+	for _, step := range Steps {
+		s := diagnosis.DialStep{Step: step, State: d.state(step), Node: nodes[step], Evidence: []diagnosis.Evidence{}}
+		if s.State == diagnosis.StepFailed {
+			s.Evidence = out.Evidence
 		}
 		out.Steps = append(out.Steps, s)
 	}
 	return out
 }
 
-func (n *Network) evidence(m *event.Match, nodeOf func(source, stream string) string) diagnosis.Evidence {
-	return diagnosis.Evidence{Source: m.Source, Line: m.Line, Time: diagnosis.Time{Time: n.inYear(n.logOf(m), m.Time)}, Node: nodeOf(m.Source, m.Stream),
-		Signature: m.Signature, Text: m.Text, Count: m.Count, Last: diagnosis.Time{Time: m.Last}}
+// checkName reports whether the input mentions the service. If it does not but has a similar name, the user probably
+// meant that one, and checkName withdraws whatever d concludes from the absence of the service.
+func (n *Network) checkName(d *Dial) (suggestion string, known bool) {
+	services := n.knownServices()
+	if slices.Contains(services, d.Service) {
+		return "", true
+	}
+	suggestion = textutil.Nearest(d.Service, slices.Values(services))
+	if i := slices.IndexFunc(services, func(s string) bool { return strings.EqualFold(s, d.Service) }); i >= 0 {
+		suggestion = services[i]
+	}
+	if suggestion != "" {
+		*d = Dial{Service: d.Service, Missing: []string{"a log that mentions " + d.Service}}
+	}
+	if more := len(services) - maxListedServices; more > 0 {
+		services = append(services[:maxListedServices], textutil.Thousands(more)+" more")
+	}
+	if len(services) > 0 {
+		d.whom = "The logs mention " + textutil.And(services) + "."
+	}
+	return suggestion, false
 }
 
-// shown gives the lines that show at which step a dial fails: from each log one, those that tell most first.
-func (d *Dial) shown() []*event.Match {
-	var out []*event.Match
-	seen := map[string]bool{}
-	for _, m := range d.proof {
-		seen[m.Source] = true
-		out = append(out, m)
+// List returns a row for each service that was dialed.
+func (n *Network) List() []diagnosis.Dialled {
+	out := []diagnosis.Dialled{}
+	for _, d := range n.Services() {
+		out = append(out, diagnosis.Dialled{
+			Service: d.Service, Dials: d.Dials, Failed: d.Failed, Trouble: countDials(d.failing), Step: d.Step,
+		})
 	}
-	last := slices.Clone(d.tells)
-	slices.SortStableFunc(last, func(a, b *mark) int { return cmp.Compare(rank(b.at), rank(a.at)) })
-	for _, k := range last {
-		if !seen[k.match.Source] && len(out) < mostShown {
+	return out
+}
+
+func (n *Network) evidence(m *event.Match) diagnosis.Evidence {
+	l := n.logOf(m)
+	return diagnosis.Evidence{
+		Source: m.Source, Line: m.Line, Node: n.nameOf(l), Signature: m.Signature, Text: m.Text, Count: m.Count,
+		Time: diagnosis.Time{Time: n.inYear(l, m.Time)}, Last: diagnosis.Time{Time: n.inYear(l, m.Last)},
+	}
+}
+
+// evidence returns the lines that show why dials fail: the origin, then the first failure in each log, starting with
+// the log that is closest to the server. A failure that another log only passes on is left out if there is an origin.
+func (d *Dial) evidence() []*event.Match {
+	out := slices.Clone(d.proof)
+	limit := maxEvidence
+	if len(out) > 0 {
+		limit = len(out) + 1
+	}
+	tells := slices.Clone(d.tells)
+	slices.SortStableFunc(tells, func(a, b *mark) int { return cmp.Compare(rank(b.at), rank(a.at)) })
+	seen := map[string]bool{}
+	for _, k := range tells {
+		if !seen[k.match.Source] && len(out) < limit {
 			seen[k.match.Source] = true
 			out = append(out, k.match)
 		}
@@ -74,74 +117,96 @@ func (d *Dial) shown() []*event.Match {
 	return out
 }
 
-// reached gives the number of the last step that dials are known to have passed.
-func (d *Dial) reached() int {
-	if d.Step == none {
-		return len(Steps) - 1
+// state returns the outcome of the dials at a step.
+func (d *Dial) state(step string) diagnosis.StepState {
+	passed := rank(d.Step) - 1
+	switch {
+	case step == d.Step:
+		return diagnosis.StepFailed
+	case d.Step == none:
+		return diagnosis.StepOK
+	case d.Step == "":
+		passed = rank(map[string]string{
+			"unanswered": "client-session", "nobody-hosts": "controller", "route-error": "controller",
+			"route-timeout": "controller", "host-left": "path", "host-refused": "egress-router",
+			"host-silent": "egress-router",
+		}[d.Why])
+	case len(d.tells) > 0 && d.tells[0].why == "nobody-hosts": // without a terminator there is no path to try
+		passed = min(passed, rank("controller"))
 	}
-	if d.Step != "" {
-		return rank(d.Step) - 1
+	if rank(step) <= passed {
+		return diagnosis.StepOK
 	}
-	last := -1
-	for _, k := range d.failing {
-		switch k.why {
-		case "host-refused", "host-silent":
-			last = max(last, rank("egress-router"))
-		case "unanswered":
-			last = max(last, rank("client-session"))
-		}
-	}
-	return last
+	return diagnosis.StepNotSeen
 }
 
-// stations names who stands at each step, as far as that is known.
-func (n *Network) stations(d *Dial, nodeOf func(source, stream string) string) map[string]string {
+// nodesByStep returns the name of the node at each step, where it is known.
+func (n *Network) nodesByStep(d *Dial) map[string]string {
 	out := map[string]string{}
-	set := func(step, name string) {
-		if out[step] == "" {
-			out[step] = name
-		}
-	}
+	set := func(step, name string) { out[step] = cmp.Or(out[step], name) }
 	marks := d.failing
 	if len(marks) == 0 {
-		marks = d.all
+		marks = d.works
 	}
 	if d.client != nil {
-		set("intercept", cmp.Or(d.client.name(), nodeOf(d.client.source, d.client.stream)))
+		set("intercept", n.nameOf(d.client))
+		marks = slices.DeleteFunc(slices.Clone(marks), func(k *mark) bool {
+			return k.by != n.names.clients.find(d.client.self())
+		})
 	}
+	c := n.captures(d)
+	set("egress-router", cmp.Or(c["egress"], c["to"]))
+	set("host", c["host"])
+	set("server", c["server"])
 	for _, k := range slices.Backward(marks) {
-		name := nodeOf(k.in.source, k.in.stream)
 		switch k.at {
 		case "client":
-			set("intercept", cmp.Or(k.in.client, name))
+			set("intercept", n.nameOf(k.in))
 			set("ingress-router", k.in.ingress)
-		case "host":
-			set("host", cmp.Or(k.in.client, name))
+		case "host", "server":
+			set("host", n.nameOf(k.in))
 			set("server", k.server)
-			set("intercept", k.client)
-		case "server":
-			set("host", cmp.Or(k.in.client, name))
-			set("intercept", k.client)
 		default:
-			set(k.at, name)
-		}
-		set("ingress-router", n.names.routers.name(k.capture("router")))
-		set("egress-router", n.names.routers.name(k.capture("egress")))
-	}
-	for step, of := range map[string]string{"host": "host", "server": "server"} {
-		if d.known[of] != "" {
-			out[step] = d.known[of]
+			set(k.at, n.nameOf(k.in))
 		}
 	}
+	set("intercept", n.failingClient(d))
+	set("ingress-router", c["router"])
 	out["client-login"], out["client-session"] = out["intercept"], out["intercept"]
 	return out
 }
 
-// List gives the services that were dialled.
-func (n *Network) List() []diagnosis.Dialled {
-	out := []diagnosis.Dialled{}
-	for _, d := range n.Services() {
-		out = append(out, diagnosis.Dialled{Service: d.Service, Dials: d.Dials, Failed: d.Failed, Step: d.Step})
+// path returns the hops of a dial up to the one that fails. If that is undetermined, it continues to the host.
+func (n *Network) path(d *Dial) []diagnosis.Hop {
+	hops := []diagnosis.Hop{}
+	if d.Step == "" && len(d.failing) == 0 {
+		return hops
 	}
-	return out
+	roles := map[string]string{
+		"intercept": "client", "client-login": "client", "client-session": "client", "ingress-router": "router",
+		"controller": "controller", "path": "link", "egress-router": "router", "host": "host", "server": "server",
+	}
+	nodes := n.nodesByStep(d)
+	for _, step := range Steps {
+		hop := diagnosis.Hop{Role: roles[step], Node: nodes[step], State: d.state(step)}
+		if hop.State == diagnosis.StepFailed {
+			if hop.Role == "client" {
+				hops = hops[:0]
+			}
+			hops = append(hops, hop)
+			if next := nodes["egress-router"]; step == "path" && next != "" {
+				hops = append(hops, diagnosis.Hop{Role: "router", Node: next, State: diagnosis.StepNotSeen})
+			}
+			break
+		}
+		optional := step == "egress-router" || step == "server" || step == "host" && d.Step != ""
+		switch {
+		case step == "client-login", step == "client-session", step == "path":
+		case optional && (hop.Node == "" || hop.State != diagnosis.StepOK && d.Step != ""):
+		case step == "host" && hop.Node != "" && hop.Node == nodes["egress-router"]: // the router hosts it itself
+		default:
+			hops = append(hops, hop)
+		}
+	}
+	return hops
 }

@@ -38,14 +38,14 @@ func (n *Network) addChange(l *log, m *event.Match) {
 	c := &change{in: l, match: kept, touches: kept.Capture("touches"), router: kept.Capture("router"), service: kept.Capture("service"), makes: kept.Capture("makes")}
 	if is := kept.Capture("version"); is != "" {
 		if was := l.release; was != "" && was != is {
-			c.says = "Another release started: " + is + ", until then " + was
+			c.says = "Version changed from " + was + " to " + is
 		}
 		l.release = is
 	}
 	if kind := kept.Capture("kind"); kind != "" {
 		c.says = strings.TrimSuffix(kind+" "+cmp.Or(kept.Capture("name"), c.service), " ") + " was " + kept.Capture("did")
 		if strings.HasSuffix(c.says, " from") {
-			c.says += " " + cmp.Or(l.name(), "a program")
+			c.says += " " + cmp.Or(n.nameOf(l), "a tunneler")
 		}
 		if by := kept.Capture("by"); by != "" {
 			c.says += " by " + by
@@ -62,7 +62,7 @@ func (c *change) canCause(n *Network, d *Dial) bool {
 	return (slices.Contains(about, d.Step) || slices.Contains(about, d.Why)) && (c.service == "" || n.names.services.name(c.service) == d.Service)
 }
 
-// changed finds what changed between the last dial that worked and the first that failed, and touches the step that fails.
+// changed finds the changes between the last success and the first failure that can affect the failing step.
 func (n *Network) changed(d *Dial) {
 	since := d.Since()
 	if since.IsZero() {
@@ -71,7 +71,7 @@ func (n *Network) changed(d *Dial) {
 	from := since.Add(-before)
 	var well time.Time
 	for _, k := range d.works {
-		if t := k.when(); t.Before(since) && t.After(well) && (k.by == d.failing[0].by || d.failing[0].by == "") {
+		if t := k.until(); t.Before(since) && t.After(well) && (k.by == d.failing[0].by || d.failing[0].by == "") {
 			well = t
 		}
 	}
@@ -86,8 +86,11 @@ func (n *Network) changed(d *Dial) {
 		ends[k.in.router] = true
 	}
 	delete(ends, "")
-	if d.Why == "router-gone" { // no line says which
+	if d.Step == "egress-router" && d.Why != "misconfigured" { // the failures name only the initiating router
 		clear(ends)
+		if egress := d.known["egress"]; egress != "" {
+			ends[cmp.Or(n.names.routers.idOf[egress], egress)] = true
+		}
 	}
 	for _, c := range n.changes {
 		t := c.when(n)
@@ -97,19 +100,20 @@ func (n *Network) changed(d *Dial) {
 		}
 	}
 	slices.SortStableFunc(d.changes, func(a, b *change) int { return a.when(n).Compare(b.when(n)) })
-	n.blame(d)
+	n.refine(d)
 }
 
-// blame takes out of what changed what says more of the failure.
-func (n *Network) blame(d *Dial) {
+// refine uses the changes before an incident to make its reason more specific.
+func (n *Network) refine(d *Dial) {
+	traced := d.known["egress"] != ""
 	lost := slices.ContainsFunc(d.changes, func(c *change) bool { return c.match.Capture("link") != "" })
 	for _, c := range d.changes {
 		if was, is, _ := strings.Cut(c.makes, " "); was != "" && was == d.Why && !lost {
 			d.Why, d.proof = is, append(d.proof, c.match)
 			d.known["router"] = c.router
 		}
-		if d.Why == "router-gone" && c.router != "" {
-			d.known["egress"], d.proof = c.router, append(d.proof, c.match)
+		if d.Why == "router-gone" && c.router != "" && !traced {
+			d.known["egress"], d.proof = c.router, []*event.Match{c.match}
 		}
 		if c.match.Capture("kind") != "" {
 			d.known["changed"] = "At " + c.when(n).UTC().Format("15:04") + " " + strings.ToLower(c.says[:1]) + c.says[1:] + "."

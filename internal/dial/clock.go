@@ -176,7 +176,7 @@ func differences(votes map[[2]*log]map[int64]*vote) []difference {
 	return out
 }
 
-// spread puts the logs on one clock: that of the dated log that the surest difference is about. Each next log comes by its surest one.
+// spread puts the logs on a common clock, adding each log by its most reliable difference.
 func (n *Network) spread(ds []difference) {
 	for _, l := range n.order {
 		l.ahead, l.compared = 0, false
@@ -194,6 +194,7 @@ func (n *Network) spread(ds []difference) {
 		if root == nil {
 			return
 		}
+		group := []*log{root}
 		for root.compared = true; ; {
 			i := slices.IndexFunc(ds, func(d difference) bool { return d.a.compared != d.b.compared })
 			if i < 0 {
@@ -201,10 +202,34 @@ func (n *Network) spread(ds []difference) {
 			}
 			if d := ds[i]; d.a.compared {
 				d.b.ahead, d.b.compared = d.a.ahead+d.ahead, true
+				group = append(group, d.b)
 			} else {
 				d.a.ahead, d.a.compared = d.b.ahead-d.ahead, true
+				group = append(group, d.a)
 			}
 		}
+		useMajorityClock(group)
+	}
+}
+
+// useMajorityClock makes the clock that most dated logs agree on the common one. Logs outside the group are not
+// corrected, so one wrong clock must not shift the whole group away from them.
+func useMajorityClock(group []*log) {
+	var offset time.Duration
+	most := 0
+	for _, l := range group {
+		agree := 0
+		for _, other := range group {
+			if l.dated && other.dated && (l.ahead-other.ahead).Abs() < slot {
+				agree++
+			}
+		}
+		if agree > most {
+			offset, most = l.ahead, agree
+		}
+	}
+	for _, l := range group {
+		l.ahead -= offset
 	}
 }
 

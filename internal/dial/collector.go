@@ -1,9 +1,9 @@
-// Package dial joins what the programs of a network say about one dial: the client, its router, the controllers, the host's router
-// and the host.
+// Package dial correlates what the components of a network log about a dial: the client, its router, the controllers,
+// the terminating router and the hosting application. It reports the step at which dials fail, the lines that show it,
+// and the logs that would narrow it down.
 //
-//	matches ─► Network.Add ─► Network.Dial ─► at which step it fails, which lines show it, whose log would tell more
-//
-// It knows no text of OpenZiti's: a match says by its effect that it is about a dial, and by its captures how far the dial came.
+// The package contains none of OpenZiti's log messages. A match's effect marks it as being about a dial, and its
+// captures say how far the dial got.
 package dial
 
 import (
@@ -12,97 +12,119 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 )
 
-// The effects of matches that are about dials. The cluster's story has no use for them.
+// The effects of matches that are about dials.
 const (
-	EffectDial   = "dial"        // how far a dial came, and how it went
-	EffectChange = "dial-change" // something on the way went, came or changed
-	EffectName   = "dial-name"   // who is who, and which services a program sees and hosts
+	EffectDial   = "dial"        // how far a dial got, and its outcome
+	EffectChange = "dial-change" // something on the path started, stopped or changed
+	EffectName   = "dial-name"   // names and IDs, and the services that a tunneler intercepts or hosts
 )
 
-// Speaks says whether a match is for a Network.
+// Speaks reports whether m belongs in a Network.
 func Speaks(m *event.Match) bool {
 	return m.Effect == EffectDial || m.Effect == EffectName || m.Effect == EffectChange
 }
 
-// Network is what the logs of a network say about dials. The zero value is not usable; see New.
+// Network holds what a set of logs says about dials. Use New to create one.
 type Network struct {
 	logs   map[logKey]*log
 	order  []*log
-	last   *log // that a match was added to
+	last   *log // the log that received the previous match
 	names  *names
-	texts  map[string]string // see keep
+	texts  map[string]string // see intern
 	keeper event.Keeper
-	marks  int
-	most   int // marks that a log keeps, see thin
+	marks  int // in all logs
+	limit  int // number of marks that triggers compact
 	joined bool
-	failed bool // a dial failed
+	failed bool // at least one dial failed
 
-	changes []*change
-	links   map[string]*link
-	pairs   map[[2]string][]*link
-	year    time.Time          // a time of a log that has years
-	about   map[string][]*mark // by service and time, once they are joined
+	changes     []*change
+	links       map[string]*link
+	pairs       map[[2]string][]*link
+	terminators map[string]map[string]bool // IDs of the routers that had a terminator, by service name or ID
+	year        time.Time                  // a time from a log whose timestamps include the year
+	about       map[string][]*mark         // by service, in time order; set by join
+
+	nodeOf    func(source, stream string) string // see SetNodes
+	incidents []incident                         // one for each dial-fails fact that was last returned
+}
+
+// incident pairs a fact with its description for a finding.
+type incident struct {
+	fact *event.Match
+	diagnosis.DialIncident
 }
 
 type logKey struct{ source, stream string }
 
-// log is what one program wrote.
+// log is the output of one process.
 type log struct {
 	source, stream string
 	order          int
 	marks          []*mark
-	room           []mark        // for the next ones
-	dated          bool          // its times have a day
-	ahead          time.Duration // its clock less the common one
-	compared       bool          // ahead is known
-	places         map[string]bool
-	client         string // the identity whose log it is
-	router         string // the id of the router whose log it is
-	ingress        string // the router that the client goes through
-	started        bool   // the log holds the start of its program, which lists all services
+	latest         time.Time       // of its last match
+	dated          bool            // its timestamps include the day
+	ahead          time.Duration   // its clock minus the common clock
+	compared       bool            // ahead is known
+	places         map[string]bool // the steps at which it saw dials
+	client         string          // a tunneler's identity
+	router         string          // a router's ID, or its name if only that is known
+	ingress        string          // the edge router that a tunneler last connected to
+	started        bool            // the log includes the startup, at which a tunneler lists all its services
 	intercepts     bool
-	sees           map[string]bool // by service, as the line has it; false once it was withdrawn
-	hosts          map[string]string
-	offered        map[string]*event.Match // the line by which a client listens for a service
-	barred         map[string]*event.Match // the line by which it may not host a service
-	withdrawn      map[string]*event.Match // the line by which the network took a service from it
-	release        string                  // that its last start told
-	refused        *event.Match            // the line that says that it is not logged in, if it is not since
-	ended          *event.Match            // the line with which the program ended, if it has not started again
+	release        string // the version at the last startup
+
+	// By service name.
+	sees      map[string]bool         // false once the service was removed
+	hosts     map[string]string       // the backend address, if logged
+	offered   map[string]*event.Match // the tunneler began to intercept the service
+	barred    map[string]*event.Match // a bind was rejected
+	withdrawn map[string]*event.Match // the service was removed from the identity
+
+	refused *event.Match // authentication failed and has not succeeded since
+	ended   *event.Match // the process exited and has not restarted
+
+	connections map[connectionKey]*connection
 }
 
-// mark is one line about one dial.
+// mark is one line about one dial. After compaction it may stand for many similar dials.
 type mark struct {
-	in   *log
-	line int
-	time time.Time // by the clock of its log
-	at   string    // the step that the dial had come to
-	ok   bool
-	step string // at which it failed, unsure if this line does not know
-	why  string
+	in    *log
+	line  int
+	time  time.Time // on the clock of its log
+	at    string    // the step that logged it
+	ok    bool
+	event bool   // it is a circuit event, not a log line
+	step  string // the step that failed; unsure if this line cannot tell
+	why   string
 
 	service, circuit       string
-	peer, clientID, client string // who dials: its machine or id as its router has it, its id, its name
+	peer, clientID, client string // the client's hostname or ID as its router logs it, its identity ID, and its name
 	server                 string
-	match                  *event.Match // of a failure
-	by                     string       // the client that dialled; see Network.meet
+	match                  *event.Match // nil for a success
+	by                     string       // the client, the same in all logs; see Network.meet
+
+	folded bool          // it summarizes several lines; see compact
+	dials  int           // number of dials that it stands for
+	span   time.Duration // from the first of them to the last
 }
 
-// What is kept: of a log the last lines, as long as there are not too many in all.
-const (
-	mostOfLog = 50_000
-	mostInAll = 200_000
-)
+// maxInterned bounds the table of shared strings.
+const maxInterned = 100_000
 
-// New gives an empty Network.
+// New returns an empty Network.
 func New() *Network {
-	return &Network{logs: map[logKey]*log{}, names: &names{newPairs(), newPairs(), sets{}}, texts: map[string]string{}, links: map[string]*link{}, pairs: map[[2]string][]*link{}, most: mostOfLog}
+	return &Network{
+		logs: map[logKey]*log{}, names: &names{newPairs(), newPairs(), sets{}}, texts: map[string]string{},
+		links: map[string]*link{}, pairs: map[[2]string][]*link{}, terminators: map[string]map[string]bool{},
+		limit: maxMarks,
+	}
 }
 
-// Add takes a match of one of the effects; what it keeps of it, it copies. Matches of a log come in the order written.
+// Add records a match for which Speaks is true, copying what it retains. The matches of one log must arrive in order.
 func (n *Network) Add(m *event.Match) {
 	l := n.log(m)
 	n.joined = false
@@ -114,11 +136,39 @@ func (n *Network) Add(m *event.Match) {
 	case EffectChange:
 		n.addChange(l, m)
 	}
+	if m.Effect != EffectDial {
+		n.addConnection(l, m)
+	}
 }
 
-// secondDay: times of logs whose lines tell no day begin on the first of 1970, others without a year are of that year.
+// AddTerminator records a row of a terminator list, which supplies the names that circuit events lack.
+func (n *Network) AddTerminator(serviceID, serviceName, routerID, routerName string) {
+	if n.names.services.name(serviceID) == serviceID && serviceName != serviceID {
+		n.names.services.join(serviceName, serviceID)
+		n.joined = false
+	}
+	n.AddRouter(routerID, routerName)
+	n.addTerminator(serviceID, routerID)
+}
+
+// AddRouter records the name of a router.
+func (n *Network) AddRouter(id, name string) {
+	if name != id {
+		n.names.routers.join(name, id)
+	}
+}
+
+func (n *Network) addTerminator(service, router string) {
+	if n.terminators[service] == nil {
+		n.terminators[service] = map[string]bool{}
+	}
+	n.terminators[service][router] = true
+}
+
+// secondDay separates timestamps without a date, which count from the epoch, from those that only lack the year.
 var secondDay = time.Unix(0, 0).AddDate(0, 0, 2)
 
+// log returns the log that m came from, creating it if necessary.
 func (n *Network) log(m *event.Match) *log {
 	l := n.last
 	if l == nil || l.source != m.Source || l.stream != m.Stream {
@@ -126,60 +176,72 @@ func (n *Network) log(m *event.Match) *log {
 	}
 	if l == nil {
 		key := logKey{strings.Clone(m.Source), strings.Clone(m.Stream)}
-		l = &log{source: key.source, stream: key.stream, order: len(n.order), places: map[string]bool{}, sees: map[string]bool{}, hosts: map[string]string{}, offered: map[string]*event.Match{}, barred: map[string]*event.Match{}, withdrawn: map[string]*event.Match{}}
+		l = &log{
+			source: key.source, stream: key.stream, order: len(n.order),
+			places: map[string]bool{}, sees: map[string]bool{}, hosts: map[string]string{},
+			offered: map[string]*event.Match{}, barred: map[string]*event.Match{}, withdrawn: map[string]*event.Match{},
+			connections: map[connectionKey]*connection{},
+		}
 		n.logs[key] = l
 		n.order = append(n.order, l)
 	}
 	l.dated = l.dated || m.Clock >= event.ClockLocal || !m.Time.Before(secondDay)
-	n.last = l
+	n.last, l.latest = l, m.Time
 	return l
 }
 
-// addMark notes a line. A router's log may have a hundred thousand dials that worked, so of these little is kept.
+// addMark records a line about a dial. Only failures keep their text.
 func (n *Network) addMark(l *log, m *event.Match) {
-	if len(l.room) == 0 {
-		l.room = make([]mark, 64)
-	}
-	k := &l.room[0]
-	l.room = l.room[1:]
-	k.in, k.line, k.time, k.ok = l, m.Line, m.Time, m.Capture("went") == "ok"
+	k := &mark{in: l, line: m.Line, time: m.Time, ok: m.Capture("went") == "ok", dials: 1}
 	for _, c := range m.Captures {
 		switch c.Key {
 		case "at":
-			k.at = n.keep(c.Value)
+			k.at = n.intern(c.Value)
 		case "why":
-			k.step, k.why, _ = strings.Cut(n.keep(c.Value), " ")
+			k.step, k.why, _ = strings.Cut(n.intern(c.Value), " ")
 		case "service":
-			k.service = n.keep(c.Value)
+			k.service = n.intern(c.Value)
 		case "service-id":
-			if k.service == "" {
-				k.service = n.keep(c.Value)
-			}
-		case "circuit": // hardly two lines have the same
+			k.service = cmp.Or(k.service, n.intern(c.Value))
+		case "circuit":
 			k.circuit = strings.Clone(c.Value)
 		case "peer":
-			k.peer = n.keep(c.Value)
+			k.peer = n.intern(c.Value)
 		case "client-id":
-			k.clientID = n.keep(c.Value)
+			k.clientID = n.intern(c.Value)
 		case "client":
-			k.client = n.keep(c.Value)
+			k.client = n.intern(c.Value)
 		case "server":
-			k.server = n.keep(c.Value)
+			k.server = n.intern(c.Value)
+		case "event":
+			k.event = true
 		}
 	}
 	if !k.ok {
-		k.match, n.failed = n.keeper.Keep(m), true
+		k.match, n.failed = cloneMatch(m), true
 	}
-	if l.ended = nil; !l.places[k.at] {
-		l.places[k.at] = true
+	if k.ok || l.router == "" { // a router that is shutting down still logs failures
+		l.ended = nil
 	}
+	l.places[k.at] = true
 	l.marks = append(l.marks, k)
-	if n.marks++; len(l.marks) > n.most || n.marks > mostInAll {
-		n.thin()
+	if n.marks++; n.marks > n.limit {
+		n.compact()
 	}
 }
 
-// capture gives what a failure's line has beside what all marks keep.
+// cloneMatch copies m. Unlike event.Keeper it shares no memory between copies, so each can be freed on its own.
+func cloneMatch(m *event.Match) *event.Match {
+	c := *m
+	c.Text = strings.Clone(m.Text)
+	c.Captures = slices.Clone(m.Captures)
+	for i := range c.Captures {
+		c.Captures[i].Value = strings.Clone(c.Captures[i].Value)
+	}
+	return &c
+}
+
+// capture returns a capture of a failure's line.
 func (k *mark) capture(name string) string {
 	if k.match == nil {
 		return ""
@@ -187,26 +249,11 @@ func (k *mark) capture(name string) string {
 	return k.match.Capture(name)
 }
 
-// thin forgets the oldest lines of logs that have too many.
-func (n *Network) thin() {
-	if n.marks > mostInAll {
-		n.most = max(n.most/2, 16)
-	}
-	n.marks = 0
-	for _, l := range n.order {
-		if more := len(l.marks) - n.most/2; len(l.marks) > n.most {
-			l.marks = slices.Clone(l.marks[more:])
-		}
-		n.marks += len(l.marks)
-	}
-	clear(n.texts)
-}
-
-// keep gives a text's copy, one for all that are alike.
-func (n *Network) keep(s string) string {
+// intern returns a copy of s that equal strings share.
+func (n *Network) intern(s string) string {
 	same, known := n.texts[s]
 	if !known {
-		if len(n.texts) > mostInAll {
+		if len(n.texts) > maxInterned {
 			clear(n.texts)
 		}
 		same = strings.Clone(s)
@@ -215,51 +262,47 @@ func (n *Network) keep(s string) string {
 	return same
 }
 
+// addName records what a line says about names and about the state of its process.
 func (n *Network) addName(l *log, m *event.Match) {
-	get := func(name string) string { return n.keep(m.Capture(name)) }
+	get := func(name string) string { return n.intern(m.Capture(name)) }
 	service := get("service")
 	n.names.services.join(service, get("service-id"))
-	if name := get("router"); name != "" {
-		n.names.routers.join(name, get("router-id"))
-	}
+	n.names.routers.join(get("router"), get("router-id"))
 	switch get("self") {
 	case "router":
-		l.router = get("router-id")
+		l.router, l.ended = cmp.Or(get("router-id"), l.router), nil
 	case "client":
 		l.refused = nil
-		if l.client == "" {
-			l.client = get("client")
-		}
-		if r := get("ingress"); r != "" {
-			l.ingress = r
-		}
+		l.client = cmp.Or(l.client, get("client"))
+		l.ingress = cmp.Or(get("ingress"), l.ingress)
 	}
 	switch {
 	case get("ends") != "":
 		l.ended = n.keeper.Keep(m)
 		return
-	case l.ended != nil && m.Capture("starts")+service != "":
+	case get("starts") != "":
+		l.ended, l.started = nil, true
+		clear(l.connections)
+	case get("sees")+get("hosts") != "":
 		l.ended = nil
 	}
-	if get("login") != "" {
+	switch {
+	case get("login") != "":
 		l.refused = n.keeper.Keep(m)
 		l.client = cmp.Or(l.client, get("client"))
-		return
-	}
-	if get("barred") != "" {
+	case get("barred") != "":
 		l.barred[service] = n.keeper.Keep(m)
-		return
-	}
-	l.started = l.started || get("starts") != ""
-	if get("role") == "client" {
+	case get("role") == "client":
 		l.intercepts, l.offered[service] = true, n.keeper.Keep(m)
+	case get("hosts") != "" && get("egress") != "": // a controller names the terminating router
+		n.addTerminator(service, get("egress"))
+	case get("hosts") != "":
+		l.hosts[service] = get("server")
+		delete(l.barred, service)
 	}
 	if sees := get("sees"); sees != "" {
 		if l.sees[service] = sees == "yes"; !l.sees[service] {
 			l.withdrawn[service] = n.keeper.Keep(m)
 		}
-	}
-	if get("hosts") != "" && get("egress") == "" { // else a controller says who does
-		l.hosts[service] = get("server")
 	}
 }

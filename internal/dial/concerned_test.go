@@ -25,9 +25,9 @@ func TestWhoIsConcerned(t *testing.T) {
 	}{
 		"all": {[]*event.Match{refused(1, "08:00:00", "anna", "db:1"), refused(2, "08:05:00", "ben", "db:1")}, ""},
 		"one of many": {append(others(1, 30), refused(90, "08:00:00", "anna", "db:1"), refused(91, "08:10:00", "anna", "db:1")),
-			"Only anna, of 30 clients, is concerned: 29 others get through."},
+			"Only anna is affected; 29 other clients can dial the service."},
 		"one address": {append(others(1, 9, "server db2:1"), refused(90, "08:00:00", "anna", "db:1"), refused(91, "08:05:00", "ben", "db:1")),
-			"Only its address db:1 fails; others of the service work."},
+			"Only db:1 is affected; the service's other addresses work."},
 		"nobody knows whose they were": {append(others(1, 9), fails("ctrl", 1, at("08:00:00"), "controller", path, "service billing")), ""},
 	} {
 		if got := joined(c.lines...).Dial("billing").whom; got != c.want {
@@ -43,7 +43,7 @@ func TestAnotherReleaseIsAChange(t *testing.T) {
 	n := joined(start(1, "06:00:00", "v2.0.2"), works("client", 1, at("07:00:00"), "client", "service billing"), start(2, "07:30:00", "v2.0.3"),
 		fails("client", 2, at("07:31:00"), "client", "path no-path", "service billing"))
 	d := n.Dial("billing")
-	if len(d.changes) != 1 || d.changes[0].says != "Another release started: v2.0.3, until then v2.0.2" {
+	if len(d.changes) != 1 || d.changes[0].says != "Version changed from v2.0.2 to v2.0.3" {
 		t.Errorf("%d changes: %+v", len(d.changes), d.changes)
 	}
 }

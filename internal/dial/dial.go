@@ -1,436 +1,78 @@
 package dial
 
 import (
-	"cmp"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"zlog/internal/event"
 )
 
-// Steps are the stations on a dial's way, in order.
-var Steps = []string{"intercept", "client-login", "client-session", "ingress-router", "controller", "path", "egress-router", "host", "server"}
-
-const (
-	none   = "none"   // nothing is wrong
-	unsure = "unsure" // the step of a failure that another log knows
-)
-
-// Dial is how the dials of one service went.
-type Dial struct {
-	Service string
-	Dials   int // that are known of
-	Failed  int
-	Step    string // at which they fail now; none if they work, "" if the logs cannot tell
-	Why     string
-	Missing []string // whose logs would tell
-
-	all     []*mark           // of the service, by time
-	tells   []*mark           // those that say at which step it fails, and why
-	changes []*change         // between the last dial that worked and the first that failed
-	whom    string            // who is concerned, if not all are
-	among   int               // dials since the trouble began, those that worked counted
-	proof   []*event.Match    // other lines that show it
-	failing []*mark           // of the trouble that there is now
-	works   []*mark           // dials that came through
-	client  *log              // the one that asks, if its log is there
-	known   map[string]string // what texts may name beside what the lines have
+// Steps are the stages of a dial, in order.
+var Steps = []string{
+	"intercept", "client-login", "client-session", "ingress-router", "controller", "path", "egress-router", "host",
+	"server",
 }
 
-// Dial says how the dials of a service went, which may be called by its name or its id.
+const (
+	none   = "none"   // no step fails
+	unsure = "unsure" // the line cannot tell which step failed
+)
+
+// maxGap is the longest pause between the failures of one incident. Many clients log no successes, so a longer pause
+// is the only sign that an incident ended.
+const maxGap = 2 * time.Hour
+
+// Dial is the analysis of the dials of one service.
+type Dial struct {
+	Service string
+	Dials   int
+	Failed  int
+	Step    string // the step that currently fails: none if dials succeed, "" if the logs cannot tell
+	Why     string
+	Missing []string // logs that would narrow down the cause
+
+	all     []*mark           // in time order
+	works   []*mark           // successes
+	failing []*mark           // failures in the current incident
+	tells   []*mark           // the failures that show Step and Why
+	proof   []*event.Match    // other lines that show them
+	changes []*change         // between the last success and the first failure
+	whom    string            // a sentence on who is affected, if not everyone is
+	among   int               // dials since the incident began, including successes
+	client  *log              // the client's log, if no dial reached the network
+	known   map[string]string // values for the diagnosis, in addition to the captures of tells
+}
+
+// Dial analyzes the dials of a service, given by name or ID.
 func (n *Network) Dial(service string) *Dial {
 	n.join()
 	d := &Dial{Service: n.names.services.name(service), known: map[string]string{}}
 	d.all = n.about[d.Service]
-	d.count()
-	d.now()
+	var failures []*mark
+	overruled := overruled(d.all)
+	for _, k := range d.all {
+		switch {
+		case overruled[k]:
+		case k.ok:
+			d.works = append(d.works, k)
+		default:
+			failures = append(failures, k)
+		}
+	}
+	d.Failed = countDials(failures)
+	d.Dials = d.Failed + countDials(d.works)
+	d.failing = currentFailures(failures, d.works)
+	if len(d.failing) == 0 {
+		n.judgeQuiet(d)
+		return d
+	}
 	n.judge(d)
 	return d
 }
 
-// sightings are the dials that were seen at each place.
-type sightings map[string]map[string]bool
-
-func (s sightings) add(k *mark) {
-	if s[k.at] == nil {
-		s[k.at] = map[string]bool{}
-	}
-	s[k.at][k.id()] = true
-}
-
-// most counts the dials. Each place may have seen all of them or some, so the one that saw most of them counts. The host sees a dial as
-// often as it is tried: it counts only if nobody else saw any.
-func (s sightings) most() int {
-	n := max(len(s["client"]), len(s["ingress-router"]), len(s["controller"]), len(s["egress-router"]))
-	if n == 0 {
-		n = max(len(s["host"]), len(s["server"]))
-	}
-	return n
-}
-
-// count counts the dials that failed, and those that came through.
-func (d *Dial) count() {
-	failed, worked := sightings{}, sightings{}
-	bad := map[string]bool{} // circuits
-	for _, k := range d.all {
-		if !k.ok {
-			bad[k.circuit] = true
-			failed.add(k)
-		}
-	}
-	for i, k := range d.all {
-		if k.ok && (k.circuit == "" || !bad[k.circuit]) && !d.failsAfter(i) {
-			d.works = append(d.works, k)
-			worked.add(k)
-		}
-	}
-	d.Failed = failed.most()
-	d.Dials = d.Failed + worked.most()
-}
-
-// id tells a line's dial from others.
-func (k *mark) id() string {
-	if k.circuit != "" {
-		return k.circuit
-	}
-	return k.in.self() + " " + strconv.Itoa(k.line)
-}
-
-// failsAfter says whether a dial that came to the host failed there.
-func (d *Dial) failsAfter(i int) bool {
-	k := d.all[i]
-	if k.at != "host" {
-		return false
-	}
-	for _, x := range d.all[i+1:] {
-		if x.in == k.in && !x.ok && x.by == k.by {
-			return x.time.Sub(k.time) < patience
-		}
-		if x.in == k.in && x.ok && x.by == k.by {
-			return false
-		}
-	}
-	return false
-}
-
-// now finds the trouble that there is at the end of the logs: what failed after the last dial of the same client that worked.
-func (d *Dial) now() {
-	last := map[string]time.Time{}
-	var any time.Time
-	for _, k := range d.works {
-		if t := k.when(); t.After(last[k.by]) {
-			last[k.by] = t
-		}
-		if t := k.when(); t.After(any) {
-			any = t
-		}
-	}
-	for _, k := range d.all {
-		if k.ok {
-			continue
-		}
-		well := last[k.by]
-		if k.by == "" { // nobody knows whose dial it was
-			well = any
-		}
-		if !k.when().Before(well) || k.when().IsZero() {
-			d.failing = append(d.failing, k)
-		}
-	}
-	for i := len(d.failing) - 1; i > 0; i-- { // what is hours apart is no one trouble: of many clients no line tells that a dial works
-		if d.failing[i].when().Sub(d.failing[i-1].when()) > apart {
-			d.failing = d.failing[i:]
-			break
-		}
-	}
-}
-
-// apart is how far from each other the failures of one trouble may be.
-const apart = 2 * time.Hour
-
-// judge says at which step the dials fail.
-func (n *Network) judge(d *Dial) {
-	if len(d.failing) == 0 {
-		n.judgeQuiet(d)
-		return
-	}
-	votes := map[string]int{}
-	best := ""
-	for _, k := range d.failing {
-		way := k.step + " " + k.why
-		votes[way]++
-		if k.step != unsure && (best == "" || votes[way] > votes[best] || votes[way] == votes[best] && rank(k.step) > rank(best)) {
-			best = way
-		}
-	}
-	if best == "" {
-		n.judgeUnsure(d)
-		return
-	}
-	d.Step, d.Why, _ = strings.Cut(best, " ")
-	for _, k := range d.failing {
-		if k.step == d.Step && k.why == d.Why {
-			d.tells = append(d.tells, k)
-		}
-	}
-	if d.Why == "nobody-hosts" {
-		n.judgeHost(d)
-	}
-	n.changed(d)
-	n.concerned(d)
-}
-
-// judgeHost finds out why nobody hosts a service, if the log of who should is there.
-func (n *Network) judgeHost(d *Dial) {
-	if host := n.hostOf(d.Service); host != nil && host.ended != nil {
-		d.Why, d.proof = "host-stopped", append(d.proof, host.ended)
-		d.known["host"], d.known["stopped"] = host.name(), n.at(host, host.ended.Time).UTC().Format("15:04")
-		return
-	}
-	for _, l := range n.order {
-		if m := l.barred[d.Service]; m != nil {
-			d.Why, d.proof, d.known["host"] = "host-barred", append(d.proof, m), l.name()
-			return
-		}
-		if l.refused != nil && !l.places["client"] {
-			d.Why, d.proof, d.known["host"] = "host-not-logged-in", append(d.proof, l.refused), l.name()
-			return
-		}
-	}
-	for _, l := range n.order {
-		if _, itself := l.hosts[d.Service]; itself || len(l.hosts) == 0 && !l.places["host"] || l.offered[d.Service] == nil {
-			continue
-		}
-		d.Why, d.proof = "host-may-not", append(d.proof, l.offered[d.Service])
-		d.known["host"] = l.name()
-		return
-	}
-}
-
-// name gives what a program is called: its identity, or its machine.
-func (l *log) name() string { return cmp.Or(l.client, l.stream) }
-
-// concerned says who cannot dial, if others can: that points to where the trouble is.
-func (n *Network) concerned(d *Dial) {
-	since := d.Since()
-	others, through, worked := map[string]bool{}, map[*log]bool{}, sightings{}
-	for _, k := range d.works {
-		if t := k.when(); t.Before(since) {
-			continue
-		}
-		worked.add(k)
-		if k.by != "" {
-			others[k.by] = true
-		}
-		if k.at == "ingress-router" {
-			through[k.in] = true
-		}
-	}
-	d.among = d.troubles() + worked.most()
-	clients, routers := map[string]bool{}, map[*log]bool{}
-	for _, k := range d.failing {
-		if k.by != "" {
-			clients[k.by] = true
-			delete(others, k.by)
-		}
-		if k.at == "ingress-router" {
-			routers[k.in] = true
-		}
-	}
-	if server := d.oneAddress(since); server != "" {
-		d.whom = "Only its address " + server + " fails; others of the service work."
-		return
-	}
-	if len(others) == 0 || len(clients) == 0 {
-		return
-	}
-	reach := plural(len(others), "other gets through", "others get through")
-	if len(routers) == 1 && len(clients) > 1 {
-		for l := range routers {
-			if !through[l] {
-				d.whom = "Only clients of " + n.names.routers.name(cmp.Or(l.router, l.ingressOf(d), l.source)) + " are concerned: " + reach + "."
-				return
-			}
-		}
-	}
-	all := len(clients) + len(others)
-	if len(clients) == 1 {
-		d.whom = "Only " + cmp.Or(d.caller(), "one client") + ", of " + strconv.Itoa(all) + " clients, is concerned: " + reach + "."
-		return
-	}
-	d.whom = strconv.Itoa(len(clients)) + " of " + strconv.Itoa(all) + " clients are concerned: " + reach + "."
-}
-
-// oneAddress gives the server's address if all that fail are dials of it, and those of others have worked since.
-func (d *Dial) oneAddress(since time.Time) string {
-	server := ""
-	for _, k := range d.failing {
-		if k.server != "" && server != "" && k.server != server {
-			return ""
-		}
-		server = cmp.Or(k.server, server)
-	}
-	if server != "" && slices.ContainsFunc(d.works, func(k *mark) bool { return k.server != "" && k.server != server && !k.when().Before(since) }) {
-		return server
-	}
-	return ""
-}
-
-// caller names the client whose dials fail, "" if no line has its name.
-func (d *Dial) caller() string {
-	for _, k := range d.failing {
-		name := cmp.Or(k.client, k.peer)
-		if k.at == "client" {
-			name = k.in.client
-		}
-		if name != "" {
-			return name
-		}
-	}
-	return ""
-}
-
-func plural(n int, one, many string) string {
-	if n != 1 {
-		one = many
-	}
-	return strconv.Itoa(n) + " " + one
-}
-
-// ingressOf gives what the clients of a router call it.
-func (l *log) ingressOf(d *Dial) string {
-	for _, k := range d.failing {
-		if k.in.ingress != "" {
-			return k.in.ingress
-		}
-	}
-	return ""
-}
-
-// rank says how far on its way a dial is at a step, which may have a reason behind it.
-func rank(step string) int {
-	step, _, _ = strings.Cut(step, " ")
-	return slices.Index(Steps, step)
-}
-
-// judgeUnsure is for failures of which only logs that are not there know the step.
-func (n *Network) judgeUnsure(d *Dial) {
-	last := d.failing[len(d.failing)-1]
-	for _, k := range d.failing {
-		if k.why != "unanswered" && k.why != "unknown" {
-			last = k
-		}
-	}
-	host := n.hostOf(d.Service)
-	d.Why = last.why
-	defer func() {
-		for _, k := range d.failing {
-			if d.Step != "" && k.why == last.why {
-				d.tells = append(d.tells, k)
-			}
-		}
-	}()
-	switch {
-	case last.why == "host-refused" && host != nil:
-		d.Step = "host"
-	case last.why == "host-silent" && host != nil:
-		d.Step = "host"
-		for _, k := range d.all {
-			if k.in == host && k.ok && !k.when().Before(d.failing[0].when().Add(-patience)) {
-				d.Step, d.Why, d.known["server"] = "server", "no-answer", k.server
-			}
-		}
-	case last.why == "host-refused", last.why == "host-silent":
-		d.Missing = append(d.Missing, "the log of the program that hosts "+d.Service)
-	default:
-		d.Missing = append(d.Missing, n.routerOf(last)+", at the time of the dial")
-		if !n.has("controller") {
-			d.Missing = append(d.Missing, "the log of each controller")
-		}
-	}
-}
-
-// routerOf names the log of the router that a client goes through.
-func (n *Network) routerOf(k *mark) string {
-	if k.in.ingress != "" {
-		return "the log of " + k.in.ingress + ", the client's router"
-	}
-	return "the log of the client's router"
-}
-
-func (n *Network) has(place string) bool {
-	return slices.ContainsFunc(n.order, func(l *log) bool { return l.places[place] })
-}
-
-// hostOf gives the log of a program that hosts a service, nil if there is none.
-func (n *Network) hostOf(service string) *log {
-	for _, l := range n.order {
-		if _, hosts := l.hosts[service]; hosts {
-			return l
-		}
-	}
-	for _, k := range n.about[service] {
-		if k.at == "host" {
-			return k.in
-		}
-	}
-	return nil
-}
-
-// judgeQuiet is for a service of which no dial fails now, as far as the logs show.
-func (n *Network) judgeQuiet(d *Dial) {
-	if !n.Knows(d.Service) {
-		d.whom = "No line tells of a service " + d.Service + ": is it spelt right?"
-		if others := slices.Sorted(maps.Keys(n.names.services.idOf)); len(others) > 0 {
-			d.whom += " There are " + strings.Join(others[:min(len(others), 10)], ", ") + "."
-		}
-	}
-	for _, l := range n.order {
-		if _, hosts := l.hosts[d.Service]; l.refused != nil && !hosts {
-			d.Step, d.Why, d.client, d.proof = "client-login", "not-logged-in", l, append(d.proof, l.refused)
-			d.known["client"] = l.name()
-			return
-		}
-	}
-	for _, l := range n.order {
-		if sees, known := l.sees[d.Service]; l.intercepts && (l.started && !known || known && !sees) {
-			d.Step, d.Why, d.client = "intercept", "not-offered", l
-			d.known["client"] = l.name()
-			if m := l.withdrawn[d.Service]; m != nil && known {
-				d.proof, d.known["withdrawn"] = append(d.proof, m), n.at(l, m.Time).UTC().Format("15:04")
-			}
-			return
-		}
-	}
-	came, told := map[string]bool{}, false // whose dials came through, and whether logs say whose they were
-	for _, k := range d.works {
-		came[k.by] = true
-		told = told || k.by != ""
-	}
-	for _, l := range n.order {
-		if (l.intercepts || l.places["client"]) && (d.client == nil || !came[n.names.clients.find(l.self())]) {
-			d.client = l
-		}
-	}
-	switch {
-	case d.client == nil:
-		d.Missing = append(d.Missing, "the log of the client that cannot dial "+d.Service)
-	case len(d.works) == 0:
-		d.Missing = append(d.Missing, "logs of the time at which "+d.Service+" was dialled")
-	case came[n.names.clients.find(d.client.self())]:
-		d.Step = none
-	case told && d.client.offered[d.Service] != nil:
-		d.Step, d.Why, d.proof = "intercept", "not-caught", append(d.proof, d.client.offered[d.Service])
-		d.known["client"] = d.client.name()
-	default:
-		d.Missing = append(d.Missing, "logs that say whose dials came through: that of the program that hosts "+d.Service+", or of the client's router")
-	}
-}
-
-// Services lists the services that were dialled, by name.
+// Services analyzes every service that was dialed, in order of name.
 func (n *Network) Services() []*Dial {
 	n.join()
 	var out []*Dial
@@ -440,9 +82,322 @@ func (n *Network) Services() []*Dial {
 	return out
 }
 
-// Knows says whether any line speaks of a service.
-func (n *Network) Knows(service string) bool {
+// knownServices returns the name of every service that the input mentions, or its ID if the name is unknown.
+func (n *Network) knownServices() []string {
 	n.join()
-	service = n.names.services.name(service)
-	return n.names.services.idOf[service] != "" || n.about[service] != nil || n.hostOf(service) != nil
+	all := slices.Collect(maps.Keys(n.about))
+	all = slices.AppendSeq(all, maps.Keys(n.names.services.idOf))
+	for _, l := range n.order {
+		all = slices.AppendSeq(all, maps.Keys(l.sees))
+		all = slices.AppendSeq(all, maps.Keys(l.hosts))
+		all = slices.AppendSeq(all, maps.Keys(l.barred))
+	}
+	slices.Sort(all)
+	return slices.DeleteFunc(slices.Compact(all), func(name string) bool { return name == "" })
+}
+
+// place is where a mark was observed. Circuit events repeat the controller's log, so they are a place of their own.
+func (k *mark) place() string {
+	if k.event {
+		return "events"
+	}
+	return k.at
+}
+
+// countDials returns the number of dials behind marks. Each place sees some or all of them, so the highest count is
+// the best. A host sees every retry, and is used only if no other place saw a dial.
+func countDials(marks []*mark) int {
+	counts, seen := map[string]int{}, map[[2]string]bool{}
+	for _, k := range marks {
+		if k.circuit != "" {
+			key := [2]string{k.place(), k.circuit}
+			if seen[key] {
+				continue
+			}
+			seen[key] = true
+		}
+		counts[k.place()] += k.dials
+	}
+	n := max(counts["client"], counts["ingress-router"], counts["controller"], counts["events"], counts["egress-router"])
+	if n == 0 {
+		return max(counts["host"], counts["server"])
+	}
+	return n
+}
+
+// overruled returns the marks that do not show the final outcome of their dial: failed attempts whose retry succeeded,
+// and lines that report progress for a dial that then failed. The marks of each log must be in order.
+func overruled(marks []*mark) map[*mark]bool {
+	established, failed := map[string]bool{}, map[string]bool{}
+	for _, k := range marks {
+		switch {
+		case k.circuit == "":
+		case !k.ok:
+			failed[k.circuit] = true
+		case rank(k.at) <= rank("controller"): // these report success only for a complete circuit
+			established[k.circuit] = true
+		}
+	}
+	type caller struct {
+		in              *log
+		service, client string
+	}
+	out, next := map[*mark]bool{}, map[caller]*mark{}
+	for _, k := range slices.Backward(marks) {
+		if failed[k.circuit] && k.ok != established[k.circuit] {
+			out[k] = true
+		}
+		if k.at == "host" && !k.folded { // a host logs no circuit IDs
+			c := caller{k.in, k.service, k.client}
+			if after := next[c]; k.ok && after != nil && !after.ok && after.time.Sub(k.time) < patience {
+				out[k] = true
+			}
+			next[c] = k
+		}
+	}
+	return out
+}
+
+// currentFailures returns the incident at the end of the logs: the failures after each client's last success.
+func currentFailures(failures, successes []*mark) []*mark {
+	lastSuccess := map[string]time.Time{} // by client; "" is any client
+	for _, k := range successes {
+		for _, client := range []string{k.by, ""} {
+			if t := k.until(); t.After(lastSuccess[client]) {
+				lastSuccess[client] = t
+			}
+		}
+	}
+	var current []*mark
+	var latest time.Time
+	for _, k := range failures {
+		t := k.when()
+		if !t.IsZero() && t.Before(lastSuccess[k.by]) {
+			continue
+		}
+		// Circuit events include every success, so a pause between them does not end an incident.
+		if len(current) > 0 && t.Sub(latest) > maxGap && (!k.event || !current[0].event) {
+			current = nil
+		}
+		if k.until().After(latest) {
+			latest = k.until()
+		}
+		current = append(current, k)
+	}
+	return current
+}
+
+// until returns the time of the last dial that a mark stands for, on the common clock.
+func (k *mark) until() time.Time {
+	if k.when().IsZero() {
+		return time.Time{}
+	}
+	return k.when().Add(k.span)
+}
+
+// minFailedCircuits is how many circuits in a row must fail with one cause for circuit events to show an incident.
+const minFailedCircuits = 3
+
+// failedCircuits returns the last attempts of the latest circuits, newest first, if enough of them have one cause.
+func (d *Dial) failedCircuits() []*mark {
+	var run []*mark
+	seen := map[string]bool{}
+	for _, k := range slices.Backward(d.failing) {
+		if !k.event || k.circuit != "" && seen[k.circuit] {
+			continue
+		}
+		if len(run) > 0 && k.capture("cause") != run[0].capture("cause") {
+			break
+		}
+		seen[k.circuit], run = true, append(run, k)
+	}
+	if countDials(run) < minFailedCircuits {
+		return nil
+	}
+	return run
+}
+
+// judge determines the failing step and the reason.
+func (n *Network) judge(d *Dial) {
+	recent := d.failing
+	if run := d.failedCircuits(); run != nil {
+		d.known["cause"] = run[0].capture("cause")
+		first := run[len(run)-1]
+		recent = slices.DeleteFunc(slices.Clone(recent), func(k *mark) bool {
+			if k.event {
+				return k.capture("cause") != d.known["cause"]
+			}
+			return k.until().Before(first.when().Add(-patience))
+		})
+	}
+	votes, best := map[string]int{}, ""
+	for _, k := range recent {
+		reason := k.step + " " + k.why
+		votes[reason] += max(k.match.Count, 1)
+		tied := votes[reason] == votes[best] && rank(k.step) > rank(best)
+		if k.step != unsure && (best == "" || votes[reason] > votes[best] || tied) {
+			best = reason
+		}
+	}
+	if best == "" {
+		n.judgeUnsure(d, recent)
+	} else {
+		d.Step, d.Why, _ = strings.Cut(best, " ")
+		d.tells = slices.DeleteFunc(slices.Clone(recent), func(k *mark) bool { return k.step != d.Step || k.why != d.Why })
+	}
+	n.traceOrigin(d)
+	n.changed(d)
+	n.describeScope(d)
+}
+
+// rank returns the position of a step in Steps. The step may be followed by a reason.
+func rank(step string) int {
+	step, _, _ = strings.Cut(step, " ")
+	return slices.Index(Steps, step)
+}
+
+// judgeUnsure handles failures of which no line names the step.
+func (n *Network) judgeUnsure(d *Dial, failures []*mark) {
+	detail := []string{"unanswered", "unknown", "route-error", "route-timeout", "host-silent", "host-refused"}
+	last := failures[0]
+	for _, k := range failures {
+		if i := slices.Index(detail, k.why); i < 0 || i >= min(slices.Index(detail, last.why), len(detail)-2) {
+			last = k
+		}
+	}
+	d.Why = last.why
+	d.tells = slices.DeleteFunc(slices.Clone(failures), func(k *mark) bool { return k.why != d.Why })
+	host := n.hostOf(d.Service)
+	switch {
+	case d.Why == "host-refused" && host != nil:
+		d.Step = "host"
+	case d.Why == "host-silent" && host != nil:
+		d.Step = "host"
+		for _, k := range d.all {
+			if k.in == host && k.ok && !k.when().Before(d.Since().Add(-patience)) {
+				d.Step, d.Why, d.known["server"] = "server", "no-answer", k.server
+			}
+		}
+	case d.Why == "host-refused", d.Why == "host-silent":
+		d.Missing = append(d.Missing, hostLog(d))
+	case d.Why == "route-error", d.Why == "route-timeout":
+		d.Missing = append(d.Missing, routerLog(n.names.routers.name(last.capture("egress")), "the terminating router"))
+	default:
+		d.Missing = append(d.Missing, routerLog(last.in.ingress, "the client's edge router")+", at the time of the dial")
+		if !slices.ContainsFunc(n.order, func(l *log) bool { return l.places["controller"] }) {
+			d.Missing = append(d.Missing, "the log from each controller")
+		}
+	}
+}
+
+func hostLog(d *Dial) string {
+	return "the log from the tunneler or application that hosts " + d.Service
+}
+
+func routerLog(name, role string) string {
+	if name == "" {
+		return "the log from " + role
+	}
+	return "the log from " + name + ", " + role
+}
+
+// hostsOf returns the logs of the processes that host a service.
+func (n *Network) hostsOf(service string) []*log {
+	var hosts []*log
+	for _, l := range n.order {
+		if _, ok := l.hosts[service]; ok {
+			hosts = append(hosts, l)
+		}
+	}
+	for _, k := range n.about[service] {
+		if rank(k.at) >= rank("host") && !slices.Contains(hosts, k.in) {
+			hosts = append(hosts, k.in)
+		}
+	}
+	return hosts
+}
+
+// hostOf returns the first of hostsOf, or nil.
+func (n *Network) hostOf(service string) *log {
+	if hosts := n.hostsOf(service); len(hosts) > 0 {
+		return hosts[0]
+	}
+	return nil
+}
+
+// judgeQuiet handles a service without current failures. Either it works, or its dials never leave the client.
+func (n *Network) judgeQuiet(d *Dial) {
+	if n.judgeClient(d) {
+		return
+	}
+	succeeded, attributed := map[string]bool{}, false // by client
+	for _, k := range d.works {
+		succeeded[k.by] = true
+		attributed = attributed || k.by != ""
+	}
+	for _, l := range n.order {
+		if (l.intercepts || l.places["client"]) && (d.client == nil || !succeeded[n.names.clients.find(l.self())]) {
+			d.client = l
+		}
+	}
+	switch {
+	case d.client == nil && len(d.works) > 0 && d.works[len(d.works)-1].event:
+		d.Step = none
+	case d.client == nil:
+		d.Missing = append(d.Missing, "the log from the client that cannot dial "+d.Service)
+	case len(d.works) == 0:
+		d.Missing = append(d.Missing, "logs that cover a dial of "+d.Service)
+	case succeeded[n.names.clients.find(d.client.self())]:
+		d.Step = none
+	case attributed && d.client.offered[d.Service] != nil:
+		d.Step, d.Why, d.proof = "intercept", "not-caught", append(d.proof, d.client.offered[d.Service])
+		d.known["client"] = n.nameOf(d.client)
+	default:
+		d.Missing = append(d.Missing, hostLog(d)+" or from the client's edge router, to show whose dials succeeded")
+	}
+}
+
+// judgeClient reports whether a client cannot dial because it is not authenticated or has no access to the service.
+func (n *Network) judgeClient(d *Dial) bool {
+	for _, l := range n.order {
+		if _, hosts := l.hosts[d.Service]; l.refused != nil && !hosts {
+			d.Step, d.Why, d.client, d.proof = "client-login", "not-logged-in", l, append(d.proof, l.refused)
+			d.known["client"] = n.nameOf(l)
+			return true
+		}
+	}
+	for _, l := range n.order {
+		if sees, known := l.sees[d.Service]; l.intercepts && (l.started && !known || known && !sees) {
+			d.Step, d.Why, d.client = "intercept", "not-offered", l
+			d.known["client"] = n.nameOf(l)
+			if m := l.withdrawn[d.Service]; m != nil && known {
+				d.proof, d.known["withdrawn"] = append(d.proof, m), n.timeOfDay(m)
+			}
+			return true
+		}
+	}
+	return false
+}
+
+// timeOfDay formats the time of a line, on the common clock.
+func (n *Network) timeOfDay(m *event.Match) string {
+	if l := n.logOf(m); m.Time.IsZero() || !l.dated && !l.compared {
+		return ""
+	}
+	return n.at(n.logOf(m), m.Time).UTC().Format("15:04")
+}
+
+// Since returns when the current incident began, or the zero time if that is unknown.
+func (d *Dial) Since() time.Time {
+	for _, k := range d.failing {
+		if t := k.when(); !t.IsZero() {
+			return t
+		}
+	}
+	return time.Time{}
+}
+
+// lastFailure returns the latest failure of the current incident, which must not be empty.
+func (d *Dial) lastFailure() *mark {
+	return slices.MaxFunc(d.failing, func(a, b *mark) int { return a.until().Compare(b.until()) })
 }

@@ -8,67 +8,156 @@ import (
 	"strings"
 	"time"
 
+	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/textutil"
 )
 
-// Facts are the names of the facts that a Network hands to the rules.
+// Facts lists the facts that a Network provides to the rules.
 var Facts = []string{"dial-fails", "link-unsteady", "link-lost", "service-not-offered"}
 
-// People and programs dial again, and mostly it works then. So nobody is told who did not ask until dials have failed for a while, nor long
-// after the last one: of many clients no line tells that a dial works.
+// A failed dial usually succeeds when it is retried. So unless the user asks about a service, its failures are reported
+// only if they persist and are recent.
 const (
-	fewDials = 2
-	aWhile   = 5 * time.Minute
-	longAgo  = time.Hour
+	minFailures = 2
+	aWhile      = 5 * time.Minute
+	longAgo     = time.Hour
 )
 
-// Logs says of the story's logs what a Network does not know.
+// maxLacking is how many services a client may lack before its restricted access is taken to be intentional.
+const maxLacking = 3
+
+// Logs provides what a Network does not know about its logs.
 type Logs struct {
-	Node func(source, stream string) string // the node that wrote it
-	End  func(node string) time.Time        // when its log ends
+	Node func(source, stream string) string // the node that wrote a log
+	End  func(node string) time.Time        // when a node's log ends
 }
 
-// goesOn says whether dials have failed for a while, and were not given up long before the end of the logs.
-func (d *Dial) goesOn(logs Logs) bool {
-	if len(d.failing) == 0 || d.troubles() < fewDials {
+// persists reports whether the failures of a service are worth reporting unasked.
+func (d *Dial) persists(logs Logs) bool {
+	if d.known["cause"] != "" { // circuit events show every dial, so there is no need to wait
+		return true
+	}
+	if countDials(d.failing) < minFailures || !slices.ContainsFunc(d.failing, func(k *mark) bool { return !k.event }) {
 		return false
 	}
-	last := d.failing[len(d.failing)-1]
-	lasted := last.when().Sub(d.Since())
+	last := d.lastFailure()
+	lasted := last.until().Sub(d.Since())
 	end := logs.End(logs.Node(last.in.source, last.in.stream))
-	return lasted >= aWhile && end.Sub(last.when()) <= max(longAgo, lasted)
+	return lasted >= aWhile && end.Sub(last.until()) <= max(longAgo, lasted)
 }
 
-// Facts gives, for each service whose dials fail, a match that says so, as rules look at it: with the step, the reason, what the line that
-// tells most has, and who is concerned. Services that fail in one way at one place are one fact.
+// Facts returns a fact for each service whose dials keep failing, and the facts about access and links. Services that
+// fail for the same reason at the same place share one fact.
 func (n *Network) Facts(logs Logs) []*event.Match {
+	n.incidents = nil
 	var out []*event.Match
-	same := map[string]*event.Match{}
-	var all []*Dial
-	if n.failed { // a router's log may have a hundred thousand dials that worked, and they take time to join
-		all = n.Services()
+	if n.failed { // skip correlating the logs of a healthy network
+		groups := map[string][]*Dial{}
+		var order []string
+		for _, d := range n.Services() {
+			if !d.persists(logs) || !d.explained() {
+				continue
+			}
+			c := n.captures(d)
+			key := strings.Join([]string{d.Why, c["server"], c["from"], c["to"], c["host"], c["check"], c["cause"]}, "\x00")
+			if d.Step == "egress-router" {
+				key += c["egress"]
+			}
+			if groups[key] == nil {
+				order = append(order, key)
+			}
+			groups[key] = append(groups[key], d)
+		}
+		for _, key := range order {
+			out = append(out, n.fact(groups[key], logs))
+		}
 	}
-	for _, d := range all {
-		if !d.goesOn(logs) {
-			continue
-		}
-		f := n.Fact(d, logs)
-		if f == nil {
-			continue
-		}
-		key := strings.Join([]string{d.Why, f.Capture("server"), f.Capture("from"), f.Capture("to"), f.Capture("host"), f.Capture("check")}, "\x00")
-		if first := same[key]; first != nil {
-			merge(first, f)
-			continue
-		}
-		same[key] = f
-		out = append(out, f)
-	}
-	return append(append(out, n.notOffered(logs)...), n.LostLinks(logs)...)
+	return slices.Concat(out, n.notOffered(logs), n.LostLinks(logs))
 }
 
-// notOffered gives a match for the services that others use and one client does not get. No line tells that somebody there wants one, so
-// it is told only of a client that is the only one whose log is given, and as something that may well be meant so.
+// Fact returns the fact for one service, or nil if its dials succeed or the logs do not show why they fail.
+func (n *Network) Fact(d *Dial, logs Logs) *event.Match {
+	n.incidents = nil
+	if !d.explained() {
+		return nil
+	}
+	return n.fact([]*Dial{d}, logs)
+}
+
+// explained reports whether dials fail for a reason that can be named, even if the step is undetermined.
+func (d *Dial) explained() bool {
+	if d.Step != "" {
+		return d.Step != none
+	}
+	return d.Why == "nobody-hosts" || d.Why == "host-left" || len(d.tells) > 0 && d.tells[0].event || d.known["cause"] != ""
+}
+
+// maxNamedServices is how many services a fact names before it counts the rest.
+const maxNamedServices = 5
+
+// fact returns the dial-fails fact for services that fail in the same way. Commands use the first of them.
+func (n *Network) fact(group []*Dial, logs Logs) *event.Match {
+	f := n.rest("dial-fails", logs, func(yield func(*event.Match)) {
+		for _, d := range group {
+			for _, m := range d.proof {
+				yield(m)
+			}
+			for _, k := range slices.Concat(d.tells, d.failing) {
+				yield(k.match)
+			}
+		}
+	})
+	first := group[0]
+	about := diagnosis.DialIncident{Service: first.Service, Path: n.path(first), Missing: first.Missing}
+	var services []string
+	dials := 0
+	for _, d := range group {
+		services = append(services, d.Service)
+		about.Failed += countDials(d.failing)
+		about.Dials += d.among
+		dials += d.Dials
+	}
+	if more := len(services) - maxNamedServices; more > 1 {
+		services = append(services[:maxNamedServices], textutil.Thousands(more)+" other services")
+	}
+	captures := n.captures(first)
+	captures["services"], captures["service-count"] = textutil.And(services), strconv.Itoa(len(group))
+	captures["subject"] = textutil.Plural(len(group), "service ", "services ") + captures["services"]
+	captures["failed"], captures["dials"] = strconv.Itoa(about.Failed), strconv.Itoa(dials)
+	f.Captures = fields(captures)
+	n.incidents = append(n.incidents, incident{f, about})
+	return f
+}
+
+// Incident returns the failing dials that a finding rests on, or nil if there are none. It refers to the facts that
+// Facts or Fact returned last.
+func (n *Network) Incident(finding *diagnosis.Diagnosis) *diagnosis.DialIncident {
+	type position struct {
+		source string
+		line   int
+	}
+	cited := map[position]bool{}
+	for _, e := range finding.Evidence {
+		cited[position{e.Source, e.Line}] = true
+	}
+	var found *diagnosis.DialIncident
+	for i := range n.incidents {
+		c := &n.incidents[i]
+		isCited := func(m *event.Match) bool { return cited[position{m.Source, m.Line}] }
+		if len(c.fact.Because) > 0 && !slices.ContainsFunc(c.fact.Because, isCited) {
+			continue
+		}
+		if strings.Contains(finding.Headline+" "+finding.Summary, c.fact.Capture("services")) {
+			return &c.DialIncident
+		}
+		found = cmp.Or(found, &c.DialIncident)
+	}
+	return found
+}
+
+// notOffered returns a fact for the services that other identities use and a client has no access to. No line shows
+// that the client wants them, so this applies only if the logs include exactly one client.
 func (n *Network) notOffered(logs Logs) []*event.Match {
 	var client *log
 	for _, l := range n.order {
@@ -85,65 +174,30 @@ func (n *Network) notOffered(logs Logs) []*event.Match {
 	n.join()
 	var lacks []string
 	for _, service := range slices.Sorted(maps.Keys(n.about)) {
+		if client.sees[service] {
+			continue
+		}
 		if d := n.Dial(service); d.Why == "not-offered" && len(d.works) > 0 {
 			lacks = append(lacks, service)
 		}
 	}
-	if len(lacks) == 0 || len(lacks) > mostLacking {
+	if len(lacks) == 0 || len(lacks) > maxLacking {
 		return nil
 	}
+	offered := slices.Sorted(maps.Keys(client.offered))
 	f := n.rest("service-not-offered", logs, func(yield func(*event.Match)) {
-		for _, service := range slices.Sorted(maps.Keys(client.offered)) {
+		for _, service := range offered {
 			yield(client.offered[service])
 		}
 	})
-	f.Captures = fields(map[string]string{"client": client.name(), "service": strings.Join(lacks, ", "), "one": lacks[0], "gets": strings.Join(slices.Sorted(maps.Keys(client.offered)), ", ")})
+	f.Captures = fields(map[string]string{
+		"client": n.nameOf(client), "service": strings.Join(lacks, ", "), "one": lacks[0],
+		"gets": strings.Join(offered, ", "),
+	})
 	return []*event.Match{f}
 }
 
-// mostLacking: who gets few of the services is meant to.
-const mostLacking = 3
-
-// merge adds another service to a fact.
-func merge(f, more *event.Match) {
-	for i := range f.Captures {
-		c := &f.Captures[i]
-		switch c.Key {
-		case "service":
-			c.Value = strings.ReplaceAll(c.Value, " and ", ", ") + " and " + more.Capture("service")
-		case "failed", "dials":
-			a, _ := strconv.Atoi(c.Value)
-			b, _ := strconv.Atoi(more.Capture(c.Key))
-			c.Value = strconv.Itoa(a + b)
-		}
-	}
-	f.Because = append(f.Because, more.Because...)
-	if more.At.Before(f.At) {
-		f.Time, f.At = more.Time, more.At
-	}
-	if more.LastAt.After(f.LastAt) {
-		f.Last, f.LastAt = more.Last, more.LastAt
-	}
-}
-
-// Fact says of one service how its dials fail, nil if they do not or if the logs cannot tell.
-func (n *Network) Fact(d *Dial, logs Logs) *event.Match {
-	if d.Step == none || d.Step == "" {
-		return nil
-	}
-	f := n.rest("dial-fails", logs, func(yield func(*event.Match)) {
-		for _, m := range d.proof {
-			yield(m)
-		}
-		for _, k := range slices.Concat(d.tells, d.failing) {
-			yield(k.match)
-		}
-	})
-	f.Captures = n.captures(d)
-	return f
-}
-
-// rest gives a fact that rests on some lines, the telling one first.
+// rest returns a fact that rests on some lines. The first of them gives it its position.
 func (n *Network) rest(name string, logs Logs, on func(yield func(*event.Match))) *event.Match {
 	f := &event.Match{Signature: "fact:" + name, Count: 1}
 	seen := map[*event.Match]bool{}
@@ -168,45 +222,53 @@ func (n *Network) rest(name string, logs Logs, on func(yield func(*event.Match))
 	return f
 }
 
-// captures gives what texts about the trouble may name.
-func (n *Network) captures(d *Dial) []event.Field {
+// captures returns the values that a diagnosis of d can refer to.
+func (n *Network) captures(d *Dial) map[string]string {
+	internal := []string{"at", "went", "circuit", "conn", "service-id", "client-id", "peer", "event"}
 	all := map[string]string{}
 	for _, k := range slices.Backward(d.tells) {
 		for _, c := range k.match.Captures {
-			if all[c.Key] == "" && !slices.Contains([]string{"at", "went", "circuit", "conn", "service-id", "client-id", "peer"}, c.Key) {
+			if all[c.Key] == "" && !slices.Contains(internal, c.Key) {
 				all[c.Key] = c.Value
 			}
 		}
 	}
 	maps.Copy(all, d.known)
 	for _, key := range []string{"router", "egress", "from", "to"} {
-		all[key] = n.names.routers.name(all[key])
+		all[key] = n.routerName(all[key])
 	}
-	all["whom"] = cmp.Or(strings.TrimSpace(d.whom+" "+all["changed"]), " ") // so that texts can end with it
 	for _, k := range d.failing {
-		if k.at == "client" {
+		switch {
+		case k.at == "client":
 			all["client"], all["ingress"] = cmp.Or(all["client"], k.in.client), cmp.Or(all["ingress"], k.in.ingress)
+		case k.at == "ingress-router" && all["router"] == "":
+			all["router"] = n.nameOf(k.in)
 		}
 	}
-	all["host"] = cmp.Or(all["host"], n.hosting(d, all["egress"]))
+	all["host"] = cmp.Or(all["host"], n.hostName(d, all["egress"]))
 	all["service"], all["step"], all["why"] = d.Service, d.Step, d.Why
-	all["failed"], all["dials"] = strconv.Itoa(d.troubles()), strconv.Itoa(d.Dials)
 	if since := d.Since(); !since.IsZero() {
 		all["since"] = since.UTC().Format("15:04")
 	}
-	return fields(all)
+	cause := ""
+	if all["cause"] != "" {
+		cause = "Circuit events report " + all["cause"] + "."
+	}
+	// A single space instead of "", so that a summary can end with this capture unconditionally.
+	all["whom"] = cmp.Or(strings.Join(strings.Fields(cause+" "+d.whom+" "+all["changed"]), " "), " ")
+	return all
 }
 
-// hosting names who connects to the server: the program that says that it failed, else the one that hosts the service, else the host's
-// router, which may do it itself.
-func (n *Network) hosting(d *Dial, egress string) string {
+// hostName returns the name of the process that connects to the backend server. That is the terminating router if no
+// tunneler is known and the router logged the server's error.
+func (n *Network) hostName(d *Dial, egress string) string {
 	for _, k := range d.tells {
 		if k.at == "host" {
-			return k.in.name()
+			return n.nameOf(k.in)
 		}
 	}
 	if host := n.hostOf(d.Service); host != nil {
-		return host.name()
+		return n.nameOf(host)
 	}
 	if d.Step == "server" {
 		return egress
@@ -214,32 +276,13 @@ func (n *Network) hosting(d *Dial, egress string) string {
 	return ""
 }
 
-// fields gives what is known as captures, in order.
-func fields(known map[string]string) []event.Field {
+// fields converts the values that are not empty to captures, in order of key.
+func fields(values map[string]string) []event.Field {
 	var out []event.Field
-	for _, key := range slices.Sorted(maps.Keys(known)) {
-		if known[key] != "" {
-			out = append(out, event.Field{Key: key, Value: known[key]})
+	for _, key := range slices.Sorted(maps.Keys(values)) {
+		if values[key] != "" {
+			out = append(out, event.Field{Key: key, Value: values[key]})
 		}
 	}
 	return out
-}
-
-// troubles counts the dials of the trouble that there is now.
-func (d *Dial) troubles() int {
-	seen := sightings{}
-	for _, k := range d.failing {
-		seen.add(k)
-	}
-	return seen.most()
-}
-
-// Since gives when the trouble began, the zero Time if that is not known.
-func (d *Dial) Since() time.Time {
-	for _, k := range d.failing {
-		if t := k.when(); !t.IsZero() {
-			return t
-		}
-	}
-	return time.Time{}
 }

@@ -7,32 +7,24 @@ import (
 	"time"
 )
 
-// join finds out which service each line is about, on which clock, and who dialled.
+// join correlates the logs. It determines the service and client of each mark, and the offsets between clocks.
 func (n *Network) join() {
 	if n.joined {
 		return
 	}
 	n.joined = true
-	circuits := map[string]string{}
 	for _, l := range n.order {
 		for _, k := range l.marks {
-			if k.service = n.names.services.name(k.service); k.service != "" && k.circuit != "" {
-				circuits[k.circuit] = k.service
-			}
+			k.service = n.names.services.name(k.service)
 		}
 	}
-	for _, l := range n.order {
-		for _, k := range l.marks {
-			if k.service == "" && k.circuit != "" {
-				k.service = circuits[k.circuit]
-			}
-		}
-	}
+	fillServices(n.order...)
 	n.align()
-	for range 2 { // what the client's router learns from the client the controller learns from the router
+	for range 2 { // from the client to its router, and from there to the controller
 		n.lend()
 	}
 	n.meet()
+	n.identifyRouters()
 	n.about = map[string][]*mark{}
 	for _, l := range n.order {
 		for _, k := range l.marks {
@@ -46,13 +38,30 @@ func (n *Network) join() {
 	}
 }
 
-// lend tells the failures that name no service of which they are: a line of another log, at the same time, about the same dial.
+// fillServices sets the service of marks that lack it, from other marks with the same circuit.
+func fillServices(logs ...*log) {
+	services := map[string]string{}
+	for _, l := range logs {
+		for _, k := range l.marks {
+			if k.service != "" && k.circuit != "" {
+				services[k.circuit] = k.service
+			}
+		}
+	}
+	for _, l := range logs {
+		for _, k := range l.marks {
+			k.service = cmp.Or(k.service, services[k.circuit])
+		}
+	}
+}
+
+// lend sets the service of failures that lack it, from a matching failure in another log at the same time.
 func (n *Network) lend() {
 	var known, open []*mark
 	for _, l := range n.order {
 		for _, k := range l.marks {
 			switch {
-			case k.ok || k.when().IsZero():
+			case k.ok || k.folded || k.when().IsZero():
 			case k.service != "":
 				known = append(known, k)
 			default:

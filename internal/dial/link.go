@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"zlog/internal/event"
+	"zlog/internal/textutil"
 )
 
 // link is a link between two routers over time.
@@ -43,13 +44,13 @@ func (n *Network) addLink(l *log, m *event.Match) {
 			return
 		}
 		k = &link{}
-		n.links[n.keep(id)] = k
+		n.links[n.intern(id)] = k
 	}
 	last := k.last(m.Source)
 	switch {
 	case m.Capture("up") != "":
 		if k.to == "" {
-			k.from, k.to = cmp.Or(n.keep(m.Capture("router")), l.router), cmp.Or(n.keep(m.Capture("to")), l.router)
+			k.from, k.to = cmp.Or(n.intern(m.Capture("router")), l.router), cmp.Or(n.intern(m.Capture("to")), l.router)
 			n.pairs[k.pair()] = append(n.pairs[k.pair()], k)
 		}
 		for _, other := range n.pairs[k.pair()] { // another link between the two does as well
@@ -149,12 +150,12 @@ func (n *Network) lost(name string, logs Logs, k *link, all []*down) *event.Matc
 			}
 		}
 	})
-	known := map[string]string{"from": n.names.routers.name(k.from), "to": n.names.routers.name(k.to), "times": strconv.Itoa(len(all)), "since": from.UTC().Format("15:04"), "now": "yes"}
+	known := map[string]string{"from": n.routerName(k.from), "to": n.routerName(k.to), "times": strconv.Itoa(len(all)), "since": from.UTC().Format("15:04"), "now": "yes"}
 	if !last.until.IsZero() {
 		known["now"], known["until"], known["for"] = "no", n.at(n.logOf(last.match), last.until).UTC().Format("15:04"), last.until.Sub(last.at).Round(time.Second).String()
 	}
 	if cut > 0 {
-		known["cut"] = "It cut off " + plural(cut, "connection", "connections") + "."
+		known["cut"] = textutil.Count(cut, "circuit was", "circuits were") + " dropped."
 	}
 	f.Captures = fields(known)
 	return f

@@ -56,8 +56,8 @@ func TestAtWhichStepDialsFail(t *testing.T) {
 		step, missing string
 	}{
 		"the host knows more than the client":  {append(refused, host), "server", ""},
-		"without the host's log it is missing": {refused, "", "the log of the program that hosts billing"},
-		"a client that gives up knows nothing": {[]*event.Match{fails("client", 1, at("08:00:00"), "client", "unsure unanswered", "service billing", "conn 4")}, "", "the log of the client's router, at the time of the dial"},
+		"without the host's log it is missing": {refused, "", "the log from the tunneler or application that hosts billing"},
+		"a client that gives up knows nothing": {[]*event.Match{fails("client", 1, at("08:00:00"), "client", "unsure unanswered", "service billing", "conn 4")}, "", "the log from the client's edge router, at the time of the dial"},
 		"its router joins by the connection": {[]*event.Match{
 			fails("client", 1, at("08:00:10"), "client", "unsure unanswered", "service billing", "conn 4"),
 			fails("router", 1, at("08:00:30"), "ingress-router", "controller no-answer", "conn 4", "peer pc7"),
@@ -88,7 +88,7 @@ func TestAtWhichStepDialsFail(t *testing.T) {
 			line("client", 2, at("07:00:01"), EffectName, "role client", "sees yes", "service billing"),
 			works("host", 1, at("08:05:00"), "host", "service billing", "client ben"),
 		}, "intercept", ""},
-		"without a client nobody can tell": {[]*event.Match{works("host", 1, at("08:05:00"), "host", "service billing", "client ben")}, "", "the log of the client that cannot dial billing"},
+		"without a client nobody can tell": {[]*event.Match{works("host", 1, at("08:05:00"), "host", "service billing", "client ben")}, "", "the log from the client that cannot dial billing"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := joined(c.lines...).Dial("billing")
@@ -119,19 +119,6 @@ func TestClocksMayDiffer(t *testing.T) {
 	}
 }
 
-func TestWhatIsKeptIsBounded(t *testing.T) {
-	n := New()
-	for i := range mostInAll + 10_000 {
-		n.Add(works(fmt.Sprint("router", i%40), i, at("08:00:00").Add(time.Duration(i)*time.Second), "egress-router", "service-id sv1", fmt.Sprint("circuit ", i)))
-	}
-	if kept := n.marks; kept > mostInAll || kept < mostInAll/4 {
-		t.Errorf("%d lines are kept", kept)
-	}
-	if last := n.order[(mostInAll+9_999)%40].marks; last[len(last)-1].line != mostInAll+9_999 {
-		t.Error("the last line is forgotten")
-	}
-}
-
 // TestLinksOverTime: each loss is told by three logs, and each time a minute and more passes until the link is back, or half of one.
 func TestLinksOverTime(t *testing.T) {
 	for name, c := range map[string]struct {
@@ -141,9 +128,9 @@ func TestLinksOverTime(t *testing.T) {
 	}{
 		"once":                   {time.Hour, 30 * time.Second, 1, ""},
 		"each night":             {24 * time.Hour, 30 * time.Second, 9, ""},
-		"every ten minutes":      {10 * time.Minute, 30 * time.Second, 9, "fact:link-unsteady ra-rb 08:00 no It cut off 9 connections."},
-		"once for half an hour":  {time.Hour, 30 * time.Minute, 1, "fact:link-lost ra-rb 08:00 no It cut off 1 connection."},
-		"once, and it is so yet": {time.Hour, 0, 1, "fact:link-lost ra-rb 08:00 yes It cut off 1 connection."},
+		"every ten minutes":      {10 * time.Minute, 30 * time.Second, 9, "fact:link-unsteady ra-rb 08:00 no 9 circuits were dropped."},
+		"once for half an hour":  {time.Hour, 30 * time.Minute, 1, "fact:link-lost ra-rb 08:00 no 1 circuit was dropped."},
+		"once, and it is so yet": {time.Hour, 0, 1, "fact:link-lost ra-rb 08:00 yes 1 circuit was dropped."},
 	} {
 		n := New()
 		var last time.Time

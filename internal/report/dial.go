@@ -4,198 +4,167 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
 )
 
-// stations are the steps of a dial as people call them: who stands there, and what fails if the dial ends there.
-var stations = map[string]struct{ who, at string }{
-	"intercept":      {"client", "before it begins: the client does not know the service"},
-	"client-login":   {"login", "at the client's login"},
-	"client-session": {"session", "at the client's session"},
-	"ingress-router": {"client's router", "at the client's router"},
-	"controller":     {"controller", "at the controller"},
-	"path":           {"links", "on the way between the routers"},
-	"egress-router":  {"host's router", "at the host's router"},
-	"host":           {"host", "at the host"},
-	"server":         {"server", "at the last step: the server"},
+// dialSteps says where a dial fails, for each step.
+var dialSteps = map[string]string{
+	"intercept":      "at the client, which does not intercept the service",
+	"client-login":   "at the client, which is not authenticated",
+	"client-session": "at the client, which has no session",
+	"ingress-router": "at the client's edge router",
+	"controller":     "at the controller",
+	"path":           "on the path between routers",
+	"egress-router":  "at the terminating router",
+	"host":           "at the hosting tunneler",
+	"server":         "at the backend server",
 }
 
-// Dial writes for people how the dials of a service went.
-func Dial(w io.Writer, d *diagnosis.Dial, o TextOptions) error {
-	t := dialText{page: page{width: max(o.Width, 40), prose: 100, color: o.Color}, d: d}
-	cited := &diagnosis.Result{}
-	for _, e := range d.Changed {
-		cited.Sources = append(cited.Sources, diagnosis.Source{Name: e.Source})
-	}
-	for _, s := range d.Steps {
-		for _, e := range s.Evidence {
-			cited.Sources = append(cited.Sources, diagnosis.Source{Name: e.Source})
+// Dial writes the report on the dials of one service. r is the result of the same input.
+func Dial(w io.Writer, d *diagnosis.Dial, r *diagnosis.Result, o TextOptions) error {
+	t := &text{page: newPage(o), r: r, o: o, pl: newPlaces(r)}
+	mark, head := dialHeadline(d)
+	status := t.dialStatus(d)
+	t.headline(mark, head, status)
+
+	why := d.Whom
+	var steps []diagnosis.Step
+	if d.Diagnosis != nil {
+		a := summary.About(r, d.Diagnosis)
+		steps = a.Steps
+		switch {
+		case d.Unknown:
+			why = strings.TrimSpace(why + " If the name is correct: " + a.Why)
+		case strings.Contains(a.Why, why):
+			why = a.Why
+		default:
+			why = a.Why + " " + why
 		}
 	}
-	t.folder = summary.Folder(cited)
-	t.headline()
-	t.steps()
-	t.lines()
-	t.changed()
-	t.why()
-	for i, m := range d.Missing {
-		if i == 0 {
-			t.blank()
+	t.paragraph(why)
+	t.dialPath(d.Path)
+	t.dialEvidence("Evidence", d.Evidence, status, head+" "+why)
+	t.dialEvidence("Changes before the first failure", changesNotIn(d.Changed, d.Evidence), status, "")
+	t.stepList("Next steps", steps)
+	if len(d.Missing) > 0 && !d.Unknown {
+		t.blank()
+		for _, missing := range d.Missing {
+			t.para(in(0), "Missing: "+missing+".", plain)
 		}
-		t.para(span{"  Missing: ", yellow}, m, plain)
 	}
-	return t.write(w, o)
+	return t.flush(w, o)
 }
 
-func (p *page) write(w io.Writer, o TextOptions) error {
-	if o.ASCII {
-		_, err := inASCII.WriteString(w, p.buf.String())
-		return err
-	}
-	_, err := w.Write(p.buf.Bytes())
-	return err
-}
-
-type dialText struct {
-	page
-	d      *diagnosis.Dial
-	folder string // of all logs that lines are cited from
-}
-
-// at gives a line's place and time.
-func (t *dialText) at(e diagnosis.Evidence) span {
-	return span{fmt.Sprintf("  %s:%d  %s  ", strings.TrimPrefix(e.Source, t.folder), e.Line, e.Time.UTC().Format("15:04:05")), dim}
-}
-
-func (t *dialText) headline() {
-	d := t.d
-	since := ""
-	if !d.First.IsZero() {
-		since = " since " + d.First.UTC().Format("15:04")
-	}
+func dialHeadline(d *diagnosis.Dial) (summary.Mark, string) {
 	switch {
+	case d.Suggestion != "":
+		return summary.Unclear, fmt.Sprintf("Unknown service %q; did you mean %q?", d.Service, d.Suggestion)
+	case d.Unknown:
+		return summary.Unclear, fmt.Sprintf("Service %q does not appear in these logs", d.Service)
 	case d.Step == diagnosis.StepNone && d.Failed == 0:
-		t.para(span{"✔ ", green}, fmt.Sprintf("All %d dials of %s that these logs show work", d.Dials, d.Service), green)
+		return summary.Well, fmt.Sprintf("Dials to service %s succeed", d.Service)
 	case d.Step == diagnosis.StepNone:
-		t.para(span{"✔ ", green}, fmt.Sprintf("Dials of %s work; %d of %d failed before", d.Service, d.Failed, d.Dials), green)
-	case d.Step == "" && d.Trouble == 0:
-		t.para(span{"? ", yellow}, fmt.Sprintf("These logs cannot tell why %s cannot be dialled", d.Service), yellow)
-	case d.Step == "":
-		t.para(span{"? ", yellow}, fmt.Sprintf("%s of %s failed%s, and these logs cannot tell why", count(d.Trouble, "dial", "dials"), d.Service, since), yellow)
+		return summary.Well, fmt.Sprintf("Dials to service %s have recovered", d.Service)
 	case d.Why == "not-caught":
-		t.para(span{"? ", yellow}, fmt.Sprintf("These logs have no dial of %s by %s", d.Service, cmp.Or(d.Steps[0].Node, "the client")), yellow)
-	case d.Trouble == 0:
-		t.para(span{"✘ ", red}, fmt.Sprintf("%s cannot be dialled: it fails %s", d.Service, stations[d.Step].at), red)
-	default:
-		t.para(span{"✘ ", red}, fmt.Sprintf("%d of %s of %s failed%s, %s", d.Trouble, count(d.Among, "dial", "dials"), d.Service, since, stations[d.Step].at), red)
+		client := cmp.Or(d.Steps[0].Node, "the client")
+		return summary.Unclear, fmt.Sprintf("The logs show no dials from %s to service %s", client, d.Service)
+	case d.Diagnosis != nil:
+		return summary.Wrong, cmp.Or(d.Diagnosis.Headline, d.Diagnosis.Title)
+	case d.Step != "":
+		return summary.Wrong, fmt.Sprintf("Dials to service %s fail %s", d.Service, dialSteps[d.Step])
+	case d.Trouble > 0:
+		return summary.Unclear, fmt.Sprintf("Dials to service %s fail, but these logs do not show why", d.Service)
 	}
-	if d.Whom != "" {
-		t.para(in(2), d.Whom, plain)
-	}
+	return summary.Unclear, fmt.Sprintf("The logs show no current dial failures for service %s", d.Service)
 }
 
-// steps writes the way in one row: who stands where, and how far the dial came.
-func (t *dialText) steps() {
-	var row []string
-	told := map[string]bool{}
-	for _, s := range t.d.Steps {
-		name := s.Node
-		if name == "" || s.Step != "intercept" && name == t.d.Steps[0].Node && s.State != diagnosis.StepFailed {
-			if name = stations[s.Step].who; s.State != diagnosis.StepFailed && (s.Step == "path" || strings.HasPrefix(s.Step, "client-")) {
-				continue
-			}
-		}
-		if told[name] && s.State != diagnosis.StepFailed {
-			continue
-		}
-		told[name] = true
-		mark := map[diagnosis.StepState]string{diagnosis.StepOK: "✔", diagnosis.StepFailed: "✘", diagnosis.StepNotSeen: "not seen"}[s.State]
-		row = append(row, strings.ReplaceAll(name, " ", " ")+" "+mark)
+// dialStatus returns the line below the headline: "error · 4 of 4 dials failed since 10 Mar 08:40 · dial-no-path".
+func (t *text) dialStatus(d *diagnosis.Dial) string {
+	if d.Unknown {
+		return ""
 	}
-	t.blank()
-	t.para(in(2), strings.Join(row, "  "), plain)
+	var parts []string
+	switch {
+	case d.Trouble > 0:
+		failed := textutil.Thousands(d.Trouble) + " of " + textutil.Count(d.Among, "dial", "dials") + " failed"
+		if summary.Dated(d.First) {
+			failed += " since " + t.pl.clock.Date(d.First) + d.First.UTC().Format(" 15:04")
+		}
+		parts = append(parts, failed)
+	case d.Failed > 0:
+		parts = append(parts, textutil.Thousands(d.Failed)+" of "+textutil.Count(d.Dials, "dial", "dials")+" failed earlier")
+	case d.Dials > 0 && d.Diagnosis == nil:
+		parts = append(parts, textutil.Count(d.Dials, "dial", "dials")+", no failures")
+	}
+	if d.Diagnosis != nil {
+		parts = append(append([]string{string(d.Diagnosis.Severity)}, parts...), d.Diagnosis.ID)
+	}
+	return strings.Join(parts, " · ")
 }
 
-// lines writes the lines that show where it failed.
-func (t *dialText) lines() {
-	for _, s := range t.d.Steps {
-		for i, e := range s.Evidence {
-			if i == 0 {
-				t.blank()
-			}
-			t.para(t.at(e), read(e.Text).main, plain)
-		}
-	}
-}
-
-// changed writes what happened between the last dial that worked and the first that failed.
-func (t *dialText) changed() {
-	for i, e := range t.d.Changed {
-		if i == 0 {
-			t.blank()
-			t.para(in(2), "What changed on the way before it failed:", plain)
-		}
-		t.para(t.at(e), cmp.Or(e.Says, read(e.Text).main), plain)
-	}
-}
-
-func (t *dialText) why() {
-	d := t.d.Diagnosis
-	if d == nil {
+// dialEvidence quotes lines under a title. It omits the day of lines from the day in the status line.
+func (t *text) dialEvidence(title string, lines []diagnosis.Evidence, status, context string) {
+	if len(lines) == 0 {
 		return
 	}
-	t.blank()
-	t.para(in(2), d.Summary, plain)
-	if d.Cause != "" {
-		t.para(in(2), d.Cause, plain)
+	clock := t.pl.clock
+	clock.Days = false
+	for _, e := range lines {
+		clock.Days = clock.Days || t.pl.clock.Days && !strings.Contains(status, " "+clock.Date(e.Time))
 	}
-	for i, st := range d.Remediation {
-		lead := "Then"
-		if i == 0 {
-			lead = "Do first"
-			t.blank()
-		}
-		if on := st.On(); on != "" {
-			lead += ", " + on
-		}
-		t.para(in(2), lead+": "+st.Do, plain)
-		if st.Danger != "" {
-			t.para(span{"  DANGER: ", red}, sentence(st.Danger), plain)
-		}
-		if st.Command != "" {
-			t.line(in(6), span{st.Command, cyan})
+	rows := make([]evidenceRow, len(lines))
+	for i := range lines {
+		rows[i] = t.evidenceRow(&lines[i], clock.At(lines[i].Time))
+		rows[i].count = 0 // the status line has the total
+		if lines[i].Says != "" {
+			rows[i].message = message{main: lines[i].Says}
 		}
 	}
+	t.head(title, "")
+	t.evidenceRows(rows, 3, context)
 }
 
-// Dialled writes which services were dialled, and how that went.
-func Dialled(w io.Writer, all []diagnosis.Dialled, o TextOptions) error {
-	p := page{width: max(o.Width, 40), prose: 100, color: o.Color}
-	wide := 0
-	for _, d := range all {
-		wide = max(wide, Width(Safe(d.Service)))
+func changesNotIn(changes, evidence []diagnosis.Evidence) []diagnosis.Evidence {
+	return slices.DeleteFunc(slices.Clone(changes), func(c diagnosis.Evidence) bool {
+		return slices.ContainsFunc(evidence, func(e diagnosis.Evidence) bool { return e.Source == c.Source && e.Line == c.Line })
+	})
+}
+
+// DialedServices writes a line for each service that was dialed.
+func DialedServices(w io.Writer, services []diagnosis.Dialled, o TextOptions) error {
+	p := newPage(o)
+	const maxNameWidth = 40
+	width, failing := 0, false
+	for _, s := range services {
+		width = min(max(width, textutil.Width(textutil.Escape(s.Service))), maxNameWidth)
+		failing = failing || s.Trouble > 0
 	}
-	wide = min(wide, 40)
-	for _, d := range all {
-		mark := span{"✘ ", red}
-		says := fmt.Sprintf("%d of %d dials failed", d.Failed, d.Dials)
+	for _, s := range services {
+		mark, dials := marks[summary.Well], textutil.Count(s.Dials, "dial", "dials")
+		outcome := textutil.Thousands(s.Failed) + " of " + dials + " failed"
 		switch {
-		case d.Failed == 0:
-			mark, says = span{"✔ ", green}, count(d.Dials, "dial", "dials")
-		case d.Step == diagnosis.StepNone:
-			mark, says = span{"✔ ", green}, says+"; it works again"
-		case d.Step == "":
-			mark = span{"? ", yellow}
+		case s.Failed == 0:
+			outcome = dials + ", no failures"
+		case s.Trouble == 0:
+			outcome += " earlier; recovered"
 		default:
-			says += ", " + stations[d.Step].at
+			mark, outcome = marks[summary.Wrong], strings.TrimSpace(outcome+" "+dialSteps[s.Step])
 		}
-		p.para(span{mark.text + pad(Clip(Safe(d.Service), wide), wide) + "  ", mark.style}, says, plain)
+		name := textutil.Pad(textutil.Clip(textutil.Escape(s.Service), width), width)
+		p.para(span{mark.text + name + "  ", mark.style}, outcome, plain)
 	}
-	if len(all) == 0 {
-		p.para(span{"? ", yellow}, "No line of these logs is about a dial. Give the logs of the client, the routers, the controllers and the host.", yellow)
+	if failing {
+		p.blank()
+		p.para(in(0), `Run "zlog dial SERVICE PATH..." for the cause and next steps.`, dim)
 	}
-	return p.write(w, o)
+	if len(services) == 0 {
+		p.headline(summary.Unclear, "The logs show no dials", "")
+		p.paragraph("Include the logs from the client, the routers, the controllers and the hosting tunneler.")
+	}
+	return p.flush(w, o)
 }

@@ -3,11 +3,12 @@ version: 1
 diagnoses:
   - id: dial-posture-refused
     title: Dial denied by a posture check
+    headline: "Dials to {dial.services} are denied by a posture check"
     program: any
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.service} have failed since {dial.since|the start of the logs}. Posture check {dial.check|on its
+      Dials to {dial.services} have failed since {dial.since|the start of the logs}. Posture check {dial.check|on its
       policy} accepts {dial.valid|specific values}, but the client reports {dial.given|something else}. {dial.whom}
     cause: Typical causes are an OS update, a stopped process, a domain change or missing MFA.
     remedy:
@@ -27,17 +28,18 @@ diagnoses:
       - name: reported value not logged
         confidence: certain
         summary: >-
-          Dials to {dial.service} have failed since {dial.since|the start of the logs} because the client's device
+          Dials to {dial.services} have failed since {dial.since|the start of the logs} because the client's device
           fails a posture check on the service policy. {dial.whom}
         steps: [{see: "fact:dial-fails", as: dial, where: {why: posture}}]
 
   - id: dial-second-factor-missing
     title: Dial denied by an MFA posture check
+    headline: "Dials to {dial.services} are denied by an MFA posture check"
     program: any
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.service} have failed since {dial.since|the start of the logs} because the client has not passed
+      Dials to {dial.services} have failed since {dial.since|the start of the logs} because the client has not passed
       MFA, or its MFA has timed out. {dial.whom}
     cause: MFA applies to one API session, and the check can require it again after a timeout, wake or unlock.
     remedy:
@@ -58,6 +60,7 @@ diagnoses:
 
   - id: dial-not-offered
     title: No Dial policy grants the client access to the service
+    headline: "No Dial policy grants {dial.client} access to service {dial.service}"
     program: any
     kind: fault
     severity: error
@@ -106,11 +109,12 @@ diagnoses:
 
   - id: dial-no-policy
     title: Dial denied by service policy
+    headline: "Dials to {dial.services} are denied by service policy"
     program: any
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.service} have failed since {dial.since|the start of the logs} because the initiating router found
+      Dials to {dial.services} have failed since {dial.since|the start of the logs} because the initiating router found
       no policy that allows them. {dial.whom}
     cause: Either no Dial policy covers the identity and the service, or the client fails its posture checks.
     remedy:
@@ -127,12 +131,13 @@ diagnoses:
 
   - id: dial-no-router
     title: Client has no usable edge router for the service
+    headline: "Dials to {dial.services} fail: the client has no usable edge router"
     program: any
     kind: fault
     severity: error
     needs: [connect to an edge router, call the controller's API]
     summary: >-
-      Dials to {dial.service} have failed since {dial.since|the start of the logs} because {dial.client|the client} is
+      Dials to {dial.services} have failed since {dial.since|the start of the logs} because {dial.client|the client} is
       not connected to an edge router that it can use for them. {dial.whom}
     cause: >-
       The routers may be down or unreachable, or the edge router policies and service edge router policies may have no
@@ -155,11 +160,12 @@ diagnoses:
 
   - id: dial-no-session
     title: Client cannot create a session for the service
+    headline: "Dials to {dial.services} fail: the client cannot create a session"
     program: any
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.service} have failed since {dial.since|the start of the logs} because the controller denied
+      Dials to {dial.services} have failed since {dial.since|the start of the logs} because the controller denied
       {dial.client|the client} a session: {dial.error|see the evidence}. {dial.whom}
     cause: This usually means a missing Dial policy or a failed posture check.
     remedy:
@@ -176,11 +182,12 @@ diagnoses:
 
   - id: dial-not-logged-in
     title: Dials fail because the client is not authenticated
+    headline: "Dials to {dial.services} fail: the client is not authenticated"
     program: any
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.service} have failed since {dial.since|the start of the logs} because {dial.client|the client}
+      Dials to {dial.services} have failed since {dial.since|the start of the logs} because {dial.client|the client}
       has no API session. {dial.whom}
     cause: >-
       Its certificate may be rejected, its identity disabled or deleted, or the controller unreachable. The controller
@@ -200,18 +207,19 @@ diagnoses:
       - name: identity disabled
         confidence: certain
         summary: >-
-          Dials to {dial.service} have failed since {dial.since|the start of the logs} because {dial.client|the
+          Dials to {dial.services} have failed since {dial.since|the start of the logs} because {dial.client|the
           client} cannot authenticate with a disabled identity. {dial.whom}
         steps: [{see: "fact:dial-fails", as: dial, where: {step: client-login}}, {see: client-login-refused, at: client, as: refused}, {see: login-identity-disabled, at: controller, not-at: [client], within: {of: refused, from: -3s, to: 3s}}]
       - {confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {step: client-login}}]}
 
   - id: dial-session-stale
     title: Dials fail with an invalid session
+    headline: "Dials to {dial.services} fail with an invalid session"
     program: any
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.service} have failed since {dial.since|the start of the logs} because the controller does not
+      Dials to {dial.services} have failed since {dial.since|the start of the logs} because the controller does not
       recognize the client's session or API session. {dial.whom}
     cause: The session expired, was deleted or was lost by the controller. Most clients replace it automatically.
     remedy:
@@ -228,11 +236,12 @@ diagnoses:
 
   - id: dial-router-not-allowed
     title: Client is not allowed to use its edge router for the service
+    headline: "Dials to {dial.services} fail: the client is not allowed to use its edge router"
     program: any
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.service} have failed since {dial.since|the start of the logs} because policy does not allow them
+      Dials to {dial.services} have failed since {dial.since|the start of the logs} because policy does not allow them
       through {dial.router|the client's router}. {dial.whom}
     cause: >-
       The router must be in both an edge router policy for the identity and a service edge router policy for the
@@ -252,6 +261,7 @@ diagnoses:
 
   - id: dial-never-left-client
     title: Client's tunneler intercepted no connections to the service
+    headline: "{dial.client} intercepted no connections to service {dial.service}"
     program: any
     kind: fault
     severity: error
@@ -278,11 +288,12 @@ diagnoses:
 
   - id: dial-key-unknown-to-router
     title: Router does not have the controller's signing key
+    headline: "Dials to {dial.services} fail: the router is missing the controller's signing key"
     program: any
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.service} have failed since {dial.since|the start of the logs} because the initiating router
+      Dials to {dial.services} have failed since {dial.since|the start of the logs} because the initiating router
       cannot verify session tokens. {dial.whom}
     cause: >-
       A controller's certificate was renewed at runtime, and routers learn the new key only when that controller

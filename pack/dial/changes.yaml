@@ -122,6 +122,8 @@ signatures:
       self: {text: client}
       client: [{field: msg, regex: ' identity\[(.*?)\]'}, {field: msg, regex: 'ziti_ctx\[(.*?)\] connected'}, {field: msg, regex: 'ztx\[[^\]]*/([^\]/\\]+?)(?:\.json)?\] authorization'}]
       ingress: {field: msg, regex: '\((.*?)\) new channel'}
+      connection: {field: msg, regex: '\) new channel', text: edge-router}
+      connection-id: {field: msg, regex: '^ch\[(\d+)\]'}
     normal: This is a routine message.
     meaning: zlog uses this message to identify the client and its router.
     samples:
@@ -221,7 +223,13 @@ signatures:
     severity: info
     effect: dial-change
     when: [{msg: "disconnect event, but channels do not match and existing channel is still open"}]
-    capture: {touches: {text: path}, router: routerId, makes: {text: no-path link-forgotten}}
+    capture:
+      touches: {text: path}
+      router: routerId
+      makes: {text: no-path link-forgotten}
+      connection: {text: router}
+      connection-id: routerId
+      state: {text: up}
     normal: This is harmless if the controller still lists all of the router's links.
     meaning: >-
       The router reconnected before the controller noticed that the old control channel had closed. The controller may
@@ -237,7 +245,12 @@ signatures:
     severity: info
     effect: dial-change
     when: [{msg: {is: disconnected}, routerId: {exists: true}}]
-    capture: {touches: {text: controller path egress-router}, router: routerId}
+    capture:
+      touches: {text: controller path egress-router}
+      router: routerId
+      connection: {text: router}
+      connection-id: routerId
+      state: {text: down}
     normal: This is expected when the router restarts.
     meaning: The controller cannot route circuits through the router until it reconnects.
     samples:

@@ -16,12 +16,13 @@ recipes:
 diagnoses:
   - id: dial-host-stopped
     title: 'Service has no terminators: its hosting tunneler is stopped'
+    headline: "Service {dial.service} has no terminators: its hosting tunneler is stopped"
     program: any
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.service} have failed since {dial.since|the start of the logs}. {dial.host} was stopped at
-      {dial.stopped} and has not restarted. {dial.whom}
+      The tunneler on {dial.host|the hosting side}, which hosts {dial.services}, was stopped at
+      {dial.stopped|an unknown time} and has not restarted. {dial.whom}
     cause: No other identity hosts the service, so the controller cannot create circuits.
     remedy:
       - do: Start the tunneler.
@@ -41,6 +42,7 @@ diagnoses:
 
   - id: dial-host-lacks-policy
     title: 'Service has no terminators: the hosting identity has no Bind policy'
+    headline: "Service {dial.service} has no terminators: {dial.host} has no Bind policy"
     program: any
     kind: fault
     severity: error
@@ -63,13 +65,16 @@ diagnoses:
 
   - id: dial-nobody-hosts
     title: Service has no terminators
+    headline: "Service {dial.service} has no terminators"
     program: any
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.service} have failed since {dial.since|the start of the logs} because no identity is hosting it.
+      Dials to {dial.services} have failed since {dial.since|the start of the logs} because no identity is hosting it.
       {dial.whom}
-    cause: The hosting tunneler is down, disconnected or missing a Bind policy; its log shows which.
+    cause: >-
+      The hosting tunneler may be stopped, disconnected from its edge router or missing a Bind policy. These logs do
+      not show which.
     remedy:
       - recipe: recipe-see-hosts
         with: {service: '{dial.service}'}
@@ -90,11 +95,12 @@ diagnoses:
 
   - id: dial-server-refuses
     title: Service's backend server is refusing connections
+    headline: "Service {dial.service} is down: its backend server refuses connections"
     program: any
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.service} have failed since {dial.since|the start of the logs} with connection refused from
+      Dials to {dial.services} have failed since {dial.since|the start of the logs} with connection refused from
       {dial.server|the backend server}. {dial.whom}
     cause: >-
       The overlay is delivering dials to the hosting tunneler, but the server is down or listening on a different
@@ -116,11 +122,12 @@ diagnoses:
 
   - id: dial-server-name-unknown
     title: Hosting tunneler cannot resolve the backend server's hostname
+    headline: "Service {dial.service} is down: its backend hostname does not resolve"
     program: any
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.service} have failed since {dial.since|the start of the logs} because DNS lookup of
+      Dials to {dial.services} have failed since {dial.since|the start of the logs} because DNS lookup of
       {dial.server|the server's hostname} fails on the hosting side. {dial.whom}
     cause: The overlay is delivering the dials, but the name in the service's host config does not resolve there.
     remedy:
@@ -140,11 +147,12 @@ diagnoses:
 
   - id: dial-server-silent
     title: Connections to the service's backend server time out
+    headline: "Service {dial.service} is down: connections to its backend server time out"
     program: any
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.service} have failed since {dial.since|the start of the logs} because {dial.server|the backend
+      Dials to {dial.services} have failed since {dial.since|the start of the logs} because {dial.server|the backend
       server} is not responding to the hosting tunneler. {dial.whom}
     cause: The overlay is delivering the dials, but the server is down or hung, or a firewall is dropping packets.
     remedy:
@@ -164,13 +172,14 @@ diagnoses:
 
   - id: dial-egress-offline
     title: 'Service has no online terminators: its router is offline'
+    headline: "Service {dial.service} is unreachable: its terminating router is offline"
     program: any
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.service} have failed since {dial.since|the start of the logs} because {dial.egress|the
+      Dials to {dial.services} have failed since {dial.since|the start of the logs} because {dial.egress|the
       terminating router} is not connected to the controller. {dial.whom}
-    cause: Either the router or its control channel is down; the router's log shows which.
+    cause: Either the router or its control channel is down.
     remedy:
       - do: Check which routers are online.
         command: ziti edge list edge-routers
@@ -183,16 +192,73 @@ diagnoses:
       - cause: The controller restarted and its routers are still reconnecting.
         tell: the routers would be online within a minute.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
-    shows: [dial-router-disconnected, router-silent, client-dial-failed, sdk-code-conn-closed]
+    shows: [dial-router-disconnected, router-silent, client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: router-gone}}]}]
 
-  - id: dial-host-silent
-    title: Hosting tunneler is not responding to dials
+  - id: dial-egress-stopped
+    title: Service's terminating router is stopped
+    headline: "Service {dial.service} is unreachable: router {dial.egress} is stopped"
     program: any
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.service} have failed since {dial.since|the start of the logs}. They reach the terminating router
+      Router {dial.egress|on the hosting side} was stopped at {dial.stopped|an unknown time} and has not restarted, so
+      dials to {dial.services} have failed since {dial.since|the start of the logs}. {dial.whom}
+    cause: No other router has a terminator for the service.
+    remedy:
+      - do: Start the router.
+        command: sudo systemctl start ziti-router
+        machine: '{dial.egress|the terminating router}'
+      - recipe: recipe-see-hosts
+        with: {service: '{dial.service}'}
+    prevention: Host each service through at least two routers.
+    confirm:
+      - command: ziti edge list edge-routers
+        expect: the terminating router is offline
+    rivals:
+      - cause: The router was restarted, and its new log is not included.
+        tell: the router would be online.
+    references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
+    shows: [dial-router-disconnected, router-silent, client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators,
+      client-edge-router-lost, client-edge-router-unreachable]
+    when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: router-stopped}}]}]
+
+  - id: dial-host-lost-router
+    title: Hosting tunneler lost its edge router
+    headline: "Service {dial.service} has no terminators: {dial.host} lost its edge router"
+    program: any
+    kind: fault
+    severity: error
+    summary: >-
+      {dial.host|The hosting tunneler} lost its connection to {dial.egress|its edge router} at {dial.lost|an unknown
+      time}, and dials to {dial.services} have failed since {dial.since|then}. {dial.whom}
+    cause: The tunneler is running, but it cannot host a service without a connection to an edge router.
+    remedy:
+      - do: Check that the router is online, and which address it advertises.
+        command: ziti edge list edge-routers 'name="{dial.egress|the name of the router}"' -j
+      - do: If it is online, test that address. The tunneler reconnects automatically once it is reachable.
+        command: nc -vz -w 5 "${ROUTER:?the advertised hostname}" "${PORT:?its port}"
+        machine: '{dial.host|the hosting tunneler}'
+    prevention: Give the hosting identity access to at least two edge routers.
+    confirm:
+      - command: ziti edge list terminators
+        expect: no terminators for the service
+    rivals:
+      - cause: The router itself is down.
+        tell: the edge router list would show it as offline.
+    references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
+    shows: [client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators, client-edge-router-lost,
+      client-edge-router-unreachable]
+    when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: host-lost-router}}]}]
+
+  - id: dial-host-silent
+    title: Hosting tunneler is not responding to dials
+    headline: "Dials to {dial.services} time out at the hosting tunneler"
+    program: any
+    kind: fault
+    severity: error
+    summary: >-
+      Dials to {dial.services} have failed since {dial.since|the start of the logs}. They reach the terminating router
       but get no response from the hosting tunneler. {dial.whom}
     cause: The tunneler's host is asleep or hung, or its router connection is dead.
     remedy:
@@ -212,11 +278,12 @@ diagnoses:
 
   - id: dial-host-refuses
     title: Hosting application is rejecting dials
+    headline: "Dials to {dial.services} are rejected by the hosting application"
     program: any
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.service} have failed since {dial.since|the start of the logs}, although they reach the hosting
+      Dials to {dial.services} have failed since {dial.since|the start of the logs}, although they reach the hosting
       application. {dial.whom}
     cause: It could not connect to the backend server or declined to, for a reason recorded in its own log.
     remedy:
@@ -233,11 +300,12 @@ diagnoses:
 
   - id: dial-address-not-allowed
     title: Service's host config does not allow the dialed address
+    headline: "Host config of service {dial.service} does not allow the dialed address"
     program: any
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.service} have failed since {dial.since|the start of the logs} because the client requested an
+      Dials to {dial.services} have failed since {dial.since|the start of the logs} because the client requested an
       address, port or protocol that is not allowed. {dial.whom}
     cause: The service's intercept config covers more than its host config permits.
     remedy:
@@ -255,11 +323,12 @@ diagnoses:
 
   - id: dial-host-left
     title: Dials are routed to a stale terminator
+    headline: "Dials to {dial.services} are routed to a stale terminator"
     program: any
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.service} have failed since {dial.since|the start of the logs} because the hosting application is
+      Dials to {dial.services} have failed since {dial.since|the start of the logs} because the hosting application is
       no longer connected to its router. {dial.whom}
     cause: The controller was not notified but should detect this within minutes. Delete the terminator if it remains.
     remedy:
@@ -276,11 +345,12 @@ diagnoses:
 
   - id: dial-host-not-logged-in
     title: 'Service has no terminators: its hosting tunneler is not authenticated'
+    headline: "Service {dial.service} has no terminators: {dial.host} is not authenticated"
     program: any
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.service} have failed since {dial.since|the start of the logs} because {dial.host|the hosting
+      Dials to {dial.services} have failed since {dial.since|the start of the logs} because {dial.host|the hosting
       tunneler} has no API session.
     cause: >-
       Its log shows the reason, typically a rejected certificate, a disabled or deleted identity, or an unreachable
@@ -302,11 +372,12 @@ diagnoses:
 
   - id: dial-host-barred
     title: Hosting identity is not authorized to bind the service
+    headline: "Service {dial.service} has no terminators: {dial.host} is not allowed to bind it"
     program: any
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.service} have failed since {dial.since|the start of the logs} because bind requests from
+      Dials to {dial.services} have failed since {dial.since|the start of the logs} because bind requests from
       {dial.host|the hosting tunneler} are being rejected.
     cause: The identity has lost its Bind policy or has no edge router in common with the service.
     remedy:

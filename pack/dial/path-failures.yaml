@@ -3,11 +3,12 @@ version: 1
 diagnoses:
   - id: dial-no-path
     title: No route between the initiating and terminating routers
+    headline: "Dials to {dial.services} fail: no route between the routers"
     program: any
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.service} have failed since {dial.since|the start of the logs} because there is no path from
+      Dials to {dial.services} have failed since {dial.since|the start of the logs} because there is no path from
       {dial.from|the initiating router} to {dial.to|the terminating router}. {dial.whom}
     cause: Their link is down with no alternate path. Clients on other routers may be unaffected.
     remedy:
@@ -27,12 +28,13 @@ diagnoses:
 
   - id: dial-router-without-controller
     title: Client's edge router cannot reach a controller
+    headline: "Dials to {dial.services} fail: the client's router cannot reach a controller"
     program: any
     kind: fault
     severity: error
     needs: [connect to a controller]
     summary: >-
-      Dials to {dial.service} have failed since {dial.since|the start of the logs} because circuit requests from
+      Dials to {dial.services} have failed since {dial.since|the start of the logs} because circuit requests from
       {dial.router|the initiating router} get no response. {dial.whom}
     cause: >-
       The router still accepts clients, but its control channel is down. Clients on other routers may be unaffected.
@@ -56,11 +58,12 @@ diagnoses:
 
   - id: dial-routers-silent
     title: Router on the circuit path timed out
+    headline: "Dials to {dial.services} fail: a router on the path did not confirm its route"
     program: any
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.service} have failed since {dial.since|the start of the logs} because a router did not confirm
+      Dials to {dial.services} have failed since {dial.since|the start of the logs} because a router did not confirm
       its route in time. {dial.whom}
     cause: The router is overloaded or hung, or its control channel is slow.
     remedy:
@@ -78,11 +81,12 @@ diagnoses:
 
   - id: dial-egress-misconfigured
     title: Terminating router is misconfigured for the terminator
+    headline: "Dials to {dial.services} fail: the terminator is misconfigured"
     program: any
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.service} have failed since {dial.since|the start of the logs} because the router cannot dial the
+      Dials to {dial.services} have failed since {dial.since|the start of the logs} because the router cannot dial the
       backend server. {dial.whom}
     cause: The terminator uses a binding or address that the router is not configured for.
     remedy:
@@ -99,11 +103,12 @@ diagnoses:
 
   - id: dial-link-forgotten-by-controller
     title: Controller lost track of an active router link
+    headline: "Dials to {dial.services} fail: the controller lost track of a router link"
     program: any
     kind: fault
     severity: error
     summary: >-
-      Dials to {dial.service} have failed since {dial.since|the start of the logs} because the controller has no route
+      Dials to {dial.services} have failed since {dial.since|the start of the logs} because the controller has no route
       from {dial.from|the initiating router} to {dial.to|the terminating router}, although their link is up.
       {dial.whom}
     cause: >-
@@ -127,6 +132,7 @@ diagnoses:
 
   - id: link-unsteady
     title: Router link is flapping
+    headline: "Router link from {link.from} to {link.to} is flapping"
     program: any
     kind: fault
     severity: warning
@@ -151,6 +157,7 @@ diagnoses:
 
   - id: link-down
     title: Router link is down
+    headline: "Router link from {link.from} to {link.to} is down"
     program: any
     kind: fault
     severity: error
@@ -179,21 +186,24 @@ diagnoses:
     shows: [link-heartbeat-missing, link-broken-off, link-dial-fails, circuit-cut-for-lack-of-path]
     when:
       - name: dials depend on it
+        headline: "Dials to {dial.services} fail: the link from {link.from} to {link.to} is down"
         confidence: certain
         summary: >-
-          Dials to {dial.service} have failed since {dial.since}. The link from {link.from} to {link.to} dropped at
+          Dials to {dial.services} have failed since {dial.since}. The link from {link.from} to {link.to} dropped at
           {link.since} and cannot be re-established. {dial.whom}
         steps: [{see: "fact:link-lost", as: link, where: {now: "yes"}}, {see: link-dial-fails, at: node, as: fails, within: {of: link, from: 2m, to: 10000h}}, {see: "fact:dial-fails", as: dial, where: {why: no-path, from: $link.from, to: $link.to}}]
       - name: dials depend on it in reverse
+        headline: "Dials to {dial.services} fail: the link from {link.from} to {link.to} is down"
         confidence: certain
         summary: >-
-          Dials to {dial.service} have failed since {dial.since}. The link from {link.from} to {link.to} dropped at
+          Dials to {dial.services} have failed since {dial.since}. The link from {link.from} to {link.to} dropped at
           {link.since} and cannot be re-established. {dial.whom}
         steps: [{see: "fact:link-lost", as: link, where: {now: "yes"}}, {see: link-dial-fails, at: node, as: fails, within: {of: link, from: 2m, to: 10000h}}, {see: "fact:dial-fails", as: dial, where: {why: no-path, from: $link.to, to: $link.from}}]
       - {name: link failure only, confidence: certain, steps: [{see: "fact:link-lost", as: link, where: {now: "yes"}}, {see: link-dial-fails, at: node, as: fails, within: {of: link, from: 2m, to: 10000h}}]}
 
   - id: link-was-down
     title: Router link went down and has recovered
+    resolved-headline: "Router link from {link.from} to {link.to} was down for {link.for}"
     program: any
     kind: transient
     severity: info

@@ -1,0 +1,45 @@
+package analysis
+
+import (
+	"slices"
+
+	"zlog/internal/cluster"
+	"zlog/internal/diagnosis"
+	"zlog/internal/dial"
+	"zlog/internal/event"
+)
+
+// tellStory builds the story. It passes the names in terminator and edge router lists to the dial network, and the
+// names of routers and identities from there to the story, so that a node has one name throughout a report.
+func (r *Reading) tellStory() *cluster.Story {
+	for _, t := range r.evidence.Terminators() {
+		r.network.AddTerminator(t.ServiceID, t.ServiceName, t.RouterID, t.RouterName)
+	}
+	for _, router := range r.evidence.Routers() {
+		r.network.AddRouter(router.ID, router.Name)
+	}
+	return r.Story.TellNamed(r.network.LogName)
+}
+
+// dialFacts returns the facts about the service that was asked for, or else about all whose dials keep failing.
+func (r *Reading) dialFacts(story *cluster.Story) []*event.Match {
+	r.network.SetNodes(story.NodeOf)
+	logs := dial.Logs{Node: story.NodeOf, End: story.EndOf}
+	if r.run.Service == "" {
+		return r.network.Facts(logs)
+	}
+	if f := r.network.Fact(r.network.Dial(r.run.Service), logs); f != nil {
+		return append(r.network.LostLinks(logs), f)
+	}
+	return nil
+}
+
+// addDialIncidents adds the path of the failing dials to the findings that rest on them.
+func (r *Reading) addDialIncidents(findings []diagnosis.Diagnosis) {
+	aboutDials := r.run.Rules.UsedBy("fact:dial-fails")
+	for i := range findings {
+		if slices.Contains(aboutDials, findings[i].ID) {
+			findings[i].Dial = r.network.Incident(&findings[i])
+		}
+	}
+}

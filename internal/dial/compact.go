@@ -1,0 +1,145 @@
+package dial
+
+import (
+	"slices"
+	"sort"
+	"time"
+)
+
+// Correlating logs takes individual lines, but only recent ones. Counting dials and finding the start of an incident
+// takes all of them, but only their times. So when there are too many marks, each long series of similar marks keeps
+// its latest ones, and folds the others into one mark per time interval.
+//
+// Totals stay exact, and every folded mark is the first line of its interval, so start times are real. Memory depends
+// on the number of series, not on the number of dials.
+
+const (
+	maxMarks     = 30_000 // a failure takes about 1 kB
+	minPerSeries = 8
+)
+
+// seriesKey identifies the marks of a log that differ only in time and circuit.
+type seriesKey struct {
+	in                              *log
+	at, step, why, signature        string
+	service, client, server, egress string
+	ok, event                       bool
+}
+
+func (k *mark) series() seriesKey {
+	key := seriesKey{
+		in: k.in, at: k.at, step: k.step, why: k.why, service: k.service, server: k.server, ok: k.ok, event: k.event,
+		client: k.client + " " + k.clientID + " " + k.peer, egress: k.capture("egress"),
+	}
+	if k.match != nil {
+		key.signature = k.match.Signature
+	}
+	return key
+}
+
+// compact reduces the number of marks to half of maxMarks, or as far as the number of series allows.
+func (n *Network) compact() {
+	all := map[seriesKey][]*mark{}
+	for _, l := range n.order {
+		fillServices(l)
+		for _, k := range l.marks {
+			key := k.series()
+			all[key] = append(all[key], k)
+		}
+	}
+	allowance := minPerSeries + sort.Search(maxMarks, func(extra int) bool {
+		total := 0
+		for _, series := range all {
+			total += min(len(series), minPerSeries+extra+1)
+		}
+		return total > maxMarks/2
+	})
+
+	old := map[*mark]bool{}
+	for key, series := range all {
+		if len(series) <= allowance {
+			delete(all, key)
+			continue
+		}
+		all[key] = series[:len(series)-allowance/2]
+		for _, k := range all[key] {
+			old[k] = true
+		}
+	}
+	dropped := map[*mark]bool{}
+	for _, l := range n.order {
+		detach(l, old, dropped)
+	}
+	for _, series := range all {
+		fold(slices.DeleteFunc(series, func(k *mark) bool { return dropped[k] }), allowance/2, dropped)
+	}
+
+	n.marks = 0
+	for _, l := range n.order {
+		l.marks = slices.DeleteFunc(l.marks, func(k *mark) bool { return dropped[k] })
+		n.marks += len(l.marks)
+	}
+	n.limit = max(maxMarks, 2*n.marks)
+}
+
+// detach prepares the old marks of a log for folding, which discards their circuit IDs. It drops those that another
+// line overrules, and makes sure that each circuit is counted once.
+func detach(l *log, old, dropped map[*mark]bool) {
+	type sighting struct {
+		place, circuit string
+		ok             bool
+	}
+	overruled, counted := overruled(l.marks), map[sighting]bool{}
+	for _, k := range l.marks {
+		if !old[k] && k.circuit != "" {
+			counted[sighting{k.place(), k.circuit, k.ok}] = true
+		}
+	}
+	for _, k := range l.marks {
+		if !old[k] {
+			continue
+		}
+		if overruled[k] {
+			dropped[k] = true
+		} else if s := (sighting{k.place(), k.circuit, k.ok}); k.circuit != "" {
+			if counted[s] {
+				k.dials = 0
+			}
+			counted[s] = true
+		}
+		k.circuit, k.folded = "", true
+	}
+}
+
+// fold merges the marks that fall in the same interval, using the shortest interval that leaves at most limit marks.
+func fold(series []*mark, limit int, dropped map[*mark]bool) {
+	slices.SortStableFunc(series, func(a, b *mark) int { return a.time.Compare(b.time) })
+	const century = 100 * 365 * 24 * time.Hour
+	width := time.Second
+	sameInterval := func(a, b *mark) bool { return a.time.Truncate(width).Equal(b.time.Truncate(width)) }
+	for ; width < century; width *= 2 {
+		intervals := 1
+		for i := 1; i < len(series); i++ {
+			if !sameInterval(series[i-1], series[i]) {
+				intervals++
+			}
+		}
+		if intervals <= limit {
+			break
+		}
+	}
+	var first *mark
+	for _, k := range series {
+		if first == nil || !sameInterval(first, k) {
+			first = k
+			continue
+		}
+		first.dials += k.dials
+		first.span = max(first.span, k.time.Sub(first.time)+k.span)
+		if first.match != nil {
+			first.match.Count += k.match.Count
+			first.match.Last = first.match.Time.Add(first.span)
+		}
+		dropped[k] = true
+	}
+}

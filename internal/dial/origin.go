@@ -1,0 +1,321 @@
+package dial
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"zlog/internal/event"
+)
+
+// The kinds of connection that a dial depends on, as named by the "connection" capture.
+const (
+	toEdgeRouter = "edge-router" // in a tunneler's log, keyed by channel number
+	toController = "controller"  // in a router's log
+	fromRouter   = "router"      // in a controller's log, keyed by router ID
+)
+
+const maxConnections = 10_000 // per log
+
+type connectionKey struct{ kind, id string }
+
+// connection records the latest outage of a connection.
+type connection struct {
+	peer     string       // the name of an edge router
+	lost     *event.Match // the first line of the outage; nil if there was none
+	retry    *event.Match // the first failed attempt to reconnect
+	restored time.Time    // zero while the outage lasts
+}
+
+// addConnection records a line that reports the state of a connection.
+func (n *Network) addConnection(l *log, m *event.Match) {
+	kind := m.Capture("connection")
+	if kind == "" {
+		return
+	}
+	c := l.connections[connectionKey{kind, m.Capture("connection-id")}]
+	if c == nil {
+		if len(l.connections) >= maxConnections {
+			return
+		}
+		c = &connection{}
+		l.connections[connectionKey{n.intern(kind), n.intern(m.Capture("connection-id"))}] = c
+	}
+	c.peer = cmp.Or(n.intern(m.Capture("ingress")), c.peer)
+	down := c.lost != nil && c.restored.IsZero()
+	switch state := m.Capture("state"); {
+	case state == "up" && down:
+		c.restored = cmp.Or(m.Time, time.Unix(0, 0))
+	case state == "down" && !down:
+		c.lost, c.retry, c.restored = cloneMatch(m), nil, time.Time{}
+	case state == "down" && c.retry == nil && m.Capture("error") != "":
+		c.retry = cloneMatch(m)
+	}
+}
+
+// traceOrigin follows a symptom back to what caused it. "No terminators", for example, is what the controller reports
+// whether the hosting tunneler stopped, lost its router or lost its Bind policy.
+func (n *Network) traceOrigin(d *Dial) {
+	switch d.Why {
+	case "nobody-hosts", "host-left":
+		if !n.blameHost(d) && !n.blameRouters(d, true) && !n.blameHostConnection(d) && !n.blameBind(d) && !n.mayHaveHostLog(d) {
+			d.Step, d.Missing = "", append(d.Missing, hostLog(d))
+		}
+	case "host-silent":
+		_ = n.blameHost(d) || n.blameRouters(d, true) || n.blameHostConnection(d)
+	case "routers-silent", "route-timeout":
+		n.blameRouters(d, true)
+	case "router-gone":
+		n.blameRouters(d, false)
+	case "no-router":
+		if l := d.tells[0].in; l.refused != nil && l.places["client"] {
+			d.blame("client-login", "not-logged-in", l.refused)
+		}
+	case "no-answer", "no-controller":
+		if k := d.tells[0]; k.noController() && k.in.router != "" {
+			o := n.outageOf(d, n.names.routers.name(k.in.router), []*log{k.in})
+			d.blame(d.Step, d.Why, o.disconnected, cmp.Or(o.retry, o.lost))
+		}
+	case "unanswered":
+		n.blameInitiatingRouter(d)
+	}
+}
+
+// blame replaces the step and the reason, and adds the lines that show them.
+func (d *Dial) blame(step, why string, proof ...*event.Match) {
+	d.Step, d.Why, d.Missing = step, why, nil
+	d.proof = append(d.proof, slices.DeleteFunc(proof, func(m *event.Match) bool { return m == nil })...)
+}
+
+// began reports whether a line precedes the last failure. It assumes so if the two clocks cannot be compared.
+func (n *Network) began(d *Dial, m *event.Match) bool {
+	last, l := d.lastFailure(), n.logOf(m)
+	if last.when().IsZero() || l != last.in && !l.compared {
+		return true
+	}
+	return !n.at(l, m.Time).After(last.until().Add(sameTime))
+}
+
+// downDuring reports whether a connection of l was down at the time of the last failure.
+func (n *Network) downDuring(d *Dial, l *log, c *connection) bool {
+	if c == nil || c.lost == nil {
+		return false
+	}
+	if c.restored.IsZero() {
+		return n.began(d, c.lost)
+	}
+	last := d.lastFailure().until()
+	return !last.IsZero() && !n.at(l, c.lost.Time).After(last) && n.at(l, c.restored).After(last)
+}
+
+// blameHost reports whether a hosting tunneler is stopped or not authenticated.
+func (n *Network) blameHost(d *Dial) bool {
+	for _, host := range n.hostsOf(d.Service) {
+		switch {
+		case host.router != "": // a router that hosts the service itself; see blameRouters
+			continue
+		case host.ended != nil && n.began(d, host.ended):
+			d.blame("host", "host-stopped", host.ended)
+			d.known["stopped"] = n.timeOfDay(host.ended)
+		case host.refused != nil:
+			d.blame("host", "host-not-logged-in", host.refused)
+		default:
+			continue
+		}
+		d.known["host"] = n.nameOf(host)
+		return true
+	}
+	return false
+}
+
+// lostRouter returns one of a tunneler's edge router connections if all of them are down, and nil otherwise.
+func (n *Network) lostRouter(d *Dial, l *log) *connection {
+	var last *connection
+	for key, c := range l.connections {
+		if key.kind != toEdgeRouter {
+			continue
+		}
+		if !n.downDuring(d, l, c) {
+			return nil
+		}
+		if last == nil || c.lost.Line > last.lost.Line {
+			last = c
+		}
+	}
+	return last
+}
+
+// blameHostConnection reports whether a hosting tunneler has lost all its edge routers.
+func (n *Network) blameHostConnection(d *Dial) bool {
+	for _, host := range n.hostsOf(d.Service) {
+		c := n.lostRouter(d, host)
+		if c == nil {
+			continue
+		}
+		d.blame("egress-router", "host-lost-router", c.lost, c.retry)
+		d.known["host"], d.known["egress"], d.known["lost"] = n.nameOf(host), c.peer, n.timeOfDay(c.lost)
+		if len(n.logsOfRouter(c.peer)) == 0 {
+			d.Missing = append(d.Missing, routerLog(c.peer, "the terminating router"))
+		}
+		return true
+	}
+	return false
+}
+
+// blameBind reports whether a tunneler is not allowed to host the service.
+func (n *Network) blameBind(d *Dial) bool {
+	hosts := n.hostsOf(d.Service)
+	for _, l := range n.order {
+		switch {
+		case l.barred[d.Service] != nil:
+			d.blame("host", "host-barred", l.barred[d.Service])
+		case slices.Contains(hosts, l) && l.withdrawn[d.Service] != nil && !l.sees[d.Service]:
+			d.blame("host", "host-barred", l.withdrawn[d.Service])
+		case l.refused != nil && !l.places["client"] && len(hosts) == 0:
+			d.blame("host", "host-not-logged-in", l.refused)
+		default:
+			continue
+		}
+		d.known["host"] = n.nameOf(l)
+		return true
+	}
+	for _, l := range n.order { // a host of other services that intercepts this one instead
+		if (len(l.hosts) > 0 || l.places["host"]) && l.offered[d.Service] != nil && len(hosts) == 0 && !l.dialed(d) {
+			d.blame("host", "host-may-not", l.offered[d.Service])
+			d.known["host"] = n.nameOf(l)
+			return true
+		}
+	}
+	return false
+}
+
+// dialed reports whether l is the log of a client that dialed the service.
+func (l *log) dialed(d *Dial) bool {
+	return slices.ContainsFunc(d.all, func(k *mark) bool { return k.in == l && k.at == "client" })
+}
+
+// mayHaveHostLog reports whether one of the logs is, or could be, that of the tunneler that should host the service.
+func (n *Network) mayHaveHostLog(d *Dial) bool {
+	return n.hostOf(d.Service) != nil || slices.ContainsFunc(n.order, func(l *log) bool {
+		isTunneler := l.client != "" || l.started || len(l.sees) > 0
+		return isTunneler && l.offered[d.Service] == nil && !l.dialed(d) && (l.sees[d.Service] || len(l.hosts) == 0 && !l.intercepts)
+	})
+}
+
+// terminatingRouters returns the names of the routers through which a service was hosted.
+func (n *Network) terminatingRouters(d *Dial) []string {
+	all := map[string]bool{}
+	add := func(router string) { all[n.names.routers.name(router)] = true }
+	for _, service := range []string{d.Service, n.names.services.idOf[d.Service]} {
+		for router := range n.terminators[service] {
+			add(router)
+		}
+	}
+	for _, k := range d.all {
+		if add(k.capture("egress")); k.at == "egress-router" {
+			add(k.in.router)
+		}
+	}
+	delete(all, "")
+	if len(all) > 0 {
+		return slices.Sorted(maps.Keys(all))
+	}
+	for _, host := range n.hostsOf(d.Service) {
+		add(host.router)
+		for _, c := range host.connections {
+			add(c.peer)
+		}
+	}
+	delete(all, "")
+	return slices.Sorted(maps.Keys(all))
+}
+
+// logsOfRouter returns the logs that a router wrote.
+func (n *Network) logsOfRouter(name string) []*log {
+	return slices.DeleteFunc(slices.Clone(n.order), func(l *log) bool {
+		return l.router == "" || n.names.routers.name(l.router) != name
+	})
+}
+
+// routerOutage is the evidence that a router was stopped or had no controller.
+type routerOutage struct {
+	name         string
+	stopped      *event.Match // from its own log
+	lost, retry  *event.Match // from its own log
+	disconnected *event.Match // from a controller's log
+	logged       bool         // its own log is available
+}
+
+func (o routerOutage) offline() bool { return cmp.Or(o.stopped, o.lost, o.disconnected) != nil }
+
+// outageOf returns the state of a router at the time of the last failure. A router that any controller still has a
+// connection to is not disconnected.
+func (n *Network) outageOf(d *Dial, name string, logs []*log) routerOutage {
+	o, connected := routerOutage{name: name, logged: len(logs) > 0}, false
+	for _, l := range n.order {
+		c := l.connections[connectionKey{fromRouter, cmp.Or(n.names.routers.idOf[name], name)}]
+		if n.downDuring(d, l, c) {
+			o.disconnected = c.lost
+		} else if c != nil {
+			connected = true
+		}
+	}
+	if len(logs) > 0 {
+		l := slices.MaxFunc(logs, func(a, b *log) int { return a.latest.Compare(b.latest) })
+		if l.ended != nil && n.began(d, l.ended) {
+			o.stopped = l.ended
+		} else if c := l.connections[connectionKey{kind: toController}]; n.downDuring(d, l, c) {
+			o.lost, o.retry = c.lost, c.retry
+		}
+	}
+	if connected && d.Why != "router-gone" {
+		o.lost, o.retry, o.disconnected = nil, nil, nil
+	}
+	return o
+}
+
+// blameRouters reports whether a terminating router is offline. With requireAll, every one of them must be.
+func (n *Network) blameRouters(d *Dial, requireAll bool) bool {
+	var outages []routerOutage
+	for _, name := range n.terminatingRouters(d) {
+		outages = append(outages, n.outageOf(d, name, n.logsOfRouter(name)))
+	}
+	for _, l := range n.order {
+		if l.router == "" && slices.ContainsFunc(d.all, func(k *mark) bool { return k.in == l && k.at == "egress-router" }) {
+			if o := n.outageOf(d, n.nameOf(l), []*log{l}); o.offline() {
+				outages = append(outages, o)
+			}
+		}
+	}
+	i := slices.IndexFunc(outages, routerOutage.offline)
+	if i < 0 || requireAll && slices.ContainsFunc(outages, func(o routerOutage) bool { return !o.offline() }) {
+		return false
+	}
+	o := outages[i]
+	if o.stopped != nil {
+		d.blame("egress-router", "router-stopped", o.stopped, o.disconnected)
+		d.known["stopped"] = n.timeOfDay(o.stopped)
+	} else {
+		d.blame("egress-router", "router-gone", o.disconnected, cmp.Or(o.retry, o.lost))
+		d.known["lost"] = n.timeOfDay(cmp.Or(o.disconnected, o.lost))
+	}
+	d.known["egress"] = o.name
+	if !o.logged {
+		d.Missing = append(d.Missing, routerLog(o.name, "the terminating router"))
+	}
+	return true
+}
+
+// blameInitiatingRouter explains dials that got no response by an outage of the client's router. A controller's log is
+// not enough for that, because it cannot tell a stopped router from one that lost its control channel.
+func (n *Network) blameInitiatingRouter(d *Dial) {
+	name := d.tells[len(d.tells)-1].in.ingress
+	switch o := n.outageOf(d, name, n.logsOfRouter(name)); {
+	case o.stopped != nil:
+		d.blame("ingress-router", "no-router", o.stopped)
+	case o.lost != nil:
+		d.blame("controller", "no-controller", o.disconnected, cmp.Or(o.retry, o.lost))
+		d.known["router"] = name
+	}
+}
