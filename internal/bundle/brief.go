@@ -21,6 +21,7 @@ import (
 const (
 	maxGroups      = 20_000           // per level, so that routine messages cannot crowd out errors
 	maxSampleBytes = 4 << 10          // of a group's example
+	prefixBytes    = 32               // templates that agree this far are variants of one message
 	changeWindow   = 30 * time.Minute // how long before an incident a new message counts as a change
 )
 
@@ -29,7 +30,9 @@ var sectionLimits = [3]int{60, 12, 60}
 
 // Brief selects and redacts the content of a brief. Unlike a diagnosis, it looks at every record, because the line
 // that explains an unknown fault may have any level.
-func Brief(ctx context.Context, in Input, o *analysis.Outcome, set *rules.Set, r *redact.Redactor) (*report.Brief, error) {
+func Brief(
+	ctx context.Context, in Input, o *analysis.Outcome, set *rules.Set, r *redact.Redactor,
+) (*report.Brief, error) {
 	s := &survey{set: set, outcome: o, groups: map[event.Level]map[string]*group{}}
 	if found := summary.Findings(o.Result); len(found) > 0 {
 		s.incident = cmp.Or(found[0].From, found[0].First).Time
@@ -73,6 +76,7 @@ type survey struct {
 type group struct {
 	diagnosis.Unknown
 	level      event.Level
+	prefix     string    // of the template
 	at         time.Time // of the example
 	signatures []string  // that match the example
 	score      float64
@@ -97,7 +101,7 @@ func (s *survey) add(e *event.Event) {
 		if len(groups) == maxGroups {
 			return
 		}
-		g = &group{level: e.Level}
+		g = &group{level: e.Level, prefix: template[:min(len(template), prefixBytes)]}
 		groups[template] = g
 	}
 	if lead := s.incident.Add(-time.Minute); g.Count == 0 || g.at.Before(lead) && !at.Before(lead) {
@@ -139,24 +143,16 @@ func (s *survey) rank(b *report.Brief) (sections [3][]diagnosis.Unknown) {
 			all = append(all, g)
 		}
 	}
-	sortByScore := func() {
-		for _, g := range all {
-			g.score = s.score(g)
-		}
-		slices.SortFunc(all, func(a, b *group) int {
-			return cmp.Or(cmp.Compare(b.score, a.score), cmp.Compare(a.Source, b.Source), cmp.Compare(a.Line, b.Line))
-		})
-	}
-	if sortByScore(); s.incident.IsZero() && len(all) > 0 && all[0].isProblem() {
+	if s.sortByScore(all); s.incident.IsZero() && len(all) > 0 && all[0].isProblem() {
 		s.incident = all[0].at // without a finding, the most notable error marks the incident
-		sortByScore()
+		s.sortByScore(all)
 	}
-	total := map[string]int{}
+	turned := map[string]int{}
 	for _, src := range s.outcome.Result.Sources {
-		total[src.Name] = src.Turned
+		turned[src.Name] = src.Turned
 	}
 	for _, g := range all {
-		var section int
+		var section int // an index into sectionLimits
 		switch {
 		case g.isProblem() && len(g.signatures) == 0:
 			section = 0
@@ -169,7 +165,7 @@ func (s *survey) rank(b *report.Brief) (sections [3][]diagnosis.Unknown) {
 		default:
 			continue
 		}
-		if n := total[g.Source]; n > 0 { // the log was read from its end
+		if n := turned[g.Source]; n > 0 { // the log was read from its end
 			g.Line = n + 1 - g.Line
 		}
 		if len(sections[section]) < sectionLimits[section] {
@@ -177,6 +173,24 @@ func (s *survey) rank(b *report.Brief) (sections [3][]diagnosis.Unknown) {
 		}
 	}
 	return sections
+}
+
+// sortByScore puts the most notable groups first. Variants of one message, which often differ only in an ID that the
+// template failed to mask, rank progressively lower.
+func (s *survey) sortByScore(all []*group) {
+	byScore := func(a, b *group) int {
+		return cmp.Or(cmp.Compare(b.score, a.score), cmp.Compare(a.Source, b.Source), cmp.Compare(a.Line, b.Line))
+	}
+	for _, g := range all {
+		g.score = s.score(g)
+	}
+	slices.SortFunc(all, byScore)
+	variants := map[string]float64{}
+	for _, g := range all {
+		g.score -= variants[g.prefix]
+		variants[g.prefix]++
+	}
+	slices.SortFunc(all, byScore)
 }
 
 // isProblem reports whether g is a warning or worse, or text without a level, such as a crash or output from systemd.
