@@ -31,6 +31,11 @@ func unusualInputs(t *testing.T) []string {
 		"docker": {"a.log": mapLines(func(l string) string {
 			return fmt.Sprintf(`{"log":%q,"stream":"stderr","time":"2026-11-22T19:34:00Z"}`, l+"\n")
 		})},
+		"split records": {"a.log": mapLines(func(l string) string {
+			const entry = `{"__REALTIME_TIMESTAMP":"1795375940119000","_HOSTNAME":"box","MESSAGE":%q%s}`
+			return fmt.Sprintf(entry, l[:len(l)/3], `,"CONTAINER_PARTIAL_MESSAGE":"true"`) + "\n" +
+				fmt.Sprintf(entry, l[len(l)/3:], "")
+		})},
 		"never joined": {
 			"ctrl1.log": read("two-bootstrapped-join/ctrl1.log")[:38],
 			"ctrl2.log": read("two-bootstrapped-join/ctrl2.log")[:36],

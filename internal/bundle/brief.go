@@ -116,9 +116,7 @@ func (s *survey) add(e *event.Event) {
 
 func (s *survey) setExample(g *group, e *event.Event) {
 	g.Source, g.Line, g.Level, g.at, g.signatures = s.source, e.Line, e.Level.String(), s.now, nil
-	if g.Text = strings.Clone(e.Text); len(g.Text) > maxSampleBytes {
-		g.Text = strings.ToValidUTF8(g.Text[:maxSampleBytes], "") + " …"
-	}
+	g.Text = strings.Clone(clipRecord(e.Text))
 	for _, m := range s.set.Match(e) {
 		g.signatures = append(g.signatures, m.Signature)
 	}

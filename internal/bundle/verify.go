@@ -31,6 +31,7 @@ type citation struct {
 	diagnosisID string
 	file        string // within the bundle; "" if the log is missing
 	confirmed   bool
+	record      string // the text of the record that starts at the cited line, once the log has been parsed
 }
 
 // Verify checks a bundle's files against its manifest, and its report's evidence against its logs. It returns an error
@@ -151,7 +152,7 @@ func confirmRecords(ctx context.Context, log io.Reader, cited map[int][]*citatio
 	for _, s := range sources {
 		s.Read(ctx, parser.Options{Loose: true}, func(e *event.Event) {
 			for _, c := range cited[e.Line] {
-				c.confirmed = c.confirmed || c.matches(e.Text)
+				c.confirmed, c.record = c.confirmed || c.matches(e.Text), e.Text
 			}
 		})
 	}

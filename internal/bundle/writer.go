@@ -14,8 +14,10 @@ import (
 	"fmt"
 	"hash"
 	"io"
+	"maps"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"zlog/internal/analysis"
@@ -116,6 +118,9 @@ func (w *writer) reproducing(ctx context.Context) (*Archive, error) {
 func (w *writer) archive(ctx context.Context, keep lineSet, reason string) (*Archive, error) {
 	logs, err := w.copyLogs(ctx, keep)
 	if err != nil {
+		return nil, err
+	}
+	if err := w.requote(ctx, logs); err != nil {
 		return nil, err
 	}
 	w.rep.Page.Result.Redaction = summarize(w.rep.Redactor)
@@ -255,6 +260,46 @@ func (w *writer) copyLogs(ctx context.Context, keep lineSet) ([]file, error) {
 		}
 	}
 	return files, cmp.Or(spool.Flush(), ctx.Err())
+}
+
+// requote makes the report's evidence agree with the copies. The two are redacted separately and can differ, for
+// example when a container runtime split a record across lines.
+func (w *writer) requote(ctx context.Context, logs []file) error {
+	if w.rep.Redactor.Mode() == redact.Off {
+		return nil
+	}
+	for _, log := range logs {
+		byLine, quotes := map[int][]*citation{}, map[*citation]*diagnosis.Evidence{}
+		for e := range evidence(w.rep.Page.Result) {
+			if e.Source == log.Source {
+				c := &citation{Evidence: *e}
+				byLine[e.Line], quotes[c] = append(byLine[e.Line], c), e
+			}
+		}
+		for _, confirm := range []func(context.Context, io.Reader, map[int][]*citation) error{confirmLines, confirmRecords} {
+			if len(quotes) == 0 {
+				break
+			}
+			if err := confirm(ctx, fileio.Rewind(log.data), byLine); err != nil {
+				return err
+			}
+			maps.DeleteFunc(quotes, func(c *citation, _ *diagnosis.Evidence) bool { return c.confirmed })
+		}
+		for c, e := range quotes {
+			if c.record != "" {
+				e.Text = clipRecord(c.record)
+			}
+		}
+	}
+	return nil
+}
+
+// clipRecord shortens a record to maxSampleBytes, with the mark that tells the redactor and Verify so.
+func clipRecord(text string) string {
+	if len(text) <= maxSampleBytes {
+		return text
+	}
+	return strings.ToValidUTF8(text[:maxSampleBytes], "") + " …"
 }
 
 // nodeOf returns the node that wrote the named log, or "".

@@ -52,7 +52,7 @@ func (r *Redactor) stated(dst []byte, s string, depth int) ([]byte, bool) {
 	for i := range x.gaps {
 		from, to := r.marks[begin+2*i], r.marks[begin+2*i+1]
 		dst = append(dst, text[at:from]...)
-		dst = r.gap(dst, &x.gaps[i], text[from:to], depth+1)
+		dst = r.replaceKnownFrom(r.gap(dst, &x.gaps[i], text[from:to], depth+1), len(dst))
 		at = to
 	}
 	r.marks = r.marks[:begin]

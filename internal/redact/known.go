@@ -65,6 +65,16 @@ func (r *Redactor) seek(v *value) {
 	}
 }
 
+// replaceKnownFrom replaces known values in dst[from:]. A value that is kept for its form, such as a file name or an ID,
+// may still contain a name that is known from another line.
+func (r *Redactor) replaceKnownFrom(dst []byte, from int) []byte {
+	s := lent(dst[from:])
+	if out := r.knownValues(s); out != s {
+		return append(dst[:from], out...)
+	}
+	return dst
+}
+
 // knownValues replaces the values that were seen elsewhere.
 func (r *Redactor) knownValues(s string) string {
 	if r.learn || len(r.known.lengths) == 0 {

@@ -45,6 +45,7 @@ func TestLevels_CommandsAndOneTimeCodes(t *testing.T) {
 		`openssl rsa -passin pass:Cedar2Tram -in k.pem`:                                               "Cedar2Tram",
 		`(1)[ 1.0]   DEBUG x:ipc.c:1 on_cmd() cmd <{"Command":"SubmitMFA","Data":{"Code":"408116"}}>`: "408116",
 		`{"level":"info","msg":"mfa","body":"{\"code\":\"QX4TZB\"}"}`:                                 "QX4TZB",
+		"ERRO[0006] login failed  \x1b[31mpassword\x1b[0m=Maple8Ferry":                                "Maple8Ferry",
 		"login \x1b[01;31m\x1b[Kpassword\x1b[m\x1b[K=Heron3Kettle":                                    "Heron3Kettle",
 	} {
 		for _, mode := range []Mode{Secrets, Standard, Strict} {
@@ -52,6 +53,18 @@ func TestLevels_CommandsAndOneTimeCodes(t *testing.T) {
 				t.Errorf("level %s: %s", mode, out)
 			}
 		}
+	}
+}
+
+func TestKnownName_IsReplacedInValuesThatAreKept(t *testing.T) {
+	const sdk = `(9)[        0.020]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:429 load_identities() `
+	out := redactLines(t, Standard, []string{
+		`{"level":"info","msg":"connected","identityName":"pc-desk7"}`,
+		sdk + `loading identity file: pc-desk7.json`,
+		sdk + `identity[/opt/openziti/etc/identities/pc-desk7.json] loaded`,
+	})
+	if all := strings.Join(out, "\n"); strings.Contains(all, "pc-desk7") {
+		t.Error(all)
 	}
 }
 

@@ -191,11 +191,11 @@ func (r *Redactor) newDatum(dst []byte, k *key, v string, depth int) []byte {
 	case k.own:
 		r.Keep(v)
 	case k.holds == holdsHarmless:
-		return r.harmless(dst, v)
+		return r.replaceKnownFrom(r.harmless(dst, v), len(dst))
 	case k.holds == holdsReason:
 		return r.reason(dst, v, depth)
 	}
-	return r.private(dst, k.class, v, depth)
+	return r.replaceKnownFrom(r.private(dst, k.class, v, depth), len(dst))
 }
 
 // unheard redacts what a program of OpenZiti's said in words that no statement covers: by patterns, then what stands in brackets or quotes

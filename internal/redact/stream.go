@@ -77,14 +77,14 @@ func (s *Stream) Put(text []byte, feed bool, give func([]byte)) {
 // Skip passes over a line that is not needed, so that what it begins or ends is known of.
 func (s *Stream) Skip(line []byte) { s.next(lent(line), &turn{}) }
 
-// grepColor matches the sequences with which grep highlights a match. Left in place, they would separate a key from
-// its value, or split a name.
-var grepColor = later(`\x1b\[[0-9;]*m\x1b\[K`)
+// colorCode matches the sequences with which grep and logrus color their output, raw or escaped as in JSON. Left in
+// place, they would separate a key from its value, or split a name.
+var colorCode = later(`(?:\x1b|\\+u001[bB])\[[0-9;]*[mK]`)
 
 // next returns the text of a line to redact, and records in t how it depends on the preceding lines.
 func (s *Stream) next(line string, t *turn) string {
-	if strings.Contains(line, "\x1b[K") {
-		line = grepColor.get().ReplaceAllString(line, "")
+	if strings.Contains(line, "\x1b[") || strings.Contains(line, `\u001`) {
+		line = colorCode.get().ReplaceAllString(line, "")
 	}
 	text, whole := s.join(line)
 	if !whole {
