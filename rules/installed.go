@@ -39,6 +39,8 @@ type Call struct {
 	Call     string `yaml:"call"`     // a pattern of a whole call
 	Is       string `yaml:"is"`       // with ${group}, {name} and {tool}; ":" for nothing; without it the whole step is not needed there
 	Versions string `yaml:"versions"` // releases that it is for
+
+	Clustered bool `yaml:"clustered"` // it applies only to a controller that runs Raft
 }
 
 // Homes finds out where programs are installed, and fits steps to that.
@@ -103,6 +105,8 @@ type Home struct {
 	in     *Installation
 	tool   string
 	called string // by the log's wrapper; "" if that is not known
+
+	Clustered bool // the process is a controller that runs Raft
 }
 
 // ID names the installation, "" if it is not known.
@@ -119,7 +123,7 @@ func (hs *Homes) ByWrapper(wrapper, called string) Home {
 		in := &hs.installed.In[i]
 		for _, w := range in.Wrappers {
 			if w.Name == wrapper {
-				return Home{hs, in, w.Of, called}
+				return Home{of: hs, in: in, tool: w.Of, called: called}
 			}
 		}
 	}
@@ -152,7 +156,10 @@ func (hs *Homes) For(command, machine string) (kind diagnosis.Kind, one bool) {
 }
 
 // Unnamed is the home of another program that is installed in the same way.
-func (h Home) Unnamed() Home { return Home{of: h.of, in: h.in, tool: h.tool} }
+func (h Home) Unnamed() Home {
+	h.called = ""
+	return h
+}
 
 // Machine gives the words for a machine, where what is called there is not what the step had, with how it is run. What stood in
 // parentheses was about that.
@@ -211,9 +218,12 @@ func (h Home) value(name string) string {
 	return ""
 }
 
-// call gives what is called instead of a call, and whether that is another.
+// call returns the replacement for a call in this installation, and whether there is one.
 func (h Home) call(call, version string) (is string, other bool) {
 	for _, c := range h.in.Calls {
+		if c.Clustered && !h.Clustered {
+			continue
+		}
 		re := h.of.like(whole(c.Call))
 		at := re.FindStringSubmatchIndex(call)
 		if r, _ := ParseRange(c.Versions); at != nil && (c.Versions == "" || version != "" && r.Holds(version)) {

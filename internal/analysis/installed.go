@@ -24,6 +24,7 @@ func (a *Run) fit(r *diagnosis.Result, story *cluster.Story) {
 	f := &fitter{a.Rules.Homes(), map[string]rules.Home{}, r.Nodes}
 	f.byWrapper(r, story)
 	f.byText(r, story)
+	f.markClustered(a.Rules, story)
 	for i := range r.Nodes {
 		r.Nodes[i].Installation = f.homes[r.Nodes[i].Name].ID()
 	}
@@ -50,6 +51,17 @@ func (f *fitter) steps(all []diagnosis.Step, about []string) []diagnosis.Step {
 		}
 	}
 	return out
+}
+
+// markClustered records which nodes have logged Raft messages.
+func (f *fitter) markClustered(set *rules.Set, story *cluster.Story) {
+	for _, m := range story.Case().Matches {
+		if home := f.homes[m.Node]; home.ID() != "" && !home.Clustered {
+			sig := set.Signature(m.Signature)
+			home.Clustered = sig != nil && (sig.Category == "raft" || sig.Category == "mesh")
+			f.homes[m.Node] = home
+		}
+	}
 }
 
 func (f *fitter) byWrapper(r *diagnosis.Result, story *cluster.Story) {

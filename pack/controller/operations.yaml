@@ -340,7 +340,7 @@ signatures:
         command: ss -ltnp
         machine: this host
       - do: Retry with different ports and a `--home` directory to keep the data.
-        command: ziti edge quickstart --home {.dir|the directory} --ctrl-port {.port} --router-port {.port}
+        command: ziti edge quickstart --home {.dir|the directory} --ctrl-port {.ctrl-port|a free port for the controller} --router-port {.router-port|a free port for the router}
         machine: this host
         danger: >-
           do not stop an earlier quickstart that is still needed, because without `--home` its data is deleted on

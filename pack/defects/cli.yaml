@@ -10,7 +10,7 @@ signatures:
       - go-m1cpu._Cfunc_initialize
       - go-m1cpu.init.0
     panic: 'SIGSEGV: segmentation violation'
-    defect: {issue: shoenig/go-m1cpu#25, fixed: [1.6.15, 2.0.0], sure: false}
+    defect: {issue: shoenig/go-m1cpu#25, fixed: [1.5.13, 1.6.15, 2.0.0], sure: false}
     meaning: Every `ziti` command crashes at startup, before doing any work.
     steps:
       - do: Upgrade the `ziti` CLI on the affected Mac.
@@ -30,6 +30,9 @@ signatures:
       - do: >-
           Add the `edge-oidc` binding to the `edge-management` listener, restart the controller, and log in at that
           address.
+        danger: >-
+          anyone who can reach that listener can then authenticate through OIDC. Do not instead add `edge-management`
+          to the client listener, which would expose the management API to every client.
 
   - id: defect-ziti-4039
     title: ziti edge login fails with a stale cached CA

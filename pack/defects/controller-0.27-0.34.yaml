@@ -189,7 +189,7 @@ signatures:
       - controller/sync_strats.(*InstantStrategy).ReceiveClientHello
       - controller/handler_edge_ctrl.(*helloHandler).HandleReceive
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#1423, fixed: [0.31.0], sure: false}
+    defect: {issue: openziti/ziti#1423, fixed: [0.30.5], sure: false}
     meaning: The controller still holds a stale record for the router, with no version information.
     steps:
       - do: Restart the controller if systemd has not already done so.

@@ -294,8 +294,8 @@ signatures:
         command: docker login
         machine: the container host
       - do: >-
-          If you use Kubernetes, set the chart's `image.pullSecrets` and pin `image.tag` to an image already on the
-          nodes.
+          If you use Kubernetes, set a pull secret: `image.pullSecrets` in the controller and router charts, or
+          `imagePullSecrets` in ziti-edge-tunnel, ziti-host and zrok. Pin `image.tag` to an image already on the nodes.
         machine: in the chart's values
 
   - id: image-not-found

@@ -265,3 +265,8 @@ signatures:
         danger: >-
           the restart drops all OpenZiti connections on the host. To avoid it, run `ziti-edge-tunnel add --jwt "$(sudo
           cat FILE.jwt)" --identity NAME`.
+        if: {text: [unreadable]}
+      - do: Download the identity's JWT again and add it to the running tunneler.
+        command: sudo ziti-edge-tunnel add --jwt "${JWT:?the contents of the JWT file}" --identity {.name|a name for the identity}
+        machine: the client
+        if: {text: [skipping empty]}

@@ -170,13 +170,13 @@ signatures:
         command: journalctl -u ziti-router | grep 'unable to connect controller' | tail -3
         machine: the router's host
       - do: List the saved controller endpoints.
-        command: sudo cat /var/lib/ziti-router/endpoints.yml
+        command: sudo grep -r --include=endpoints --include=endpoints.yml . /var/lib/ziti-router/
         machine: the router's host
       - do: Check that `ctrl.endpoint` is set correctly in the router's config.
         command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
         machine: the router's host
       - do: If the saved endpoints are outdated, move the file aside and restart the router.
-        command: sudo systemctl stop ziti-router; sudo mv --backup=numbered /var/lib/ziti-router/endpoints.yml /var/lib/ziti-router/endpoints.yml.old; sudo systemctl start ziti-router
+        command: sudo systemctl stop ziti-router; sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'; sudo systemctl start ziti-router
         machine: the router's host
         danger: >-
           do this only if `ctrl.endpoint` is set and correct, or the router will have no controller address. The
@@ -316,7 +316,7 @@ signatures:
       `ziti router enroll` did not complete. `failed to parse JWT` can also mean a connection failure, because the
       token is verified against its controller.
     causes:
-      - cause: The JWT was already used or has expired (after 24 hours by default).
+      - cause: The JWT was already used or has expired (after 3 hours by default).
         confirmed-by: ['HTTP status [400', 'HTTP status [404']
       - cause: The controller named in the JWT is unreachable.
         confirmed-by: [dial tcp, no such host, i/o timeout]

@@ -103,7 +103,7 @@ signatures:
         command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
         machine: the router's host
       - do: If only the endpoints file is wrong, move it aside and restart the router.
-        command: sudo systemctl stop ziti-router; sudo mv --backup=numbered /var/lib/ziti-router/endpoints.yml /var/lib/ziti-router/endpoints.yml.old; sudo systemctl start ziti-router
+        command: sudo systemctl stop ziti-router; sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'; sudo systemctl start ziti-router
         machine: the router's host
         danger: >-
           do not do this without a correct `ctrl.endpoint` in the configuration, or the router will have no controller
@@ -158,8 +158,8 @@ signatures:
     capture: [dir, error]
     meaning: >-
       The router falls back to the endpoints in its configuration when it cannot read this file, normally
-      endpoints.yml in the same directory. It exits if the directory cannot be created (`failed to initialize`) or, in
-      1.3 and earlier, if the file is empty.
+      `endpoints.yml` (`endpoints` before 1.5) in the same directory. It exits if the directory cannot be created
+      (`failed to initialize`) or, in 1.3 and earlier, if the file is empty.
     causes:
       - cause: The file is empty or truncated, for example because the disk filled up.
         check: inspect the file named in `loading controller endpoints from`.
@@ -174,7 +174,7 @@ signatures:
         command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/
         machine: the router's host
       - do: If the file is corrupt, move it aside and restart the router, which recreates it from the controller's list.
-        command: sudo systemctl stop ziti-router; sudo mv --backup=numbered /var/lib/ziti-router/endpoints.yml /var/lib/ziti-router/endpoints.yml.old; sudo systemctl start ziti-router
+        command: sudo systemctl stop ziti-router; sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'; sudo systemctl start ziti-router
         machine: the router's host
         danger: >-
           do not do this without a correct `ctrl.endpoint` in the configuration, or the router will have no controller

@@ -2,7 +2,8 @@
 # openziti/ziti (dist/), openziti/helm-charts, openziti/ziti-tunnel-sdk-c and openziti/desktop-edge-win:
 # - The units of 1.x have DynamicUser=yes, and so a /tmp of their own, where `ziti agent` finds the program.
 # - The images keep configuration and data in /ziti-controller, /ziti-router and /ziti-edge-tunnel; the charts in /etc/ziti and /persistent.
-# - The chart's controllers of a cluster are asked at a port, not through /tmp.
+# - In its cluster modes, the controller chart serves the agent on a TCP port instead of a socket in /tmp. The flag for
+#   that is --app-addr in 1.6.8 and later, and --tcp-addr before.
 # - On Windows the tunneler is the service ziti.
 version: 1
 
@@ -63,7 +64,11 @@ installed:
         - {call: "(?:sudo )?journalctl -u ziti-[a-z-]+(?: -o cat| --no-pager)* --since [-']?(?P<n>\\d+) ?(?P<unit>[mh])[a-z]*(?: ago')?(?: -o cat| --no-pager)*", is: "kubectl -n {namespace|the namespace} logs --since=${n}${unit} deployment/{deployment|the deployment name}"}
         - {call: '(?:sudo )?journalctl -u ziti-[a-z-]+(?: -o cat| --no-pager)* -n (?P<n>\d+)(?P<go> -f)?(?: -o cat| --no-pager)*', is: "kubectl -n {namespace|the namespace} logs --tail=${n}${go} deployment/{deployment|the deployment name}"}
         - {call: '(?:sudo )?journalctl -u ziti-[a-z-]+(?P<go> -f)?(?: --since ["''][^"'']*["''])?(?: -o cat| --no-pager)*', is: "kubectl -n {namespace|the namespace} logs${go} deployment/{deployment|the deployment name}"}
-        - {call: '(?:sudo )?(?P<does>ziti agent (?:cluster|controller) .*)', is: "kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ${does} --app-addr tcp:127.0.0.1:10001"}
+        - {call: '(?:sudo )?ziti agent list', is: "kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ziti agent list"}
+        - {call: '(?:sudo )?(?P<does>ziti agent cluster .*)', versions: "<1.6.8", is: "kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ${does} --tcp-addr 127.0.0.1:10001"}
+        - {call: '(?:sudo )?(?P<does>ziti agent cluster .*)', is: "kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ${does} --app-addr tcp:127.0.0.1:10001"}
+        - {call: '(?:sudo )?(?P<does>ziti agent [^>]*?)(?P<redirect> >.*)?', clustered: true, versions: "<1.6.8", is: "kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ${does} --tcp-addr 127.0.0.1:10001${redirect}"}
+        - {call: '(?:sudo )?(?P<does>ziti agent [^>]*?)(?P<redirect> >.*)?', clustered: true, is: "kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ${does} --app-addr tcp:127.0.0.1:10001${redirect}"}
         - {call: '(?:sudo )?(?P<does>ziti agent .*)', is: "kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ${does}"}
         - {call: '(?:sudo )?(?P<looks>(?:ls|cat|df|grep) [^>]*)/var/lib/ziti-router(?P<in>/\S*)?', is: "kubectl -n {namespace|the namespace} exec deployment/{deployment|the deployment name} -- ${looks}/etc/ziti/config${in}"}
         - {call: '(?P<looks>nc -vz .*)', is: "kubectl -n {namespace|the namespace} run try --rm -it --restart=Never --image=busybox -- ${looks}"}

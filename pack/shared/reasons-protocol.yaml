@@ -313,10 +313,10 @@ reasons:
       - cause: 'A value containing `: `, `#`, `@` or `%` is not quoted.'
         check: inspect the reported line.
       - cause: A template placeholder was not expanded.
-        check: run `grep -n "{{\|\${" FILE`.
+        check: run `grep -nF -e '{{' -e '${' FILE`.
     steps:
       - do: Inspect the reported line and the one before it, and search for tabs and unexpanded placeholders.
-        command: grep -nP "\t|\{\{|\$\{" {.file|the configuration file}
+        command: grep -nP '\t|\{\{|\$\{' {.file|the configuration file}
         machine: '{.at|the affected host}'
       - do: Fix the line, indenting with spaces only, and start the process.
         machine: '{.at|the affected host}'

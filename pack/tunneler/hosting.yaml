@@ -20,9 +20,9 @@ signatures:
       - do: If this tunneler should host the service, list the service's configs.
         command: ziti edge list service configs {serviceId}
       - do: Create a `host.v1` config from a file that gives the backend's protocol, address and port.
-        command: ziti edge create config {.config|the configuration file} host.v1 -f {.config|the configuration file}.json
+        command: ziti edge create config {.config-name|a name for the config} host.v1 -f {.file|the JSON file}
       - do: Attach the config to the service; the tunneler picks it up automatically.
-        command: ziti edge update service {serviceId} --configs {.old-config},{.config|the config name}
+        command: ziti edge update service {serviceId} --configs {.old-config|the service's current configs},{.config-name|the new config's name}
         danger: this replaces the service's config list. Include every existing config, or clients will lose access.
       - do: >-
           If this identity should not host the service, remove its Bind permission by changing its role attributes or

@@ -180,7 +180,7 @@ signatures:
         confirmed-by: [to hostfile resolver]
     steps:
       - do: Compare the size of the range with the number of hostnames in use.
-        command: sudo journalctl -u ziti-router | grep -E 'dns intercept {.ip|the IP address} range|to resolver'
+        command: sudo journalctl -u ziti-router | grep -E 'dns intercept IP range|to resolver'
         machine: the tunneler's host (paths are for a packaged router)
       - do: 'Enlarge `dnsSvcIpRange`, or use `resolver: udp://ADDRESS:53` for wildcards, then restart the tunneler.'
         command: sudo systemctl restart ziti-router
