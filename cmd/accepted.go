@@ -10,10 +10,10 @@ import (
 	"zlog/internal/fileio"
 )
 
-// ignoreFile lists, in the current directory, what an operator has accepted.
+// ignoreFile lists accepted findings. It is read from the current directory.
 const ignoreFile = ".zlogignore"
 
-// accepted reads .zlogignore, unless that is not wanted, and the reports that --baseline names.
+// accepted reads the baseline reports and, unless noIgnore is set, .zlogignore.
 func accepted(baselines []string, noIgnore bool) (*diagnosis.Accepted, error) {
 	a := &diagnosis.Accepted{}
 	if !noIgnore {
@@ -35,10 +35,11 @@ func accepted(baselines []string, noIgnore bool) (*diagnosis.Accepted, error) {
 		}
 		var r diagnosis.Result
 		if err := json.Unmarshal(data, &r); err != nil {
-			return nil, fmt.Errorf("--baseline %s: not a report of zlog: %w", name, err)
+			return nil, fmt.Errorf("--baseline %s: not a zlog JSON report: %w", name, err)
 		}
 		if r.Schema != diagnosis.Schema {
-			return nil, fmt.Errorf("--baseline %s: not a report of zlog: schema %q, want %q (make one with -o json)", name, r.Schema, diagnosis.Schema)
+			return nil, fmt.Errorf("--baseline %s: not a zlog JSON report: schema %q, want %q; create one with -o json",
+				name, r.Schema, diagnosis.Schema)
 		}
 		a.Baseline(name, &r)
 	}

@@ -10,6 +10,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/fileio"
+	"zlog/internal/textutil"
 	"zlog/rules"
 	"zlog/rules/export"
 )
@@ -20,14 +21,16 @@ func rulesExportCommand(e *env) *cobra.Command {
 	var file string
 	c := &cobra.Command{
 		Use:   "export --to LANGUAGE [ID…]",
-		Short: "rules in the language of a log store",
-		Long: `Writes signatures, and the diagnoses that need nothing but lines, as queries, alerts or rules of others.
+		Short: "Export rules as queries or alerts for a log store",
+		Long: `Export signatures, and diagnoses that depend only on log lines, as queries,
+alerting rules or Sigma rules.
 
-Alerts are written of diagnoses, and of signatures of errors that no healthy cluster writes, unless --severity or ids
-are given.
+By default, alerts are written only for diagnoses and for errors that a healthy
+cluster never logs. Specify IDs or --severity to export other rules.
 
-A rule of which the language cannot express a condition is an error that names the rule and the condition. --weaken
-writes it without the condition, and says so in a comment; --skip leaves the rule out, and says so on standard error.`,
+If the target language cannot express one of a rule's conditions, the export
+fails and names it. Use --weaken to omit such conditions, which can cause false
+matches, or --skip to omit such rules.`,
 		Example: `  zlog rules export --to logql raft-append-rejected
   zlog rules export --to vmalert --severity critical --skip -o zlog-alerts.yaml
   zlog rules export --to sigma --kind signature --skip -o zlog-sigma.yml
@@ -35,14 +38,14 @@ writes it without the condition, and says so in a comment; --skip leaves the rul
 		ValidArgsFunction: e.completeIDs(""),
 	}
 	c.Flags().StringVar(&x.To, "to", "", "`LANGUAGE` "+strings.Join(export.Languages, ", "))
-	c.Flags().StringVarP(&file, "output", "o", "", "`FILE` write to this file")
-	c.Flags().StringVar(&x.Selector, "selector", "", "`FILTER` the store's own filter for the logs; {app=\"ziti-controller\"} if none is given, nothing in Elasticsearch")
-	c.Flags().StringVar(&x.Node, "node-label", "node", "`LABEL` that names the node")
-	c.Flags().StringVar(&x.Cluster, "cluster-label", "", "`LABEL` that names the cluster, if the filter leaves several")
-	c.Flags().DurationVar(&x.Window, "window", x.Window, "`TIME` how far alerts look back where a rule does not say; 10m if not given")
-	c.Flags().StringVar(&x.Keyword, "keyword", "", "`SUFFIX` of fields with unanalysed text in Elasticsearch, such as .keyword")
-	c.Flags().BoolVar(&x.Weaken, "weaken", false, "leave out conditions that the language lacks, and say so")
-	c.Flags().BoolVar(&x.Skip, "skip", false, "leave out rules that would lose a condition")
+	c.Flags().StringVarP(&file, "output", "o", "", "`FILE` write to FILE")
+	c.Flags().StringVar(&x.Selector, "selector", "", "`FILTER` stream filter; {app=\"ziti-controller\"} by default, none in Elasticsearch")
+	c.Flags().StringVar(&x.Node, "node-label", "node", "`LABEL` label that identifies the node")
+	c.Flags().StringVar(&x.Cluster, "cluster-label", "", "`LABEL` label that identifies the cluster, if there are several")
+	c.Flags().DurationVar(&x.Window, "window", x.Window, "`TIME` alert lookback if the rule sets none (default 10m)")
+	c.Flags().StringVar(&x.Keyword, "keyword", "", "`SUFFIX` suffix of Elasticsearch keyword fields, such as .keyword")
+	c.Flags().BoolVar(&x.Weaken, "weaken", false, "omit conditions that the language cannot express")
+	c.Flags().BoolVar(&x.Skip, "skip", false, "omit rules that the language cannot express")
 	pick.flags(c)
 	complete(c, "to", export.Languages)
 	return e.onRules(c, func(_ *cobra.Command, set *rules.Set, ids []string) error {
@@ -52,23 +55,29 @@ writes it without the condition, and says so in a comment; --skip leaves the rul
 			return err
 		}
 		if x.To == "" {
-			return fmt.Errorf("--to is needed: %s", strings.Join(export.Languages, ", "))
+			return fmt.Errorf("--to is required: %s", strings.Join(export.Languages, ", "))
 		}
 		if x.To == "sigma" && x.Selector != "" {
-			return errors.New("--selector: Sigma rules name their source; the converter chooses the logs")
+			return errors.New("--selector cannot be used with Sigma, where the converter selects the logs")
 		}
 		data, losses, err := export.Write(set, x, choose)
 		var refused export.Losses
 		switch {
 		case errors.As(err, &refused):
-			return fmt.Errorf("--to %s loses conditions; --weaken exports without them, --skip leaves these rules out\n%w", x.To, err)
+			return fmt.Errorf("%s cannot express these conditions; use --weaken to omit them or --skip to omit the rules\n%w",
+				x.To, err)
 		case err != nil:
-			e.tellLosses(losses)
+			e.warnLosses(losses)
 			return fmt.Errorf("--to %s: %w", x.To, err)
 		}
-		e.tellLosses(losses)
+		e.warnLosses(losses)
+		for _, id := range ids {
+			if current := set.Now(id); current[0] != id && set.Diagnosis(id) == nil {
+				e.warn(id + " has been replaced by " + textutil.And(current) + "; update any references to the old name")
+			}
+		}
 		if pick.waking {
-			fmt.Fprintln(e.err, "zlog: left out: what by itself is no reason for an alert; ids or --severity write it")
+			fmt.Fprintln(e.err, "zlog: omitted rules that do not justify an alert; select them by ID or --severity")
 		}
 		if file != "" {
 			e.writes("-o", file)
@@ -82,8 +91,8 @@ writes it without the condition, and says so in a comment; --skip leaves the rul
 	})
 }
 
-// tellLosses says on standard error what was weakened or left out. Rules to which the same happened share a line.
-func (e *env) tellLosses(losses export.Losses) {
+// warnLosses reports the rules that were weakened or skipped. Rules with the same reason share a line.
+func (e *env) warnLosses(losses export.Losses) {
 	var said []string
 	ruled := map[string][]string{}
 	for i := 0; i < len(losses); {
@@ -96,9 +105,9 @@ func (e *env) tellLosses(losses export.Losses) {
 			what += fmt.Sprintf(" (and %d more)", n-1)
 		}
 		if losses[i].LeftOut {
-			what = "left out: %s: " + what
+			what = "skipped %s: " + what
 		} else {
-			what = "weakened: %s: " + what
+			what = "weakened %s: " + what
 		}
 		if ruled[what] == nil {
 			said = append(said, what)
@@ -123,7 +132,7 @@ type ruleFilter struct {
 
 func (f *ruleFilter) flags(c *cobra.Command) {
 	c.Flags().StringVar(&f.kind, "kind", "", "`KIND` signature or diagnosis")
-	c.Flags().StringVar(&f.category, "category", "", "`CATEGORY` such as raft or mesh; of diagnoses fault, transient or client")
+	c.Flags().StringVar(&f.category, "category", "", "`CATEGORY` such as raft or mesh; for diagnoses, fault, transient or client")
 	c.Flags().StringVar(&f.severity, "severity", "", "`LEVEL` info, warning, error or critical")
 	complete(c, "kind", []string{"signature", "diagnosis"})
 	complete(c, "severity", []string{"info", "warning", "error", "critical"})
@@ -181,7 +190,7 @@ func (f *ruleFilter) choose(set *rules.Set, ids []string) (func(kind, id string)
 		case set.Signature(id) == nil && set.Diagnosis(id) == nil:
 			return nil, unknownRule(set, id)
 		case !picked["signature "+set.Now(id)[0]] && !picked["diagnosis "+id]:
-			return nil, fmt.Errorf("%s is disabled, or not of that kind, category or severity", id)
+			return nil, fmt.Errorf("%s is disabled, or excluded by --kind, --category or --severity", id)
 		}
 	}
 	return func(kind, id string) bool { return picked[kind+" "+id] }, nil

@@ -21,6 +21,7 @@ type ruleRow struct {
 	Severity diagnosis.Severity `json:"severity"`
 	Category string             `json:"category"` // of a diagnosis its kind: fault, transient or client
 	Title    string             `json:"title"`
+	AliasOf  string             `json:"alias_of,omitempty"` // for a row under a former ID, the current ID
 
 	text string // what is searched
 }
@@ -29,10 +30,10 @@ type ruleRow struct {
 func ruleRows(set *rules.Set) []ruleRow {
 	var out []ruleRow
 	for _, d := range set.Diagnoses {
-		out = append(out, ruleRow{"diagnosis", d.ID, d.Severity, d.Kind, d.Title, d.Searchable()})
+		out = append(out, ruleRow{"diagnosis", d.ID, d.Severity, d.Kind, d.Title, "", d.Searchable()})
 	}
 	for _, s := range set.Signatures {
-		out = append(out, ruleRow{"signature", s.ID, s.Severity, s.Category, s.Title, s.Searchable()})
+		out = append(out, ruleRow{"signature", s.ID, s.Severity, s.Category, s.Title, "", s.Searchable()})
 	}
 	return out
 }
@@ -48,8 +49,24 @@ func rulesListCommand(e *env) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		return e.ruleTable(slices.DeleteFunc(rows, func(r ruleRow) bool { return !strings.Contains(strings.ToLower(r.text), strings.ToLower(*text)) }), kind)
+		rows = slices.DeleteFunc(rows, func(r ruleRow) bool {
+			return !strings.Contains(strings.ToLower(r.text), strings.ToLower(*text))
+		})
+		return e.ruleTable(withAliasRows(set, rows), kind)
 	})
+}
+
+// withAliasRows appends a row for each former ID of a signature. Only the JSON output shows these rows.
+func withAliasRows(set *rules.Set, rows []ruleRow) []ruleRow {
+	for _, row := range rows {
+		if row.Kind == "signature" {
+			row.AliasOf = row.ID
+			for _, row.ID = range set.Was(row.AliasOf)[1:] {
+				rows = append(rows, row)
+			}
+		}
+	}
+	return rows
 }
 
 // knownValue refuses a filter that no rule can meet, and says what there is.
@@ -67,7 +84,9 @@ func knownValue(flag, value string, all []ruleRow, of func(ruleRow) string) erro
 func (e *env) ruleTable(rows []ruleRow, kind *outputs) error {
 	out := [][]string{{"KIND", "SEVERITY", "CATEGORY", "ID", "TITLE"}}
 	for _, r := range rows {
-		out = append(out, []string{r.Kind, string(r.Severity), r.Category, r.ID, r.Title})
+		if r.AliasOf == "" {
+			out = append(out, []string{r.Kind, string(r.Severity), r.Category, r.ID, r.Title})
+		}
 	}
 	return e.printEither(kind, rows, func() error {
 		if len(rows) == 0 {

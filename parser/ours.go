@@ -9,7 +9,7 @@ import (
 // What zlog writes begins like this, once colours and the blanks of JSON are gone. Copies of logs are logs.
 var (
 	ourJSON = lazy(`^(?:\{"schema":"zlog\.` + // reports, states, manifests
-		`|\{"event":"(?:open|changed|resolved|end)","(?:why|diagnosis|report)":` +
+		`|\{"event":"(?:open|update|changed|resolved|end)","(?:why|diagnosis|report)":` +
 		`|\{"at":"[^"]*","nodes":\[` +
 		`|\{"(?:checks|clusters)":\[` +
 		`|\[\{"time":"[^"]*","node":"[^"]*","what":` +
@@ -18,7 +18,7 @@ var (
 	ourText = lazy(`^(?:` +
 		`(?:✔|✘|●) \S` + // the headline of a report
 		`|zlog: \S|redacted \(` + // on standard error
-		`|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ (?:OPEN|CHANGED|RESOLVED) +(?:info|warning|error|critical) ` +
+		`|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ (?:OPEN|UPDATE|CHANGED|RESOLVED) +(?:info|warning|error|critical) ` +
 		`|the cluster at \d{4}-` +
 		`|May [^\n]+ join the cluster\?\n` +
 		`|time  +\S[^\n]*\n\d{4}-\d\d-\d\d\n` +
@@ -26,6 +26,7 @@ var (
 		`|## (?:❌|🟡|❔|✅|[^\n]*\n\n[^\n]*\n\n\*\*Verdict:\*\*) ` +
 		`|<!doctype html>\n<html lang="en">\n<head>\n<meta charset="utf-8">\n<meta http-equiv="Content-Security-Policy"` +
 		`|<\?xml [^\n]*\n<testsuites? name="zlog"` +
+		`|# HELP zlog_verdict ` +
 		`|<svg )`)
 	ourMaybe = lazy(`^[·!?] \S`)
 	paint    = lazy(`\x1b\[[0-9;]*m`)

@@ -3,9 +3,12 @@ package rules
 import (
 	"slices"
 	"strings"
+
+	"zlog/internal/diagnosis"
 )
 
-// Now gives the signatures of today that a file of an earlier release calls id: that of this id, or those that stand for it by was:.
+// Now returns the current IDs for a signature ID that may come from an earlier version. A signature that was split
+// has several. Any other ID is returned unchanged.
 func (s *Set) Now(id string) []string {
 	if s.byID[id] != nil || strings.HasPrefix(id, "fact:") {
 		return []string{id}
@@ -23,7 +26,7 @@ func (s *Set) Now(id string) []string {
 	return out
 }
 
-// Was gives a rule's id and those that it had in earlier releases.
+// Was returns a rule's ID followed by the IDs that it had in earlier versions.
 func (s *Set) Was(id string) []string {
 	if sig := s.byID[id]; sig != nil {
 		return append([]string{id}, sig.Was...)
@@ -31,7 +34,21 @@ func (s *Set) Was(id string) []string {
 	return []string{id}
 }
 
-// renew lets every rule name others by their ids of today.
+// WithAliases returns rows followed by a copy of each row under each of its former IDs, so that scripts which select
+// signatures by ID keep working after a rename.
+func (s *Set) WithAliases(rows []diagnosis.Signature) []diagnosis.Signature {
+	all := slices.Clip(rows)
+	for _, row := range rows {
+		row.AliasOf = row.ID
+		for _, row.ID = range s.Was(row.AliasOf)[1:] {
+			row.Nodes = slices.Clone(row.Nodes)
+			all = append(all, row)
+		}
+	}
+	return all
+}
+
+// renew replaces former IDs in references between rules with the current ones.
 func (s *Set) renew() {
 	now := func(ids *[]string) {
 		if slices.ContainsFunc(*ids, func(id string) bool { return s.Now(id)[0] != id }) {

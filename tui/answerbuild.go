@@ -403,7 +403,8 @@ func (b *builder) ordinary() {
 	}
 	var all []*diagnosis.Signature
 	for i := range b.m.result.Signatures {
-		if s := &b.m.result.Signatures[i]; s.ExplainedBy == "" && s.Severity.Rank() >= diagnosis.Warning.Rank() && !told[s.ID] {
+		if s := &b.m.result.Signatures[i]; s.AliasOf == "" && s.ExplainedBy == "" &&
+			s.Severity.Rank() >= diagnosis.Warning.Rank() && !told[s.ID] {
 			all = append(all, s)
 		}
 	}

@@ -1,166 +1,165 @@
 package diagnosis
 
 import (
-	"bufio"
+	"errors"
 	"fmt"
 	"path"
 	"regexp"
 	"slices"
-	"sort"
 	"strings"
+	"time"
 )
 
-// Hidden counts what a report leaves out because a file says so, and names the files: .zlogignore, a baseline, or the rule
-// file of the folder.
+// Hidden summarizes what .zlogignore, a baseline or the directory's rule file removed from a report.
 type Hidden struct {
 	Diagnoses    int             `json:"diagnoses"`
 	Signatures   int             `json:"signatures"`
-	Unrecognised int             `json:"unrecognised"`       // groups
-	Files        []string        `json:"files"`              // that hid something
-	Findings     []HiddenFinding `json:"findings,omitempty"` // the diagnoses by name, the worst first
+	Unrecognised int             `json:"unrecognised"`       // groups of messages
+	Files        []string        `json:"files"`              // the files that hid something
+	Findings     []HiddenFinding `json:"findings,omitempty"` // the most severe first
 }
 
-// HiddenFinding is a diagnosis that a file keeps out of the report, or makes less of. A file can come with the logs, so that a
-// report names these right below its headline.
+// HiddenFinding is a diagnosis that a file hides or downgrades. Such a file may have come with the logs, so reports
+// list these findings prominently.
 type HiddenFinding struct {
 	ID       string   `json:"id"`
 	Title    string   `json:"title"`
 	Severity Severity `json:"severity"`           // without that file
-	ShownAs  Severity `json:"shown_as,omitempty"` // the lower one that the report has; "" if it leaves the diagnosis out
+	ShownAs  Severity `json:"shown_as,omitempty"` // the severity in the report; empty if the finding is hidden
 	Nodes    []string `json:"nodes"`
 	File     string   `json:"file"`
 }
 
-// hide adds a diagnosis that a file leaves out.
+// hide records a diagnosis that file removes from the report.
 func (h *Hidden) hide(d *Diagnosis, file string) {
 	h.Diagnoses++
 	h.name(d, "", file)
 }
 
+// name lists a diagnosis that file hides or downgrades.
 func (h *Hidden) name(d *Diagnosis, shown Severity, file string) {
 	h.Findings = append(h.Findings, HiddenFinding{d.ID, d.Title, d.Severity, shown, append([]string{}, d.Nodes...), file})
-	sort.SliceStable(h.Findings, func(i, j int) bool { return h.Findings[i].Severity.Rank() > h.Findings[j].Severity.Rank() })
+	slices.SortStableFunc(h.Findings, func(a, b HiddenFinding) int { return b.Severity.Rank() - a.Severity.Rank() })
 	h.by(file)
 }
 
-// by notes a file that hid something.
+// by records that file hid something.
 func (h *Hidden) by(file string) {
 	if !slices.Contains(h.Files, file) {
 		h.Files = append(h.Files, file)
-		sort.Strings(h.Files)
+		slices.Sort(h.Files)
 	}
 }
 
-// Accepted is what an operator knows and accepts: patterns of a .zlogignore file, or an earlier report.
+// Accepted holds the findings that an operator has accepted through .zlogignore files and baselines.
 type Accepted struct {
-	Was   func(id string) []string // gives an id and those that its rule had in earlier releases; nil if there are none
+	// Was returns a rule's ID followed by the IDs that it had in earlier versions. It may be nil.
+	Was func(id string) []string
+
 	lists []acceptedList
 }
 
 // acceptedList is what one file accepts.
 type acceptedList struct {
-	file      string
-	ids       []string         // patterns of ids of diagnoses and signatures
-	templates []*regexp.Regexp // of unrecognised lines
-	diagnoses map[string]map[string]bool
-	groups    map[string]bool // level and template
+	file string
+
+	// From a .zlogignore file.
+	idPatterns []string
+	templates  []*regexp.Regexp
+
+	// From a baseline.
+	nodes  map[string]map[string]bool // by diagnosis ID
+	lines  map[citedLine]bool
+	groups map[unknownGroup]bool
+	end    time.Time // of its logs
 }
 
-// templatePrefix begins a pattern for unrecognised lines in a .zlogignore file.
+// citedLine identifies a line of evidence for a diagnosis, independently of file and node names.
+type citedLine struct {
+	id, text string
+	time     int64 // Unix milliseconds, the precision of a report
+}
+
+type unknownGroup struct{ level, template string }
+
+// templatePrefix starts a .zlogignore pattern for unrecognized lines. The US spelling is accepted as well.
 const templatePrefix = "unrecognised:"
 
-// Ignore takes the text of a .zlogignore file: a pattern a line, the id of a diagnosis or of a signature, or
-// "unrecognised:" and a template. * stands for any text. What follows a # at the start of a line, or a # after a blank,
-// is a comment. The error names every line that is wrong.
+// Ignore adds the patterns of a .zlogignore file. Each line is a rule ID, or "unrecognised:" followed by a message
+// template. In both, * matches any text. A # starts a comment at the beginning of a line, or after a rule ID and a
+// space. The error lists every invalid line.
 //
 //	# our load balancer probes the port
 //	tls-not-tls
 //	unrecognised:probe from <addr> refused*
 func (a *Accepted) Ignore(file, text string) error {
 	l := acceptedList{file: file}
-	var wrong []string
-	lines := bufio.NewScanner(strings.NewReader(text))
-	lines.Buffer(nil, 1<<20)
-	for n := 1; lines.Scan(); n++ {
-		p := strings.TrimSpace(lines.Text())
-		template, unrecognised := strings.CutPrefix(p, templatePrefix)
-		switch {
-		case p == "" || strings.HasPrefix(p, "#"):
-			continue
-		case unrecognised:
-			re, err := regexp.Compile("(?s)^" + strings.ReplaceAll(regexp.QuoteMeta(strings.TrimSpace(template)), `\*`, `.*`) + "$")
-			if err != nil { // it is no text
-				wrong = append(wrong, fmt.Sprintf("%s:%d: %v", file, n, err))
-				continue
-			}
-			l.templates = append(l.templates, re)
-			continue
+	var errs []error
+	for i, line := range strings.Split(text, "\n") {
+		if err := l.addPattern(strings.TrimSpace(line)); err != nil {
+			errs = append(errs, fmt.Errorf("%s:%d: %w", file, i+1, err))
 		}
-		p, _, _ = strings.Cut(p, " #")
-		p = strings.TrimSpace(p)
-		if strings.ContainsAny(p, " \t:/") {
-			wrong = append(wrong, fmt.Sprintf("%s:%d: %q is no id of a diagnosis or signature; for lines that no rule knows write %s and their template", file, n, p, templatePrefix))
-			continue
-		}
-		if _, err := path.Match(p, ""); err != nil {
-			wrong = append(wrong, fmt.Sprintf("%s:%d: %q is not a pattern", file, n, p))
-			continue
-		}
-		l.ids = append(l.ids, p)
 	}
-	if err := lines.Err(); err != nil {
-		wrong = append(wrong, fmt.Sprintf("%s: %v", file, err))
+	if len(errs) == 0 {
+		a.lists = append(a.lists, l)
 	}
-	if len(wrong) > 0 {
-		return fmt.Errorf("%s", strings.Join(wrong, "\n"))
+	return errors.Join(errs...)
+}
+
+func (l *acceptedList) addPattern(line string) error {
+	if line == "" || strings.HasPrefix(line, "#") {
+		return nil
 	}
-	a.lists = append(a.lists, l)
+	if key, template, _ := strings.Cut(line, ":"); key != line && (key+":" == templatePrefix || key == "unrecognized") {
+		quoted := regexp.QuoteMeta(strings.TrimSpace(template))
+		re, err := regexp.Compile("(?s)^" + strings.ReplaceAll(quoted, `\*`, `.*`) + "$")
+		l.templates = append(l.templates, re)
+		return err
+	}
+	pattern, _, _ := strings.Cut(line, " #")
+	pattern = strings.TrimSpace(pattern)
+	if strings.ContainsAny(pattern, " \t:/") {
+		return fmt.Errorf(`%q is not a rule ID; to ignore an unrecognized message, write "unrecognized:TEMPLATE"`, pattern)
+	}
+	if _, err := path.Match(pattern, ""); err != nil {
+		return fmt.Errorf("%q is not a valid pattern", pattern)
+	}
+	l.idPatterns = append(l.idPatterns, pattern)
 	return nil
 }
 
-// Baseline takes an earlier report. Its diagnoses are accepted on the nodes that it gives, and its groups of
-// unrecognised lines; a diagnosis on another node is new.
+// Baseline accepts the diagnoses and unrecognized messages of an earlier report. A diagnosis that has since spread to
+// another node is new.
 func (a *Accepted) Baseline(file string, r *Result) {
-	l := acceptedList{file: file, diagnoses: map[string]map[string]bool{}, groups: map[string]bool{}}
-	for _, d := range r.Diagnoses {
-		if l.diagnoses[d.ID] == nil {
-			l.diagnoses[d.ID] = map[string]bool{}
+	l := acceptedList{
+		file: file, end: r.End(),
+		nodes: map[string]map[string]bool{}, lines: map[citedLine]bool{}, groups: map[unknownGroup]bool{},
+	}
+	for i := range r.Diagnoses {
+		d := &r.Diagnoses[i]
+		if l.nodes[d.ID] == nil {
+			l.nodes[d.ID] = map[string]bool{}
 		}
-		for _, n := range d.Nodes {
-			l.diagnoses[d.ID][n] = true
+		for _, node := range d.Nodes {
+			l.nodes[d.ID][node] = true
+		}
+		for _, e := range d.Evidence {
+			l.lines[citedLine{d.ID, e.Text, e.Time.UnixMilli()}] = true
 		}
 	}
 	for _, u := range r.Unrecognised {
-		l.groups[u.Level+"\x00"+u.Template] = true
+		l.groups[unknownGroup{u.Level, u.Template}] = true
 	}
 	a.lists = append(a.lists, l)
 }
 
-// Hide takes what is accepted out of a result, and counts it; copies of the result stay as they are. A consequence whose cause is taken out stands for itself.
+// Hide removes accepted findings from r and records them in r.Hidden. It does not modify the slices that r had.
+//
+// The symptoms of an accepted cause are accepted with it. A symptom that is more severe than its cause remains, as a
+// root cause, so that accepting a minor problem cannot hide an outage.
 func (a *Accepted) Hide(r *Result) {
 	h := Hidden{Files: []string{}}
-	gone := map[string]bool{}
-	r.Diagnoses = slices.DeleteFunc(slices.Clone(r.Diagnoses), func(d Diagnosis) bool {
-		file := a.by(func(l *acceptedList) bool { return a.names(l.id, d.ID) || a.names(l.known(d.Nodes), d.ID) })
-		if file != "" {
-			gone[d.ID] = true
-			h.hide(&d, file)
-		}
-		return file != ""
-	})
-	for i := range r.Diagnoses {
-		d := &r.Diagnoses[i]
-		if gone[d.ExplainedBy] {
-			d.ExplainedBy = ""
-			if d.Role == Consequence {
-				d.Role = RootCause
-			}
-		}
-		d.Explains = slices.DeleteFunc(slices.Clone(d.Explains), func(id string) bool { return gone[id] })
-	}
-	if len(gone) > 0 {
-		Rank(r.Diagnoses)
-	}
+	r.Diagnoses = a.hideDiagnoses(r.Diagnoses, &h)
 	count := func(n *int, file string) bool {
 		if file != "" {
 			h.by(file)
@@ -169,16 +168,78 @@ func (a *Accepted) Hide(r *Result) {
 		return file != ""
 	}
 	r.Signatures = slices.DeleteFunc(slices.Clone(r.Signatures), func(s Signature) bool {
-		return count(&h.Signatures, a.by(func(l *acceptedList) bool { return a.names(l.id, s.ID) }))
+		file := a.acceptingFile(func(l *acceptedList) bool {
+			return l.matchesID(s.AliasOf) || slices.ContainsFunc(a.allIDs(s.ID), l.matchesID)
+		})
+		if s.AliasOf != "" { // counted under its current ID
+			return file != ""
+		}
+		return count(&h.Signatures, file)
 	})
 	r.Unrecognised = slices.DeleteFunc(slices.Clone(r.Unrecognised), func(u Unknown) bool {
-		return count(&h.Unrecognised, a.by(func(l *acceptedList) bool { return l.template(u) }))
+		return count(&h.Unrecognised, a.acceptingFile(func(l *acceptedList) bool { return l.matchesUnknown(u) }))
 	})
 	r.Hidden = h
 }
 
-// by gives the file of the first list that accepts something, "" for none.
-func (a *Accepted) by(accepts func(*acceptedList) bool) string {
+// hideDiagnoses returns the diagnoses that are not accepted, and adds the others to h.
+func (a *Accepted) hideDiagnoses(all []Diagnosis, h *Hidden) []Diagnosis {
+	type key struct{ cluster, id string }
+	kept, hidden := all[:0:0], map[key]bool{}
+	for i, file := range a.acceptingFiles(all) {
+		if d := &all[i]; file != "" {
+			hidden[key{d.Cluster, d.ID}] = true
+			h.hide(d, file)
+		} else {
+			kept = append(kept, *d)
+		}
+	}
+	for i := range kept {
+		d := &kept[i]
+		isHidden := func(id string) bool { return hidden[key{d.Cluster, id}] }
+		if isHidden(d.ExplainedBy) {
+			d.ExplainedBy = ""
+			if d.Role == Consequence {
+				d.Role = RootCause
+			}
+		}
+		d.Explains = slices.DeleteFunc(slices.Clone(d.Explains), isHidden)
+	}
+	slices.SortStableFunc(kept, func(a, b Diagnosis) int { return roleOrder[a.Role] - roleOrder[b.Role] })
+	return kept
+}
+
+// roleOrder is the order of roles in a report.
+var roleOrder = map[Role]int{RootCause: 0, Contributing: 1, Consequence: 2, Transient: 3}
+
+// acceptingFiles returns, for each diagnosis, the file that accepts it or its cause, or "".
+func (a *Accepted) acceptingFiles(all []Diagnosis) []string {
+	files := make([]string, len(all))
+	var accept func(i int, file string, limit Severity)
+	accept = func(i int, file string, limit Severity) {
+		files[i] = file
+		for k := range all {
+			d := &all[k]
+			isSymptom := d.Role == Consequence && d.ExplainedBy == all[i].ID && d.Cluster == all[i].Cluster
+			if files[k] == "" && isSymptom && d.Severity.Rank() <= limit.Rank() {
+				accept(k, file, limit)
+			}
+		}
+	}
+	for i := range all {
+		d := &all[i]
+		file := a.acceptingFile(func(l *acceptedList) bool {
+			return slices.ContainsFunc(a.allIDs(d.ID), func(id string) bool { return l.matchesID(id) || l.has(id, d) })
+		})
+		if file != "" {
+			accept(i, file, d.Severity)
+		}
+	}
+	return files
+}
+
+// acceptingFile returns the file of the first list for which accepts is true, or "".
+func (a *Accepted) acceptingFile(accepts func(*acceptedList) bool) string {
 	for i := range a.lists {
 		if accepts(&a.lists[i]) {
 			return a.lists[i].file
@@ -187,29 +248,32 @@ func (a *Accepted) by(accepts func(*acceptedList) bool) string {
 	return ""
 }
 
-// names says whether a list has a rule under one of its ids.
-func (a *Accepted) names(has func(id string) bool, id string) bool {
+func (a *Accepted) allIDs(id string) []string {
 	if a.Was == nil {
-		return has(id)
+		return []string{id}
 	}
-	return slices.ContainsFunc(a.Was(id), has)
+	return a.Was(id)
 }
 
-func (l *acceptedList) id(id string) bool {
-	return slices.ContainsFunc(l.ids, func(p string) bool {
-		ok, _ := path.Match(p, id)
+func (l *acceptedList) matchesID(id string) bool {
+	return id != "" && slices.ContainsFunc(l.idPatterns, func(pattern string) bool {
+		ok, _ := path.Match(pattern, id)
 		return ok
 	})
 }
 
-// known says of a diagnosis whether the report that the list was made of has it on all of some nodes.
-func (l *acceptedList) known(nodes []string) func(id string) bool {
-	return func(id string) bool {
-		on := l.diagnoses[id]
-		return on != nil && !slices.ContainsFunc(nodes, func(n string) bool { return !on[n] })
+// has reports whether the baseline contains d under the given ID. The nodes may differ if d shares a line with the
+// baseline and has no newer ones, because another version of zlog may have attributed the incident differently.
+func (l *acceptedList) has(id string, d *Diagnosis) bool {
+	nodes := l.nodes[id]
+	if nodes != nil && !slices.ContainsFunc(d.Nodes, func(n string) bool { return !nodes[n] }) {
+		return true
 	}
+	return !d.Last.IsZero() && d.Last.UnixMilli() <= l.end.UnixMilli() &&
+		slices.ContainsFunc(d.Evidence, func(e Evidence) bool { return l.lines[citedLine{id, e.Text, e.Time.UnixMilli()}] })
 }
 
-func (l *acceptedList) template(u Unknown) bool {
-	return l.groups[u.Level+"\x00"+u.Template] || slices.ContainsFunc(l.templates, func(p *regexp.Regexp) bool { return p.MatchString(u.Template) })
+func (l *acceptedList) matchesUnknown(u Unknown) bool {
+	return l.groups[unknownGroup{u.Level, u.Template}] ||
+		slices.ContainsFunc(l.templates, func(re *regexp.Regexp) bool { return re.MatchString(u.Template) })
 }

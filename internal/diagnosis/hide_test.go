@@ -3,12 +3,13 @@ package diagnosis
 import (
 	"strings"
 	"testing"
+	"time"
 )
 
 func sampleResult() *Result {
 	return &Result{
 		Diagnoses: []Diagnosis{{ID: "quorum-loss", Role: RootCause, Nodes: []string{"ctrl1"}, Explains: []string{"killed", "noise"}},
-			{ID: "killed", Role: Consequence, ExplainedBy: "quorum-loss", Nodes: []string{"ctrl2"}}, {ID: "noise", Role: Consequence, ExplainedBy: "quorum-loss"}},
+			{ID: "killed", Severity: Critical, Role: Consequence, ExplainedBy: "quorum-loss", Nodes: []string{"ctrl2"}}, {ID: "noise", Role: Consequence, ExplainedBy: "quorum-loss"}},
 		Signatures:   []Signature{{ID: "peer-lost"}, {ID: "disk-full"}},
 		Unrecognised: []Unknown{{Level: "error", Template: "probe from <addr> refused [x]"}, {Level: "error", Template: "other"}},
 	}
@@ -35,14 +36,14 @@ func TestIgnoreHidesWhatItsPatternsNameAndCountsIt(t *testing.T) {
 	}
 	r := sampleResult()
 	a.Hide(r)
-	if got := ids(r); got != "killed,noise,disk-full,other" {
+	if got := ids(r); got != "killed,disk-full,other" {
 		t.Errorf("left: %s", got)
 	}
-	if h := r.Hidden; h.Diagnoses != 1 || h.Signatures != 1 || h.Unrecognised != 1 || strings.Join(h.Files, " ") != ".zlogignore" {
+	if h := r.Hidden; h.Diagnoses != 2 || h.Signatures != 1 || h.Unrecognised != 1 || strings.Join(h.Files, " ") != ".zlogignore" {
 		t.Errorf("%+v", h)
 	}
 	if d := r.Diagnoses[0]; d.ExplainedBy != "" || d.Role != RootCause {
-		t.Errorf("a consequence of what is hidden stands for itself: %+v", d)
+		t.Errorf("a symptom that is more severe than its accepted cause must become a root cause: %+v", d)
 	}
 }
 
@@ -82,10 +83,10 @@ func TestNothingAcceptedHidesNothing(t *testing.T) {
 }
 
 func TestIgnoreTellsEveryLineThatIsWrong(t *testing.T) {
-	err := (&Accepted{}).Ignore("f", "two words\nok\n[bad\nunrecognized:x\n")
-	want := `f:1: "two words" is no id of a diagnosis or signature; for lines that no rule knows write unrecognised: and their template
-f:3: "[bad" is not a pattern
-f:4: "unrecognized:x" is no id of a diagnosis or signature; for lines that no rule knows write unrecognised: and their template`
+	err := (&Accepted{}).Ignore("f", "two words\nok\n[bad\nunknown:x\n")
+	want := `f:1: "two words" is not a rule ID; to ignore an unrecognized message, write "unrecognized:TEMPLATE"
+f:3: "[bad" is not a valid pattern
+f:4: "unknown:x" is not a rule ID; to ignore an unrecognized message, write "unrecognized:TEMPLATE"`
 	if err == nil || err.Error() != want {
 		t.Error(err)
 	}
@@ -122,6 +123,28 @@ func TestWhatIsAcceptedMayHaveItsIDOfAnEarlierRelease(t *testing.T) {
 		a.Hide(r)
 		if got := ids(r); !strings.HasPrefix(got, "quorum-loss,noise,") {
 			t.Errorf("left: %s", got)
+		}
+	}
+}
+
+func TestBaseline_AcceptsReattributedIncidentUnlessItContinues(t *testing.T) {
+	at := Time{time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)}
+	report := func(node, text string, last Time) *Result {
+		d := Diagnosis{ID: "expired", Nodes: []string{node}, Last: last, Evidence: []Evidence{{Time: at, Text: text}}}
+		return &Result{Sources: []Source{{Last: last}}, Diagnoses: []Diagnosis{d}}
+	}
+	a := &Accepted{}
+	a.Baseline("base.json", report("ctrl1", "x509", at))
+	for name, c := range map[string]struct {
+		r    *Result
+		want string
+	}{
+		"same lines":  {report("ctrl3", "x509", at), ""},
+		"other lines": {report("ctrl3", "tls", at), "expired"},
+		"newer lines": {report("ctrl3", "x509", Time{at.Add(time.Second)}), "expired"},
+	} {
+		if a.Hide(c.r); ids(c.r) != c.want {
+			t.Errorf("%s: left %q, want %q", name, ids(c.r), c.want)
 		}
 	}
 }

@@ -222,8 +222,8 @@ func TestTheRateIsKept(t *testing.T) {
 
 func TestURLsOfStores(t *testing.T) {
 	for raw, want := range map[string]string{
-		"victorialogs+http://h:9428": "", "loki+https://h/loki/": "", "http://h:9428": "invalid store URL", "mysql+http://h": "not a URL of a store",
-		"loki+ftp://h": "invalid store URL", "loki+http://u:hunter2@h": "can see credentials", "loki+http://h?x=1": "cannot contain ?", "loki+http://": "not a URL"} {
+		"victorialogs+http://h:9428": "", "loki+https://h/loki/": "", "http://h:9428": "invalid store URL", "mysql+http://h": "invalid store URL",
+		"loki+ftp://h": "invalid store URL", "loki+http://u:hunter2@h": "can see credentials", "loki+http://h?x=1": "cannot contain ?", "loki+http://": "invalid store URL"} {
 		_, _, err := ParseURL(raw)
 		if (err == nil) != (want == "") || err != nil && (!strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "hunter2")) {
 			t.Errorf("%s: %v, want %q", raw, err, want)

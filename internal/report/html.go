@@ -248,14 +248,15 @@ func (v *htmlPage) rest(r *diagnosis.Result, pl *places) {
 		v.Unknown = append(v.Unknown, pageUnknown{u, pl.at(u.Source, u.Line), Message(u.Text)})
 	}
 	v.Sources = r.Sources[:min(len(r.Sources), mostSources)]
-	v.Signatures = r.Signatures[:min(len(r.Signatures), mostSignatures)]
+	signatures := slices.DeleteFunc(slices.Clone(r.Signatures), func(s diagnosis.Signature) bool { return s.AliasOf != "" })
+	v.Signatures = signatures[:min(len(signatures), mostSignatures)]
 	v.StoryCap = capped(len(r.Story), len(v.Story), "events")
 	if r.Untold > 0 {
 		v.StoryCap = strings.TrimSpace(v.StoryCap + " " + omittedEvents(r.Untold))
 	}
 	v.SourcesCap = capped(len(r.Sources), len(v.Sources), "sources")
 	v.UnknownCap = capped(len(r.Unrecognised), len(v.Unknown), "message types")
-	v.SignatureCap = capped(len(r.Signatures), len(v.Signatures), "message types")
+	v.SignatureCap = capped(len(signatures), len(v.Signatures), "message types")
 }
 
 func place(source string, line int) string { return fmt.Sprintf("%s\x00%d", source, line) }

@@ -42,6 +42,9 @@ func (e *Options) alert(t *traveller, query string) *yaml.Node {
 	if t.normal != "" {
 		pair(notes, "harmless", inTemplate(t.normal))
 	}
+	if len(t.former) > 0 {
+		pair(notes, "former_ids", str(strings.Join(t.former, " ")))
+	}
 	if len(t.links) > 0 {
 		pair(notes, "references", inTemplate(strings.Join(t.links, "\n")))
 	}

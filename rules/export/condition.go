@@ -304,7 +304,7 @@ func (l *leaf) full() bool {
 // tooDeep says why no store has the field: of a crash it keeps each line by itself.
 func (l *leaf) tooDeep() string {
 	if l.field == "frames" || l.field == "stack" {
-		return "a stack spans many lines, and a store keeps each line by itself"
+		return "a stack trace spans many lines, which a log store keeps separately"
 	}
 	return ""
 }

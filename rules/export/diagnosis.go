@@ -39,9 +39,9 @@ func (t *traveller) take(set *rules.Set, v *rules.Way) {
 		switch ids := slices.Concat(st.See, st.No); {
 		case len(st.Maybe) > 0: // shown if it is there; no condition
 		case len(st.No) > 0:
-			t.lose(st.String(), "a query cannot tell absence from lines that are missing")
+			t.lose(st.String(), "a query cannot distinguish an absent message from missing logs")
 		case slices.ContainsFunc(ids, func(id string) bool { return strings.HasPrefix(id, "fact:") }):
-			t.lose(st.String(), "it is a fact of the cluster's story, not a line")
+			t.lose(st.String(), "this is derived from the cluster's history, not from a single line")
 		case first == nil:
 			first = st
 			t.step(set, st)
@@ -50,11 +50,11 @@ func (t *traveller) take(set *rules.Set, v *rules.Way) {
 			t.then.step(set, st)
 			t.losses = append(t.losses, t.then.losses...)
 		default:
-			t.lose(st.String(), "a query sees neither order nor distance in time of two lines")
+			t.lose(st.String(), "a query cannot correlate two lines by order or time")
 		}
 	}
 	if len(t.parts) == 0 && len(t.losses) == 0 {
-		t.lose("the way", "it asks for no line")
+		t.lose("this alternative", "it does not match any log line")
 	}
 }
 
@@ -112,7 +112,7 @@ func (t *traveller) bind(set *rules.Set, st *rules.Step) {
 		for _, id := range st.See {
 			from := captured(set.Signature(id), name)
 			if len(from) != 1 || from[0].Pattern() != "" || from[0].Text != "" || field != "" && field != from[0].Field {
-				t.lose("the same "+name+" every time", "it is not one field of every line")
+				t.lose("the same "+name+" every time", "the value is not in the same field of every line")
 				field = ""
 				break
 			}
@@ -150,14 +150,14 @@ func asked(sig *rules.Signature, name, want string) (*condition, string) {
 	case len(from) == 0:
 		return nil, "the signature does not capture it"
 	case strings.ContainsAny(want, "${"):
-		return nil, "it is compared with what another line says"
+		return nil, "it is compared with a value from another line"
 	case op == "!" && want == "":
 		return there(from, says)
 	}
 	var ways, empty []*condition
 	for _, x := range from {
 		if x.Pattern() != "" || x.Text != "" {
-			return nil, "the value is taken out of the field by a pattern"
+			return nil, "the value is extracted by a regular expression"
 		}
 		c, why := compared(x.Field, op, want, says)
 		if c == nil {
@@ -179,11 +179,11 @@ func compared(field, how, want, says string) (*condition, string) {
 		l.op, l.text = rules.OpContains, want
 	case "<", ">":
 		if _, err := strconv.ParseFloat(want, 64); err != nil {
-			return nil, "timespans are compared"
+			return nil, "a query cannot compare durations"
 		}
 		l.op, l.text = map[string]rules.Op{"<": rules.OpLess, ">": rules.OpGreater}[how], want
 	default:
-		return nil, "the comparison " + how + " is not translated"
+		return nil, "the comparison " + how + " is not supported"
 	}
 	if strings.HasPrefix(how, "!") {
 		return not(one(l)), ""
@@ -209,7 +209,7 @@ func there(from []rules.Extract, says string) (*condition, string) {
 		case x.Pattern() == "":
 			ways = append(ways, one(filled(x.Field, says)))
 		case x.Text == "" && !groupHolds(x.Pattern()):
-			return nil, "its pattern may take out nothing"
+			return nil, "its regular expression can capture an empty value"
 		default:
 			ways = append(ways, one(leaf{field: x.Field, op: rules.OpRegex, text: x.Pattern(), says: says}))
 		}
@@ -261,7 +261,7 @@ func steps(list []diagnosis.Step) string {
 			text += " `" + oneLine(st.Command) + "`"
 		}
 		if st.Danger != "" {
-			text += " DANGER: " + oneLine(st.Danger) + "."
+			text += " Warning: " + strings.TrimSuffix(oneLine(st.Danger), ".") + "."
 		}
 		out = append(out, text)
 	}

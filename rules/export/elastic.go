@@ -13,9 +13,9 @@ import (
 func canElastic(_ *Options, l *leaf) string {
 	switch {
 	case l.other() != "":
-		return "a query does not compare two fields"
+		return "a query cannot compare two fields"
 	case l.element():
-		return "arrays are not indexed by their places"
+		return "array elements cannot be selected by position"
 	case l.op == rules.OpRegex:
 		if _, err := lucenePattern.pattern(l.text); err != nil {
 			return err.Error()

@@ -67,7 +67,8 @@ func each[T, U any](list []T, to func(T) U) []U {
 type traveller struct {
 	kind     string // signature or diagnosis
 	id       string
-	way      int // from 1; 0 for a signature and for the only way of a diagnosis
+	former   []string // IDs in earlier versions
+	way      int      // from 1; 0 for a signature and for the only way of a diagnosis
 	title    string
 	category string // of a diagnosis its kind
 	severity diagnosis.Severity
@@ -133,6 +134,10 @@ var languages = map[string]language{
 	"elasticsearch": {can: canElastic, write: writeElastic},
 }
 
+// alwaysExported holds diagnoses that the first version of zlog could export exactly, and that have since gained
+// conditions that no query can express. They are weakened without Options.Weaken, so existing commands keep working.
+var alwaysExported = map[string]bool{"certificate-expired": true, "certificate-wrong-ca": true}
+
 // Wakes says whether rules in a language wake somebody, so that those which only inform do not belong there.
 func Wakes(to string) bool { return languages[to].wakes }
 
@@ -151,10 +156,10 @@ func Write(set *rules.Set, e Options, choose func(kind, id string) bool) ([]byte
 	for _, t := range travellers(set, choose) {
 		lost, left := t.fit(&e, lang)
 		switch {
-		case len(lost) == 0 || e.Weaken && left:
+		case len(lost) == 0 || left && (e.Weaken || !e.Skip && alwaysExported[t.id]):
 			t.losses = lost
 			out = append(out, t)
-		case e.Weaken || e.Skip:
+		case e.Weaken || e.Skip || alwaysExported[t.id]:
 			for i := range lost {
 				lost[i].LeftOut = true
 			}
@@ -167,7 +172,7 @@ func Write(set *rules.Set, e Options, choose func(kind, id string) bool) ([]byte
 		return nil, nil, refused
 	}
 	if len(out) == 0 {
-		return nil, accepted, fmt.Errorf("no rule is left to export")
+		return nil, accepted, fmt.Errorf("no rules are left to export")
 	}
 	data, err := lang.write(&e, out)
 	return data, accepted, err
@@ -194,9 +199,9 @@ func travellers(set *rules.Set, choose func(kind, id string) bool) []*traveller 
 
 func fromSignature(sig *rules.Signature) *traveller {
 	t := &traveller{kind: "signature", id: sig.ID, title: sig.Title, category: sig.Category, severity: sig.Severity, cause: oneLine(sig.Meaning.Get()),
-		remedy: oneLine(sig.Remedy.Get()), normal: oneLine(sig.Normal), links: sig.References, times: 1, apart: true}
+		remedy: oneLine(sig.Remedy.Get()), normal: oneLine(sig.Normal), links: sig.References, former: sig.Was, times: 1, apart: true}
 	t.summary = sig.Title + " ({node})"
-	t.remedy = cmp.Or(t.remedy, "By itself it asks for nothing; zlog diagnose tells what it means beside other lines.")
+	t.remedy = cmp.Or(t.remedy, "Run zlog diagnose on the logs to see this message in context.")
 	t.see(sig, nil)
 	t.when = ofParts(t.parts)
 	return t
@@ -215,7 +220,7 @@ func ofParts(parts []part) *condition {
 func (t *traveller) fit(e *Options, lang language) (lost Losses, left bool) {
 	lost = t.losses
 	if t.then != nil && !lang.order {
-		lost = append(lost, t.loss(t.then.summary, "a query sees neither order nor distance in time of two lines"))
+		lost = append(lost, t.loss(t.then.summary, "a query cannot correlate two lines by order or time"))
 		t.then = nil
 	}
 	add := func(l *leaf, why string) {
@@ -226,9 +231,9 @@ func (t *traveller) fit(e *Options, lang language) (lost Losses, left bool) {
 	for one := t; one != nil; one = one.then {
 		for i := range one.parts {
 			when := &one.parts[i].when
-			nothing := t.loss("the rest", "no condition is left, so that every line would match")
+			nothing := t.loss("remaining conditions", "there are none, so every line would match")
 			if *when == nil {
-				nothing = t.loss("the stack of its crash", "a store keeps each line by itself")
+				nothing = t.loss("stack trace", "a log store keeps each line separately")
 			}
 			if *when = (*when).bend(func(l *leaf) string { return lang.can(e, l) }, add, true); *when == nil {
 				return append(lost, nothing), false
@@ -242,7 +247,7 @@ func (t *traveller) fit(e *Options, lang language) (lost Losses, left bool) {
 	for _, l := range [...][2]string{{"node", e.Node}, {"cluster", e.Cluster}} {
 		what, label := l[0], l[1]
 		if label != "" && e.To != "sigma" && slices.Contains(t.when.fields(nil), label) {
-			return append(lost, t.loss("field "+label, "the "+what+"'s label has the same name; give another with --"+what+"-label")), false
+			return append(lost, t.loss("field "+label, "it conflicts with the "+what+" label; change --"+what+"-label")), false
 		}
 	}
 	if e.To == "sigma" && t.nodes > 1 && t.times > t.nodes {

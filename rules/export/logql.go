@@ -11,7 +11,7 @@ import (
 // canLogQL says why Loki cannot test a leaf.
 func canLogQL(_ *Options, l *leaf) string {
 	if l.other() != "" {
-		return "LogQL does not compare two fields"
+		return "LogQL cannot compare two fields"
 	}
 	return l.tooDeep()
 }

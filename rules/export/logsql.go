@@ -14,7 +14,7 @@ import (
 // canLogsQL says why VictoriaLogs cannot test a leaf.
 func canLogsQL(_ *Options, l *leaf) string {
 	if l.element() {
-		return "VictoriaLogs keeps an array as one text"
+		return "VictoriaLogs stores an array as a single string"
 	}
 	return l.tooDeep()
 }

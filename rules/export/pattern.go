@@ -142,7 +142,7 @@ func (d dialect) write(re *syntax.Regexp) (string, error) {
 		}
 		return fmt.Sprintf("%s{%d,%d}", s, re.Min, re.Max), nil
 	}
-	return "", fmt.Errorf("the pattern has %s where the language has none", re)
+	return "", fmt.Errorf("the target language does not support %s in this position", re)
 }
 
 func (d dialect) quote(s string) string {

@@ -19,9 +19,9 @@ import (
 func canSigma(_ *Options, l *leaf) string {
 	switch {
 	case l.other() != "":
-		return "Sigma compares a number with a number, not with a field"
+		return "Sigma cannot compare two numeric fields"
 	case l.element():
-		return "Sigma does not look into arrays"
+		return "Sigma cannot select array elements"
 	case l.op == rules.OpRegex:
 		if _, err := sigmaPattern.pattern(l.text); err != nil {
 			return err.Error()
@@ -116,7 +116,7 @@ func ending(n *yaml.Node, t *traveller) {
 func detection(t *traveller, full bool) *yaml.Node {
 	n := about(t, true, full)
 	pair(n, "logsource", mapped("product", str("openziti"), "service", str("controller"),
-		"definition", str("The controllers' JSON lines, each key a field; message is the line as it was written.")))
+		"definition", str("Controller logs in JSON, with each key as a field and the raw line in message.")))
 	d := &searches{node: mapped()}
 	condition := d.say(t.when, true)
 	pair(d.node, "condition", str(condition))

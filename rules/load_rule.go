@@ -1,0 +1,108 @@
+package rules
+
+import (
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+)
+
+// ruleKey identifies a rule. Rules of different kinds may share an ID.
+type ruleKey struct{ kind, id string }
+
+// fileLoader adds the rules of one file to a Set, on top of any earlier rules with the same IDs.
+type fileLoader struct {
+	set       *Set
+	file      File
+	d         *decoder
+	seen      map[ruleKey]bool   // in this file
+	packFiles map[ruleKey]string // the built-in file that defines each rule
+}
+
+// each calls add for every rule that has a unique ID.
+func (l *fileLoader) each(kind string, nodes []ruleNode, add func(id string, n *yaml.Node)) {
+	for _, r := range nodes {
+		id := idOf(r.node)
+		l.d.rule = id
+		if id == "" {
+			l.d.fail(r.node, "this %s has no id", kind)
+		} else if where := l.claim(ruleKey{kind, id}); where != "" {
+			l.d.fail(r.node, "this %s is already defined in %s", kind, where)
+		} else {
+			add(id, r.node)
+		}
+	}
+	l.d.rule = ""
+}
+
+// claim records a definition. If it is a duplicate, claim returns where the first one is.
+func (l *fileLoader) claim(key ruleKey) string {
+	if l.seen[key] {
+		return "this file"
+	}
+	l.seen[key] = true
+	if !l.file.Builtin {
+		return ""
+	}
+	first := l.packFiles[key]
+	if first == "" {
+		l.packFiles[key] = l.file.Name
+	}
+	return first
+}
+
+func (l *fileLoader) addReason(r *Reason) {
+	if where := l.claim(ruleKey{"reason", r.ID}); where != "" && l.file.Builtin {
+		l.d.mistakes.add(r.pos, r.ID, "this reason is already defined in %s", where)
+	}
+	l.set.reasonByID[r.ID] = r
+}
+
+func (l *fileLoader) addSignature(id string, n *yaml.Node) {
+	for _, current := range l.set.Now(id) {
+		sig := copyOf(l.set.byID[current])
+		inherited := sig.Capture
+		if valueOf(n, "harmless") != nil || valueOf(n, "retried") != nil {
+			sig.Retried = nil // overriding harmless replaces every condition, as it did before retried existed
+		}
+		l.d.read(n, sig)
+		if valueOf(n, "capture") != nil {
+			sig.Capture = mergeCaptures(sig.Capture, inherited)
+		}
+		if l.file.Builtin {
+			l.set.effects[string(sig.Effect)] = true
+		}
+		sig.ID, sig.files = current, append(slices.Clip(sig.files), l.file.Name)
+		l.set.byID[current] = sig
+	}
+}
+
+func (l *fileLoader) addDiagnosis(id string, n *yaml.Node) {
+	dg := copyOf(l.set.diagByID[id])
+	l.d.read(n, dg)
+	dg.files = append(slices.Clip(dg.files), l.file.Name)
+	l.set.diagByID[id] = dg
+}
+
+func (l *fileLoader) addRecipe(id string, n *yaml.Node) {
+	r := copyOf(l.set.recipes[id])
+	l.d.read(n, r)
+	l.set.recipes[id] = r
+}
+
+// mergeCaptures returns overrides plus the inherited captures that they do not redefine. Conditions elsewhere in the
+// pack may depend on those, including captures that were added after the override was written.
+func mergeCaptures(overrides, inherited Captures) Captures {
+	merged := slices.Concat(overrides, inherited)
+	slices.SortStableFunc(merged, func(a, b Capture) int { return strings.Compare(a.Name, b.Name) })
+	return slices.CompactFunc(merged, func(a, b Capture) bool { return a.Name == b.Name })
+}
+
+// copyOf returns a shallow copy of *p, or a new zero value if p is nil.
+func copyOf[T any](p *T) *T {
+	c := new(T)
+	if p != nil {
+		*c = *p
+	}
+	return c
+}
