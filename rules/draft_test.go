@@ -78,7 +78,7 @@ func TestWhatADraftLeavesOpenIsSaid(t *testing.T) {
 	const rule = `signatures: [{id: site-one, title: %s, category: site, severity: error, when: [{msg: some text}], steps: [{do: Look.}]%s}]`
 	for text, want := range map[string]string{
 		fmt.Sprintf(rule, "TODO what it says", ", finding: true"): "a.yaml:1:36: rule \"site-one\": still to be written: TODO what it says",
-		fmt.Sprintf(rule, "One", ""):                              "a.yaml:1:14: rule \"site-one\": it has steps, and is no finding: only zlog explain tells them; add finding: true, or finding: false to leave it so",
+		fmt.Sprintf(rule, "One", ""):                              "a.yaml:1:14: rule \"site-one\": its steps appear only in zlog explain, because it is not a finding; set finding: true, or finding: false to silence this warning",
 		fmt.Sprintf(rule, "One", ", finding: false"):              "",
 	} {
 		if got := load(t, text).Unfinished.Error(); got != want {

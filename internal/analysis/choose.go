@@ -23,6 +23,7 @@ func (a *Run) choose(r *diagnosis.Result) {
 	if a.Accepted != nil {
 		a.Accepted.Hide(r)
 	}
+	r.Signatures = a.Rules.WithAliases(r.Signatures)
 }
 
 // Knows says whether an id or a pattern of --only or --skip stands for a diagnosis.

@@ -5,7 +5,9 @@
 package diagnosis
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -432,11 +434,13 @@ func (t *Time) UnmarshalJSON(b []byte) error {
 		t.Time = time.Time{}
 		return nil
 	}
-	v, err := time.Parse(`"2006-01-02T15:04:05.999Z07:00"`, string(b))
-	if err == nil {
-		t.Time = v.UTC()
+	// RFC 3339 allows a space instead of the T, and YAML tools write it that way.
+	v, err := time.Parse(`"`+time.RFC3339+`"`, strings.Replace(string(b), " ", "T", 1))
+	if err != nil {
+		return fmt.Errorf("invalid time %.40s: want a time such as \"2026-11-22T19:32:09.476Z\"", b)
 	}
-	return err
+	t.Time = v.UTC()
+	return nil
 }
 
 // TurnLines gives lines of sources that were read from their end the numbers that they have in the file.

@@ -111,7 +111,7 @@ func TestARuleThatWouldLoseAConditionIsRefusedByName(t *testing.T) {
 			}
 			var got []string
 			for _, l := range losses {
-				if l.Condition != "the rest" {
+				if l.Condition != "remaining conditions" {
 					got = append(got, l.Condition)
 				}
 				if !strings.HasSuffix(strings.Split(l.Rule, ",")[0], " "+c.id) || l.Why == "" {
