@@ -7,6 +7,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"zlog/internal/bundle"
+	"zlog/parser"
 )
 
 // unusualInputs writes logs that cover every verdict, and the forms in which a cited line differs from its record.
@@ -118,7 +121,8 @@ func TestTUI_SavedReportIsRedacted(t *testing.T) {
 	_, l, last := load(t, false, nil, dir)
 	for _, format := range kindNames() {
 		var b strings.Builder
-		must(t, l.redactedReport(t.Context(), format, &b, last.Result))
+		logs := bundle.Input{Limits: parser.DefaultLimits(), Open: l.Sources}
+		must(t, testEnv(nil).writeRedacted(t.Context(), logs, format, &b, last.Result))
 		for _, secret := range secrets {
 			if strings.Contains(b.String(), secret) {
 				t.Errorf("the %s report contains %q", format, secret)

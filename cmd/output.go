@@ -38,8 +38,10 @@ var sharedText = report.TextOptions{Width: 100, Verbose: true}
 func kindNames() []string { return slices.Sorted(maps.Keys(kinds)) }
 
 // fileEndings maps file extensions to formats.
-var fileEndings = map[string]string{".html": "html", ".htm": "html", ".md": "markdown", ".markdown": "markdown", ".json": "json", ".sarif": "sarif",
-	".xml": "junit", ".junit": "junit", ".txt": "text", ".text": "text", ".svg": "svg", ".prom": "prometheus"}
+var fileEndings = map[string]string{
+	".html": "html", ".htm": "html", ".md": "markdown", ".markdown": "markdown", ".json": "json", ".sarif": "sarif",
+	".xml": "junit", ".junit": "junit", ".txt": "text", ".text": "text", ".svg": "svg", ".prom": "prometheus",
+}
 
 // output is one value of -o: a format and a file, which is empty for standard output.
 type output struct{ kind, file string }
@@ -254,7 +256,9 @@ func (e *env) headline(outs []output, r *diagnosis.Result) error {
 	if !isTTY(e.err) || slices.ContainsFunc(outs, func(o output) bool { return o.file == "" }) {
 		return nil
 	}
-	return report.Text(unescaped(e.err), r, report.TextOptions{Quiet: true, Width: columns(e.err), Color: e.wantsColor(e.err), ASCII: plainSigns()})
+	return report.Text(unescaped(e.err), r, report.TextOptions{
+		Quiet: true, Width: columns(e.err), Color: e.wantsColor(e.err), ASCII: plainSigns(),
+	})
 }
 
 // unbroken is a width that keeps a piped headline on one line.

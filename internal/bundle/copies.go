@@ -227,8 +227,8 @@ func recordCopies(dir string, names map[string][]string) error {
 	return fileio.WritePrivate(filepath.Join(dir, CopiesFile), strings.NewReader(strings.Join(all, "\n")+"\n"))
 }
 
-// copyNames returns a unique file name for the copy of each log, by source and member. Logs with the same base name keep
-// their directories, which may be all that identifies their nodes. redactName redacts a log's name.
+// copyNames returns a unique file name for the copy of each log, by source and member. Logs with the same base name
+// keep their directories, which may be all that identifies their nodes. redactName redacts a log's name.
 func copyNames(
 	sources []*parser.Source, members map[string][]string, redactName func(string) string,
 ) map[string][]string {

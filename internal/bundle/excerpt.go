@@ -16,8 +16,8 @@ import (
 // same moment in the other logs.
 const excerptContext = 20
 
-// maxExcerptGap is the longest time that an excerpt skips. It is shorter than what the parser treats as a silence, so an
-// excerpt has the same silences as its log.
+// maxExcerptGap is the longest time that an excerpt skips. It is shorter than what the parser treats as a silence, so
+// an excerpt has the same silences as its log.
 const maxExcerptGap = 2 * time.Second
 
 // lineSet holds line numbers by log name.
@@ -45,8 +45,8 @@ func (k lineSet) inSource(source string) map[int]bool {
 	return out
 }
 
-// selectExcerpt chooses the lines needed to reproduce the diagnosis: those behind the story and the findings, the context
-// of the evidence on every node, both ends of each log, and enough of the rest to avoid artificial silences.
+// selectExcerpt chooses the lines needed to reproduce the diagnosis: those behind the story and the findings, the
+// context of the evidence on every node, both ends of each log, and enough of the rest to avoid artificial silences.
 func (rep *Report) selectExcerpt(ctx context.Context) lineSet {
 	o, original := rep.outcome, rep.original
 	keep := lineSet{}

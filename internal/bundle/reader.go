@@ -182,7 +182,8 @@ func (b Reader) walk(visit func(name string, r io.Reader) error) error {
 // isJunk reports whether name is a file that file managers leave in directories and archives.
 func isJunk(name string) bool {
 	base := path.Base(name)
-	return base == ".DS_Store" || base == "Thumbs.db" || strings.HasPrefix(base, "._") || strings.HasPrefix(name, "__MACOSX/")
+	return base == ".DS_Store" || base == "Thumbs.db" ||
+		strings.HasPrefix(base, "._") || strings.HasPrefix(name, "__MACOSX/")
 }
 
 func walkTarball(data *io.SectionReader, visit func(name string, r io.Reader) error) error {

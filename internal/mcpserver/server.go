@@ -59,7 +59,8 @@ func Serve(ctx context.Context, in io.Reader, out io.Writer, opts Options) error
 	addTool(m, "show_context", "Show the records before and after a line of one log.", needsLogs(s, s.context))
 	addTool(m, "trace_dial", "Follow the dials of a service from the client to the host, and report the step at "+
 		"which they fail. Without a service, list the services that were dialed.", needsLogs(s, s.dial))
-	addTool(m, "explain_message", "Explain an OpenZiti log message: its meaning, possible causes and next steps.", s.explain)
+	addTool(m, "explain_message", "Explain an OpenZiti log message: its meaning, possible causes and next steps.",
+		s.explain)
 	addTool(m, "show_rule", "Show a diagnostic rule or a repair procedure.", s.rule)
 	return m.Run(ctx, &mcp.IOTransport{Reader: io.NopCloser(in), Writer: nopCloser{out}})
 }

@@ -196,7 +196,7 @@ type dialHop struct {
 }
 
 type dialResult struct {
-	Services []diagnosis.Dialled `json:"services,omitempty" jsonschema:"the requested service, or those with the most failures"`
+	Services []diagnosis.Dialled `json:"services,omitempty" jsonschema:"the requested one, or all by failures"`
 	Path     []dialHop           `json:"path,omitempty"`
 	Finding  *finding            `json:"finding,omitempty"`
 	Missing  []string            `json:"missing,omitempty" jsonschema:"logs that would show more"`
@@ -214,7 +214,12 @@ func (s *server) dial(ctx context.Context, args dialArgs) (out dialResult, err e
 		slices.SortStableFunc(d.Services, func(a, b diagnosis.Dialled) int { return b.Failed - a.Failed })
 		return dialResult{Services: first(d.Services)}, nil
 	}
-	out.Services = []diagnosis.Dialled{{Service: d.Service, Dials: d.Dials, Failed: d.Failed, Step: d.Step}}
+	if d.Unknown {
+		return out, errors.New("unknown service; call trace_dial without a service to list them")
+	}
+	out.Services = []diagnosis.Dialled{
+		{Service: d.Service, Dials: d.Dials, Failed: d.Failed, Trouble: d.Trouble, Step: d.Step},
+	}
 	out.Missing = first(d.Missing)
 	for _, st := range d.Steps {
 		hop := dialHop{Step: st.Step, Node: st.Node, State: string(st.State)}

@@ -212,11 +212,11 @@ func (r *Redactor) Continue(entries []Entry) error {
 	for i, e := range entries {
 		dash := strings.LastIndexByte(e.Token, '-')
 		if dash < 0 || !digits(e.Token[dash+1:]) || e.Value == "" || !className.get().MatchString(string(e.Class)) {
-			return fmt.Errorf("entry %d (%q) is not one of a map of tokens", i+1, e.Token)
+			return fmt.Errorf("entry %d (%q) is not a valid alias", i+1, e.Token)
 		}
 		r.classes[e.Class] = true
 		if !r.isToken(e.Token) {
-			return fmt.Errorf("entry %d (%q) is not one of a map of tokens", i+1, e.Token)
+			return fmt.Errorf("entry %d (%q) is not a valid alias", i+1, e.Token)
 		}
 		r.book.next[e.Class] = max(r.book.next[e.Class], number(e.Token))
 		if a, err := netip.ParseAddr(e.Value); err == nil && e.Class == IP {

@@ -66,7 +66,7 @@ func Load(name string, data []byte) (*Config, error) {
 	}
 	var errs []error
 	if c.Version > 1 {
-		errs = append(errs, fmt.Errorf("%s: version %d is newer than this zlog", name, c.Version))
+		errs = append(errs, fmt.Errorf("%s: version %d requires a newer zlog", name, c.Version))
 	}
 	for i := range c.Patterns {
 		p := &c.Patterns[i]
@@ -78,7 +78,7 @@ func Load(name string, data []byte) (*Config, error) {
 		if err != nil {
 			errs = append(errs, fmt.Errorf("%s: pattern %d: %w", name, i+1, err))
 		} else if re.MatchString("") {
-			errs = append(errs, fmt.Errorf("%s: pattern %d: regex %q matches nothing at all", name, i+1, p.Regex))
+			errs = append(errs, fmt.Errorf("%s: pattern %d: regex %q matches the empty string", name, i+1, p.Regex))
 		}
 		if p.from = Standard; p.Mode != "" {
 			if p.from, err = ParseMode(p.Mode); err != nil {

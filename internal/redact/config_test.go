@@ -7,7 +7,7 @@ import (
 
 func TestLoadReportsAllMistakes(t *testing.T) {
 	_, err := Load("own.yaml", []byte("version: 1\npatterns:\n  - {class: X1, regex: '('}\n  - {class: ok, regex: 'a*'}\n  - {class: ok, regex: a, mode: loud}\n"))
-	for _, want := range []string{`class "X1"`, "missing closing )", "matches nothing at all", `"loud"`} {
+	for _, want := range []string{`class "X1"`, "missing closing )", "matches the empty string", `"loud"`} {
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q is not in %v", want, err)
 		}

@@ -8,30 +8,21 @@ import (
 	"strings"
 )
 
-// notice is what the text begins with that stands for a line which could not be looked at whole.
-const notice = "[zlog: a line of "
+// Notice returns the text that replaces a line of n bytes that is too long to redact.
+func Notice(n int) string {
+	return fmt.Sprintf("[zlog: omitted a line of %d bytes: too long to redact]", n)
+}
 
 // TooLong gives what stands for a line of n bytes of which only the head is there, and is called in its place both for Learn
 // and for Copy. A head is not redacted: what gives a value away may stand in what is missing, as the end of the
 // object that it is in. A PEM block may have begun there, too. In mode Off the head stays.
 func (s *Stream) TooLong(head []byte, n int) []byte {
 	if s.r.mode == Off {
-		return fmt.Appendf(head[:len(head):len(head)], " [zlog: %d bytes more are left out]", n-len(head))
+		return fmt.Appendf(head[:len(head):len(head)], " [zlog: omitted %d more bytes]", n-len(head))
 	}
 	s.number++
 	s.pem, s.header, s.after = true, false, ""
 	return []byte(Notice(n))
-}
-
-// Notice stands for a line of n bytes.
-func Notice(n int) string {
-	return fmt.Sprintf("%s%d bytes is left out: too long to be redacted]", notice, n)
-}
-
-// IsNotice says whether a text stands for a line that was left out.
-func IsNotice(s string) bool {
-	digits, ok := strings.CutPrefix(s, notice)
-	return ok && strings.TrimLeft(digits, "0123456789") == " bytes is left out: too long to be redacted]"
 }
 
 // clipped is what a text ends with that rules clipped.

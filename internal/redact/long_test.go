@@ -93,13 +93,8 @@ func TestALineThatIsTooLongLeavesNothing(t *testing.T) {
 				t.Errorf("%v: %q is there:\n%s", mode, v, all)
 			}
 		}
-		if !IsNotice(out[1]) || !strings.Contains(out[1], "12345 bytes") || out[5] != lines[5] || !strings.HasSuffix(out[4], " done") {
+		if out[1] != Notice(12345) || out[5] != lines[5] || !strings.HasSuffix(out[4], " done") {
 			t.Errorf("%v:\n%s", mode, all)
-		}
-	}
-	for _, s := range []string{"", "[zlog: a line of ", "[zlog: a line of hunter2 bytes is left out: too long to be redacted]", Notice(7) + "x"} {
-		if IsNotice(s) {
-			t.Errorf("%q is no notice", s)
 		}
 	}
 }

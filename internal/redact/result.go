@@ -69,6 +69,7 @@ const (
 	asSource                    // a file name
 	asRuleText                  // written by a rule, with captured values filled in
 	asQuoting                   // written by a rule, and may also quote log text
+	asProse                     // a sentence that zlog builds around values from the logs
 	asCommand                   // a shell command
 	asRecord                    // a log record, possibly clipped
 	asID                        // a generated ID
@@ -84,7 +85,7 @@ var treatments = func() map[string]treatment {
 			Diagnosis.Explains Diagnosis.ExplainedBy Diagnosis.References Defect.Issue Defect.FixedIn
 			Evidence.Signature Signature.ID Signature.ExplainedBy Signature.AliasOf Unassessed.ID Unknown.Level
 			HiddenFinding.ID Span.State DownLink.Why Step.Versions Recipe.ID Hop.Role Hop.State
-			RuledOut.ID Source.Notice`,
+			RuledOut.ID Interruptions.Signatures Source.Notice`,
 		asNode: `Question.Node Moment.Node Source.Node Node.Name Node.ID Node.Cluster Cluster.Name Cluster.Nodes
 			Diagnosis.Nodes Diagnosis.Cluster Occurrence.Nodes Step.Member Evidence.Node Signature.Nodes Unknown.Nodes
 			Wanted.Node HiddenFinding.Nodes Lane.Node DownLink.Peer RuledOut.Nodes`,
@@ -92,6 +93,8 @@ var treatments = func() map[string]treatment {
 		asRuleText: `Diagnosis.Prevention Step.Do Step.Machine Step.Danger Confirm.Expect Rival.Cause Rival.Tell
 			Signature.Normal Unknown.Because Diagnosis.Caveat Wanted.Why Recipe.Title RuledOut.Title`,
 		asQuoting: `Diagnosis.Title Diagnosis.Headline Diagnosis.Cause Signature.Title HiddenFinding.Title`,
+		asProse: `Diagnosis.Summary Evidence.Says Moment.What Node.Clock Gap.Reason Span.Why Unassessed.Reason
+			Unassessed.Need Wanted.What DialIncident.Missing`,
 		asCommand: `Step.Command Confirm.Command`,
 		asRecord:  `Diagnosis.Error Evidence.Text Unknown.Text Unknown.Template`,
 		asID:      `Node.ClusterID Cluster.ClusterID`,
@@ -178,6 +181,7 @@ func (r *Redactor) walkStruct(v reflect.Value) {
 }
 
 func (r *Redactor) treat(s string, t treatment) string {
+	r.hear(s)
 	switch t {
 	case asIs:
 		return s
@@ -188,7 +192,9 @@ func (r *Redactor) treat(s string, t treatment) string {
 	case asRuleText:
 		return r.Known(s)
 	case asQuoting:
-		return r.quotingText(s)
+		return r.learnedWords(r.Known(r.withoutSecrets(s)))
+	case asProse:
+		return r.learnedWords(r.settled(r.pemBlocks(s), 0))
 	case asCommand:
 		return r.command(s)
 	case asRecord:
@@ -201,12 +207,9 @@ func (r *Redactor) treat(s string, t treatment) string {
 	return r.Text(s)
 }
 
-// quotingText redacts a rule's prose that may quote log text. Unlike Text, it does not guess at unfamiliar words,
-// which here are mostly the rule's own. It replaces those that were replaced in the logs, and those that were cut short
-// and so cannot be looked up.
-func (r *Redactor) quotingText(s string) string {
-	r.hear(s)
-	s = r.Known(r.withoutSecrets(s))
+// learnedWords replaces the words of s that were replaced in the logs, and those that were cut short and so cannot be
+// looked up. Unlike Text, it does not guess at other unfamiliar words, which in zlog's own prose are not names.
+func (r *Redactor) learnedWords(s string) string {
 	if r.mode < Standard {
 		return s
 	}

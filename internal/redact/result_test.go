@@ -21,7 +21,7 @@ func TestEveryTextOfAResultIsRedacted(t *testing.T) {
 	fill = func(v reflect.Value, name string) {
 		switch v.Kind() {
 		case reflect.String:
-			if !own[name] {
+			if !own[name] && v.Type() == reflect.TypeFor[string]() { // other string types are enumerations
 				v.SetString(planted + " " + name)
 			}
 		case reflect.Struct:
@@ -160,11 +160,11 @@ func TestResult_TitleAndCauseMayQuoteLogText(t *testing.T) {
 	}
 	r.Source("a").Learn([]byte(`{"level":"error","msg":"cannot reach the quokkaworks tenant"}`))
 	const quote = `Grafana shows "cannot reach the quokkaworks tenant: token=9d1c44e07ab2 for zephyrco…".`
-	res := &diagnosis.Result{Diagnoses: []diagnosis.Diagnosis{{Title: quote, Cause: quote}}}
+	res := &diagnosis.Result{Diagnoses: []diagnosis.Diagnosis{{Title: quote, Cause: quote, Summary: quote}}}
 	r.Result(res)
 	const want = `Grafana shows "cannot reach the word-1 tenant: token=secret-1 for word-2…".`
-	if d := res.Diagnoses[0]; d.Title != want || d.Cause != want {
-		t.Errorf("got title %q and cause %q, want %q", d.Title, d.Cause, want)
+	if d := res.Diagnoses[0]; d.Title != want || d.Cause != want || d.Summary != want {
+		t.Errorf("got title %q, cause %q and summary %q, want %q", d.Title, d.Cause, d.Summary, want)
 	}
 }
 

@@ -96,7 +96,7 @@ func (t *statements) add(line string) error {
 			close()
 			x.gaps = append(x.gaps, gap{holds: line[i], class: class})
 		default:
-			return fmt.Errorf("%q: want %%s, %%p, %%d, %%v or %%%% behind a percent sign, and n or another one behind a backslash", line)
+			return fmt.Errorf("%q: invalid escape; want %%s, %%p, %%d, %%v, %%%%, \\n or \\\\", line)
 		}
 	}
 	close()

@@ -106,8 +106,8 @@ func bullets(texts []string) []string {
 	return items
 }
 
-// fitSections chooses the items that fit into budget. Each section first fills its own share, and what is left then goes
-// to the sections in order.
+// fitSections chooses the items that fit into budget. Each section first fills its own share, and what is left then
+// goes to the sections in order.
 func fitSections(sections []*briefSection, budget int) {
 	size := func() (n int) {
 		for _, s := range sections {
@@ -216,7 +216,8 @@ func (q *quoter) groups(groups []diagnosis.Unknown, withContext int) []string {
 			before, after = q.context(&g, -2, -1), q.context(&g, 1, 1)
 		}
 		label := strings.Join(strings.Fields(when+" "+strings.TrimPrefix(g.Level, "unknown")+times(g.Count)), " ")
-		items = append(items, fmt.Sprintf("%s%s %s: %s\n%s", before, q.pl.at(source, g.Line), label, briefMessage(g.Text), after))
+		line := fmt.Sprintf("%s %s: %s\n", q.pl.at(source, g.Line), label, briefMessage(g.Text))
+		items = append(items, before+line+after)
 	}
 	return items
 }
@@ -230,7 +231,8 @@ func (q *quoter) context(g *diagnosis.Unknown, from, to int) string {
 		}
 		for _, l := range c.Lines {
 			if d := l.Number - g.Line; d >= from && d <= to && strings.TrimSpace(l.Text) != "" {
-				fmt.Fprintf(&b, "    line %d: %s\n", l.Number, clipBytes(textutil.Escape(Message(unwrapped(l.Text))), briefContextWidth))
+				message := textutil.Escape(Message(unwrapped(l.Text)))
+				fmt.Fprintf(&b, "    line %d: %s\n", l.Number, clipBytes(message, briefContextWidth))
 			}
 		}
 	}

@@ -142,7 +142,8 @@ func junitHidden(h *diagnosis.HiddenFinding) junitCase {
 	if h.ShownAs != "" {
 		says = fmt.Sprintf("%s changes the severity from %s to %s", h.File, h.Severity, h.ShownAs)
 	}
-	c := junitCase{Class: "zlog.hidden." + h.ID, Name: textutil.Escape(h.Title), Skipped: junitSays(says, "", "Run with --no-ignore to show it.")}
+	c := junitCase{Class: "zlog.hidden." + h.ID, Name: textutil.Escape(h.Title)}
+	c.Skipped = junitSays(says, "", "Run with --no-ignore to show it.")
 	if len(h.Nodes) > 0 {
 		c.Name += " (" + textutil.Escape(strings.Join(h.Nodes, ", ")) + ")"
 	}

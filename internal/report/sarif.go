@@ -41,8 +41,9 @@ func SARIF(w io.Writer, p Page) error {
 		results = append(results, result)
 	}
 	notes, ok := sarifNotes(r)
+	driver := object{"name": "zlog", "version": firstText(r.Zlog.Version, "devel"), "rules": rules}
 	run := object{
-		"tool":        object{"driver": object{"name": "zlog", "version": firstText(r.Zlog.Version, "devel"), "rules": rules}},
+		"tool":        object{"driver": driver},
 		"invocations": []object{{"executionSuccessful": ok, "toolExecutionNotifications": notes}},
 		"columnKind":  "utf16CodeUnits", "results": results,
 		"properties": object{"verdict": r.Verdict},
@@ -59,16 +60,19 @@ func sarifRule(d *diagnosis.Diagnosis) object {
 	if d.Prevention != "" {
 		help = append(help, "Prevention: "+show(d.Prevention))
 	}
-	rule := object{"id": d.ID, "shortDescription": object{"text": firstText(d.Title)}, "fullDescription": object{"text": firstText(d.Cause, d.Title)},
-		"help": object{"text": strings.Join(help, "\n\n")}, "defaultConfiguration": object{"level": sarifLevel(d.Severity)},
-		"properties": object{"tags": []string{string(d.Severity), "openziti"}}}
+	rule := object{"id": d.ID, "shortDescription": object{"text": firstText(d.Title)},
+		"fullDescription":      object{"text": firstText(d.Cause, d.Title)},
+		"help":                 object{"text": strings.Join(help, "\n\n")},
+		"defaultConfiguration": object{"level": sarifLevel(d.Severity)},
+		"properties":           object{"tags": []string{string(d.Severity), "openziti"}}}
 	if len(d.References) > 0 && strings.HasPrefix(d.References[0], "http") {
 		rule["helpUri"] = d.References[0]
 	}
 	return rule
 }
 
-// sarifNotes returns the run's notifications, and whether it succeeded. A run fails if input is unreadable or insufficient.
+// sarifNotes returns the run's notifications, and whether it succeeded. A run fails if input is unreadable or
+// insufficient.
 func sarifNotes(r *diagnosis.Result) (notes []object, ok bool) {
 	notes, ok = []object{}, true
 	note := func(level, text string) {
@@ -108,7 +112,8 @@ func (s *sarif) result(d *diagnosis.Diagnosis) object {
 	locations, related := []object{}, []object{}
 	for i := range d.Evidence[:min(len(d.Evidence), mostEvidence)] {
 		e := &d.Evidence[i]
-		l := object{"physicalLocation": object{"artifactLocation": object{"uri": uri(s.folder, e.Source)}, "region": s.region(e)}, "message": plainText(saying(*e))}
+		physical := object{"artifactLocation": object{"uri": uri(s.folder, e.Source)}, "region": s.region(e)}
+		l := object{"physicalLocation": physical, "message": plainText(saying(*e))}
 		if e.Node != "" {
 			l["logicalLocations"] = []object{{"name": textutil.Escape(e.Node), "kind": "resource"}}
 		}
@@ -135,11 +140,14 @@ func plainText(text string) object { return object{"text": strings.ReplaceAll(te
 func (s *sarif) region(e *diagnosis.Evidence) object {
 	line := max(e.Line, 1)
 	src := s.sources[e.Source]
-	raw := src != nil && src.Wrapper == "" && !strings.Contains(e.Text, "\n") && strings.HasPrefix(e.Text, "{") == strings.Contains(src.Format, "json")
+	raw := src != nil && src.Wrapper == "" && !strings.Contains(e.Text, "\n") &&
+		strings.HasPrefix(e.Text, "{") == strings.Contains(src.Format, "json")
 	if !raw || e.Text == "" || len(e.Text) > mostText {
 		return object{"startLine": line, "startColumn": 1, "endLine": line + 1, "endColumn": 1}
 	}
-	return object{"startLine": line, "startColumn": 1, "endLine": line, "endColumn": len(utf16.Encode([]rune(e.Text))) + 1, "snippet": object{"text": e.Text}}
+	end := len(utf16.Encode([]rune(e.Text))) + 1
+	return object{"startLine": line, "startColumn": 1, "endLine": line, "endColumn": end,
+		"snippet": object{"text": e.Text}}
 }
 
 // fingerprint identifies a finding across runs by its ID and its first line of evidence.
