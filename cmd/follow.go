@@ -175,9 +175,3 @@ func samePath(a, b string) bool {
 	absB, errB := filepath.Abs(b)
 	return errA == nil && errB == nil && absA == absB
 }
-
-// inputs adapts follow.Paths for the TUI.
-type inputs struct{ paths []string }
-
-func (in *inputs) folders() []string      { return follow.Paths(in.paths).Dirs() }
-func (in *inputs) wants(name string) bool { return follow.Paths(in.paths).MayMatch(name) }

@@ -13,18 +13,18 @@ import (
 	"zlog/internal/report"
 )
 
-// timelineCommand tells what happened, one column a node.
+// timelineCommand returns the timeline command.
 func timelineCommand(e *env) *cobra.Command {
 	in, c := &input{}, &cobra.Command{
 		Use:   "timeline [PATH…]",
-		Short: "what happened, a column per node",
+		Short: "Show events over time, with one column per node",
 		Example: `  zlog timeline ctrl1.log ctrl2.log ctrl3.log
   zlog timeline --since 2026-11-22T19:34:00Z -o json support-bundle.tar.gz
   zlog timeline -o svg=incident.svg logs/`,
 	}
 	in.flags(e, c)
 	return e.looking(c, in, []string{"text", "json", "svg"}, func(o *analysis.Outcome, outs []output) error {
-		nodes, moments := o.Result.Nodes, append([]diagnosis.Moment{}, o.Story.Moments()...)
+		nodes, moments := o.Result.Nodes, o.Timeline()
 		if in.node != "" {
 			nodes, moments = only(nodes, moments, in.node)
 		}
@@ -40,7 +40,7 @@ func timelineCommand(e *env) *cobra.Command {
 	})
 }
 
-// only keeps what concerns one node.
+// only returns the named node and its events.
 func only(nodes []diagnosis.Node, moments []diagnosis.Moment, name string) ([]diagnosis.Node, []diagnosis.Moment) {
 	kept := []diagnosis.Moment{}
 	for _, m := range moments {
@@ -52,16 +52,16 @@ func only(nodes []diagnosis.Node, moments []diagnosis.Moment, name string) ([]di
 	return slices.DeleteFunc(slices.Clone(nodes), func(n diagnosis.Node) bool { return n.Name != name }), kept
 }
 
-// stateCommand shows the cluster as of a moment.
+// stateCommand returns the state command.
 func stateCommand(e *env) *cobra.Command {
 	in, c := &input{}, &cobra.Command{
 		Use:   "state [PATH…]",
-		Short: "who led and who was reachable at a given time",
+		Short: "Show each node's role and connections at a given time",
 		Example: `  zlog state --at 2026-11-22T19:34:50Z ctrl1.log ctrl2.log ctrl3.log
   zlog state --at end logs/`,
 	}
 	in.flags(e, c)
-	at := c.Flags().String("at", "end", "`TIME` as for --since, or end")
+	at := c.Flags().String("at", "end", "`TIME` in any form that --since accepts, or end")
 	return e.looking(c, in, []string{"text", "json"}, func(o *analysis.Outcome, outs []output) error {
 		when, err := momentAt(o, *at)
 		if err != nil {

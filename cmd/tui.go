@@ -17,7 +17,6 @@ import (
 	"zlog/internal/analysis"
 	"zlog/internal/bundle"
 	"zlog/internal/diagnosis"
-	"zlog/internal/fileio"
 	"zlog/internal/report"
 	"zlog/parser"
 	"zlog/tui"
@@ -145,15 +144,11 @@ func (e *env) screen(c *cobra.Command, in *input, sf *screenFlags, paths []strin
 
 // loaderOptions returns the options for loading paths with the flags of c.
 func (e *env) loaderOptions(c *cobra.Command, in *input, follow bool, paths []string) loader.Options {
-	files := &inputs{paths: slices.DeleteFunc(slices.Clone(paths), func(p string) bool { return p == "-" || isPipe(p) })}
 	return loader.Options{
-		Paths: paths, Stdin: e.in, IgnoreFile: ignoreFile,
-		Open:   func() (*analysis.Run, []*parser.Source, []diagnosis.Source, error) { return e.open(c, in, paths) },
-		Follow: follow, Folders: files.folders, Wants: files.wants,
+		Paths: paths, Stdin: e.in, Follow: follow, IgnoreFile: ignoreFile,
+		Open: func() (*analysis.Run, []*parser.Source, []diagnosis.Source, error) { return e.open(c, in, paths) },
 	}
 }
-
-func isPipe(name string) bool { return fileio.IsPipe(name) }
 
 // other analyzes the logs at path, for the TUI to compare with the ones it shows.
 func (e *env) other(ctx context.Context, c *cobra.Command, in input, path string) (*tui.Update, error) {
@@ -168,7 +163,7 @@ func (e *env) other(ctx context.Context, c *cobra.Command, in input, path string
 	if err != nil {
 		return nil, err
 	}
-	return &tui.Update{Result: o.Result, Story: o.Story.Moments()}, nil
+	return &tui.Update{Result: o.Result, Story: o.Timeline()}, nil
 }
 
 // reopening gives the arguments with which the same logs are opened again.

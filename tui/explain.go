@@ -116,9 +116,9 @@ func (m *Model) harmless(k *Meaning, e *event.Event) string {
 	case proves != "" && e.Level < event.LevelWarning && e.Level != event.LevelUnknown:
 		return "" // a part of the story that does not alarm
 	case proves != "" && k.Harmless != "":
-		return "No, it is evidence here. Otherwise: " + k.Harmless
+		return "Not in this case. " + k.Harmless
 	case proves != "":
-		return "No, it is evidence here."
+		return "Not in this case."
 	case k.Normal != "":
 		return "Yes. " + k.Normal
 	case k.Harmless == "" && e.Level >= event.LevelWarning:

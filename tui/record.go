@@ -58,13 +58,21 @@ func (m *Model) fitMessage(e *event.Event, w int) string {
 	return elideMiddle(msg+": "+reason, w)
 }
 
-// elideMiddle shortens s to w cells, keeping its first third and its end.
+// elideMiddle shortens s to w cells, keeping its first third and its end. It cuts between words where it can.
 func elideMiddle(s string, w int) string {
-	if width(s) <= w || w < 12 {
+	if width(s) <= w || w < 16 {
 		return cut(s, w)
 	}
-	head := ansi.Truncate(s, w/3, "")
-	return cut(head+tail(s, w-width(head)), w)
+	const maxWordDropped = 12 // bytes
+	head := ansi.Truncate(s, w/3+1, "")
+	if i := strings.LastIndexByte(head, ' '); i > 0 && len(head)-i <= maxWordDropped {
+		head = head[:i]
+	}
+	end := from(s, width(s)-(w-width(head)-2))
+	if i := strings.IndexByte(end, ' '); i >= 0 && i <= maxWordDropped {
+		end = end[i:]
+	}
+	return cut(head+" …"+end, w)
 }
 
 func clip(s string, n int) string {

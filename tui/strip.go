@@ -150,22 +150,25 @@ func (m *Model) ofCluster() []diagnosis.Lane {
 	return out
 }
 
-// lanes gives those that there is room for: of many, those of the chosen finding first.
+// lanes returns at most room lanes, sorted by name. It prefers the nodes of the selected finding, then those that were
+// down or lost a connection.
 func (m *Model) lanes(room int) []*diagnosis.Lane {
 	all := m.ofCluster()
-	var out []*diagnosis.Lane
-	if d := m.answer.d; d != nil && len(all) > room {
-		for i := range all {
-			if slices.Contains(d.Nodes, all[i].Node) && len(out) < room {
-				out = append(out, &all[i])
-			}
-		}
-	}
+	out := make([]*diagnosis.Lane, len(all))
 	for i := range all {
-		if len(out) < room && !slices.Contains(out, &all[i]) {
-			out = append(out, &all[i])
-		}
+		out[i] = &all[i]
 	}
+	rank := func(l *diagnosis.Lane) int {
+		switch {
+		case m.answer.d != nil && slices.Contains(m.answer.d.Nodes, l.Node):
+			return 0
+		case len(l.Links) > 0 || slices.ContainsFunc(l.Spans, func(s diagnosis.Span) bool { return s.State == "down" }):
+			return 1
+		}
+		return 2
+	}
+	slices.SortStableFunc(out, func(a, b *diagnosis.Lane) int { return rank(a) - rank(b) })
+	out = out[:min(len(out), room)]
 	slices.SortFunc(out, func(a, b *diagnosis.Lane) int { return strings.Compare(a.Node, b.Node) })
 	return out
 }

@@ -35,7 +35,7 @@ func (p *timePage) sync(m *Model) {
 			row = i
 		}
 	}
-	p.n = len(events)
+	p.n, p.h = len(events), max(p.h, m.h/3) // the page may not have been drawn yet
 	p.center(row)
 }
 

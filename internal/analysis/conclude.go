@@ -12,6 +12,7 @@ import (
 // conclude makes the answer from what was added so far. all are the accounts of what was read.
 func (x *Reading) conclude(all []diagnosis.Source) *Outcome {
 	a, story := x.run, x.tellStory()
+	x.connections.Attach(story)
 	out := &Outcome{Story: story, Network: x.network, Rules: a.Rules}
 	c := story.Case()
 	r := &diagnosis.Result{Schema: diagnosis.Schema, Sources: all, Nodes: c.Nodes}

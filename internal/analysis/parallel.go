@@ -130,7 +130,7 @@ func (f *fork) addDial(m *event.Match) {
 	select {
 	case <-f.turn:
 		f.flushDials()
-		f.parent.network.Add(m)
+		f.parent.addDial(m)
 	default:
 		f.dials = append(f.dials, f.keeper.Keep(m))
 	}
@@ -138,7 +138,7 @@ func (f *fork) addDial(m *event.Match) {
 
 func (f *fork) flushDials() {
 	for _, m := range f.dials {
-		f.parent.network.Add(m)
+		f.parent.addDial(m)
 	}
 	f.dials = nil
 }

@@ -25,13 +25,14 @@ type Reading struct {
 	Options parser.Options     // with which sources are read
 	Take    func(*event.Event) // what is done with each event
 
-	run      *Run
-	from, to time.Time // Since and Until as they turned out; zero for none
-	unknown  *rules.Unknowns
-	network  *dial.Network
-	warnings int      // records of warnings, errors and crashes so far
-	loud     bool     // there are no others
-	without  *Reading // of the same events, without the folder's rules; nil if these can hide nothing
+	run         *Run
+	from, to    time.Time // Since and Until as they turned out; zero for none
+	unknown     *rules.Unknowns
+	network     *dial.Network
+	connections cluster.Connections
+	warnings    int      // records of warnings, errors and crashes so far
+	loud        bool     // there are no others
+	without     *Reading // of the same events, without the folder's rules; nil if these can hide nothing
 
 	evidence        *evidence.Set
 	evidenceSources []diagnosis.Source
@@ -73,8 +74,14 @@ func (a *Run) begin() *Reading {
 		r.to = a.Until.at
 	}
 	r.Story.Within(r.from, r.to)
-	r.Take = r.taker(a.Rules.Matcher(), r.network.Add)
+	r.Take = r.taker(a.Rules.Matcher(), r.addDial)
 	return r
+}
+
+// addDial records a match that is about dials or connections.
+func (r *Reading) addDial(m *event.Match) {
+	r.network.Add(m)
+	r.connections.Add(m)
 }
 
 // taker returns the function that adds an event's matches to the story, or counts the event as unrecognized.

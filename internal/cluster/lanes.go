@@ -10,7 +10,7 @@ import (
 // mostSpans bounds the spans and links of a lane; a node that restarts or loses a link for days has no end of them.
 const mostSpans = 500
 
-// Lanes gives the story as lanes of spans, for drawing.
+// Lanes returns the timeline as one lane of spans per node.
 func (s *Story) Lanes() diagnosis.Timeline {
 	t := diagnosis.Timeline{From: diagnosis.Time{Time: s.Begin()}, To: diagnosis.Time{Time: s.End()}, Lanes: []diagnosis.Lane{}}
 	if len(s.parts) > 0 {
@@ -31,13 +31,18 @@ func (s *Story) Lanes() diagnosis.Timeline {
 	dead, end := s.dead(), s.End()
 	for _, n := range s.Nodes {
 		l := add(n.Name)
-		l.Spans = append(l.Spans, n.lives(end, dead[n.Name])...)
+		l.Spans = append(l.Spans, n.processSpans(s.lifetimes(n), end, dead[n.Name])...)
 		for _, c := range s.campaigns(n) {
 			l.Spans = append(l.Spans, stretch(c.from, c.to, "seeking", "", "no leader"))
 		}
+		if s.kind(n) != diagnosis.Controller { // a router that is down is not the controller's failure
+			l.Links = append(l.Links, n.downLinks()...)
+		}
 		for _, o := range s.outages(n) {
 			if o.to.After(o.from) {
-				l.Links = append(l.Links, diagnosis.DownLink{From: diagnosis.Time{Time: o.from}, To: diagnosis.Time{Time: o.to}, Peer: s.peerName(o), Why: o.cause()})
+				l.Links = append(l.Links, diagnosis.DownLink{
+					From: diagnosis.Time{Time: o.from}, To: diagnosis.Time{Time: o.to}, Peer: s.peerName(o), Why: o.cause(),
+				})
 			}
 		}
 	}
@@ -89,19 +94,19 @@ func (s *Story) dead() map[string]bool {
 	return out
 }
 
-// lives gives the spans in which the node's process ran, and those between them. A log that ends says nothing of what
-// follows, unless the node was found dead.
-func (n *Node) lives(end time.Time, dead bool) []diagnosis.Span {
+// processSpans returns the spans in which the node's process ran, and those between them. The state after the end of the
+// log is unknown, unless peers found the node dead.
+func (n *Node) processSpans(runs []lifetime, end time.Time, dead bool) []diagnosis.Span {
 	var out []diagnosis.Span
-	for i, r := range n.Runs {
+	for i, r := range runs {
 		from := r.From
 		if i == 0 && n.First.Before(from) && !n.First.IsZero() {
 			from = n.First
 		}
 		out = append(out, stretch(from, r.To, "up", "", endings[r.How]))
 		next, state := end, "down"
-		if i+1 < len(n.Runs) {
-			next = n.Runs[i+1].From
+		if i+1 < len(runs) {
+			next = runs[i+1].From
 		} else if r.How == LogEnd && !dead {
 			state = "unseen"
 		}
@@ -111,6 +116,9 @@ func (n *Node) lives(end time.Time, dead bool) []diagnosis.Span {
 		}
 		if state == "unseen" {
 			why = "log ends"
+		}
+		if r.exitUnknown {
+			state, why = "unseen", "exited at some point without logging a shutdown"
 		}
 		if next.Sub(r.To) > 100*time.Millisecond {
 			out = append(out, stretch(r.To, next, state, "", why))

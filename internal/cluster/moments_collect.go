@@ -27,13 +27,15 @@ func (l *momentList) add(weight int, at time.Time, node, what string, line *even
 func (s *Story) collectMoments() []*moment {
 	var l momentList
 	for _, n := range s.Nodes {
-		for i := range n.Runs {
-			s.addStart(&l, n, i)
-			l.addExit(n, i)
+		runs := s.lifetimes(n)
+		for i := range runs {
+			l.addStart(n, runs, i)
+			l.addExit(n, runs, i)
 		}
 	}
 	s.addElections(&l)
 	for _, n := range s.Nodes {
+		l.addConnections(n)
 		l.addGaps(n)
 	}
 	s.addFacts(&l)
@@ -43,8 +45,8 @@ func (s *Story) collectMoments() []*moment {
 }
 
 // addStart adds the start of the node's i-th run, if the log shows it.
-func (s *Story) addStart(l *momentList, n *Node, i int) {
-	r, version := n.Runs[i], ""
+func (l *momentList) addStart(n *Node, runs []lifetime, i int) {
+	r, version := runs[i], ""
 	if r.Version != "" && r.Version != "v0.0.0" {
 		version = " (" + r.Version + ")"
 	}
@@ -53,16 +55,16 @@ func (s *Story) addStart(l *momentList, n *Node, i int) {
 		l.add(routine, r.Start.At, n.Name, "started"+version, r.Start).Kind = diagnosis.ProcessStarted
 	case r.Start != nil:
 		weight, what := notable, "restarted"
-		if n.Runs[i-1].How == Clean {
+		if runs[i-1].How == Clean {
 			weight = routine
 		}
-		if downtime := r.From.Sub(s.ended(n, i-1)); downtime > 0 {
+		if downtime := r.From.Sub(runs[i-1].To); downtime > 0 && !runs[i-1].exitUnknown && runs[i-1].How != Unseen {
 			what += " after " + spell(downtime)
 		}
 		l.add(weight, r.Start.At, n.Name, what+version, r.Start).Kind = diagnosis.ProcessStarted
 	case r.begins && i > 0 && !isController(n):
 		what := "restarted"
-		if previous := n.Runs[i-1]; previous.How != NoTrace { // otherwise the time of the exit is unknown
+		if previous := runs[i-1]; previous.How != NoTrace { // otherwise the time of the exit is unknown
 			what += " after " + spell(r.From.Sub(previous.To))
 		}
 		l.add(routine, r.From, n.Name, what, r.fresh).Kind = diagnosis.ProcessStarted
@@ -74,17 +76,21 @@ func (s *Story) addStart(l *momentList, n *Node, i int) {
 }
 
 // addExit adds the end of the node's i-th run, if the process exited.
-func (l *momentList) addExit(n *Node, i int) {
-	r, weight := n.Runs[i], alarming
+func (l *momentList) addExit(n *Node, runs []lifetime, i int) {
+	r, weight := runs[i], alarming
 	switch {
-	case r.How == LogEnd, r.How == Unseen, r.How == Panic && r.Failed, r.How == NoTrace && i == len(n.Runs)-1:
+	case r.How == LogEnd, r.How == Unseen, r.How == Panic && r.Failed, r.How == NoTrace && i == len(runs)-1:
 		return
 	case r.How == Clean:
 		weight = routine
 	case r.How == Snapshot:
 		weight = notable
 	}
-	l.add(weight, r.To, n.Name, endings[r.How], r.End).Kind = diagnosis.ProcessExited
+	what := endings[r.How]
+	if r.exitUnknown {
+		what = "stopped logging, and later exited without logging a shutdown"
+	}
+	l.add(weight, r.To, n.Name, what, r.End).Kind = diagnosis.ProcessExited
 }
 
 func (s *Story) addElections(l *momentList) {

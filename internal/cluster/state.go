@@ -1,6 +1,8 @@
 package cluster
 
 import (
+	"cmp"
+	"slices"
 	"sort"
 	"time"
 
@@ -9,8 +11,7 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// At gives the cluster as of a moment on the common clock: every node whose log is here, and every member that is
-// only spoken of, with what is known, inferred and unknown.
+// At returns the state of every node at a time on the common clock. It includes cluster members whose logs are missing.
 func (s *Story) At(at time.Time) []diagnosis.State {
 	var out []diagnosis.State
 	for _, p := range s.parts {
@@ -30,109 +31,176 @@ func (s *Story) At(at time.Time) []diagnosis.State {
 		for _, sv := range mb.servers {
 			if !seen[sv.id] && s.whose(sv.id, sv.address) == nil {
 				seen[sv.id] = true
-				out = append(out, s.unseenAt(sv, at))
+				out = append(out, s.missingMemberAt(sv, at))
 			}
 		}
 	}
 	for i := range out {
-		out[i].Voter = s.voterAt(out[i].ID, at)
-		out[i].Links = s.linksAt(out[i].Node, at, out)
+		st := &out[i]
+		st.Voter, st.Links = "no", []diagnosis.Link{}
+		if st.Raft {
+			st.Voter = s.voterAt(st.ID, at)
+			st.Links = append(st.Links, s.raftLinksAt(st, at, out)...)
+		}
+		if n := s.node(st.Node); n != nil && !isDown(st) && st.Role != "unknown" {
+			st.Links = append(st.Links, n.connectionsAt(at)...)
+		}
 	}
 	sort.SliceStable(out, func(i, j int) bool { return out[i].Node < out[j].Node })
 	return out
 }
 
-// nodeAt follows a node's own lines up to a moment.
+func isDown(st *diagnosis.State) bool { return st.Role == "gone" || st.Role == "stopped" }
+
+// runsRaft reports whether the logs show that n is a clustered controller.
+func (s *Story) runsRaft(n *Node) bool {
+	if n.works() || slices.ContainsFunc(n.Runs, func(r *Run) bool { return r.Blank != nil }) {
+		return true
+	}
+	return n.ID != "" && slices.ContainsFunc(s.members, func(mb membership) bool {
+		return slices.ContainsFunc(mb.servers, func(sv server) bool { return sv.id == n.ID })
+	})
+}
+
+// nodeAt returns the state of a node whose log is present, without its connections.
 func (s *Story) nodeAt(n *Node, at time.Time) diagnosis.State {
-	st := diagnosis.State{Node: n.Name, ID: n.ID, Address: n.Address, Version: n.Version, ClusterID: n.ClusterID, Role: "unknown", Sure: "unknown",
-		Why: "its log has not begun"}
-	var said time.Time
-	say := func(role, why string, m *event.Match) {
-		said = m.At
-		if st.Role != role {
-			st.Since = diagnosis.Time{Time: m.At}
-		}
-		st.Role, st.Why, st.Sure, st.Source, st.Line = role, why, "known", m.Source, m.Line
+	st := diagnosis.State{
+		Node: n.Name, Kind: s.kind(n), Raft: s.runsRaft(n), ID: n.ID, Address: n.Address,
+		Version: cmp.Or(n.Version, s.version(n)), ClusterID: n.ClusterID,
+		Role: "running", Sure: "known", Why: "writing to its log",
 	}
-	for _, m := range n.matches {
-		if m.At.After(at) {
-			break
-		}
-		if t := m.Capture("term"); t != "" && (m.Effect == effect.ElectionWon || m.Effect == effect.BecameCandidate) {
-			st.Term = t
-		}
-		switch m.Effect {
-		case effect.Started:
-			say("starting", "its process started", m)
-			if v := m.Capture("version"); v != "" {
-				st.Version = v
-			}
-		case effect.Waiting:
-			if st.Role == "starting" || st.Role == "unknown" {
-				say("waiting", "it says that it is not initialised", m)
-			}
-		case effect.BecameLeader:
-			say("leader", "it says so", m)
-		case effect.BecameCandidate, effect.LostLeader:
-			say("candidate", "it seeks a leader", m)
-		case effect.BecameFollower:
-			if l := m.Capture("leader"); l != "" {
-				say("follower", "it follows "+l, m)
-			} else if st.Role != "starting" && st.Role != "waiting" {
-				say("follower", "it says so, without naming a leader", m)
-			}
-		case effect.SteppedDown:
-			say("follower", "it stepped down", m)
-		case effect.Stopping, effect.Stopped:
-			say("stopped", "it shut down cleanly", m)
-		case effect.Panicked, effect.StartFailed:
-			say("stopped", "it ended with a panic or an error", m)
-		case effect.Aborted:
-			say("stopped", "it was ended by SIGQUIT", m)
-		}
+	if at.Before(n.First) {
+		st.Role, st.Sure, st.Why = "unknown", "unknown", "log starts at "+timeOfDay(n.First)
+		return st
 	}
-	for _, sm := range n.streams {
-		for _, a := range sm.applied {
-			if !a.at().Add(-n.Offset).After(at) && a.index > st.Index {
-				st.Index = a.index
-			}
-		}
+	confirmed := n.replayRoles(&st, at)
+	st.Index = n.appliedIndexAt(at)
+	switch booting := st.Role == "starting"; {
+	case (booting || st.Role == "waiting") && st.Index > 2:
+		st.Role, st.Why, st.Sure = "follower", "applying Raft log entries", "inferred"
+	case booting && (!st.Raft || at.Sub(confirmed) > firstMinute && n.Last.Sub(confirmed) > firstMinute):
+		st.Role = "running"
 	}
-	if (st.Role == "starting" || st.Role == "waiting") && st.Index > 2 {
-		st.Role, st.Why, st.Sure = "follower", "it applies entries of the raft log", "inferred"
-	}
-	for i, r := range n.Runs {
-		if r.To.Before(at) && i+1 < len(n.Runs) && n.Runs[i+1].From.After(at) && r.How != Clean {
-			st.Role, st.Sure = "gone", "known"
-			st.Why = "its process had ended (" + map[Ending]string{NoTrace: "no trace", Panic: "panic", Aborted: "SIGQUIT", Snapshot: "to restart on a snapshot",
-				Unseen: "in a hole of its log"}[r.How] +
-				") and started again only at " + n.Runs[i+1].From.UTC().Format("15:04:05")
-			st.Since = diagnosis.Time{Time: r.To}
-			if m := n.Runs[i+1].Start; m != nil {
-				st.Source, st.Line = m.Source, m.Line
-			}
-		}
-	}
+	applyExits(&st, s.lifetimes(n), at)
 	for _, g := range n.gaps {
-		if g.kind == gapHole && !g.from.Before(said) && !g.from.After(at) {
-			st.Why += "; lines are missing from " + g.from.UTC().Format("15:04:05") + " to " + g.to.UTC().Format("15:04:05") + ", so this may be out of date"
+		if g.kind == gapHole && !g.from.Before(confirmed) && !g.from.After(at) {
+			st.Why += "; may be stale, the log has a gap from " + timeOfDay(g.from) + " to " + timeOfDay(g.to)
 			st.Sure = "unknown"
 			break
 		}
 	}
-	if n.Last.Before(at.Add(-time.Second)) && st.Role != "stopped" {
-		if g := s.goneAt(n, at); g != nil {
-			st.Role, st.Why, st.Sure, st.Source, st.Line = "gone", "its log stops at "+n.Last.UTC().Format("15:04:05")+" and "+g.Node+" finds its port closed", "inferred", g.Source, g.Line
-		} else {
-			st.Why += "; its log ends at " + n.Last.UTC().Format("15:04:05") + ", so this may be out of date"
-			st.Sure = "unknown"
-		}
+	if n.Last.IsZero() || !n.Last.Before(at.Add(-time.Second)) || st.Role == "stopped" {
+		return st
+	}
+	if m := s.refusedAfterLogEnd(n, at); m != nil {
+		st.Role, st.Sure, st.Source, st.Line = "gone", "inferred", m.Source, m.Line
+		st.Why = "log ends at " + timeOfDay(n.Last) + ", and " + m.Node + " got connection refused"
+	} else if st.Sure = "unknown"; st.Role == "running" {
+		st.Why, st.Source, st.Line = "as of its last log line at "+timeOfDay(n.Last), "", 0
+	} else {
+		st.Why += "; as of its last log line at " + timeOfDay(n.Last)
 	}
 	return st
 }
 
-// goneAt gives a line of another node that found the port of this one closed after its log had stopped.
-func (s *Story) goneAt(n *Node, at time.Time) *event.Match {
+// replayRoles sets the role, term and version in st from the node's own lines up to a time. It returns the time of the
+// last line that set the role.
+func (n *Node) replayRoles(st *diagnosis.State, at time.Time) (confirmed time.Time) {
+	for _, m := range n.telling {
+		if m.At.After(at) {
+			break
+		}
+		switch m.Effect {
+		case effect.ElectionWon, effect.BecameCandidate:
+			st.Term = cmp.Or(m.Capture("term"), st.Term)
+		case effect.Started:
+			st.Version = cmp.Or(m.Capture("version"), st.Version)
+		}
+		role, why := n.roleAfter(m, st.Role)
+		if role == "" {
+			continue
+		}
+		if role != st.Role || st.Since.IsZero() {
+			st.Since = diagnosis.Time{Time: m.At}
+		}
+		st.Role, st.Why, st.Source, st.Line, confirmed = role, why, m.Source, m.Line, m.At
+	}
+	return confirmed
+}
+
+// roleAfter returns the role that m shows and the reason, or "" if m leaves the current role unchanged.
+func (n *Node) roleAfter(m *event.Match, current string) (role, why string) {
+	switch m.Effect {
+	case effect.Started:
+		return "starting", "started at " + timeOfDay(m.At)
+	case effect.RouterStarting:
+		if !n.controls {
+			return "running", "started at " + timeOfDay(m.At)
+		}
+	case effect.RouterStopping:
+		if !n.controls {
+			return "stopped", endings[Clean]
+		}
+	case effect.Waiting:
+		if current == "starting" || current == "running" {
+			return "waiting", "not initialized; waiting to bootstrap or join a cluster"
+		}
+	case effect.BecameLeader:
+		return "leader", "elected at " + timeOfDay(m.At)
+	case effect.BecameCandidate, effect.LostLeader:
+		return "candidate", "has no leader"
+	case effect.BecameFollower:
+		if leader := m.Capture("leader"); leader != "" {
+			return "follower", "following " + leader
+		} else if current != "starting" && current != "waiting" {
+			return "follower", "leader not logged"
+		}
+	case effect.SteppedDown:
+		return "follower", "stepped down"
+	case effect.Stopping, effect.Stopped:
+		return "stopped", endings[Clean]
+	case effect.Panicked, effect.StartFailed:
+		return "stopped", endings[Panic]
+	case effect.Aborted:
+		return "stopped", endings[Aborted]
+	}
+	return "", ""
+}
+
+// appliedIndexAt returns the highest Raft index that the node had applied by a time, or 0.
+func (n *Node) appliedIndexAt(at time.Time) (index uint64) {
+	for _, st := range n.streams {
+		for _, a := range st.applied {
+			if !a.at().Add(-n.Offset).After(at) {
+				index = max(index, a.index)
+			}
+		}
+	}
+	return index
+}
+
+// applyExits marks st as gone if at falls between an unclean exit and the next start.
+func applyExits(st *diagnosis.State, runs []lifetime, at time.Time) {
+	for i := 1; i < len(runs); i++ {
+		r, next := runs[i-1], runs[i]
+		if r.How == Clean || !r.To.Before(at) || !next.From.After(at) {
+			continue
+		}
+		st.Role, st.Sure, st.Since = "gone", "known", diagnosis.Time{Time: r.To}
+		st.Why = endings[r.How] + "; restarted at " + timeOfDay(next.From)
+		if r.exitUnknown {
+			st.Role, st.Sure = "unknown", "unknown"
+			st.Why = "logged nothing from " + timeOfDay(r.To) + " until it restarted at " + timeOfDay(next.From)
+		}
+		if next.Start != nil {
+			st.Source, st.Line = next.Start.Source, next.Start.Line
+		}
+	}
+}
+
+// refusedAfterLogEnd returns the first line up to a time in which another node's connection to n was refused after n's
+// log had ended, or nil.
+func (s *Story) refusedAfterLogEnd(n *Node, at time.Time) *event.Match {
 	for _, m := range s.about(n) {
 		if m.At.After(at) {
 			return nil
@@ -145,9 +213,12 @@ func (s *Story) goneAt(n *Node, at time.Time) *event.Match {
 	return nil
 }
 
-// unseenAt tells of a member whose log is not here what others say.
-func (s *Story) unseenAt(sv server, at time.Time) diagnosis.State {
-	st := diagnosis.State{Node: sv.id, ID: sv.id, Address: sv.address, Role: "unknown", Sure: "unknown", Why: "its log is not here"}
+// missingMemberAt infers the state of a member whose log is missing from the other members' logs.
+func (s *Story) missingMemberAt(sv server, at time.Time) diagnosis.State {
+	st := diagnosis.State{
+		Node: sv.id, Kind: diagnosis.Controller, Raft: true, ID: sv.id, Address: sv.address,
+		Role: "unknown", Sure: "unknown", Why: "log not provided",
+	}
 	for _, m := range s.Matches {
 		if m.At.After(at) {
 			break
@@ -155,17 +226,19 @@ func (s *Story) unseenAt(sv server, at time.Time) diagnosis.State {
 		same := m.Capture("peer") == sv.id || m.Capture("address") == sv.address
 		switch {
 		case m.Effect == effect.BecameFollower && m.Capture("leader") == sv.id:
-			st.Role, st.Why, st.Sure = "leader", m.Node+" follows it", "inferred"
+			st.Role, st.Why = "leader", "followed by "+m.Node
 		case same && m.Effect == effect.PeerConnected:
-			st.Why, st.Sure = m.Node+" is connected to it", "inferred"
+			if st.Why = "connected to " + m.Node; st.Role != "leader" {
+				st.Role = "running"
+			}
 		case same && m.Effect == effect.Unreachable && m.Capture("why") == "refused":
-			st.Role, st.Why, st.Sure = "gone", m.Node+" finds its port closed", "inferred"
+			st.Role, st.Why = "gone", m.Node+" got connection refused"
 		case same && (m.Effect == effect.Unreachable || m.Effect == effect.ContactMissed):
-			st.Role, st.Why, st.Sure = "unknown", m.Node+" cannot reach it", "inferred"
+			st.Role, st.Why = "unknown", "unreachable from "+m.Node
 		default:
 			continue
 		}
-		st.Source, st.Line, st.Since = m.Source, m.Line, diagnosis.Time{Time: m.At}
+		st.Sure, st.Source, st.Line, st.Since = "inferred", m.Source, m.Line, diagnosis.Time{Time: m.At}
 	}
 	return st
 }
@@ -186,54 +259,49 @@ func (s *Story) voterAt(id string, at time.Time) string {
 	return voter
 }
 
-// linksAt gives a node's view of its connections.
-func (s *Story) linksAt(node string, at time.Time, all []diagnosis.State) []diagnosis.Link {
-	links := []diagnosis.Link{}
-	n := s.node(node)
-	for _, o := range all {
-		if o.Node == node {
+// raftLinksAt returns a controller's view of its connections to the other clustered controllers in all.
+func (s *Story) raftLinksAt(st *diagnosis.State, at time.Time, all []diagnosis.State) []diagnosis.Link {
+	var links []diagnosis.Link
+	n := s.node(st.Node)
+	for i := range all {
+		peer := &all[i]
+		if peer.Node == st.Node || !peer.Raft {
 			continue
 		}
-		l := diagnosis.Link{Peer: o.Node, Up: "unknown", Why: "no line tells"}
-		turn := func(up string, m *event.Match) {
-			if l.Up != up {
-				l.Up, l.Why = up, "since "+m.At.UTC().Format("15:04:05")
-			}
+		link := diagnosis.Link{Kind: diagnosis.RaftPeer, Peer: peer.Node, Up: "unknown", Why: "not logged"}
+		if isDown(st) {
+			link.Up, link.Why = "no", "the process is not running"
+		} else if n != nil {
+			n.replayRaftLink(&link, peer, at)
 		}
-		if n != nil {
-			for _, m := range n.matches {
-				if m.At.After(at) {
-					break
-				}
-				if m.Capture("peer") != o.ID && m.Capture("address") != o.Address || o.ID == "" {
-					if m.Effect != effect.BecameFollower || m.Capture("leader") != o.ID {
-						if m.Effect == effect.Started || m.Effect == effect.Stopped {
-							l.Up, l.Why = "unknown", "no line tells since its process "+string(m.Effect)
-						}
-						continue
-					}
-				}
-				switch m.Effect {
-				case effect.PeerConnected, effect.Replicating, effect.BecameFollower:
-					turn("yes", m)
-				case effect.PeerDisconnected, effect.Unreachable, effect.ContactMissed:
-					turn("no", m)
-				}
-			}
-		}
-		if role := roleOf(all, node); role == "gone" || role == "stopped" {
-			l.Up, l.Why = "no", "its process is not running"
-		}
-		links = append(links, l)
+		links = append(links, link)
 	}
 	return links
 }
 
-func roleOf(all []diagnosis.State, node string) string {
-	for _, st := range all {
-		if st.Node == node {
-			return st.Role
+// replayRaftLink sets the state of link from the node's lines about peer up to a time.
+func (n *Node) replayRaftLink(link *diagnosis.Link, peer *diagnosis.State, at time.Time) {
+	is := func(logged, want string) bool { return want != "" && logged == want }
+	for _, m := range n.telling {
+		if m.At.After(at) {
+			break
+		}
+		up := link.Up
+		aboutPeer := is(m.Capture("peer"), peer.ID) || is(m.Capture("address"), peer.Address)
+		switch {
+		case m.Effect == effect.Started || m.Effect == effect.Stopped:
+			link.Up, link.Why = "unknown", "not logged since the process "+string(m.Effect)
+			continue
+		case m.Effect == effect.BecameFollower && is(m.Capture("leader"), peer.ID):
+			up = "yes"
+		case !aboutPeer:
+		case m.Effect == effect.PeerConnected || m.Effect == effect.Replicating || m.Effect == effect.BecameFollower:
+			up = "yes"
+		case m.Effect == effect.PeerDisconnected || m.Effect == effect.Unreachable || m.Effect == effect.ContactMissed:
+			up = "no"
+		}
+		if up != link.Up {
+			link.Up, link.Why = up, "since "+timeOfDay(m.At)
 		}
 	}
-	return ""
 }

@@ -63,6 +63,8 @@ type Node struct {
 	ahead    time.Duration  // by which its times jump ahead against those of the others, or back if below 0; 0 for not
 	jumped   int            // the line at which they do
 	leapt    *event.Match   // the last match before
+
+	connections []connectionChange // in time order; see Connections.Attach
 }
 
 // Run is one life of a process.

@@ -2,6 +2,8 @@ package report
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"zlog/internal/diagnosis"
@@ -81,7 +83,7 @@ func draw(r *diagnosis.Result, a *summary.Answer, width int) chart {
 	found := summary.Findings(r)
 	x := newAxis(from, to, moments(r, found), 2, float64(width)-2)
 	if len(lanes) > mostLanes {
-		c.Caps = append(c.Caps, fmt.Sprintf("%d of %d nodes are drawn.", mostLanes, len(lanes)))
+		c.Caps = append(c.Caps, fmt.Sprintf("Showing %d of %d nodes.", mostLanes, len(lanes)))
 		lanes = lanes[:mostLanes]
 	}
 	top := chartTop
@@ -92,6 +94,7 @@ func draw(r *diagnosis.Result, a *summary.Answer, width int) chart {
 	}
 	c.H = top + 2
 	c.incidents(r, found, x, a.Clock)
+	c.precedingEvents(r, found, x, a.Clock)
 	c.marks(r, a, x)
 	c.times(x, a.Clock)
 	return c
@@ -150,7 +153,8 @@ func (c *chart) lane(x *axis, clock summary.Clock, l *diagnosis.Lane, top int) l
 			rows[k.Peer] = len(rows)
 		}
 		row := min(rows[k.Peer], mostLinks-1)
-		tip := fmt.Sprintf("%s cannot reach %s: %s\n%s for %s", l.Node, k.Peer, linkWhy(k.Why), clock.At(k.From), textutil.Duration(k.To.Sub(k.From.Time)))
+		tip := fmt.Sprintf("%s lost its connection to %s: %s\n%s for %s",
+			l.Node, k.Peer, linkWhy(k.Why), clock.At(k.From), textutil.Duration(k.To.Sub(k.From.Time)))
 		bar("link", tip, "", k.From.Time, k.To.Time, top+labelHeight+barHeight+2+row*(linkHeight+1), linkHeight)
 		out.height = max(out.height, labelHeight+barHeight+14+(row+1)*(linkHeight+1))
 	}
@@ -168,6 +172,34 @@ func (c *chart) incidents(r *diagnosis.Result, found []*diagnosis.Diagnosis, x *
 			a, b := x.at(o.From.Time), x.at(o.Until.Time)
 			c.Incidents = append(c.Incidents, chartBar{Class: string(d.Severity), Tip: summary.Title(d) + "\n" + clock.When(d), Text: number, X: a, Width: max(3, b-a),
 				Y: 34, Height: c.H - 34, Ref: refOf(r, d)})
+		}
+	}
+}
+
+// leadUp is how long before the start of an incident an event is marked on the chart.
+const leadUp = 15 * time.Minute
+
+// precedingEvents marks the timeline events that came shortly before an incident on their nodes' lanes.
+func (c *chart) precedingEvents(r *diagnosis.Result, found []*diagnosis.Diagnosis, x *axis, clock summary.Clock) {
+	var spans []diagnosis.Occurrence
+	for _, d := range found {
+		spans = append(spans, summary.Spans(r, d)...)
+	}
+	for _, m := range r.Story {
+		precedes := func(o diagnosis.Occurrence) bool {
+			return !m.Time.After(o.From.Time) && o.From.Sub(m.Time.Time) <= leadUp
+		}
+		if m.Kind == diagnosis.LogBoundary || !slices.ContainsFunc(spans, precedes) {
+			continue
+		}
+		for i := range c.Lanes {
+			if l := &c.Lanes[i]; slices.Contains(strings.Split(m.Node, ", "), l.Node) {
+				c.States["event"] = true
+				l.Bars = append(l.Bars, chartBar{
+					Class: "event", Tip: clock.At(m.Time) + " " + l.Node + " " + m.What,
+					X: x.at(m.Time.Time), Width: 3, Y: l.Top + labelHeight - 2, Height: 6,
+				})
+			}
 		}
 	}
 }
@@ -227,15 +259,23 @@ func tickStep(s stretch, pixels float64) time.Duration {
 	return max(least, 168*time.Hour)
 }
 
-// spanSays tells a span in full, and in a word or two.
+// spanSays returns the tooltip of a span and the short label drawn inside it.
 func spanSays(clock summary.Clock, node string, s diagnosis.Span) (tip, text string) {
-	long := textutil.Duration(s.To.Sub(s.From.Time))
-	what := map[string]string{"up": "runs", "down": "is down", "unseen": "is not seen any more", "leader": "leads", "seeking": "finds no leader"}[s.State]
-	text = map[string]string{"down": "down " + long, "unseen": "its log has ended", "leader": "leads", "seeking": "no leader"}[s.State]
-	if s.Term != "" {
-		what += " (term " + s.Term + ")"
+	length, label := textutil.Duration(s.To.Sub(s.From.Time)), s.State
+	for _, name := range stateNames {
+		if name.state == s.State {
+			label = name.says
+		}
 	}
-	tip = fmt.Sprintf("%s %s\n%s to %s, %s", node, what, clock.At(s.From), clock.At(s.To), long)
+	if s.State == "down" {
+		text = label + " " + length
+	} else if s.State != "up" {
+		text = label
+	}
+	if s.Term != "" {
+		label += " (term " + s.Term + ")"
+	}
+	tip = fmt.Sprintf("%s: %s\n%s to %s, %s", node, label, clock.At(s.From), clock.At(s.To), length)
 	if s.Why != "" && s.State != "seeking" {
 		tip += "\n" + s.Why
 	}
@@ -247,7 +287,9 @@ func linkWhy(why string) string {
 	case "refused":
 		return "connection refused"
 	case "timeout":
-		return "no answer in time"
+		return "timeout"
+	case "closed":
+		return "connection closed"
 	}
 	return "no contact"
 }

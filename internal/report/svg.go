@@ -11,7 +11,7 @@ import (
 // picture is the chart of the page as a file of its own, for documents: with its day, a title and a legend, its style inside
 // and without script, so that any viewer shows it.
 var picture = template.Must(template.New("svg").Parse(`<svg xmlns="http://www.w3.org/2000/svg" width="{{.W}}" height="{{.Whole}}" viewBox="0 -44 {{.W}} {{.Whole}}" role="img" aria-label="{{.Title}}">
-<style>svg{background:#fff;font:12px system-ui,sans-serif}text{fill:#57606d}.title{fill:#1a1f28;font-size:16px;font-weight:600}.lane{fill:#1a1f28;font-weight:600;font-size:13.5px}.in-leader,.in-seeking{fill:#fff}.in-down{fill:#b3261e}.foldline{stroke:#d9dde3;stroke-dasharray:2 5}.s-up{fill:#b9c7d6}.s-leader{fill:#1f6fa8}.s-seeking{fill:#b45f06}.s-down{fill:none;stroke:#b3261e;stroke-dasharray:4 3}.s-unseen{fill:#c9ced6}.s-link{fill:#8e44ad}.i-critical,.i-error{fill:#a3122b;fill-opacity:.13}.i-warning,.i-info{fill:#8a5300;fill-opacity:.15}</style>
+<style>svg{background:#fff;font:12px system-ui,sans-serif}text{fill:#57606d}.title{fill:#1a1f28;font-size:16px;font-weight:600}.lane{fill:#1a1f28;font-weight:600;font-size:13.5px}.in-leader,.in-seeking{fill:#fff}.in-down{fill:#b3261e}.foldline{stroke:#d9dde3;stroke-dasharray:2 5}.s-up{fill:#b9c7d6}.s-leader{fill:#1f6fa8}.s-seeking{fill:#b45f06}.s-down{fill:none;stroke:#b3261e;stroke-dasharray:4 3}.s-unseen{fill:#c9ced6}.s-event{fill:#1a1f28}.s-link{fill:#8e44ad}.i-critical,.i-error{fill:#a3122b;fill-opacity:.13}.i-warning,.i-info{fill:#8a5300;fill-opacity:.15}</style>
 <rect x="0" y="-44" width="{{.W}}" height="{{.Whole}}" fill="#fff"/><text class="title" x="2" y="-24">{{.Title}}</text>
 {{$c := .}}{{range .Ticks}}<text x="{{.X}}" y="{{.Y}}" text-anchor="{{.Anchor}}">{{.Text}}</text>
 {{end}}{{range .Folds}}<text x="{{.X}}" y="{{.Y}}" text-anchor="middle">⋯ {{.Text}}</text><line class="foldline" x1="{{.X}}" x2="{{.X}}" y1="36" y2="{{$c.H}}"/>
@@ -23,9 +23,11 @@ var picture = template.Must(template.New("svg").Parse(`<svg xmlns="http://www.w3
 {{end}}</svg>
 `))
 
-// stateNames are what a legend calls the states, in the order in which it has them.
-var stateNames = []struct{ state, says string }{{"up", "runs"}, {"leader", "leads"}, {"seeking", "finds no leader"}, {"down", "down"},
-	{"unseen", "its log has ended"}, {"link", "cannot reach a peer"}}
+// stateNames lists the legend's labels in order.
+var stateNames = []struct{ state, says string }{
+	{"up", "running"}, {"leader", "leader"}, {"seeking", "no leader"}, {"down", "down"}, {"unseen", "no log data"},
+	{"link", "connection down"}, {"event", "event before an incident"},
+}
 
 // SVG writes what each node was doing as a picture that stands alone: 1,040 pixels wide, light, one lane a node.
 func SVG(w io.Writer, r *diagnosis.Result) error {

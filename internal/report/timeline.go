@@ -3,11 +3,11 @@ package report
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
 	"zlog/internal/diagnosis"
-	"zlog/internal/report/summary"
 )
 
 const stampWidth = len("15:04:05.000")
@@ -15,28 +15,34 @@ const stampWidth = len("15:04:05.000")
 // leastColumn is the width below which a column cannot be read.
 const leastColumn = 14
 
-// Timeline writes moments as a table: the time, then one column a node. A node that says nothing shows │, one whose
-// process is known to be down a blank. width bounds the whole line; where the columns would be too narrow, each moment takes
-// a line with its node's name before it.
+// Timeline writes events as a table with one column per node, at most width cells wide. An idle node shows │ and one
+// that is down a blank. Incidents span all columns. If the columns would be too narrow, it writes a list instead.
 func Timeline(w io.Writer, all []diagnosis.Node, moments []diagnosis.Moment, width int) error {
-	if len(all) == 0 || len(moments) == 0 {
-		_, err := fmt.Fprintln(w, "nothing to tell: no line with a meaning for the cluster was read")
+	if len(moments) == 0 {
+		_, err := fmt.Fprintln(w, "No events found.")
 		return err
 	}
-	t := &table{w: w}
+	t := &table{w: w, width: width}
+	var uncompared []string
 	for _, n := range all {
 		t.nodes = append(t.nodes, n.Name)
+		if n.ClockOffsetMS == 0 && strings.HasPrefix(n.Clock, "not compared") {
+			uncompared = append(uncompared, Safe(n.Name))
+		}
 	}
-	t.column = min((width-stampWidth-2*len(all))/len(all), 46)
-	if t.column < leastColumn {
-		t.rows(moments, width)
+	t.column = min((width-stampWidth-2*len(all))/max(len(all), 1), 46)
+	if t.column < leastColumn || len(all) == 0 {
+		t.rows(moments)
 	} else {
 		t.columns(moments)
 	}
 	for _, n := range all {
-		if n.ClockOffsetMS != 0 || strings.HasPrefix(n.Clock, "not compared") && len(all) > 1 {
-			hang(w, "", fmt.Sprintf("clock of %s: %s", Safe(n.Name), n.Clock), width)
+		if offset := time.Duration(n.ClockOffsetMS) * time.Millisecond; offset != 0 {
+			hang(w, "", fmt.Sprintf("Times from %s are corrected for a clock offset of %s.", Safe(n.Name), offset), width)
 		}
+	}
+	if len(uncompared) > 0 && len(all) > 1 {
+		hang(w, "", "Times are not corrected for clock skew on "+strings.Join(uncompared, ", ")+".", width)
 	}
 	return nil
 }
@@ -45,6 +51,7 @@ func Timeline(w io.Writer, all []diagnosis.Node, moments []diagnosis.Moment, wid
 type table struct {
 	w      io.Writer
 	nodes  []string
+	width  int
 	column int // cells of a node's
 	day    string
 }
@@ -64,16 +71,32 @@ func momentSays(m *diagnosis.Moment) string {
 	return m.What
 }
 
-func (t *table) rows(moments []diagnosis.Moment, width int) {
+func (t *table) rows(moments []diagnosis.Moment) {
 	for i := range moments {
-		m := &moments[i]
-		t.date(m)
-		hang(t.w, pad(timeText(m.Time, "15:04:05.000"), stampWidth)+"  ", Safe(m.Node)+": "+Safe(momentSays(m)), width)
+		t.date(&moments[i])
+		t.row(&moments[i])
 	}
 }
 
+// row writes a moment across the full width.
+func (t *table) row(m *diagnosis.Moment) {
+	lead, text := pad(timeText(m.Time, "15:04:05.000"), stampWidth)+"  ", momentSays(m)
+	switch m.Kind {
+	case diagnosis.IncidentStarted:
+		lead += "✘ "
+	case diagnosis.IncidentResolved:
+		lead += "✔ "
+	}
+	if m.Node != "" && m.IsIncident() {
+		text += " (" + m.Node + ")"
+	} else if m.Node != "" {
+		text = m.Node + ": " + text
+	}
+	hang(t.w, lead, Safe(text), t.width)
+}
+
 func (t *table) columns(moments []diagnosis.Moment) {
-	head := pad("time", stampWidth)
+	head := pad("TIME", stampWidth)
 	for _, n := range distinct(t.nodes, t.column) {
 		head += "  " + pad(n, t.column)
 	}
@@ -85,6 +108,10 @@ func (t *table) columns(moments []diagnosis.Moment) {
 		at := map[string]bool{}
 		for _, n := range strings.Split(m.Node, ", ") {
 			at[n] = true
+		}
+		if m.IsIncident() || !slices.ContainsFunc(t.nodes, func(n string) bool { return at[n] }) {
+			t.row(m)
+			continue
 		}
 		for i, text := range wrap(Safe(momentSays(m)), t.column) {
 			line := pad("", stampWidth)
@@ -139,69 +166,6 @@ func distinct(names []string, width int) []string {
 		}
 	}
 	return out
-}
-
-// States writes the cluster at a moment as a table that reads like "ziti agent cluster list", with reasons below. begin
-// and end are those of the logs; width bounds the reasons.
-func States(w io.Writer, states []diagnosis.State, at, begin, end time.Time, width int) error {
-	rows := [][]string{{"ID", "ADDRESS", "VOTER", "ROLE", "TERM", "VERSION", "INDEX", "SURE"}}
-	for _, s := range states {
-		index := ""
-		if s.Index > 0 {
-			index = fmt.Sprint(s.Index)
-		}
-		rows = append(rows, []string{Safe(s.Node), Safe(s.Address), s.Voter, s.Role, Safe(s.Term), Safe(s.Version), index, s.Sure})
-	}
-	moment := func(t time.Time) string {
-		if summary.Dated(diagnosis.Time{Time: t}) {
-			return t.UTC().Format("2006-01-02 15:04:05.000")
-		}
-		return t.UTC().Format("15:04:05.000")
-	}
-	fmt.Fprintf(w, "the cluster at %s UTC\n", moment(at))
-	switch {
-	case len(states) == 0:
-		_, err := fmt.Fprintln(w, "\nnothing to show: no line with a meaning for the cluster was read")
-		return err
-	case at.After(end):
-		fmt.Fprintf(w, "The logs end before that, at %s: this is how they left it.\n", moment(end))
-	case at.Before(begin):
-		fmt.Fprintf(w, "The logs begin after that, at %s.\n", moment(begin))
-	}
-	fmt.Fprintln(w)
-	columns(w, rows, width)
-	fmt.Fprintln(w)
-	for _, s := range states {
-		line := fmt.Sprintf("%s: %s", Safe(s.Node), Safe(s.Why))
-		if s.Source != "" {
-			line += fmt.Sprintf(" (%s:%d)", Safe(s.Source), s.Line)
-		}
-		hang(w, "", line, width)
-		for _, l := range s.Links {
-			hang(w, "  ", fmt.Sprintf("link to %s: %s, %s", Safe(l.Peer), map[string]string{"yes": "up", "no": "down", "unknown": "not known"}[l.Up], Safe(l.Why)), width)
-		}
-	}
-	return nil
-}
-
-// columns writes a table, without its last columns where they do not fit; the rows below it say the same.
-func columns(w io.Writer, rows [][]string, width int) {
-	widths, total, fit := make([]int, len(rows[0])), 0, 0
-	for c := range widths {
-		for _, r := range rows {
-			widths[c] = max(widths[c], Width(r[c]))
-		}
-		if total += widths[c] + 2; total-2 <= width || c < 1 {
-			fit = c + 1
-		}
-	}
-	for _, r := range rows {
-		var b strings.Builder
-		for i, c := range r[:fit] {
-			b.WriteString(pad(c, widths[i]) + "  ")
-		}
-		fmt.Fprintln(w, strings.TrimRight(b.String(), " "))
-	}
 }
 
 // hang writes a text behind a lead, with what does not fit into width below it.

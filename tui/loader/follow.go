@@ -25,7 +25,7 @@ func (l *Loader) followFiles(ctx context.Context) {
 		l.following.Store(false)
 	}()
 	by := map[*follow.File]*tail{}
-	paths := l.filePaths()
+	paths := follow.Paths(l.filePaths())
 	names := func() []string {
 		var out []string
 		for _, p := range paths {
@@ -38,7 +38,7 @@ func (l *Loader) followFiles(ctx context.Context) {
 		}
 		return out
 	}
-	f := follow.New(ctx, follow.Options{Names: names, Folders: l.opt.Folders, Wants: l.opt.Wants}, follow.Sink{
+	f := follow.New(ctx, follow.Options{Names: names, Folders: paths.Dirs, Wants: paths.MayMatch}, follow.Sink{
 		Open: func(f *follow.File) int64 {
 			s, err := l.appeared(f.Name)
 			if err != nil {

@@ -32,10 +32,7 @@ type Options struct {
 	// Open loads the rules and resolves Paths. It runs in the background, so that the TUI appears immediately.
 	Open func() (run *analysis.Run, sources []*parser.Source, unreadable []diagnosis.Source, err error)
 
-	Follow  bool                   // keep reading files as they grow, rotate and appear
-	Folders func() []string        // the directories to watch when following
-	Wants   func(path string) bool // reports whether a new file in one of them may match Paths
-
+	Follow     bool   // keep reading files as they grow, rotate and appear
 	IgnoreFile string // where Accept records patterns
 }
 
@@ -307,7 +304,7 @@ func (l *Loader) analyze(ctx context.Context, limit int64, share float64) error 
 		return err
 	}
 	st, result := o.Story, l.accepted.hide(o.Result)
-	nodeOf, moments := nodeNames(st), st.Moments()
+	nodeOf, moments := nodeNames(st), o.Timeline()
 	l.index.SetClock(offsets(st))
 	if limit == 0 {
 		l.index.Order()

@@ -1,0 +1,127 @@
+package cluster
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"zlog/internal/event"
+	"zlog/internal/event/effect"
+)
+
+var connectionsStart = time.Date(2026, 4, 2, 8, 0, 0, 0, time.UTC)
+
+// routerStory returns the story of one router's log. Each line is "SECOND start", "SECOND stop" or
+// "SECOND KIND STATE [REMOTE [INSTANCE]]". The log starts at second 0 and ends at second 100.
+func routerStory(lines ...string) *Story {
+	b, c := NewBuilder(), &Connections{}
+	for i, line := range append(append([]string{"0 start"}, lines...), "100 end") {
+		f := append(strings.Fields(line), "", "", "")
+		second, _ := strconv.Atoi(f[0])
+		at := connectionsStart.Add(time.Duration(second) * time.Second)
+		m := &event.Match{Signature: line, Source: "er.log", Line: i + 1, Time: at, Last: at, Count: 1}
+		if f[2] == "" {
+			m.Effect = map[string]effect.Effect{"start": effect.RouterStarting, "stop": effect.RouterStopping}[f[1]]
+			b.Add(m)
+			continue
+		}
+		for k, key := range []string{"connection-type", "state", "remote", "instance"} {
+			m.Captures = append(m.Captures, event.Field{Key: key, Value: f[k+1]})
+		}
+		c.Add(m)
+	}
+	s := b.Tell()
+	c.Attach(s)
+	return s
+}
+
+func describeState(s *Story, second int) string {
+	st := s.At(connectionsStart.Add(time.Duration(second) * time.Second))[0]
+	parts := []string{st.Role}
+	for _, l := range st.Links {
+		parts = append(parts, l.Describe())
+	}
+	return strings.Join(parts, ", ")
+}
+
+func TestConnections_State(t *testing.T) {
+	for _, test := range []struct {
+		name, log, want string // want is the state at second 50
+	}{
+		{"nothing logged", "", "running"},
+		{"link lost", "1 link up b l1; 20 link down b l1", "running, link to b down"},
+		{"link lost later", "1 link up b l1; 60 link down b l1", "running, link to b up"},
+		{"link restored", "1 link up b l1; 20 link down b l1; 30 link up b l2", "running, link to b up"},
+		{"duplicate link closed", "1 link up b l1; 2 link up b l2; 3 link down b l1", "running, link to b up"},
+		{"restart", "1 link up b l1; 20 stop; 30 start", "running"},
+		{"stopped", "1 link up b l1; 20 stop", "stopped"},
+		{"service removed", "1 hosting up a; 2 hosting up b; 3 hosting removed a; 4 hosting removed c", "running, hosting b"},
+		{"authentication", "1 authentication up; 9 authentication down", "running, authentication failing"},
+		{"only controller", "1 control-channel up c1; 9 control-channel down", "running, control channel to c1 down"},
+		{"ambiguous controller", "1 control-channel up c1; 2 control-channel up c2; 9 control-channel down", "running"},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			s := routerStory(strings.FieldsFunc(test.log, func(r rune) bool { return r == ';' })...)
+			if got := describeState(s, 50); got != test.want {
+				t.Errorf("got %q, want %q", got, test.want)
+			}
+		})
+	}
+}
+
+func TestConnections_OutageIsOnLaneAndTimeline(t *testing.T) {
+	s := routerStory("1 link up b l1", "20 link down b l1", "30 link up b l2", "80 stop", "81 link down b l2")
+	links := s.Lanes().Lanes[0].Links
+	if len(links) != 1 || links[0].Peer != "b" || links[0].To.Sub(links[0].From.Time) != 10*time.Second {
+		t.Errorf("lane has %+v, want one outage of 10s", links)
+	}
+	var got []string
+	for _, m := range s.Moments() {
+		got = append(got, m.What)
+	}
+	if want := "started; link to b up; link to b down; link to b up; stopped cleanly"; strings.Join(got, "; ") != want {
+		t.Errorf("timeline is %q, want %q", got, want)
+	}
+}
+
+func TestConnections_FlappingDoesNotEvictStableConnection(t *testing.T) {
+	lines := []string{"1 link up stable l0"}
+	for i := range 2 * maxConnectionEvents {
+		lines = append(lines, fmt.Sprint("2 link up flapping ", i), fmt.Sprint("2 link down flapping ", i))
+	}
+	s := routerStory(lines...)
+	if got, want := describeState(s, 50), "running, link to flapping down, link to stable up"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	if n := len(s.Nodes[0].connections); n > maxConnectionEvents {
+		t.Errorf("kept %d changes, want at most %d", n, maxConnectionEvents)
+	}
+}
+
+func TestState_StandaloneControllerHasNoRaftRole(t *testing.T) {
+	s := story("ctrl1 0 started id=ctrl1")
+	if st := s.At(s.End())[0]; st.Role != "running" || st.Raft || len(st.Links) > 0 {
+		t.Errorf("got %+v, want a running controller without Raft", st)
+	}
+}
+
+func TestLifetimes_SilentExit(t *testing.T) {
+	for _, test := range []struct {
+		name  string
+		lines []string
+		want  string // ctrl1's role at seconds 200 and 400
+	}{
+		{"seen by a peer", []string{"ctrl1 0 started id=ctrl1", "ctrl2 300 unreachable peer=ctrl1"}, "running gone"},
+		{"log starts midway", []string{"ctrl1 0 cluster-id cluster=a", "ctrl2 300 unreachable peer=ctrl1"}, "running gone"},
+		{"not seen by a peer", []string{"ctrl1 0 started id=ctrl1"}, "unknown unknown"},
+	} {
+		lines := append([]string{"ctrl2 0 started id=ctrl2"}, test.lines...)
+		s := story(append(lines, "ctrl1 900 started id=ctrl1")...)
+		role := func(second time.Duration) string { return s.At(s.Begin().Add(second * time.Second))[0].Role }
+		if got := role(200) + " " + role(400); got != test.want {
+			t.Errorf("%s: got %q, want %q", test.name, got, test.want)
+		}
+	}
+}

@@ -1,0 +1,101 @@
+package report
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
+)
+
+// States writes a table of the nodes at a time, followed by the basis and the connections of each. begin and end are
+// the time range of the logs.
+func States(w io.Writer, states []diagnosis.State, at, begin, end time.Time, width int) error {
+	format := func(t time.Time) string {
+		if summary.Dated(diagnosis.Time{Time: t}) {
+			return t.UTC().Format("2006-01-02 15:04:05.000")
+		}
+		return t.UTC().Format("15:04:05.000")
+	}
+	fmt.Fprintf(w, "State at %s UTC\n", format(at))
+	switch {
+	case len(states) == 0:
+		_, err := fmt.Fprintln(w, "\nNo nodes found.")
+		return err
+	case at.After(end):
+		fmt.Fprintf(w, "The logs end at %s. This is the last known state.\n", format(end))
+	case at.Before(begin):
+		fmt.Fprintf(w, "The logs start later, at %s.\n", format(begin))
+	}
+	fmt.Fprintln(w)
+	columns(w, stateTable(states), width)
+	fmt.Fprintln(w)
+	for _, s := range states {
+		basis := s.Node + ": " + s.Why
+		if s.Source != "" {
+			basis += fmt.Sprintf(" (%s:%d)", s.Source, s.Line)
+		}
+		hang(w, "", Safe(basis), width)
+		for _, l := range s.Links {
+			if l.Up != "unknown" && s.Role != "stopped" && s.Role != "gone" {
+				hang(w, "  ", Safe(l.Describe()+" "+l.Why), width)
+			}
+		}
+	}
+	return nil
+}
+
+// stateTable returns the header and a row per node. Columns that are empty for every node are omitted.
+func stateTable(states []diagnosis.State) [][]string {
+	rows := [][]string{{"NODE", "TYPE", "STATE", "VOTER", "TERM", "INDEX", "VERSION", "ADDRESS"}}
+	for _, s := range states {
+		kind, role, voter, index := "", s.Role, "", ""
+		if s.Kind != diagnosis.UnknownKind {
+			kind = string(s.Kind)
+		}
+		if s.Sure == "inferred" && role != "unknown" {
+			role += " (inferred)"
+		} else if s.Sure == "unknown" && role != "unknown" {
+			role += " (last seen)"
+		}
+		if s.Raft {
+			voter = s.Voter
+		}
+		if s.Index > 0 {
+			index = strconv.FormatUint(s.Index, 10)
+		}
+		rows = append(rows, []string{Safe(s.Node), kind, role, voter, Safe(s.Term), index, Safe(s.Version), Safe(s.Address)})
+	}
+	for c := len(rows[0]) - 1; c > 0; c-- {
+		if !slices.ContainsFunc(rows[1:], func(row []string) bool { return row[c] != "" }) {
+			for i := range rows {
+				rows[i] = slices.Delete(rows[i], c, c+1)
+			}
+		}
+	}
+	return rows
+}
+
+// columns writes a table, dropping the trailing columns that do not fit in width.
+func columns(w io.Writer, rows [][]string, width int) {
+	widths, total, fit := make([]int, len(rows[0])), 0, 0
+	for c := range widths {
+		for _, r := range rows {
+			widths[c] = max(widths[c], Width(r[c]))
+		}
+		if total += widths[c] + 2; total-2 <= width || c < 1 {
+			fit = c + 1
+		}
+	}
+	for _, r := range rows {
+		var b strings.Builder
+		for i, c := range r[:fit] {
+			b.WriteString(pad(c, widths[i]) + "  ")
+		}
+		fmt.Fprintln(w, strings.TrimRight(b.String(), " "))
+	}
+}
