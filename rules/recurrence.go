@@ -13,8 +13,10 @@ import (
 
 // Thresholds at which brief episodes add up to a problem.
 const (
-	flapsPerHour    = 8 // episodes of one subject
-	unprovenPerHour = 4 // episodes of one subject that no success line ended
+	flapsPerHour      = 8 // episodes of one subject
+	unprovenPerHour   = 4 // episodes of one subject that no success line ended
+	requestsPerWindow = 5 // episodes of one subject of an on-demand attempt within requestWindow
+	requestWindow     = 3 * time.Hour
 	// maxChance is the probability below which a cluster of episodes is not attributed to the background rate.
 	maxChance = 0.02
 
@@ -31,34 +33,44 @@ const (
 	day = 24 * time.Hour
 )
 
-// frequent reports whether a series has too many episodes within an hour. total is the number of the subject's
+// frequent reports whether a series has too many episodes in a short time. total is the number of the subject's
 // episodes in the whole log; those outside the series set the background rate.
 func (j *retryJudge) frequent(series []episode, total int) bool {
 	span := series[len(series)-1].last.Sub(series[0].from)
 	if span <= j.limit {
 		return false
 	}
-	most, first, unproven := 0, 0, 0
-	for i, e := range series {
-		if e.end != bySuccess {
-			unproven++
-		}
-		for ; e.from.Sub(series[first].from) > time.Hour; first++ {
-			if series[first].end != bySuccess {
-				unproven--
-			}
-		}
-		if n := i - first + 1; n >= flapsPerHour || unproven >= unprovenPerHour {
-			most = max(most, n)
-		}
-	}
-	if most == 0 {
-		return false
-	}
 	others := float64(total - len(series))
 	rate := others / max(1, (j.end.Sub(j.begin)-span).Hours())
-	// Any of the other episodes could have been the first of such a cluster.
-	return others*poissonTail(rate, most-1) < maxChance || most >= 2*flapsPerHour
+	exceeds := func(episodes []episode, limit int, window time.Duration) bool {
+		n := mostWithin(episodes, window)
+		// Any of the other episodes could have been the first of such a cluster by chance.
+		return n >= limit && others*poissonTail(rate*window.Hours(), n-1) < maxChance
+	}
+	switch {
+	case mostWithin(series, time.Hour) >= 2*flapsPerHour: // too many whatever the background
+		return true
+	case j.onDemand: // only the outages that a request runs into are logged, so each stands for several
+		return exceeds(series, unprovenPerHour, time.Hour) || exceeds(series, requestsPerWindow, requestWindow)
+	}
+	return exceeds(series, flapsPerHour, time.Hour) || exceeds(unproven(series), unprovenPerHour, time.Hour)
+}
+
+// unproven returns the episodes that no success line ended.
+func unproven(episodes []episode) []episode {
+	return slices.DeleteFunc(slices.Clone(episodes), func(e episode) bool { return e.end == bySuccess })
+}
+
+// mostWithin returns the largest number of episodes that start within one window.
+func mostWithin(episodes []episode, window time.Duration) int {
+	most, first := 0, 0
+	for i, e := range episodes {
+		for e.from.Sub(episodes[first].from) > window {
+			first++
+		}
+		most = max(most, i-first+1)
+	}
+	return most
 }
 
 // poissonTail returns the probability of at least n events when mean are expected.
@@ -137,17 +149,17 @@ func (j *retryJudge) slow(episodes []episode) ([]problem, []episode) {
 // Regular maintenance also causes failures on a schedule. It differs in that a success line follows, or else in that
 // it has always been there and hits a varying number of requests.
 func (j *retryJudge) periodic(episodes []episode) ([]episode, time.Duration) {
-	unproven := slices.DeleteFunc(slices.Clone(episodes), func(e episode) bool { return e.end == bySuccess })
-	if !j.onDemand || len(unproven) < minPeriodicRuns {
+	episodes = unproven(episodes)
+	if !j.onDemand || len(episodes) < minPeriodicRuns {
 		return nil, 0
 	}
 	var intervals []time.Duration
-	for i := 1; i < len(unproven); i++ {
-		intervals = append(intervals, unproven[i].from.Sub(unproven[i-1].from))
+	for i := 1; i < len(episodes); i++ {
+		intervals = append(intervals, episodes[i].from.Sub(episodes[i-1].from))
 	}
 	slices.Sort(intervals)
 	for _, period := range []time.Duration{intervals[len(intervals)/2].Round(time.Minute), day} {
-		chain, among := longestChain(unproven, period)
+		chain, among := longestChain(episodes, period)
 		if len(chain) < minPeriodicRuns || 2*len(chain) < among {
 			continue
 		}

@@ -24,7 +24,7 @@ const (
 	// seriesGap is the longest pause between episodes that belong to the same trouble.
 	seriesGap = 30 * time.Minute
 	// familiarAfter is how many times a failure must have recovered before a brief open episode is expected to.
-	familiarAfter = 3
+	familiarAfter = 2
 	// demandPatience is how long a failure that depends on demand must be absent before it is considered over.
 	demandPatience = time.Hour
 )
@@ -178,7 +178,11 @@ func (j *retryJudge) judgeSubject(subject string, ms []*event.Match) (problems [
 	episodes := slices.DeleteFunc(tl.split(failuresOf(ms)), func(e episode) bool { return j.expected(&e) })
 	total := len(episodes)
 	problems, episodes = j.unrelieved(episodes, tl.successes)
-	for _, series := range runs(episodes, seriesGap) {
+	gap := seriesGap
+	if j.onDemand {
+		gap = demandPatience
+	}
+	for _, series := range runs(episodes, gap) {
 		found, rest := j.judgeSeries(series, total)
 		problems, brief = append(problems, found...), append(brief, rest...)
 	}

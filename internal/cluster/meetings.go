@@ -55,12 +55,25 @@ func (g *group) joinByPairs(s sets) {
 	for i, a := range single {
 		for k, b := range single[:i] {
 			if s.of(at[i]) != s.of(at[k]) {
-				if off, votes := offset(a, b); votes >= leastPairs && (likely(off) || g.logs[at[i]].dir == g.logs[at[k]].dir) {
+				off, votes := offset(a, b)
+				if votes >= leastPairs && (likely(off) || g.logs[at[i]].dir == g.logs[at[k]].dir) || connected(a, b) {
 					s.join(at[i], at[k])
 				}
 			}
 		}
 	}
+}
+
+// maxDrift is how far apart the clocks of two controllers in one time zone are assumed to be at most.
+const maxDrift = 10 * time.Minute
+
+// connected reports whether two controllers each logged a connection to the other at about the same time. One
+// connection is too little to correct a clock by, but enough to show that they are in the same cluster.
+func connected(a, b *Node) bool {
+	theirs := meetings(b, a, effect.PeerConnected)
+	return slices.ContainsFunc(meetings(a, b, effect.PeerConnected), func(t time.Time) bool {
+		return slices.ContainsFunc(theirs, func(u time.Time) bool { return t.Sub(u).Abs() <= maxDrift })
+	})
 }
 
 // likely says whether two clocks may be so far apart: some minutes, or a time zone.

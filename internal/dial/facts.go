@@ -22,6 +22,8 @@ const (
 	minFailures = 2
 	aWhile      = 5 * time.Minute
 	longAgo     = time.Hour
+	maxBurst    = 2 * time.Minute
+	settleTime  = 15 * time.Minute // of silence, after which brief failures are over
 )
 
 // maxLacking is how many services a client may lack before its restricted access is taken to be intentional.
@@ -44,7 +46,17 @@ func (d *Dial) persists(logs Logs) bool {
 	last := d.lastFailure()
 	lasted := last.until().Sub(d.Since())
 	end := logs.End(logs.Node(last.in.source, last.in.stream))
+	if end.Sub(last.until()) >= settleTime && d.twoBriefBursts() {
+		return false
+	}
 	return lasted >= aWhile && end.Sub(last.until()) <= max(longAgo, lasted)
+}
+
+// twoBriefBursts reports whether all failures are close to either the first or the last one. Two short interruptions
+// explain that as well as one outage does.
+func (d *Dial) twoBriefBursts() bool {
+	from, to := d.Since().Add(maxBurst), d.lastFailure().until().Add(-maxBurst)
+	return !slices.ContainsFunc(d.failing, func(k *mark) bool { return k.until().After(from) && k.when().Before(to) })
 }
 
 // Facts returns a fact for each service whose dials keep failing, and the facts about access and links. Services that

@@ -47,6 +47,8 @@ func (s *Session) resolution(d *diagnosis.Diagnosis) string {
 	switch {
 	case d.Role == diagnosis.Transient:
 		return "recovered automatically"
+	case d.Stale:
+		return "not seen for a day"
 	case d.Status != diagnosis.Over || s.logTime.Sub(d.Until.Time) < minRecovery:
 		return ""
 	}
