@@ -41,7 +41,7 @@ func collectCommand(e *env) *cobra.Command {
 	f.StringVarP(&since, "since", "S", "24h", "`TIME` from 6h or 2d ago, or from 2026-11-22 14:30 (UTC)")
 	f.StringVarP(&archive, "output", "o", "", "`FILE` to write instead of zlog-DATE-TIME.tar.gz")
 	f.BoolVar(&dryRun, "dry-run", false, "print the commands without running them")
-	f.StringArrayVar(&opt.Configs, "config", nil, "`PATH` of another configuration file on the hosts")
+	f.StringArrayVar(&opt.Configs, "config", nil, "`PATH` of a configuration that is not in /var/lib")
 	f.StringVar(&opt.SSHConfig, "ssh-config", "", "`FILE` to use instead of ~/.ssh/config")
 	f.StringVar(&opt.Context, "context", "", "`NAME` of the kubectl context")
 	f.DurationVar(&opt.Timeout, "timeout", 2*time.Minute, "`DURATION` after which a command is stopped")

@@ -11,8 +11,7 @@ import (
 	"testing"
 
 	"zlog/cmd"
-	"zlog/internal/cluster"
-	"zlog/internal/dial"
+	"zlog/internal/builtin"
 	"zlog/internal/event"
 	"zlog/parser"
 	"zlog/rules"
@@ -29,7 +28,7 @@ func builtInPack(t *testing.T) *rules.Set {
 		}
 		files = append(files, rules.File{Name: path.Base(n), Text: string(data), Builtin: true})
 	}
-	set, err := rules.Load(files, slices.Concat(cluster.Facts, dial.Facts))
+	set, err := rules.Load(files, builtin.Facts)
 	if err != nil {
 		t.Fatal(err)
 	}

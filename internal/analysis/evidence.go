@@ -21,6 +21,7 @@ import (
 const (
 	maxSubjects       = 3 // nodes or services that get a sentence in the summary
 	maxQuotedLogLines = 3
+	maxCitations      = 60
 )
 
 // addEvidence parses an evidence file and records it as a source.
@@ -152,6 +153,13 @@ func logsForEvidence(result *diagnosis.Result, story *cluster.Story) evidence.Lo
 		dialed = refusing
 	}
 	logs.Joining = slices.Concat(dialed, added)
+	if len(logs.Joining) == 0 && unresolved("clusters-never-joined") {
+		bootstraps := story.Bootstraps()
+		slices.SortStableFunc(bootstraps, func(a, b *event.Match) int { return a.At.Compare(b.At) })
+		for _, m := range bootstraps[min(1, len(bootstraps)):] { // all but the first controller
+			logs.Joining = append(logs.Joining, m.Node)
+		}
+	}
 	return logs
 }
 
@@ -179,7 +187,7 @@ func describeAll(set *rules.Set, failed []evidence.Outcome) *diagnosis.Diagnosis
 	if d == nil {
 		return nil
 	}
-	d.Count, d.Nodes = len(failed), nil
+	d.Count, d.Nodes = 0, nil // Count is the number of log lines
 	for i, o := range failed {
 		d.Nodes = append(d.Nodes, o.Nodes...)
 		if i > 0 && i < maxSubjects {
@@ -191,12 +199,12 @@ func describeAll(set *rules.Set, failed []evidence.Outcome) *diagnosis.Diagnosis
 			cited := diagnosis.Evidence{
 				Source: c.Source, Line: c.Line, Node: c.Node, Signature: "evidence:" + string(c.Kind), Text: c.Text, Count: 1,
 			}
-			if len(d.Evidence) < 60 && !slices.Contains(d.Evidence, cited) {
+			if len(d.Evidence) < maxCitations && !slices.Contains(d.Evidence, cited) {
 				d.Evidence = append(d.Evidence, cited)
 			}
 		}
 	}
-	if more := len(failed) - maxSubjects; more > 0 {
+	if len(failed) > maxSubjects {
 		d.Summary += fmt.Sprintf(" The same check failed in %d cases in total.", len(failed))
 	}
 	slices.Sort(d.Nodes)
@@ -237,7 +245,7 @@ func explainFindings(cause *diagnosis.Diagnosis, rule *rules.Diagnosis, failed [
 		cause.Explains = append(cause.Explains, d.ID)
 		if cause.First.IsZero() && !d.First.IsZero() {
 			cause.First, cause.Last, cause.From, cause.Status = d.First, d.Last, d.From, d.Status
-			cause.Occurrences = slices.Clone(d.Occurrences)
+			cause.Count, cause.Occurrences = d.Count, slices.Clone(d.Occurrences)
 			cause.Evidence = append(cause.Evidence, d.Evidence[:min(len(d.Evidence), maxQuotedLogLines)]...)
 		}
 	}
@@ -246,6 +254,8 @@ func explainFindings(cause *diagnosis.Diagnosis, rule *rules.Diagnosis, failed [
 // quoteLogLines adds the latest log lines that a rule accounts for, unless the finding already quotes some.
 func quoteLogLines(d *diagnosis.Diagnosis, rule *rules.Diagnosis, failed []evidence.Outcome, result *diagnosis.Result, story *cluster.Story) {
 	var quoted []diagnosis.Evidence
+	var previous *event.Match
+	count := 0
 	for _, m := range slices.Backward(story.Matches) {
 		if !slices.Contains(rule.Shows, m.Signature) || !slices.ContainsFunc(failed, func(o evidence.Outcome) bool {
 			return slices.Contains(o.Nodes, m.Node) || mentions(m.Text, &o)
@@ -257,8 +267,11 @@ func quoteLogLines(d *diagnosis.Diagnosis, rule *rules.Diagnosis, failed []evide
 				s.ExplainedBy = cmp.Or(s.ExplainedBy, d.ID)
 			}
 		}
-		if len(quoted) < maxQuotedLogLines &&
-			!slices.ContainsFunc(quoted, func(e diagnosis.Evidence) bool { return e.Source == m.Source && e.Line == m.Line }) {
+		if previous != nil && previous.Source == m.Source && previous.Line == m.Line {
+			continue // one line can match several signatures
+		}
+		previous, count = m, count+m.Count
+		if len(quoted) < maxQuotedLogLines {
 			quoted = append(quoted, diagnosis.Evidence{
 				Source: m.Source, Line: m.Line, Node: m.Node, Signature: m.Signature, Text: m.Text, Count: m.Count,
 				Time: diagnosis.Time{Time: m.Time}, Last: diagnosis.Time{Time: m.Last},
@@ -268,7 +281,7 @@ func quoteLogLines(d *diagnosis.Diagnosis, rule *rules.Diagnosis, failed []evide
 	if d.First.IsZero() && len(quoted) > 0 {
 		slices.Reverse(quoted)
 		d.Evidence = append(d.Evidence, quoted...)
-		d.First, d.Last = quoted[0].Time, quoted[len(quoted)-1].Last
+		d.First.Time, d.Last, d.Count = previous.Time, quoted[len(quoted)-1].Last, count
 	}
 }
 

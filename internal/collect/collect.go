@@ -33,7 +33,7 @@ type Options struct {
 	Hosts     []string // SSH destinations
 	SSHConfig string   // passed to ssh -F
 	Sudo      bool     // run commands on hosts with sudo -n
-	Configs   []string // absolute paths of configuration files on the hosts, in addition to those of the packages
+	Configs   []string // absolute paths of configuration files that are not where the packages put them
 
 	Kube      bool
 	Namespace string // "" for kubectl's default

@@ -157,6 +157,14 @@ func TestRun_LargeLogKeepsTheLatestLines(t *testing.T) {
 	}
 }
 
+func TestRun_ConfigFlagReplacesThePackagePath(t *testing.T) {
+	m := newMachine(t).local()
+	m.controller("/srv/ziti/ctrl.yaml", "ctrl1")
+	c := collect(t, Options{Configs: []string{"/srv/ziti/ctrl.yaml", "/srv/missing.yml"}})
+	c.file(t, "/ziti-controller/ctrl.yaml")
+	c.wantMissed(t, "the configuration", "/srv/missing.yml", false)
+}
+
 func TestRun_UnparsableConfigurationIsLeftOut(t *testing.T) {
 	m := newMachine(t).local()
 	m.write(packageConfig, "v: 3\npassword: *hush\n")

@@ -68,8 +68,9 @@ func (h *host) collect(ctx context.Context) {
 			return
 		}
 	}
-	found := h.collectUnits(ctx)
-	for i, config := range h.Configs {
+	configs, others := h.assignConfigs(ctx)
+	found := h.collectUnits(ctx, configs)
+	for i, config := range others {
 		in := h.instance(fmt.Sprintf("config-%d", i+1), "", config)
 		in.collect(ctx)
 		found = true
@@ -91,6 +92,24 @@ func (h *host) collect(ctx context.Context) {
 			Reason: "found no OpenZiti systemd unit or container; try a longer --since",
 		})
 	}
+}
+
+// assignConfigs returns the configuration of each unit. The first controller and the first router configuration in
+// Configs replace those of the packages, and the rest are returned as others.
+func (h *host) assignConfigs(ctx context.Context) (byUnit map[string]string, others []string) {
+	byUnit = map[string]string{}
+	for _, name := range h.Configs {
+		data, _ := h.output(ctx, h.exec("cat", "--", name), evidence.KindConfig.MaxBytes())
+		if config, err := evidence.ParseConfig(name, data); err == nil && byUnit["ziti-"+string(config.Kind)] == "" {
+			byUnit["ziti-"+string(config.Kind)] = name
+		} else {
+			others = append(others, name)
+		}
+	}
+	for _, unit := range []string{controller, router} {
+		byUnit[unit] = cmp.Or(byUnit[unit], "/var/lib/"+unit+"/config.yml")
+	}
+	return byUnit, others
 }
 
 // instance returns an instance that runs directly on the host.
@@ -118,10 +137,10 @@ func (h *host) instance(name, unit, config string) *instance {
 
 // collectUnits collects the systemd units of the Linux packages and reports whether it found any. A unit exists if it
 // has logged something or has a configuration.
-func (h *host) collectUnits(ctx context.Context) (found bool) {
+func (h *host) collectUnits(ctx context.Context, configs map[string]string) (found bool) {
 	var journalErr error
 	for _, unit := range []string{controller, router, tunneler} {
-		in := h.instance(unit, unit, "/var/lib/"+unit+"/config.yml")
+		in := h.instance(unit, unit, configs[unit])
 		logged := false
 		if journalErr == nil || isDenied(journalErr) {
 			var err error
@@ -133,7 +152,7 @@ func (h *host) collectUnits(ctx context.Context) (found bool) {
 			}
 		}
 		found = found || logged
-		if unit == tunneler { // its identity files hold private keys
+		if in.config == "" { // a tunneler has only identity files, which hold private keys
 			continue
 		}
 		err := in.collectEvidence(ctx)

@@ -116,6 +116,7 @@ func (s *Set) Check(logs Logs, now func() time.Time) *Report {
 	r.checkUnusedCertificates()
 	r.checkDuplicateIDs()
 	r.checkTrust()
+	r.checkTrustWithoutConfigs()
 	r.checkTrustDomains()
 	r.checkFingerprints()
 	r.checkTerminators()
@@ -197,9 +198,11 @@ func (r *Report) logOf(n *Node) *diagnosis.Node {
 		func(l *diagnosis.Node) bool { return l.ID != "" && l.ID == n.ID && l.Address == "" },
 		func(l *diagnosis.Node) bool {
 			// One configuration and one log in a directory belong together, unless they contradict each other.
-			return alone && (l.ID == "" || n.ID == "" || l.ID == n.ID) && (l.Address == "" || n.Advertise.variable()) &&
-				(r.set.inCollection(n.Source) || genericName().MatchString(stem(n.Source))) &&
-				slices.ContainsFunc(l.Sources, func(s string) bool { return dirOf(s) == dirOf(n.Source) })
+			unnamed := r.set.inCollection(n.Source) || genericName().MatchString(stem(n.Source))
+			return alone && (l.ID == "" || n.ID == "" || l.ID == n.ID) && (l.Address == "" || n.Advertise.host() == "") &&
+				slices.ContainsFunc(l.Sources, func(s string) bool {
+					return dirOf(s) == dirOf(n.Source) && (unnamed || genericName().MatchString(stem(s)))
+				})
 		},
 	} {
 		if logged := only(candidates, match); logged != nil {

@@ -2,6 +2,7 @@ package evidence
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -238,7 +239,7 @@ func (r *Report) checkDuplicateIDs() {
 	addressed := func(n *Node) bool { return n.ID != "" && n.Advertise.Value != "" && !n.Advertise.variable() }
 	for i, n := range r.Nodes {
 		for _, p := range r.peers(n) {
-			if slices.Index(r.Nodes, p) > i || !addressed(n) || !addressed(p) || n.meshID() != p.meshID() {
+			if !addressed(n) || !addressed(p) || n.meshID() != p.meshID() || slices.Index(r.Nodes, p) > i {
 				continue
 			}
 			o := n.outcome(DuplicateID, p.citeID(), p.cite(p.Advertise), n.citeID(), n.cite(n.Advertise))
@@ -269,7 +270,7 @@ func (r *Report) checkTrust() {
 	var owners []*Node
 	for _, n := range r.Nodes {
 		verifiers := r.verifiers(n)
-		if len(verifiers) == 0 && n.clustered() && n.Identities[0].CA.certificates() != nil {
+		if len(verifiers) == 0 && n.clustered() && n.Source != "" && n.Identities[0].CA.certificates() != nil {
 			verifiers = []*Node{n} // peers normally use the same bundle
 		}
 		if len(verifiers) == 0 || len(n.meshChains()) == 0 {
@@ -298,6 +299,54 @@ func (r *Report) checkTrust() {
 		}) {
 			r.add(failures[i])
 		}
+	}
+}
+
+// checkTrustWithoutConfigs checks trust when only the certificates of several controllers were provided. A bundle
+// belongs to the controller whose ID is in its path. A single bundle that some chain leads to belongs to all.
+func (r *Report) checkTrustWithoutConfigs() {
+	var bundles []*certificateFile
+	chains := map[string][]*certificateFile{} // by controller ID
+	for _, file := range r.set.certificates {
+		leaf := leafOf(file.Certificates)
+		if _, id := leaf.controllerID(); leaf.CA {
+			bundles = append(bundles, file)
+		} else if id != "" && len(file.Certificates) > 1 {
+			chains[id] = append(chains[id], file)
+		}
+	}
+	if len(r.Nodes) > 0 || len(chains) < 2 {
+		return
+	}
+	// A file with only an intermediate is more likely a signing certificate than a bundle.
+	bundles = slices.DeleteFunc(bundles, func(file *certificateFile) bool {
+		return !slices.ContainsFunc(file.Certificates, func(c *Certificate) bool { return c.SignedBy == c.KeyID })
+	})
+	inferred, anchored := &Report{set: r.set}, false
+	for _, id := range slices.Sorted(maps.Keys(chains)) {
+		// A controller can also have a web certificate under another root, so prefer a chain that reaches a bundle.
+		trusted := slices.IndexFunc(chains[id], func(chain *certificateFile) bool {
+			return slices.ContainsFunc(bundles, func(bundle *certificateFile) bool {
+				return pathToAnchor(leafOf(chain.Certificates), chain.Certificates, bundle.Certificates, anyCertificate) != nil
+			})
+		})
+		anchored = anchored || trusted >= 0
+		identity, chain := &Identity{}, &Location{Certificates: chains[id][max(trusted, 0)].Certificates}
+		if identity.Server = chain; len(chain.leaf().Hosts) == 0 {
+			identity.Server, identity.Client = nil, chain
+		}
+		if own := only(bundles, func(file *certificateFile) bool {
+			return len(bundles) == 1 || ContainsWord(file.Source, id)
+		}); own != nil {
+			identity.CA = &Location{Certificates: own.Certificates}
+		}
+		inferred.Nodes = append(inferred.Nodes, &Node{Name: id, ID: id, Config: &Config{
+			Kind: diagnosis.Controller, Cluster: &ClusterSection{}, Advertise: Setting{Value: id}, Identities: []*Identity{identity},
+		}})
+	}
+	if anchored {
+		inferred.checkTrust()
+		r.Outcomes = append(r.Outcomes, inferred.Outcomes...)
 	}
 }
 

@@ -91,6 +91,7 @@ func certificateCases() []checkCase {
 	webIdentity := east.edit("east.yml", "    apis:", "    identity: {server_cert: web.pem, ca: web-ca.pem}\n    apis:").
 		with(files{"web-ca.pem": otherRoot.pem()})
 	inline := "server_cert: |\n    pem:" + strings.ReplaceAll(server("east", expired)["east-server.pem"], "\n", "\n    ")
+	noConfigs := files{"east.yml": "", "west.yml": ""}
 	oldCA := signer(root, "east", expired)
 	return []checkCase{
 		{"healthy cluster and router", east.with(west, router(), dated), "", ""},
@@ -138,6 +139,8 @@ func certificateCases() []checkCase {
 		{"intermediate missing from the chain", east.with(west, files{"west-server.pem": leaf(signer(root, "west"), "west").pem()}),
 			evidence.Untrusted, "west"},
 		{"router does not trust its controller", east.with(router(), files{"gate.cas": otherRoot.pem()}), evidence.Untrusted, "east"},
+		{"different roots, no configurations", east.with(controllerUnder(otherRoot, "west"), noConfigs), evidence.Untrusted, "west"},
+		{"same root, no configurations", east.with(west, noConfigs, files{"a-web.pem": leaf(signer(otherRoot, "web"), "east").chain()}), "", ""},
 		{"intermediates as anchors", east.with(west, files{"east-ca.pem": signer(root, "west").pem()}), "", ""},
 		{"only the trust domains differ", east.with(controller("west", spiffe("spiffe://other.example/controller/west"))), "", ""},
 		{"certificates in another node's directory", files{

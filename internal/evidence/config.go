@@ -285,7 +285,8 @@ type yamlNode struct {
 	line int
 }
 
-var yamlError = lazyRegexp(`^yaml: (?:line (\d+): )?([^'"\x60\n]*)`)
+// yamlError matches an error up to the first quoted word, which could be a secret. Quoted punctuation is kept.
+var yamlError = lazyRegexp(`^yaml: (?:line (\d+): )?((?:[^'"\x60\n]|'\W')*)`)
 
 // parseYAML returns the top-level mapping of a document. Its errors never quote the document.
 func parseYAML(data []byte) (*yaml.Node, error) {

@@ -14,6 +14,9 @@ import (
 	"time"
 )
 
+// maxFiles bounds a Set, because some checks compare every pair of files.
+const maxFiles = 2000
+
 // Position is a line of an input file.
 type Position struct {
 	Source string `json:"source"`
@@ -29,11 +32,15 @@ type Set struct {
 	routers      entityList[Router]
 	services     map[string]string // name by ID
 	collections  []*Collection
+	files        int
 	linked       bool // link has run since the last Add
 }
 
 // Add parses a UTF-8 file of the given kind. If it returns an error, the set is unchanged.
 func (s *Set) Add(name string, kind Kind, data []byte) error {
+	if s.files++; s.files > maxFiles {
+		return fmt.Errorf("%s: more than %d configurations, certificates and lists; provide those of one network", name, maxFiles)
+	}
 	s.linked = false
 	var err error
 	switch kind {

@@ -27,13 +27,13 @@ func (s *Set) link() {
 			}
 		}
 	}
-	perFile := map[string]int{}
+	names, perFile := s.controllerNames(), map[string]int{}
 	for _, list := range s.memberLists {
 		perFile[list.Source]++
 	}
 	for _, list := range s.memberLists {
 		if !list.summarized && perFile[list.Source] == 1 {
-			list.Owner = s.ownerOf(list)
+			list.Owner = s.ownerOf(list, names)
 		}
 	}
 }
@@ -151,30 +151,12 @@ func (s *Set) claimsOn(file *certificateFile, claims []claim) []claim {
 }
 
 // ownerOf returns the ID of the controller that produced a list, or "" if it is unknown.
-func (s *Set) ownerOf(list *MemberList) string {
+func (s *Set) ownerOf(list *MemberList, names map[string][]string) string {
 	if c := s.configIn(dirOf(list.Source)); c != nil && s.inCollection(list.Source) {
 		if row := list.find(func(m Member) bool { return m.Address == c.Advertise.Value }); row != nil {
 			return row.ID
 		}
 		return cmp.Or(c.id(), defaultName(c))
-	}
-	names := map[string][]string{} // the names that each controller goes by
-	for _, l := range s.memberLists {
-		for _, m := range l.Members {
-			names[m.ID] = append(names[m.ID], m.ID, firstLabel(hostOf(m.Address)), hostOf(m.Address))
-		}
-	}
-	for _, c := range s.configs {
-		if c.Kind != diagnosis.Controller {
-			continue
-		}
-		id := cmp.Or(c.id(), defaultName(c))
-		for _, l := range s.memberLists {
-			if row := l.find(func(m Member) bool { return m.Address == c.Advertise.Value }); row != nil {
-				id = row.ID
-			}
-		}
-		names[id] = append(names[id], defaultName(c), firstLabel(c.host()))
 	}
 	for _, part := range []string{last(splitPath(list.Source)), path.Base(dirOf(list.Source))} {
 		var matches []string
@@ -193,6 +175,28 @@ func (s *Set) ownerOf(list *MemberList) string {
 		}
 	}
 	return ""
+}
+
+// controllerNames returns the names that each controller goes by, keyed by its ID.
+func (s *Set) controllerNames() map[string][]string {
+	names := map[string][]string{}
+	idAt := map[string]string{}
+	for _, l := range s.memberLists {
+		for _, m := range l.Members {
+			if m.Address != "" && idAt[m.Address] != m.ID {
+				idAt[m.Address] = m.ID
+				names[m.ID] = append(names[m.ID], m.ID, firstLabel(hostOf(m.Address)), hostOf(m.Address))
+			}
+		}
+	}
+	for _, c := range s.configs {
+		if c.Kind != diagnosis.Controller {
+			continue
+		}
+		id := cmp.Or(idAt[c.Advertise.Value], c.id(), defaultName(c))
+		names[id] = append(names[id], defaultName(c), firstLabel(c.host()))
+	}
+	return names
 }
 
 // configIn returns the configuration in a directory, or nil unless there is exactly one.
@@ -226,7 +230,7 @@ func (c *Config) host() string {
 }
 
 // genericName matches the names of files and certificates that do not identify a node.
-var genericName = lazyRegexp(`(?i)^(ziti[-_])?(edge[-_])?(config|controller|ctrl|router|server|client)([-_]config)?$`)
+var genericName = lazyRegexp(`(?i)^(ziti[-_])?(edge[-_])?(config|controller|ctrl|router|server|client|journal)([-_]config)?$`)
 
 // ContainsWord reports whether text contains word, delimited by anything but letters and digits.
 func ContainsWord(text, word string) bool {

@@ -42,6 +42,7 @@ recipes:
     steps:
       - do: "Collect the configurations and certificates, and run preflight on the archive."
         command: 'zlog collect --sudo --ssh "${HOSTS:?the controller hosts, separated by commas}"'
+        machine: a host with SSH access to the controllers
 
   - id: preflight-name-joiner
     title: Name the joining controller
