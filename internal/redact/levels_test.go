@@ -111,3 +111,15 @@ func TestLevels_EachRemovesWhatTheOneBelowRemoves(t *testing.T) {
 		}
 	}
 }
+
+func TestStream_SecretSplitAcrossJournalEntries(t *testing.T) {
+	out := redactLines(t, Standard, []string{
+		`{"_HOSTNAME":"zbox41","CONTAINER_NAME":"a","MESSAGE":"login: passw","CONTAINER_PARTIAL_MESSAGE":"true"}`,
+		`{"_HOSTNAME":"zbox41","CONTAINER_NAME":"b","MESSAGE":"ready"}`,
+		`{"_HOSTNAME":"zbox41","CONTAINER_NAME":"a","MESSAGE":"ord=70315529"}`,
+	})
+	all := strings.Join(out, "\n")
+	if strings.Contains(all, "70315529") || strings.Contains(all, "zbox41") || !strings.Contains(out[1], `"ready"`) {
+		t.Error(all)
+	}
+}

@@ -173,7 +173,7 @@ func (s *Stream) join(line string) (string, bool) {
 	}
 	delete(s.parts, c.to)
 	if p.left > 0 {
-		return c.head + Notice(p.left) + c.end, false
+		return c.head + Notice(p.left) + c.end, c.hasFields
 	}
 	return c.head + p.text + c.tail, true
 }
@@ -186,13 +186,17 @@ type piece struct {
 	head, text, tail string
 	end              string // a tail that says nothing
 	to               string // what it was written to; "" if the line is none of a runtime's
-	more             bool   // the text goes on in the next line
+	more             bool   // the text continues in the next line
+	hasFields        bool   // head and end contain fields that need redaction
 }
 
 // cut takes a container's line apart.
 func cut(line string) piece {
 	if strings.HasPrefix(line, dockerHead) {
 		return cutByDocker(line)
+	}
+	if strings.HasPrefix(line, `{"`) && strings.Contains(line, journalMessage) {
+		return cutByJournald(line)
 	}
 	at := strings.IndexByte(line, ' ')
 	if at < 20 || at > 36 || line[0] < '0' || line[0] > '9' || len(line) < at+10 {
@@ -224,6 +228,25 @@ func cutByDocker(line string) piece {
 		to = "docker, stderr"
 	}
 	return piece{head: dockerHead, text: text, tail: tail, end: `\n"}`, to: to, more: len(text) >= dockerCut && !strings.HasSuffix(text, `\n`)}
+}
+
+const journalMessage = `"MESSAGE":"`
+
+// cutByJournald splits an entry of journalctl -o json. Docker's journald driver marks all but the last part of a line:
+//
+//	{"CONTAINER_NAME":"ziti","MESSAGE":"{\"level\":\"info\",\"ms","CONTAINER_PARTIAL_MESSAGE":"true"}
+func cutByJournald(line string) piece {
+	from := strings.Index(line, journalMessage) + len(journalMessage)
+	end := stringEnd(line, from-1)
+	if end < 0 {
+		return piece{}
+	}
+	_, container, _ := strings.Cut(line, `"CONTAINER_NAME":"`)
+	container, _, _ = strings.Cut(container, `"`)
+	return piece{
+		head: line[:from], text: line[from : end-1], tail: line[end-1:], end: line[end-1:], hasFields: true,
+		to: "journald " + container, more: strings.Contains(line, `"CONTAINER_PARTIAL_MESSAGE":"true"`),
+	}
 }
 
 // Rename gives a source that was read under a name of its own its name.
