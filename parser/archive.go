@@ -118,7 +118,7 @@ func (w *walk) layer(name string, r io.Reader, depth int) {
 	case magicOther, magicCpio, magicJournal:
 		w.fail(name, fmt.Errorf("%s: %s", name, unread[kind]))
 	default:
-		if kind := evidenceKind(name, head); kind != "" {
+		if kind := w.kindToRead(name, head); kind != "" {
 			w.evidence(name, kind, br)
 			return
 		}

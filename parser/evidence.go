@@ -27,6 +27,16 @@ func evidenceKind(name string, head []byte) evidence.Kind {
 	return kind
 }
 
+// kindToRead is evidenceKind for a file that has been selected for reading. If such a file is named like evidence and
+// is not a log, parsing it as evidence explains what is wrong with it.
+func (w *walk) kindToRead(name string, head []byte) evidence.Kind {
+	kind := evidenceKind(name, head)
+	if byName := evidence.KindByName(name); kind == "" && byName != "" && w.tap == nil && !hasRecord(UTF8(head)) {
+		return byName
+	}
+	return kind
+}
+
 // evidence reads an evidence file. Read passes it to Options.Evidence; Raw returns its lines without secrets.
 func (w *walk) evidence(name string, kind evidence.Kind, r io.Reader) {
 	if w.opt.Evidence == nil && w.tap == nil {

@@ -3,6 +3,7 @@ package analysis
 import (
 	"bytes"
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -33,6 +34,8 @@ func (r *Reading) addEvidence(file parser.EvidenceFile) {
 	switch {
 	case file.Kind == evidence.KindSecret:
 		source.Notice = evidence.SecretNotice
+	case errors.Is(file.Err, evidence.ErrUnrelated):
+		source.Notice, file.Err, file.Data = "skipped: "+evidence.ErrUnrelated.Error(), nil, nil
 	case evidence.HasPrivateKey(file.Data):
 		source.Notice = "the private key in this file was ignored"
 	}

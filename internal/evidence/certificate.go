@@ -87,10 +87,13 @@ func parseCertificates(name string, data []byte) ([]*Certificate, error) {
 	if begin > 0 {
 		return nil, &lineError{begin, "truncated certificate: the END line is missing; copy the file again"}
 	}
-	if len(certificates) == 0 {
-		return nil, errors.New("no PEM certificate found")
+	switch {
+	case len(certificates) > 0:
+		return certificates, nil
+	case bytes.Contains(data, []byte("-----BEGIN ")):
+		return nil, ErrUnrelated
 	}
-	return certificates, nil
+	return nil, errors.New("no PEM certificate found; convert a DER file with openssl x509 -inform der")
 }
 
 func newCertificate(parsed *x509.Certificate, at Position) *Certificate {

@@ -73,6 +73,9 @@ func ParseConfig(name string, data []byte) (*Config, error) {
 		return nil, err
 	}
 	root := yamlNode{node: doc}
+	if root.get("v").node == nil && root.get("ctrl").node == nil {
+		return nil, ErrUnrelated
+	}
 	if v := root.get("v").setting(); v.Value != "3" && !v.variable() {
 		return nil, &lineError{max(v.Line, 1), `unsupported configuration version; OpenZiti requires "v: 3"`}
 	}
@@ -303,7 +306,7 @@ func parseYAML(data []byte) (*yaml.Node, error) {
 		return nil, errors.New(message)
 	}
 	if len(doc.Content) == 0 || doc.Content[0].Kind != yaml.MappingNode {
-		return nil, errors.New("not a controller or router configuration: the top level is not a YAML mapping")
+		return nil, ErrUnrelated
 	}
 	return doc.Content[0], nil
 }

@@ -18,7 +18,7 @@ const (
 	KindMembers      Kind = "member-list"
 	KindTerminators  Kind = "terminator-list"
 	KindRouters      Kind = "edge-router-list"
-	KindEmptyList    Kind = "empty-list"
+	KindEmptyList    Kind = "empty-list" // has no complete row from which to tell its type
 	KindCollection   Kind = "collection"
 	KindSummary      Kind = "evidence-summary"
 	KindSecret       Kind = "secret" // a private key, an identity or an environment file; never parsed or copied
@@ -69,7 +69,7 @@ func Detect(name string, head []byte) Kind {
 		return detectJSON(head)
 	case yamlStart().MatchString(first[0]) && isConfig(ext, head):
 		return KindConfig
-	case bytes.Contains(head, []byte("-----BEGIN ")) && (pemPreamble().MatchString(first[0]) || IsCertificateName(name)):
+	case bytes.Contains(head, []byte("-----BEGIN ")) && (pemPreamble().MatchString(first[0]) || KindByName(name) == KindCertificates):
 		return detectPEM(head)
 	}
 	for _, line := range first {
@@ -80,13 +80,15 @@ func Detect(name string, head []byte) Kind {
 	return ""
 }
 
-// IsCertificateName reports whether a file has an extension that is usual for PEM certificates.
-func IsCertificateName(name string) bool {
+// KindByName returns the kind that a file's extension suggests, or "".
+func KindByName(name string) Kind {
 	switch strings.ToLower(path.Ext(name)) {
 	case ".pem", ".crt", ".cert", ".cer", ".cas":
-		return true
+		return KindCertificates
+	case ".yml", ".yaml":
+		return KindConfig
 	}
-	return false
+	return ""
 }
 
 // leadingLines returns up to n trimmed lines that are neither blank nor comments.
@@ -155,6 +157,10 @@ func detectList(head []byte, empty bool) Kind {
 		return KindTerminators
 	case has(`"./edge-routers/`), has(`"isOnline"`):
 		return KindRouters
+	case len(head) < 2<<10: // the whole file
+		if _, err := firstJSONValue(head); err != nil {
+			return KindEmptyList
+		}
 	}
 	return ""
 }

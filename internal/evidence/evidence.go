@@ -17,6 +17,9 @@ import (
 // maxFiles bounds a Set, because some checks compare every pair of files.
 const maxFiles = 2000
 
+// ErrUnrelated is returned for a well-formed file of another type, such as a Compose file or a public key.
+var ErrUnrelated = errors.New("not a controller or router configuration, or a certificate")
+
 // Position is a line of an input file.
 type Position struct {
 	Source string `json:"source"`
@@ -54,6 +57,8 @@ func (s *Set) Add(name string, kind Kind, data []byte) error {
 		err = s.addTerminators(name, data)
 	case KindRouters:
 		err = s.addRouters(name, data)
+	case KindEmptyList:
+		_, err = firstJSONValue(data)
 	case KindCollection:
 		err = s.addCollection(name, data)
 	case KindSummary:

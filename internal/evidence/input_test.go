@@ -93,6 +93,22 @@ func TestInput_BadFileIsNamedAndTheRestIsDiagnosed(t *testing.T) {
 	}
 }
 
+func TestInput_NamedFileThatIsNotEvidence(t *testing.T) {
+	for name, test := range map[string]struct{ content, err, notice string }{
+		"broken.yml":  {"a: [\n", "broken.yml:1: invalid YAML", ""},
+		"binary.crt":  {"0\x82\x01\x00", "binary.crt: no PEM certificate", ""},
+		"cut.json":    {`{"data": [{"id":`, "cut.json:1: invalid JSON", ""},
+		"compose.yml": {"services: {}\n", "", "skipped"},
+		"public.pem":  {"-----BEGIN PUBLIC KEY-----\n", "", "skipped"},
+	} {
+		source := analyze(t, filepath.Join(files{name: test.content}.write(t), name)).Result.Sources[0]
+		if !strings.Contains(source.Error, test.err) || (source.Error == "") != (test.err == "") ||
+			!strings.Contains(source.Notice, test.notice) {
+			t.Errorf("%s: error = %q, notice = %q", name, source.Error, source.Notice)
+		}
+	}
+}
+
 func TestDetect_LeavesOtherFilesAlone(t *testing.T) {
 	for name, content := range (files{
 		"compose.yml":   "services:\n  ctrl:\n    image: openziti/ziti-controller\n",

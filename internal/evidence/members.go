@@ -80,8 +80,7 @@ func parseMemberTables(name string, data []byte) ([]*MemberList, error) {
 			return cells[max(0, slices.Index(columns, field))]
 		}))
 	}
-	if bytes.Count(data, []byte("╭")) > bytes.Count(data, []byte("╰")) && bytes.Contains(data, []byte("╭")) &&
-		!bytes.HasSuffix(bytes.TrimSpace(data), []byte("╯")) {
+	if bytes.Count(data, []byte("╭")) > bytes.Count(data, []byte("╰")) {
 		return nil, &lineError{number, "truncated member list: the table has no bottom border; save the output again"}
 	}
 	return lists, nil
