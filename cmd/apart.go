@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"zlog/internal/fileio"
-	"zlog/internal/report"
+	"zlog/internal/textutil"
 	"zlog/parser"
 )
 
@@ -78,14 +78,14 @@ func (e *env) apart(sources []*parser.Source) ([]*parser.Source, error) {
 		}
 		for _, t := range e.targets {
 			if os.SameFile(t.info, info) {
-				return nil, fmt.Errorf("%s %s would replace the log %s: write to another file", t.flag, report.Safe(t.file), name)
+				return nil, fmt.Errorf("%s %s would replace the log %s: write to another file", t.flag, textutil.Escape(t.file), name)
 			}
 		}
 		kept = append(kept, s)
 	}
 	for _, t := range e.targets {
 		if t.log {
-			return nil, fmt.Errorf("%s %s would replace a log: write to another file", t.flag, report.Safe(t.file))
+			return nil, fmt.Errorf("%s %s would replace a log: write to another file", t.flag, textutil.Escape(t.file))
 		}
 	}
 	if len(kept) == 0 && left != nil {
@@ -97,7 +97,7 @@ func (e *env) apart(sources []*parser.Source) ([]*parser.Source, error) {
 // sourceInfo gives a source's file and how to call it.
 func (e *env) sourceInfo(s *parser.Source) (string, fs.FileInfo) {
 	if s.Name != "-" {
-		return report.Safe(s.Name), s.Info()
+		return textutil.Escape(s.Name), s.Info()
 	}
 	if f, ok := e.in.(*os.File); ok {
 		info, _ := f.Stat()

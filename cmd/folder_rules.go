@@ -7,7 +7,7 @@ import (
 
 	"zlog/internal/analysis"
 	"zlog/internal/diagnosis"
-	"zlog/internal/report"
+	"zlog/internal/textutil"
 	"zlog/rules"
 )
 
@@ -62,6 +62,6 @@ func (e *env) tellHidden(r *diagnosis.Result, said map[string]bool) {
 		if f.ShownAs != "" {
 			how = "lowers to " + string(f.ShownAs)
 		}
-		fmt.Fprintf(e.err, "zlog: ./%s %s: %s (%s); --no-ignore shows it\n", f.File, how, report.Safe(f.Title), f.Severity)
+		fmt.Fprintf(e.err, "zlog: ./%s %s: %s (%s); --no-ignore shows it\n", f.File, how, textutil.Escape(f.Title), f.Severity)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"zlog/internal/builtin"
 	"zlog/internal/fuzzseed"
 	"zlog/internal/report"
+	"zlog/internal/textutil"
 	"zlog/parser"
 )
 
@@ -54,7 +55,7 @@ func FuzzDiagnose(f *testing.F) {
 		for i := range file.Result.Diagnoses {
 			_ = report.Event(&out, "update", "why", &file.Result.Diagnoses[i], false)
 		}
-		if s := out.String(); report.Safe(strings.ReplaceAll(s, "\n", "")) != strings.ReplaceAll(s, "\n", "") {
+		if s := out.String(); textutil.Escape(strings.ReplaceAll(s, "\n", "")) != strings.ReplaceAll(s, "\n", "") {
 			t.Errorf("a report that is not safe to print:\n%q", s)
 		}
 	})

@@ -10,6 +10,7 @@ import (
 
 	"zlog/internal/fileio"
 	"zlog/internal/report"
+	"zlog/internal/textutil"
 	"zlog/parser"
 )
 
@@ -85,7 +86,7 @@ func (m *meter) draw(now time.Time) { m.show(now, m.line(now.Sub(m.start))) }
 
 func (m *meter) show(now time.Time, text string) {
 	m.drawn = now
-	fmt.Fprintf(m.w, "\r%s\x1b[K", report.Clip(text, m.wide-1))
+	fmt.Fprintf(m.w, "\r%s\x1b[K", textutil.Clip(text, m.wide-1))
 }
 
 // fetched is told how many lines came out of a store, in how many bytes.
@@ -110,7 +111,7 @@ func (m *meter) line(took time.Duration) string {
 	if name == "-" {
 		name = "standard input"
 	}
-	return s + report.Safe(name)
+	return s + textutil.Escape(name)
 }
 
 // done clears the line.

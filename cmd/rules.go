@@ -13,7 +13,7 @@ import (
 
 	"zlog/internal/builtin"
 	"zlog/internal/event"
-	"zlog/internal/report"
+	"zlog/internal/textutil"
 	"zlog/parser"
 	"zlog/rules"
 )
@@ -89,7 +89,7 @@ func (e *env) table(rows [][]string) error {
 	}
 	for line := range strings.Lines(b.String()) {
 		line = strings.TrimRight(line, " \n")
-		if _, err := fmt.Fprintln(e.out, report.Clip(line, width)); err != nil {
+		if _, err := fmt.Fprintln(e.out, textutil.Clip(line, width)); err != nil {
 			return err
 		}
 	}
@@ -137,7 +137,7 @@ func (p *page) raw(label string, lines []string) {
 	fmt.Fprintln(p.w, label)
 	for _, l := range lines {
 		for part := range strings.SplitSeq(strings.TrimRight(l, "\n"), "\n") {
-			fmt.Fprintln(p.w, "  "+report.Safe(part))
+			fmt.Fprintln(p.w, "  "+textutil.Escape(part))
 		}
 	}
 }

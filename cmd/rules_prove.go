@@ -12,7 +12,7 @@ import (
 
 	"zlog/internal/analysis"
 	"zlog/internal/diagnosis"
-	"zlog/internal/report"
+	"zlog/internal/textutil"
 	"zlog/parser"
 	"zlog/rules"
 )
@@ -83,7 +83,7 @@ one fails, 2 if the rules have mistakes.`,
 
 func (e *env) printTests(r testReport) error {
 	for _, p := range r.Failed {
-		fmt.Fprintf(e.out, "%s: rule %q: a sample must %s: %s\n  %s\n", p.At, p.Signature, p.Must, p.Wrong, report.Safe(p.Sample))
+		fmt.Fprintf(e.out, "%s: rule %q: a sample must %s: %s\n  %s\n", p.At, p.Signature, p.Must, p.Wrong, textutil.Escape(p.Sample))
 	}
 	bad := 0
 	for _, t := range r.Tests {

@@ -11,6 +11,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/report"
+	"zlog/internal/textutil"
 	"zlog/parser"
 	"zlog/rules"
 )
@@ -136,7 +137,7 @@ func (p *page) way(w *rules.SeenWay) {
 		for _, m := range s.Misses {
 			p.match(m.Match)
 			for _, why := range m.Why {
-				p.wrap("        but ", "            ", report.Safe(why))
+				p.wrap("        but ", "            ", textutil.Escape(why))
 			}
 		}
 	}
@@ -161,8 +162,8 @@ func (p *page) match(m *event.Match) {
 	if _, fact := m.Fact(); !fact {
 		text = report.Message(m.Text)
 	}
-	fmt.Fprintln(p.w, "      "+report.Safe(at))
-	fmt.Fprintln(p.w, "        "+report.Clip(report.Safe(text), max(p.width-8, 40)))
+	fmt.Fprintln(p.w, "      "+textutil.Escape(at))
+	fmt.Fprintln(p.w, "        "+textutil.Clip(textutil.Escape(text), max(p.width-8, 40)))
 }
 
 func (e *env) explainSignature(c *cobra.Command, a *analysis.Run, id string, sources []*parser.Source) error {
@@ -203,19 +204,19 @@ func (p *page) seen(list []rules.Seen, why bool) {
 		if s.Alike > 1 {
 			more = fmt.Sprintf(" (and %d alike)", s.Alike-1)
 		}
-		fmt.Fprintf(p.w, "  %s:%d%s\n", report.Safe(s.Source), s.Line, more)
-		fmt.Fprintln(p.w, "    "+report.Clip(report.Safe(report.Message(s.Text)), max(p.width-4, 40)))
+		fmt.Fprintf(p.w, "  %s:%d%s\n", textutil.Escape(s.Source), s.Line, more)
+		fmt.Fprintln(p.w, "    "+textutil.Clip(textutil.Escape(report.Message(s.Text)), max(p.width-4, 40)))
 		if !why {
 			continue
 		}
 		for _, f := range s.Held {
-			p.wrap("    ✓ ", "      ", report.Safe(f))
+			p.wrap("    ✓ ", "      ", textutil.Escape(f))
 		}
 		for _, f := range s.Failed {
-			p.wrap("    ✗ ", "      ", report.Safe(f))
+			p.wrap("    ✗ ", "      ", textutil.Escape(f))
 		}
 		if s.Unless != "" {
-			p.wrap("    ✗ ", "      ", report.Safe("excepted: "+s.Unless))
+			p.wrap("    ✗ ", "      ", textutil.Escape("excepted: "+s.Unless))
 		}
 	}
 }

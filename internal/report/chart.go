@@ -130,11 +130,11 @@ type laidOut struct {
 
 // lane draws what a node was doing.
 func (c *chart) lane(x *axis, clock summary.Clock, l *diagnosis.Lane, top int) laidOut {
-	out := laidOut{chartLane{Node: l.Node, Label: Clip(l.Node, int(float64(c.W)/8)), Top: top, LabelY: top + 14}, labelHeight + barHeight + 14}
+	out := laidOut{chartLane{Node: l.Node, Label: textutil.Clip(l.Node, int(float64(c.W)/8)), Top: top, LabelY: top + 14}, labelHeight + barHeight + 14}
 	bar := func(class, tip, text string, from, to time.Time, y, h int) {
 		a, b := x.at(from), x.at(to)
 		c.States[class] = true
-		if text != "" && float64(Width(text))*letter+10 <= b-a {
+		if text != "" && float64(textutil.Width(text))*letter+10 <= b-a {
 			c.Texts = append(c.Texts, chartText{Text: text, Anchor: class, X: a + 5, Y: y + 13})
 		}
 		out.Bars = append(out.Bars, chartBar{Class: class, Tip: tip, X: a, Width: max(2, b-a), Y: y, Height: h})

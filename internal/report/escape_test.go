@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"zlog/internal/fuzzseed"
+	"zlog/internal/textutil"
 )
 
 func FuzzMessage(f *testing.F) {
@@ -11,9 +12,9 @@ func FuzzMessage(f *testing.F) {
 	fuzzseed.Add(f, `time="2026-11-22T19:54:49Z" level=info msg="election \"won\"" tally=1 x`)
 	fuzzseed.Add(f, "[71611.203] WARNING ziti/run: starting")
 	f.Fuzz(func(t *testing.T, s string) {
-		for _, l := range wrap(Safe(Message(s)), 20) {
-			if Width(l) > 20 {
-				t.Errorf("%q is %d wide", l, Width(l))
+		for _, l := range textutil.Wrap(textutil.Escape(Message(s)), 20) {
+			if textutil.Width(l) > 20 {
+				t.Errorf("%q is %d wide", l, textutil.Width(l))
 			}
 		}
 	})

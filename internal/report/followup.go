@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
 )
 
 // fates are how a terminal shows what became of a finding, in the order in which they are told.
@@ -72,14 +73,14 @@ func (p *page) outcome(clock summary.Clock, mark span, says string, x *diagnosis
 		if x.Fate == diagnosis.StillThere && !l.Last.IsZero() {
 			at = l.Last
 		}
-		lead := span{fmt.Sprintf("    %s:%d  %s  ", Safe(l.Source), l.Line, clock.At(at)), dim}
-		if Width(lead.text) > p.width/2 {
+		lead := span{fmt.Sprintf("    %s:%d  %s  ", textutil.Escape(l.Source), l.Line, clock.At(at)), dim}
+		if textutil.Width(lead.text) > p.width/2 {
 			p.line(lead)
 			lead = in(6)
 		}
 		p.para(lead, l.Says, plain)
 		if l.Text != "" {
-			p.para(in(6), "> "+Clip(Safe(Message(l.Text)), 2*p.width), dim)
+			p.para(in(6), "> "+textutil.Clip(textutil.Escape(Message(l.Text)), 2*p.width), dim)
 		}
 	}
 	if x.Wait != "" {

@@ -17,7 +17,7 @@ import (
 func JSON(w io.Writer, r *diagnosis.Result) error { return Encode(w, r, "  ") }
 
 // Encode writes a value as JSON, on one line if there is no indent, ending in a line feed. JSON itself asks for escapes below
-// U+0020 only; here all that Safe makes visible is escaped, for a log's line may stand in it, and a terminal may show it.
+// U+0020 only; here all that textutil.Escape makes visible is escaped, for a log's line may stand in it, and a terminal may show it.
 func Encode(w io.Writer, v any, indent string) error {
 	enc := json.NewEncoder(escaper{w})
 	enc.SetEscapeHTML(false)

@@ -85,11 +85,11 @@ func show(s string) string {
 	if strings.ContainsAny(s, "\n\t") {
 		lines := strings.Split(strings.TrimRight(s, "\n"), "\n")
 		for i, l := range lines {
-			lines[i] = Safe(strings.ReplaceAll(strings.TrimRight(l, "\r"), "\t", "    "))
+			lines[i] = textutil.Escape(strings.ReplaceAll(strings.TrimRight(l, "\r"), "\t", "    "))
 		}
 		s = strings.Join(lines, "\n")
 	} else {
-		s = Safe(s)
+		s = textutil.Escape(s)
 	}
 	if cut > 0 {
 		s += fmt.Sprintf(" … (%d more bytes)", cut)
@@ -100,7 +100,7 @@ func show(s string) string {
 // saying returns a short label for a line of evidence: its signature's title, or else the start of its text.
 func saying(e diagnosis.Evidence) string {
 	if e.Says == "" && e.Text != "" {
-		return Clip(e.Text, 120)
+		return textutil.Clip(e.Text, 120)
 	}
 	return firstText(e.Says, e.Signature)
 }

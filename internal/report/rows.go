@@ -8,6 +8,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
 )
 
 // Row is the answer to one of several tickets.
@@ -32,7 +33,7 @@ func Rows(w io.Writer, rows []Row, o TextOptions) error {
 	for _, r := range rows {
 		t := told{r, summary.Of(r.Result)}
 		all = append(all, t)
-		names = max(names, Width(Safe(r.Name)))
+		names = max(names, textutil.Width(textutil.Escape(r.Name)))
 		if t.Mark == summary.Wrong {
 			wrong++
 		}
@@ -50,7 +51,7 @@ func Rows(w io.Writer, rows []Row, o TextOptions) error {
 			says += " · " + aside
 		}
 		mark := marks[t.Mark]
-		p.para(span{mark.text + pad(Clip(Safe(t.Name), names), names) + "  ", mark.style}, says, plain)
+		p.para(span{mark.text + textutil.Pad(textutil.Clip(textutil.Escape(t.Name), names), names) + "  ", mark.style}, says, plain)
 	}
 	p.blank()
 	p.para(in(0), "Run zlog TICKET for the details of one.", dim)

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
 )
 
 // style is a set of SGR codes of the 16 basic colours, which the terminal's own theme chooses. No style carries a
@@ -27,7 +28,7 @@ type span struct {
 	style style
 }
 
-// page is a report on its way to text. All that goes into it passes Safe in line, so that nothing from a log can
+// page is a report on its way to text. All that goes into it is escaped in line, so that nothing from a log can
 // reach the terminal's controls.
 type page struct {
 	buf    bytes.Buffer
@@ -43,7 +44,7 @@ func (p *page) line(spans ...span) {
 		spans = spans[:len(spans)-1]
 	}
 	for i, s := range spans {
-		t := Safe(s.text)
+		t := textutil.Escape(s.text)
 		if i == len(spans)-1 {
 			t = strings.TrimRight(t, " ")
 		}
@@ -71,7 +72,7 @@ func (p *page) head(name string, note string) {
 		p.line(span{name, bold})
 		return
 	}
-	if note = Safe(note); Width(name)+2+Width(note) > p.width {
+	if note = textutil.Escape(note); textutil.Width(name)+2+textutil.Width(note) > p.width {
 		p.line(span{name, bold})
 		p.para(in(2), note, dim)
 		return
@@ -82,9 +83,9 @@ func (p *page) head(name string, note string) {
 // para writes a wrapped paragraph. lead stands before its first line; the others are indented to where the text
 // began.
 func (p *page) para(lead span, text string, st style) {
-	lead.text = Safe(lead.text)
-	in := Width(lead.text)
-	for i, l := range wrap(Safe(text), min(p.prose, p.width)-in) {
+	lead.text = textutil.Escape(lead.text)
+	in := textutil.Width(lead.text)
+	for i, l := range textutil.Wrap(textutil.Escape(text), min(p.prose, p.width)-in) {
 		if i > 0 {
 			lead = span{strings.Repeat(" ", in), plain}
 		}

@@ -13,6 +13,7 @@ import (
 	"unicode"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden files")
@@ -85,20 +86,20 @@ func TestTextFitsTheWidth(t *testing.T) {
 		for _, d := range r.Diagnoses {
 			for _, s := range d.Remediation {
 				short, _ := shortenVariables(s.Command, map[string]bool{})
-				whole[strings.TrimSpace(Safe(short))] = true
+				whole[strings.TrimSpace(textutil.Escape(short))] = true
 			}
 			for _, c := range d.Confirm {
-				whole[strings.TrimSpace(Safe(c.Command))] = true
+				whole[strings.TrimSpace(textutil.Escape(c.Command))] = true
 			}
 			for _, u := range d.References {
-				whole[strings.TrimSpace(Safe(u))] = true
+				whole[strings.TrimSpace(textutil.Escape(u))] = true
 			}
 		}
 		for _, width := range []int{40, 63, 80, 120, 200} {
 			for _, verbose := range []bool{false, true} {
 				for i, line := range strings.Split(render(t, r, TextOptions{Width: width, Verbose: verbose}), "\n") {
-					if Width(line) > width && !whole[strings.TrimSpace(line)] {
-						t.Errorf("%s at %d columns: line %d is %d wide: %s", name, width, i+1, Width(line), line)
+					if textutil.Width(line) > width && !whole[strings.TrimSpace(line)] {
+						t.Errorf("%s at %d columns: line %d is %d wide: %s", name, width, i+1, textutil.Width(line), line)
 					}
 				}
 			}

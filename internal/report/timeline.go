@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
 )
 
 const stampWidth = len("15:04:05.000")
@@ -27,7 +28,7 @@ func Timeline(w io.Writer, all []diagnosis.Node, moments []diagnosis.Moment, wid
 	for _, n := range all {
 		t.nodes = append(t.nodes, n.Name)
 		if n.ClockOffsetMS == 0 && strings.HasPrefix(n.Clock, "not compared") {
-			uncompared = append(uncompared, Safe(n.Name))
+			uncompared = append(uncompared, textutil.Escape(n.Name))
 		}
 	}
 	t.column = min((width-stampWidth-2*len(all))/max(len(all), 1), 46)
@@ -38,7 +39,7 @@ func Timeline(w io.Writer, all []diagnosis.Node, moments []diagnosis.Moment, wid
 	}
 	for _, n := range all {
 		if offset := time.Duration(n.ClockOffsetMS) * time.Millisecond; offset != 0 {
-			hang(w, "", fmt.Sprintf("Times from %s are corrected for a clock offset of %s.", Safe(n.Name), offset), width)
+			hang(w, "", fmt.Sprintf("Times from %s are corrected for a clock offset of %s.", textutil.Escape(n.Name), offset), width)
 		}
 	}
 	if len(uncompared) > 0 && len(all) > 1 {
@@ -80,7 +81,7 @@ func (t *table) rows(moments []diagnosis.Moment) {
 
 // row writes a moment across the full width.
 func (t *table) row(m *diagnosis.Moment) {
-	lead, text := pad(timeText(m.Time, "15:04:05.000"), stampWidth)+"  ", momentSays(m)
+	lead, text := textutil.Pad(timeText(m.Time, "15:04:05.000"), stampWidth)+"  ", momentSays(m)
 	switch m.Kind {
 	case diagnosis.IncidentStarted:
 		lead += "✘ "
@@ -92,13 +93,13 @@ func (t *table) row(m *diagnosis.Moment) {
 	} else if m.Node != "" {
 		text = m.Node + ": " + text
 	}
-	hang(t.w, lead, Safe(text), t.width)
+	hang(t.w, lead, textutil.Escape(text), t.width)
 }
 
 func (t *table) columns(moments []diagnosis.Moment) {
-	head := pad("TIME", stampWidth)
+	head := textutil.Pad("TIME", stampWidth)
 	for _, n := range distinct(t.nodes, t.column) {
-		head += "  " + pad(n, t.column)
+		head += "  " + textutil.Pad(n, t.column)
 	}
 	fmt.Fprintln(t.w, strings.TrimRight(head, " "))
 	down := map[string]bool{}
@@ -113,10 +114,10 @@ func (t *table) columns(moments []diagnosis.Moment) {
 			t.row(m)
 			continue
 		}
-		for i, text := range wrap(Safe(momentSays(m)), t.column) {
-			line := pad("", stampWidth)
+		for i, text := range textutil.Wrap(textutil.Escape(momentSays(m)), t.column) {
+			line := textutil.Pad("", stampWidth)
 			if i == 0 {
-				line = pad(timeText(m.Time, "15:04:05.000"), stampWidth)
+				line = textutil.Pad(timeText(m.Time, "15:04:05.000"), stampWidth)
 			}
 			for _, n := range t.nodes {
 				cell := "│"
@@ -126,7 +127,7 @@ func (t *table) columns(moments []diagnosis.Moment) {
 				case down[n]:
 					cell = ""
 				}
-				line += "  " + pad(cell, t.column)
+				line += "  " + textutil.Pad(cell, t.column)
 			}
 			fmt.Fprintln(t.w, strings.TrimRight(line, " "))
 		}
@@ -144,13 +145,13 @@ func (t *table) columns(moments []diagnosis.Moment) {
 // distinct shortens names to so many cells so that they still differ: at their end, their beginning, or in the middle.
 func distinct(names []string, width int) []string {
 	cuts := []func(string) string{
-		func(s string) string { return Clip(s, width) },
-		func(s string) string { return clipLeft(s, width) },
+		func(s string) string { return textutil.Clip(s, width) },
+		func(s string) string { return textutil.ClipLeft(s, width) },
 		func(s string) string {
-			if Width(s) <= width {
+			if textutil.Width(s) <= width {
 				return s
 			}
-			return truncate(s, width/2, "") + clipLeft(s, width-width/2)
+			return textutil.Truncate(s, width/2, "") + textutil.ClipLeft(s, width-width/2)
 		},
 	}
 	var out []string
@@ -158,7 +159,7 @@ func distinct(names []string, width int) []string {
 		out = out[:0]
 		seen := map[string]bool{}
 		for _, n := range names {
-			out = append(out, cut(Safe(n)))
+			out = append(out, cut(textutil.Escape(n)))
 			seen[out[len(out)-1]] = true
 		}
 		if len(seen) == len(names) {
@@ -170,9 +171,9 @@ func distinct(names []string, width int) []string {
 
 // hang writes a text behind a lead, with what does not fit into width below it.
 func hang(w io.Writer, lead, text string, width int) {
-	for i, line := range wrap(text, max(width-Width(lead), 24)) {
+	for i, line := range textutil.Wrap(text, max(width-textutil.Width(lead), 24)) {
 		if i == 1 {
-			lead = pad("", Width(lead))
+			lead = textutil.Pad("", textutil.Width(lead))
 		}
 		fmt.Fprintln(w, lead+line)
 	}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
 )
 
 func TestATimelineFitsWhateverTheWidth(t *testing.T) {
@@ -24,7 +25,7 @@ func TestATimelineFitsWhateverTheWidth(t *testing.T) {
 				t.Fatal(err)
 			}
 			for l := range strings.Lines(b.String()) {
-				if Width(strings.TrimSuffix(l, "\n")) > width {
+				if textutil.Width(strings.TrimSuffix(l, "\n")) > width {
 					t.Errorf("%d nodes at %d columns: %q", n, width, l)
 				}
 			}
