@@ -1,0 +1,157 @@
+// Package compare determines from newer logs what became of the findings in an earlier report.
+package compare
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/analysis"
+	"zlog/internal/diagnosis"
+	"zlog/internal/report/summary"
+	"zlog/rules"
+)
+
+// sameMessagePrefix is how many leading bytes two records must share to count as the same message.
+const sameMessagePrefix = 40
+
+type comparison struct {
+	rules      *rules.Set
+	earlier    *diagnosis.Result
+	current    *analysis.Outcome
+	earlierEnd time.Time
+	currentEnd time.Time
+	nodeNames  map[string]string // from earlier to current; empty if the node's log is missing now
+}
+
+// FollowUp returns the fate of each finding in earlier, and the findings that are new in current.
+func FollowUp(set *rules.Set, earlier *diagnosis.Result, current *analysis.Outcome) *diagnosis.FollowUp {
+	c := &comparison{
+		rules: set, earlier: earlier, current: current,
+		earlierEnd: earlier.End(), currentEnd: current.Result.End(), nodeNames: map[string]string{},
+	}
+	for i := range earlier.Nodes {
+		c.nodeNames[earlier.Nodes[i].Name] = c.currentName(&earlier.Nodes[i])
+	}
+	f := &diagnosis.FollowUp{
+		Schema:   diagnosis.FollowUpSchema,
+		Earlier:  diagnosis.Time{Time: c.earlierEnd},
+		Until:    diagnosis.Time{Time: c.currentEnd},
+		Findings: []diagnosis.Outcome{},
+		New:      []diagnosis.Outcome{},
+	}
+	for _, d := range summary.Findings(earlier) {
+		f.Findings = append(f.Findings, c.outcome(d))
+	}
+	for _, d := range summary.Findings(current.Result) {
+		known := slices.ContainsFunc(earlier.Diagnoses, func(e diagnosis.Diagnosis) bool { return c.sameProblem(&e, d) })
+		if !known && d.Last.After(c.earlierEnd) && d.Status != diagnosis.Over {
+			f.New = append(f.New, diagnosis.Outcome{
+				ID: d.ID, Title: summary.Title(d), Nodes: d.Nodes, Fate: diagnosis.IsNew, Line: latestEvidence(d),
+			})
+		}
+	}
+	return f
+}
+
+// currentName returns the name of an earlier node in the current logs, or "" if its log is missing. If both runs have
+// a single node and one of them has no ID, they are assumed to be the same.
+func (c *comparison) currentName(earlier *diagnosis.Node) string {
+	nodes := c.current.Result.Nodes
+	for _, matches := range []func(*diagnosis.Node) bool{
+		func(n *diagnosis.Node) bool { return n.Name == earlier.Name },
+		func(n *diagnosis.Node) bool { return n.ID != "" && n.ID == earlier.ID },
+		func(n *diagnosis.Node) bool {
+			return (n.ID == "" || earlier.ID == "") && len(nodes) == 1 && len(c.earlier.Nodes) == 1
+		},
+	} {
+		for i := range nodes {
+			if matches(&nodes[i]) && len(nodes[i].Sources) > 0 {
+				return nodes[i].Name
+			}
+		}
+	}
+	return ""
+}
+
+// outcome determines the fate of an earlier finding.
+func (c *comparison) outcome(d *diagnosis.Diagnosis) diagnosis.Outcome {
+	var nodes []string
+	for _, n := range d.Nodes {
+		if name := c.nodeNames[n]; name != "" {
+			nodes = append(nodes, name)
+		}
+	}
+	since, recurrence := lastSeen(d), c.latestRecurrence(d, nodes)
+	if recurrence != nil {
+		since = lastSeen(recurrence)
+		if recurrence.Status == diagnosis.Over {
+			since = recurrence.Until.Add(-time.Nanosecond) // include the line that ended it
+		}
+	}
+	out := diagnosis.Outcome{ID: d.ID, Title: summary.Title(d), Nodes: d.Nodes}
+	line, expected := c.recovery(d, nodes, since)
+	switch {
+	case line != nil:
+		out.Fate, out.Line = diagnosis.Mended, line
+	case recurrence != nil && recurrence.Status != diagnosis.Over:
+		out.Fate, out.Line = diagnosis.StillThere, latestEvidence(recurrence)
+	case recurrence != nil && recurrence.Until.After(c.earlierEnd):
+		out.Fate, out.Line = diagnosis.Mended, c.endingLine(recurrence)
+	case d.Status == diagnosis.Over || recurrence != nil:
+		out.Fate = diagnosis.WasOver
+	default:
+		out.Fate, out.Wait = diagnosis.TooEarly, c.nextStep(d, nodes, expected)
+	}
+	return out
+}
+
+// latestRecurrence returns the latest current finding that repeats d on one of nodes, or nil.
+func (c *comparison) latestRecurrence(d *diagnosis.Diagnosis, nodes []string) *diagnosis.Diagnosis {
+	var latest *diagnosis.Diagnosis
+	since := lastSeen(d)
+	for i := range c.current.Result.Diagnoses {
+		candidate := &c.current.Result.Diagnoses[i]
+		sharesNode := slices.ContainsFunc(candidate.Nodes, func(n string) bool { return slices.Contains(nodes, n) })
+		if c.sameProblem(d, candidate) && lastSeen(candidate).After(since) && (len(d.Nodes) == 0 || sharesNode) {
+			latest, since = candidate, lastSeen(candidate)
+		}
+	}
+	return latest
+}
+
+// sameProblem reports whether two findings have the same rule or share a symptom. Shorter logs may show the symptom
+// without its cause.
+func (c *comparison) sameProblem(earlier, current *diagnosis.Diagnosis) bool {
+	if slices.Contains(c.rules.Was(current.ID), earlier.ID) {
+		return true
+	}
+	isSymptom := func(e diagnosis.Evidence) bool {
+		sig := c.rules.Signature(e.Signature)
+		return sig != nil && sig.Severity.Rank() >= diagnosis.Warning.Rank()
+	}
+	return slices.ContainsFunc(earlier.Evidence, func(old diagnosis.Evidence) bool {
+		return isSymptom(old) && slices.ContainsFunc(current.Evidence, func(e diagnosis.Evidence) bool {
+			sameText := len(old.Text) > sameMessagePrefix && strings.HasPrefix(e.Text, old.Text[:sameMessagePrefix])
+			return slices.Contains(c.rules.Was(e.Signature), old.Signature) || sameText && isSymptom(e)
+		})
+	})
+}
+
+// lastSeen returns when a problem last occurred. Unlike d.Last, it excludes the evidence of the recovery.
+func lastSeen(d *diagnosis.Diagnosis) time.Time {
+	if n := len(d.Occurrences); n > 0 {
+		return d.Occurrences[n-1].Last.Time
+	}
+	return d.Last.Time
+}
+
+func latestEvidence(d *diagnosis.Diagnosis) *diagnosis.Evidence {
+	var latest *diagnosis.Evidence
+	for i := range d.Evidence {
+		if e := &d.Evidence[i]; latest == nil || e.Last.After(latest.Last.Time) {
+			latest = e
+		}
+	}
+	return latest
+}
