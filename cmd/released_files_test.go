@@ -1,0 +1,156 @@
+package cmd
+
+import (
+	"bytes"
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/fleet"
+)
+
+const (
+	releasedDir = "../testdata/released/"
+	releasedLog = releasedDir + "ctrl1.log"
+)
+
+// forEachRelease runs a subtest with a temporary copy of the files that each release wrote.
+func forEachRelease(t *testing.T, test func(t *testing.T, dir string)) {
+	for _, release := range []string{"6ede854", "a5a221d"} {
+		t.Run(release, func(t *testing.T) {
+			dir := t.TempDir() + "/"
+			must(t, os.CopyFS(dir, os.DirFS(releasedDir+release)))
+			test(t, dir)
+		})
+	}
+}
+
+// expectExit runs zlog, checks its exit code and returns its standard output.
+func expectExit(t *testing.T, want int, args ...string) string {
+	t.Helper()
+	out, errOut, code := zlog(t, "", args...)
+	if code != want {
+		t.Errorf("zlog %s: exit code %d, want %d\n%s%s", strings.Join(args, " "), code, want, out, errOut)
+	}
+	return out
+}
+
+func TestReleased_Reports(t *testing.T) {
+	expectExit(t, exitFound, releasedLog)
+	forEachRelease(t, func(t *testing.T, dir string) {
+		expectExit(t, exitOK, "--baseline", dir+"report.json", releasedLog)
+		out, errOut, _ := zlog(t, "", "--after", dir+"report.json", "-o", "json", releasedLog)
+		if !strings.Contains(out, `"id": "disk-full"`) {
+			t.Errorf("--after did not list the earlier finding:\n%s%s", out, errOut)
+		}
+
+		data, err := os.ReadFile(dir + "report.json")
+		must(t, err)
+		spaced := bytes.ReplaceAll(data, []byte(`": "2026-11-22T`), []byte(`": "2026-11-22 `))
+		must(t, os.WriteFile(dir+"spaced.json", spaced, 0o600))
+		expectExit(t, exitOK, "--baseline", dir+"spaced.json", releasedLog)
+	})
+}
+
+// The first release blamed the node that rejected the certificate rather than its owner.
+func TestReleased_BaselineWithAnotherNode(t *testing.T) {
+	args := []string{"--baseline", releasedDir + "6ede854/certificate-expired.json"}
+	expectExit(t, exitOK, append(args, logs(t, "certificate-expired")...)...)
+}
+
+func TestReleased_RuleFiles(t *testing.T) {
+	expectExit(t, exitFound, "--rules", releasedDir+"override.yaml", releasedLog)
+	forEachRelease(t, func(t *testing.T, dir string) {
+		line := `{"level":"error","msg":"the sidecar failed to start","sidecar":"envoy","time":"2026-11-22T03:00:04.000Z"}`
+		out, errOut, _ := zlog(t, line+"\n", "--rules", dir+"rules.yaml", "-o", "json")
+		if !strings.Contains(out, `"id": "site-the-sidecar-failed-to-start"`) {
+			t.Errorf("the rule did not match:\n%s%s", out, errOut)
+		}
+	})
+}
+
+func TestReleased_SignatureIDs(t *testing.T) {
+	var r diagnosis.Result
+	out := expectExit(t, exitFound, append([]string{"-o", "json"}, logs(t, "two-bootstrapped-join")...)...)
+	must(t, json.Unmarshal([]byte(out), &r))
+	row := func(id string) diagnosis.Signature {
+		i := slices.IndexFunc(r.Signatures, func(s diagnosis.Signature) bool { return s.ID == id })
+		if i < 0 {
+			t.Fatalf("the report has no signature %q", id)
+		}
+		return r.Signatures[i]
+	}
+	if alias := row("apply-error"); alias.Count == 0 || alias.Count != row(alias.AliasOf).Count {
+		t.Errorf("alias row: %+v", alias)
+	}
+	list := expectExit(t, exitOK, "rules", "list", "-o", "json")
+	ids, err := os.ReadFile("testdata/released-ids.txt")
+	must(t, err)
+	for id := range strings.FieldsSeq(string(ids)) {
+		if !strings.Contains(list, `"id": "`+id+`"`) {
+			t.Errorf("rules list omits %s", id)
+		}
+	}
+}
+
+func TestReleased_RedactionConfigAndMap(t *testing.T) {
+	forEachRelease(t, func(t *testing.T, dir string) {
+		// Without the map, the new site and address would take the first aliases.
+		in := `{"level":"info","msg":"request from 198.51.100.1","siteName":"depot-south","time":"2026-11-22T19:36:01Z"}
+{"level":"info","msg":"cust-123456 at 203.0.113.7","siteName":"depot-north","time":"2026-11-22T19:36:02Z"}
+`
+		out, errOut, _ := zlog(t, in,
+			"redact", "--redact-config", releasedDir+"redact.yaml", "--map", dir+"map.json", "-o", "-")
+		_, second, _ := strings.Cut(out, "\n")
+		if !strings.Contains(second, `at net-1.ip-1","siteName":"host-1"`) || strings.Contains(out, "123456") {
+			t.Errorf("got\n%s%s", out, errOut)
+		}
+	})
+}
+
+func TestReleased_Bundles(t *testing.T) {
+	forEachRelease(t, func(t *testing.T, dir string) {
+		expectExit(t, exitOK, "bundle", "verify", dir+"bundle.tar.gz")
+		if out := expectExit(t, exitFound, dir+"bundle.tar.gz"); !strings.Contains(out, "disk-full") {
+			t.Errorf("got\n%s", out)
+		}
+	})
+}
+
+func TestReleased_FollowState(t *testing.T) {
+	forEachRelease(t, func(t *testing.T, dir string) {
+		run := startFollow(t, strings.NewReader(""), "-o", "json", "--resume", dir+"state.json")
+		code := run.ended(t)
+		events, report := run.events(t)
+		if code != exitFound || strings.Contains(short(events), "open") || !strings.Contains(run.out.String(), "disk-full") {
+			t.Errorf("exit code %d, events %q, report %+v\n%s", code, short(events), report, run.err)
+		}
+	})
+}
+
+func TestReleased_FleetState(t *testing.T) {
+	state, err := fleet.ReadState(releasedDir + "a5a221d/fleet.json")
+	must(t, err)
+	if got := state.Clusters["east"]; !slices.Equal(got, []string{"disk-full"}) {
+		t.Errorf("conditions of east = %q", got)
+	}
+}
+
+func TestReleased_IgnoreFile(t *testing.T) {
+	root, err := filepath.Abs("..")
+	must(t, err)
+	ignore, err := os.ReadFile(releasedDir + "zlogignore")
+	must(t, err)
+	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
+	t.Chdir(t.TempDir())
+	must(t, os.WriteFile(ignoreFile, ignore, 0o600))
+	var out bytes.Buffer
+	args := []string{"diagnose", filepath.Join(root, "testdata/released/ctrl1.log")}
+	if code := Main(args, nil, &out, &out, os.DirFS(root)); code != exitOK {
+		t.Errorf("exit code %d\n%s", code, &out)
+	}
+}

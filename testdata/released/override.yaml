@@ -1,0 +1,6 @@
+version: 1
+signatures:
+  - id: router-unknown
+    capture:
+      router: routerId
+disable: [apply-error]
