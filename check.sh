@@ -20,7 +20,7 @@ nfpm=github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.45.2
 axe=axe-core@4.14.1
 victorialogs=github.com/VictoriaMetrics/VictoriaLogs/app/victoria-logs@v1.52.2
 
-steps=(format build modules lint test stores page bench race cross package reproducible vulnerabilities)
+steps=(format build modules lint test stores metrics page bench race cross package reproducible vulnerabilities)
 platforms=(linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64 windows/arm64)
 
 # Rule files of whoever runs this shall have no say, and neither shall colours.
@@ -65,6 +65,14 @@ do_stores() { # a real VictoriaLogs on loopback gives the diagnoses of the files
   GOBIN=$scratch/bin go install "$victorialogs" >"$scratch/stores" 2>&1 || skip "log stores: $(tail -1 "$scratch/stores")"
   ZLOG_TEST_VICTORIALOGS=$scratch/bin/victoria-logs go test -v -run 'VictoriaLogs|OpenSearch' ./e2e >"$scratch/stores" 2>&1 || { cut -c -2000 "$scratch/stores"; exit 1; }
   grep -e '^--- ' -e 'NOT RUN' "$scratch/stores"
+}
+
+do_metrics() { # promtool accepts the metrics, and the example alerts fire when they should
+  command -v promtool >/dev/null || skip "metrics: promtool is not installed"
+  go run . diagnose --fail-on never -o "$scratch/zlog.prom" testdata/logs/quorum-loss/*.log
+  promtool check metrics <"$scratch/zlog.prom"
+  promtool check rules packaging/monitoring/alerts.yaml
+  promtool test rules packaging/monitoring/alerts_test.yaml
 }
 
 do_page() { # the HTML report in a Chromium, and before axe-core

@@ -11,8 +11,8 @@ import (
 
 // TestTheExamplesOfThePageOnStoresAreTaken, as far as they need no store: a command says what it would ask, and settings are of their form.
 func TestTheExamplesOfThePageOnStoresAreTaken(t *testing.T) {
-	page := readText(t, "docs/stores.md")
-	asked, resume := 0, regexp.MustCompile(` --resume \S+`)
+	page := readText(t, "docs/stores.md") + readText(t, "docs/monitoring.md")
+	asked, resume := 0, regexp.MustCompile(` (?:--resume|-o) \S+`)
 	for _, m := range regexp.MustCompile(`(?m)^(?:\$|\*/5 \* \* \* \*) zlog (.*--from .*)$`).FindAllStringSubmatch(page, -1) {
 		var args []string
 		for _, a := range regexp.MustCompile(`'[^']*'|\S+`).FindAllString(resume.ReplaceAllString(m[1], ""), -1) {
@@ -42,5 +42,20 @@ func TestTheExamplesOfThePageOnStoresAreTaken(t *testing.T) {
 	}
 	if asked < 4 || forms["json"] < 1 || forms["yaml"] < 3 {
 		t.Errorf("%d commands and %v were found", asked, forms)
+	}
+}
+
+// systemd logs exits and OOM kills with the service in UNIT, so a journal filter must match that field as well.
+func TestStoresDoc_CollectorsKeepSystemdMessages(t *testing.T) {
+	unit, checked := regexp.MustCompile(`\bUNIT[=:].*ziti-controller\.service.*ziti-router\.service`), 0
+	for _, block := range regexp.MustCompile("(?s)```\\w+\n.*?```").FindAllString(readText(t, "docs/stores.md"), -1) {
+		if strings.Contains(block, "_SYSTEMD_UNIT") || strings.Contains(block, "include_units") {
+			if checked++; !unit.MatchString(block) {
+				t.Errorf("this configuration drops systemd's messages:\n%s", block)
+			}
+		}
+	}
+	if checked < 2 {
+		t.Errorf("found %d journal filters, want at least 2", checked)
 	}
 }

@@ -83,7 +83,9 @@ func labelsOf(d *diagnosis.Diagnosis) findingLabels {
 	if d.Unmatched { // its ID is derived from log text, so the number of values has no bound
 		l.id = "unmatched"
 	}
-	if d.Status == "" {
+	if d.Stale {
+		l.status = "stale"
+	} else if d.Status == "" {
 		l.status = string(diagnosis.UnknownStatus)
 	}
 	return l
