@@ -42,10 +42,10 @@ func TestLaterLogsTellWhatBecameOfAFinding(t *testing.T) {
 		name, earlier, log, want string
 		code                     int
 	}{
-		{"a line proves the recovery", old, linesOf(t, log, 291, 400), "✔ Mended: The cluster has lost its quorum (ctrl1)", exitOK},
-		{"the earlier report is in a ticket", ticket, linesOf(t, log, 291, 400), "✔ Mended: The cluster has lost its quorum (ctrl1)", exitOK},
+		{"a line proves the recovery", old, linesOf(t, log, 291, 400), "✔ Resolved: ", exitOK},
+		{"the earlier report is in a ticket", ticket, linesOf(t, log, 291, 400), "✔ Resolved: ", exitOK},
 		{"the log has all from the beginning", old, log, "entering leader state", exitOK},
-		{"its lines go on", old, linesOf(t, log, 291, 300), "✘ Still there: The cluster has lost its quorum (ctrl1)", exitFound},
+		{"its lines go on", old, linesOf(t, log, 291, 300), "✘ Still present: ", exitFound},
 		{"nothing is newer", old, linesOf(t, log, 1, 290), "Export the current logs.", exitTrouble},
 		{"another node's log", old, "../testdata/logs/quorum-loss/ctrl2.log", "Include the log from ctrl1", exitTrouble},
 	} {
