@@ -37,7 +37,7 @@ func (cs *Captures) readNode(d *decoder, n *yaml.Node) {
 		return
 	}
 	if n.Kind != yaml.MappingNode {
-		d.fail(n, "capture: want a mapping such as {peer: peerId}, or a list of fields")
+		d.fail(n, "capture: expected a mapping such as {peer: peerId}, or a list of fields")
 		return
 	}
 	var out []Capture
@@ -45,7 +45,7 @@ func (cs *Captures) readNode(d *decoder, n *yaml.Node) {
 		c := Capture{Name: n.Content[i].Value}
 		for j := range out {
 			if out[j].Name == c.Name {
-				d.fail(n.Content[i], "capture %q is given twice", c.Name)
+				d.fail(n.Content[i], "duplicate capture %q", c.Name)
 			}
 		}
 		nodes := []*yaml.Node{n.Content[i+1]}
@@ -69,7 +69,7 @@ func (cs *Captures) readNode(d *decoder, n *yaml.Node) {
 func (d *decoder) sharedCapture(name *yaml.Node) []Extract {
 	from, known := d.shared[name.Value]
 	if !known {
-		d.fail(name, "no capture %q is shared%s", name.Value, didYouMean(name.Value, d.shared))
+		d.fail(name, "unknown shared capture %q%s", name.Value, didYouMean(name.Value, d.shared))
 	}
 	return from
 }
@@ -86,7 +86,7 @@ func readExtract(d *decoder, n *yaml.Node) (Extract, bool) {
 	d.read(n, &spec)
 	e := Extract{Field: spec.Field, Text: spec.Text}
 	if len(spec.Regex) > maxRegex {
-		d.fail(n, "capture: a pattern of more than %d bytes", maxRegex)
+		d.fail(n, "capture: regex is longer than %d bytes", maxRegex)
 		return e, false
 	}
 	if spec.Regex != "" {
@@ -103,12 +103,12 @@ func readExtract(d *decoder, n *yaml.Node) (Extract, bool) {
 			d.extracts[spec.Regex] = same
 		}
 		if e.re = same; spec.Text == "" && same.groupCount() != 1 {
-			d.fail(n, "capture: want a pattern with one group, such as 'peer (\\S+)'; write others as (?:…)")
+			d.fail(n, "capture: regex needs exactly one group, as in 'peer (\\S+)'; write other groups as (?:…)")
 			return e, false
 		}
 	}
 	if e.Field == "" && e.Text == "" {
-		d.fail(n, "capture: want field or text")
+		d.fail(n, "capture: missing field or text")
 		return e, false
 	}
 	return e, true

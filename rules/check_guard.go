@@ -35,7 +35,7 @@ func (c *checker) advice(p position, id string, causes []Cause, steps []Todo) {
 // guard checks that the conditions of a cause or a step use known names.
 func (c *checker) guard(p position, id string, g *Guard, stage Stage) {
 	if stage != "" && !slices.Contains(stages, stage) {
-		c.fail(p, id, "stage %q: want dns, connect, tls or response", stage)
+		c.fail(p, id, "invalid stage %q; use dns, connect, tls or response", stage)
 	}
 	if g == nil {
 		return
@@ -52,11 +52,11 @@ func (c *checker) guard(p position, id string, g *Guard, stage Stage) {
 	}
 	for _, name := range g.Platform {
 		if platformNames[name] == "" {
-			c.fail(p, id, "if: platform %q: want linux, windows, macos, docker or kubernetes", name)
+			c.fail(p, id, "if: invalid platform %q; use linux, windows, macos, docker or kubernetes", name)
 		}
 	}
 	if _, ok := ParseRange(g.Versions); !ok {
-		c.fail(p, id, "if: versions %q: want comparisons such as \">=1.2 <2.1\"", g.Versions)
+		c.fail(p, id, "if: invalid versions %q; use comparisons such as \">=1.2 <2.1\"", g.Versions)
 	}
 	if slices.Contains(g.Text, "") || slices.Contains(g.NotText, "") || slices.Contains(g.Field, "") {
 		c.fail(p, id, "if: a text or field name is empty")

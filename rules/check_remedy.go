@@ -2,57 +2,57 @@ package rules
 
 import "slices"
 
-// mostTodos is how many steps a remedy may have, those of its recipes counted; the longest of the built-in pack has some 20.
+// mostTodos limits the steps of a remedy after recipes are expanded. The longest built-in remedy has about 20.
 const mostTodos = 100
 
-// recipes checks the steps that several remedies share, and that none is part of itself.
+// recipes validates every recipe.
 func (c *checker) recipes() {
 	for _, id := range sortedKeys(c.set.recipes) {
 		r := c.set.recipes[id]
 		if !isID(id) {
-			c.fail(r.pos, id, "an id has lower-case words and digits joined by -")
+			c.fail(r.pos, id, "invalid id; use lowercase letters, digits and hyphens")
 		}
 		if len(r.Steps.Get()) == 0 {
-			c.fail(r.pos, id, "a recipe without steps")
+			c.fail(r.pos, id, "recipe has no steps")
 		}
 		c.todos(r.pos, id, "steps", r.Steps.Get())
 	}
 }
 
-// todos checks a list of things to do.
+// todos validates the steps listed under key.
 func (c *checker) todos(p position, id, key string, list []Todo) {
 	for _, t := range list {
 		c.guard(p, id, t.If, t.Stage)
 		if _, ok := ParseRange(t.Versions); !ok {
-			c.fail(p, id, "%s: versions %q: want comparisons such as \">=1.2 <2.1\"", key, t.Versions)
+			c.fail(p, id, "%s: invalid versions %q; use comparisons such as \">=1.2 <2.1\"", key, t.Versions)
 		}
 		switch {
 		case t.Takes != "" && !slices.Contains(takings, t.Takes):
-			c.fail(p, id, "%s: takes %q: want stop, remove or empty", key, t.Takes)
+			c.fail(p, id, "%s: invalid impact %q; use stop, remove or reset", key, t.Takes)
 		case t.Takes == "" && t.Member != "":
-			c.fail(p, id, "%s: member %q without takes: say what the step takes from it", key, t.Member)
+			c.fail(p, id, "%s: member %q needs an impact: stop, remove or reset", key, t.Member)
 		}
 		r := c.set.recipes[t.Recipe]
 		switch {
 		case t.Recipe == "" && t.Do == "":
-			c.fail(p, id, "%s: a step without do", key)
+			c.fail(p, id, "%s: a step needs do or recipe", key)
 		case t.Recipe == "" && len(t.With) > 0:
-			c.fail(p, id, "%s: with is for a recipe", key)
+			c.fail(p, id, "%s: with is allowed only together with recipe", key)
 		case t.Recipe == "":
 		case t.Do+t.Command+t.Machine+t.Danger+t.Member+string(t.Takes) != "":
-			c.fail(p, id, "%s: in the place of a recipe stand its own steps; beside it may be with and versions", key)
+			c.fail(p, id, "%s: a step with recipe may only add with, versions and conditions", key)
 		case r == nil:
-			c.fail(p, id, "%s: no recipe %q%s", key, t.Recipe, didYouMean(t.Recipe, c.set.recipes))
+			c.fail(p, id, "%s: unknown recipe %q%s", key, t.Recipe, didYouMean(t.Recipe, c.set.recipes))
 		default:
 			c.given(p, id, r, t.With)
 		}
 	}
 	if c.count(list, 0) > mostTodos {
-		c.fail(p, id, "%s: more than %d steps with those of recipes, or a recipe that is part of itself", key, mostTodos)
+		c.fail(p, id, "%s: recipes expand to more than %d steps, or a recipe includes itself", key, mostTodos)
 	}
 }
 
-// count gives how many steps a list stands for; of too many it does not look at all.
+// count adds the number of expanded steps in list to n. It stops above mostTodos, so it ends on cycles.
 func (c *checker) count(list []Todo, n int) int {
 	for _, t := range list {
 		if n++; n > mostTodos {
@@ -65,7 +65,7 @@ func (c *checker) count(list []Todo, n int) int {
 	return n
 }
 
-// given checks that a recipe names what it is given.
+// given checks that r has a placeholder for each value in with.
 func (c *checker) given(p position, id string, r *Recipe, with Terms) {
 	names := map[string]bool{}
 	for _, t := range r.Steps.Get() {
@@ -77,7 +77,7 @@ func (c *checker) given(p position, id string, r *Recipe, with Terms) {
 	}
 	for _, t := range with {
 		if !names[t.Name] {
-			c.fail(p, id, "with: recipe %s names no {%s}%s", r.ID, t.Name, didYouMean(t.Name, names))
+			c.fail(p, id, "with: recipe %s has no placeholder {%s}%s", r.ID, t.Name, didYouMean(t.Name, names))
 		}
 	}
 }

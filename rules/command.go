@@ -10,8 +10,8 @@ import (
 // FillCommand is Fill for what is meant to be pasted into a shell. Values come from logs, where strangers can choose them: each
 // stays what it is, one word or a part of one. What is not known the shell asks for, and it runs nothing until it has it:
 //
-//	cluster remove {id|its id}        cluster remove "${THE_ID:?its id}"
-//	stop; cp {dir|the folder} /x      : "${THE_DIR:?the folder}" && stop; cp "$THE_DIR" /x
+//	cluster remove {id|its id}        cluster remove "${MY_ID:?its id}"
+//	stop; cp {dir|the folder} /x      : "${MY_DIR:?the folder}" && stop; cp "$MY_DIR" /x
 //
 // The command is not ok, and "", if a value cannot stand in it.
 func FillCommand(command string, value Value) (filled string, ok bool) {
@@ -114,8 +114,8 @@ func printable(v string) bool {
 	return utf8.ValidString(v) && strings.IndexFunc(v, func(r rune) bool { return !unicode.IsPrint(r) }) < 0
 }
 
-// missing gives the variable for what is not known, and the words with which a shell asks for it: $THE_JOINER_ID and
-// ${THE_JOINER_ID:?the id of the joiner}. Names begin with THE_, so that no variable of the reader's own fills them in.
+// missing gives the variable for what is not known, and the words with which a shell asks for it: $MY_JOINER_ID and
+// ${MY_JOINER_ID:?the id of the joiner}. Names begin with MY_, so that no variable of the reader's own fills them in.
 func missing(name, words string) (variable, ask string) {
 	name, _, _ = strings.Cut(strings.TrimPrefix(name, "."), ",")
 	if words == "" {
@@ -131,6 +131,6 @@ func missing(name, words string) (variable, ask string) {
 		}
 		return r
 	}, words)
-	name = "THE_" + strings.ToUpper(strings.NewReplacer(".", "_", "-", "_").Replace(name))
+	name = "MY_" + strings.ToUpper(strings.NewReplacer(".", "_", "-", "_").Replace(name))
 	return "${" + name + "}", "${" + name + ":?" + words + "}"
 }

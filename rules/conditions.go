@@ -49,14 +49,14 @@ const (
 // readNode implements nodeReader.
 func (t *Test) readNode(d *decoder, n *yaml.Node) {
 	if n.Kind != yaml.MappingNode || len(n.Content) == 0 {
-		d.fail(n, "want field tests, such as {msg: some text}")
+		d.fail(n, "expected field conditions, such as {msg: some text}")
 		return
 	}
 	seen := map[string]bool{}
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		key, val := n.Content[i], n.Content[i+1]
 		if seen[key.Value] {
-			d.fail(key, "field %q is given twice in one test; make it two alternatives, or one regex", key.Value)
+			d.fail(key, "duplicate field %q; use two alternatives or one regex", key.Value)
 		}
 		seen[key.Value] = true
 		if key.Value == "hint" {
@@ -95,7 +95,7 @@ func (f *FieldTest) areLevels(d *decoder, n *yaml.Node) bool {
 	}
 	for _, l := range append(f.Texts, f.Text) {
 		if l != "" && event.ParseLevel(l).String() != l {
-			d.fail(n, "field \"level\": %q is no level; want trace, debug, info, warning, error, fatal or panic", l)
+			d.fail(n, "field \"level\": invalid level %q; use trace, debug, info, warning, error, fatal or panic", l)
 			return false
 		}
 	}
@@ -111,7 +111,7 @@ func readFieldTest(d *decoder, field string, n *yaml.Node) *FieldTest {
 	f := &FieldTest{Field: field}
 	if n.Kind == yaml.ScalarNode {
 		if n.Value == "" {
-			d.fail(n, "field %q: an empty text is in every event", field)
+			d.fail(n, "field %q: an empty string would match every line", field)
 			return nil
 		}
 		f.Text = n.Value
@@ -123,24 +123,24 @@ func readFieldTest(d *decoder, field string, n *yaml.Node) *FieldTest {
 		return f
 	}
 	if n.Kind != yaml.MappingNode || len(n.Content) != 2 {
-		d.fail(n, "field %q: want a text or one test, such as {is: text}", field)
+		d.fail(n, "field %q: expected a string or one operator, such as {is: text}", field)
 		return nil
 	}
 	key, val := n.Content[0], n.Content[1]
 	o, ok := testOps[key.Value]
 	if !ok {
-		d.fail(key, "field %q: unknown test %q%s", field, key.Value, didYouMean(key.Value, testOps))
+		d.fail(key, "field %q: unknown operator %q%s", field, key.Value, didYouMean(key.Value, testOps))
 		return nil
 	}
 	f.Op, f.Text = o, val.Value
 	if o != OpIn && o != OpNot && (val.Kind != yaml.ScalarNode || val.Value == "") {
-		d.fail(val, "field %q: %s wants a text", field, key.Value)
+		d.fail(val, "field %q: %s needs a string", field, key.Value)
 		return nil
 	}
 	switch o {
 	case OpRegex:
 		if len(val.Value) > maxRegex {
-			d.fail(val, "field %q: a pattern of more than %d bytes", field, maxRegex)
+			d.fail(val, "field %q: regex is longer than %d bytes", field, maxRegex)
 			return nil
 		}
 		re, err := newExpr(val.Value)
@@ -153,12 +153,12 @@ func readFieldTest(d *decoder, field string, n *yaml.Node) *FieldTest {
 		d.read(val, &f.Texts)
 	case OpExists:
 		if f.Text != "true" && f.Text != "false" {
-			d.fail(val, "field %q: exists: want true or false", field)
+			d.fail(val, "field %q: exists needs true or false", field)
 			return nil
 		}
 	case OpGreater, OpLess:
 		if _, err := strconv.ParseFloat(f.Text, 64); err != nil && !strings.HasPrefix(f.Text, "$") {
-			d.fail(val, "field %q: want a number, or $ and the name of another field", field)
+			d.fail(val, "field %q: expected a number or $FIELD", field)
 			return nil
 		}
 	case OpNot:

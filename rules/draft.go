@@ -19,7 +19,7 @@ func Draft(e *event.Event, line, other string) ([]byte, error) {
 		err = stable(firstLine(v))
 	}
 	if len(msg) < shortestLiteral && len(err) < shortestLiteral {
-		return nil, fmt.Errorf("nothing in %q stays the same from line to line, so no test can be made of it", firstLine(e.Msg))
+		return nil, fmt.Errorf("%q has no constant text to match", firstLine(e.Msg))
 	}
 	id := draftID(msg + " " + err)
 	when := mapping()
@@ -32,7 +32,7 @@ func Draft(e *event.Event, line, other string) ([]byte, error) {
 	when.Style = yaml.FlowStyle
 	sig := mapping()
 	pair(sig, "id", text(id, false))
-	title := strings.TrimSpace("TODO what it says, in plain words: " + firstLine(e.Msg))
+	title := strings.TrimSpace("TODO name the component and the failure: " + firstLine(e.Msg))
 	if len(title) > 100 {
 		title = strings.ToValidUTF8(title[:100], "")
 	}
@@ -46,16 +46,16 @@ func Draft(e *event.Event, line, other string) ([]byte, error) {
 	if captures := draftCaptures(e); len(captures.Content) > 0 {
 		pair(sig, "capture", captures)
 	}
-	pair(sig, "meaning", text("TODO the mechanism behind the line, and what to look at next.", true))
+	pair(sig, "meaning", text("TODO state the cause, then the impact.", true))
 	if e.Level >= event.LevelWarning {
 		step := mapping()
-		pair(step, "do", text("TODO what to do first.", true))
+		pair(step, "do", text("TODO describe the first step, starting with a verb.", true))
 		pair(sig, "steps", list(step))
 	}
 	samples := mapping()
 	pair(samples, "match", list(text(line, true)))
 	if other != "" {
-		pair(samples, "other", list(text(other, true)))
+		pair(samples, "no-match", list(text(other, true)))
 	}
 	pair(sig, "samples", samples)
 	doc := mapping()

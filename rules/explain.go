@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"zlog/internal/event"
+	"zlog/internal/textutil"
 )
 
 // Explanation says of one diagnosis, way by way, what was found and what was not.
@@ -131,7 +132,7 @@ func (s *solver) failure(r *StepReport, a *solution) {
 	switch {
 	case len(st.No) > 0:
 		if r.By = few(s.candidates(st, st.No, a)); len(r.By) > 0 {
-			r.Why = "it must not be there, but it is"
+			r.Why = "this must be absent, but was found"
 			return
 		}
 		from, to := s.window(st, a)
@@ -148,9 +149,10 @@ func (s *solver) failure(r *StepReport, a *solution) {
 			nodes[m.Node] = true
 		}
 		if len(fit) > 0 {
-			r.Why = fmt.Sprintf("seen %d times on %d nodes, which is not enough", count, len(nodes))
+			r.Why = fmt.Sprintf("too few matches: %s on %s",
+				textutil.Count(count, "line", "lines"), textutil.Count(len(nodes), "node", "nodes"))
 			if st.In.Duration > 0 {
-				r.Why += " in " + st.In.String()
+				r.Why += "; the window is " + st.In.String()
 			}
 			return
 		}
@@ -159,7 +161,7 @@ func (s *solver) failure(r *StepReport, a *solution) {
 		if r.Misses = s.misses(st, a); len(r.Misses) == 0 {
 			r.Why = "no line matched " + strings.Join(st.See, " or ")
 			if allFacts(st.See) {
-				r.Why = "the story has no " + strings.Join(st.See, " or ")
+				r.Why = "the logs do not establish " + strings.Join(st.See, " or ")
 			}
 		}
 	}
@@ -252,9 +254,9 @@ func (s *solver) reasons(st *Step, m *event.Match, a *solution) []string {
 			text += fmt.Sprintf(" (%s is %q)", ref, s.value(ref, m, a))
 		}
 		if got == "" {
-			why = append(why, fmt.Sprintf("it has no %s; want: %s %s", name, name, text))
+			why = append(why, fmt.Sprintf("it has no %s; required: %s %s", name, name, text))
 		} else {
-			why = append(why, fmt.Sprintf("%s is %s; want: %s %s", name, got, name, text))
+			why = append(why, fmt.Sprintf("%s is %s; required: %s %s", name, got, name, text))
 		}
 	}
 	return why

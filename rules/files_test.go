@@ -88,7 +88,7 @@ func TestSamplesOfTheBuiltInPackCountAcrossItsFiles(t *testing.T) {
 		t.Errorf("a file of a user's own: %v", err)
 	}
 	_, err := Load(append(files, File{Name: "more.yaml", Text: bare, Builtin: true}), facts)
-	if err == nil || !strings.Contains(err.Error(), "no sample that matches") || !strings.Contains(err.Error(), "no sample that must not match") {
+	if err == nil || !strings.Contains(err.Error(), "missing samples.match") || !strings.Contains(err.Error(), "missing samples.no-match") {
 		t.Errorf("a file of the pack: %v", err)
 	}
 }

@@ -58,7 +58,7 @@ func TestGuard_Causes(t *testing.T) {
 	}{
 		{
 			"everything known",
-			situation{text: "lookup a on 127.0.0.11:53: eof", kind: diagnosis.Router, operation: "log in", version: "v2.0.1"},
+			situation{text: "lookup a on 127.0.0.11:53: eof", kind: diagnosis.Router, operation: "authenticate", version: "v2.0.1"},
 			[]string{"eof", "any", "dns", "port", "expired", "edge"},
 		},
 		{

@@ -13,19 +13,19 @@ import (
 // Circumstance is a condition under which a line is harmless. All of its fields must hold. Times, Lasts and Works are
 // the older way to write a Retry.
 type Circumstance struct {
-	Times   int      `yaml:"times"`   // logged at most this many times on the node
-	In      Span     `yaml:"in"`      // within this time; by default, in the whole log
-	Lasts   Span     `yaml:"lasts"`   // the episode lasts at most this long
-	Start   Span     `yaml:"start"`   // within this time after the program started
-	Stop    Span     `yaml:"stop"`    // within this time of the program's shutdown
-	Restart Span     `yaml:"restart"` // within this time of the start or shutdown of any program in the input
-	Then    []string `yaml:"then"`    // one of these signatures follows on the same node
-	After   []string `yaml:"after"`   // one of these signatures precedes it
-	Without []string `yaml:"without"` // none of these signatures follows
-	Within  Span     `yaml:"within"`  // the time limit for then, after and without
-	Works   Span     `yaml:"works"`   // the attempt succeeds within this time
-	Same    []string `yaml:"same"`    // captures that must have the same values in the lines that count
-	When    *Test    `yaml:"when"`    // a test of the record
+	Times   int      `yaml:"times"`          // logged at most this many times on the node
+	In      Span     `yaml:"in"`             // within this time; by default, in the whole log
+	Lasts   Span     `yaml:"lasts"`          // the episode lasts at most this long
+	Start   Span     `yaml:"start"`          // within this time after the program started
+	Stop    Span     `yaml:"stop"`           // within this time of the program's shutdown
+	Restart Span     `yaml:"restart"`        // within this time of the start or shutdown of any program in the input
+	Then    []string `yaml:"then"`           // one of these signatures follows on the same node
+	After   []string `yaml:"after"`          // one of these signatures precedes it
+	Without []string `yaml:"without"`        // none of these signatures follows
+	Within  Span     `yaml:"within"`         // the time limit for then, after and without
+	Works   Span     `yaml:"recovers,works"` // the operation succeeds within this time
+	Same    []string `yaml:"same"`           // captures that must have the same values in the lines that count
+	When    *Test    `yaml:"when"`           // a test of the record
 }
 
 // timed reports whether c depends on the episode that a line belongs to.
@@ -35,11 +35,11 @@ func (c *Circumstance) timed() bool {
 
 // repeated holds the defaults for failures that programs or people retry.
 type repeated struct {
-	Attempts []string       `yaml:"attempts"`  // the attempts whose signatures get these defaults, unless they have their own
-	Harmless []Circumstance `yaml:"harmless"`  // the default for harmless
-	Retried  *Retry         `yaml:"retried"`   // the default for retried
-	OnDemand []string       `yaml:"on-demand"` // attempts that are made only when a client or user asks
-	Decisive []string       `yaml:"decisive"`  // reasons, by id or by whose, that identify the root cause of an incident
+	Attempts []string       `yaml:"operations,attempts"` // the operations whose signatures get these defaults
+	Harmless []Circumstance `yaml:"harmless"`            // the default for harmless
+	Retried  *Retry         `yaml:"retried"`             // the default for retried
+	OnDemand []string       `yaml:"on-demand"`           // operations that run only at a client's or user's request
+	Decisive []string       `yaml:"decisive"`            // reasons, by ID or owner, that identify a root cause
 }
 
 // usesDefaults reports whether the defaults of s.repeated apply to sig.
@@ -64,16 +64,16 @@ func (c *checker) circumstances(sig *Signature) {
 		x := &sig.Harmless[i]
 		for _, id := range slices.Concat(x.Then, x.After, x.Without) {
 			if c.set.byID[id] == nil {
-				c.fail(sig.pos, sig.ID, "harmless: no signature %q%s", id, didYouMean(id, c.set.byID))
+				c.fail(sig.pos, sig.ID, "harmless: unknown signature %q%s", id, didYouMean(id, c.set.byID))
 			}
 		}
 		for _, name := range x.Same {
 			if !slices.ContainsFunc(sig.Capture, func(of Capture) bool { return of.Name == name }) {
-				c.fail(sig.pos, sig.ID, "harmless: same: it captures no %q", name)
+				c.fail(sig.pos, sig.ID, "harmless: same: the signature does not capture %q", name)
 			}
 		}
 		if a := c.set.attempts[sig.Attempt]; x.Works.Duration > 0 && (a == nil || len(a.Works) == 0) {
-			c.fail(sig.pos, sig.ID, "harmless: works: attempt %q names no signature that proves it", sig.Attempt)
+			c.fail(sig.pos, sig.ID, "harmless: recovers: operation %q has no success signatures", sig.Attempt)
 		}
 	}
 }
@@ -81,7 +81,7 @@ func (c *checker) circumstances(sig *Signature) {
 func (c *checker) retry(sig *Signature, r *Retry) {
 	for _, id := range r.Success {
 		if c.set.byID[id] == nil {
-			c.fail(sig.pos, sig.ID, "retried: success: no signature %q%s", id, didYouMean(id, c.set.byID))
+			c.fail(sig.pos, sig.ID, "retried: success: unknown signature %q%s", id, didYouMean(id, c.set.byID))
 		}
 	}
 	for _, name := range r.Subject {

@@ -9,7 +9,7 @@ import (
 
 // opNames are the words of the rule language for the operations, for messages.
 var opNames = map[Op]string{
-	OpContains: "contains", OpIs: "is", OpPrefix: "begins with", OpSuffix: "ends with", OpRegex: "is like", OpIn: "is one of",
+	OpContains: "contains", OpIs: "is", OpPrefix: "starts with", OpSuffix: "ends with", OpRegex: "matches", OpIn: "is one of",
 	OpGreater: ">", OpLess: "<",
 }
 
@@ -30,7 +30,7 @@ func (f *FieldTest) String() string {
 		}
 		return f.Field + " is one of " + strings.Join(quoted, ", ")
 	case OpRegex:
-		return f.Field + " is like /" + f.Text + "/"
+		return f.Field + " matches /" + f.Text + "/"
 	case OpGreater, OpLess:
 		return f.Field + " " + opNames[f.Op] + " " + f.Text
 	}
@@ -61,16 +61,16 @@ func (st *Step) String() string {
 	verb, ids := "see ", st.See
 	switch {
 	case len(st.No) > 0:
-		verb, ids = "no ", st.No
+		verb, ids = "absent ", st.No
 	case len(st.Maybe) > 0:
-		verb, ids = "perhaps ", st.Maybe
+		verb, ids = "maybe ", st.Maybe
 	}
 	b.WriteString(verb + strings.Join(ids, " or "))
 	if st.On != "" {
-		b.WriteString(" on " + st.On)
+		b.WriteString(" at " + st.On)
 	}
 	if len(st.NotOn) > 0 {
-		b.WriteString(" not on " + strings.Join(st.NotOn, ", "))
+		b.WriteString(" not at " + strings.Join(st.NotOn, ", "))
 	}
 	if st.As != "" {
 		b.WriteString(" as " + st.As)
@@ -104,10 +104,10 @@ func (st *Step) String() string {
 
 // Asks gives a where condition in words.
 func Asks(want string) string {
-	for _, w := range []struct{ op, word string }{{"!~", "without "}, {"~", "with "}, {"!", "is not "}} {
+	for _, w := range []struct{ op, word string }{{"!~", "does not contain "}, {"~", "contains "}, {"!", "is not "}} {
 		if rest, ok := strings.CutPrefix(want, w.op); ok {
 			if rest == "" {
-				return "is there"
+				return "is set"
 			}
 			if w.op == "!" {
 				rest = either(rest)
@@ -144,7 +144,7 @@ func (c Capture) String() string {
 		case x.Text != "":
 			all[i] = strconv.Quote(x.Text)
 		case x.re != nil:
-			all[i] = x.Field + " by /" + x.re.text + "/"
+			all[i] = x.Field + " matching /" + x.re.text + "/"
 		default:
 			all[i] = x.Field
 		}

@@ -7,38 +7,38 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// Steps are written for the packages of Debian and RPM, which most run. installed says how logs show that a program runs elsewhere, and
-// how what steps call is called there.
+// installed describes how to detect each installation type and how to rewrite commands for it. Steps are written for
+// the Debian and RPM packages.
 type installed struct {
-	Whose []Whose        `yaml:"whose"`
-	In    []Installation `yaml:"in"`
+	Whose []Whose        `yaml:"targets,whose"`
+	In    []Installation `yaml:"types,in"`
 }
 
-// Whose says for which programs a step is.
+// Whose identifies the component that a step acts on.
 type Whose struct {
-	Kind     diagnosis.Kind `yaml:"of"`       // "" for the program that the diagnosis is about, whatever it is
-	Machine  string         `yaml:"machine"`  // a pattern of words for the machine of the one that the diagnosis is about
-	Commands string         `yaml:"commands"` // a pattern of commands that are for the machines of all of them
+	Kind     diagnosis.Kind `yaml:"component,of"`   // empty for whichever component the diagnosis is about
+	Machine  string         `yaml:"run-on,machine"` // a pattern for a run-on that refers to the affected node
+	Commands string         `yaml:"commands"`       // a pattern for commands that apply to any such component
 }
 
-// Installation is one way to install programs.
+// Installation is one installation type, such as Docker or Kubernetes.
 type Installation struct {
 	ID       string `yaml:"id"`
-	Wrappers Terms  `yaml:"wrappers"` // of logs that come from there, and what {tool} stands for with them
-	Texts    string `yaml:"texts"`    // a pattern of words that only logs from there have
-	Tool     string `yaml:"tool"`     // what {tool} stands for where such words told it
-	Names    Terms  `yaml:"names"`    // names in braces, and patterns: the first group in what the wrapper calls a program is its value
-	Machine  string `yaml:"machine"`  // to be added to where a command is run
-	Others   string `yaml:"others"`   // a pattern of words for a machine that say that a step is for other installations
-	Lacks    string `yaml:"lacks"`    // a pattern of what does not work there: a command that still has it is left out, and its step stays
-	Calls    []Call `yaml:"calls"`    // the first that fits counts
+	Wrappers Terms  `yaml:"wrappers"`          // log wrappers that imply this type, each with its value of {tool}
+	Texts    string `yaml:"pattern,texts"`     // matches text that occurs only in logs of this type
+	Tool     string `yaml:"tool"`              // the value of {tool} when pattern matched
+	Names    Terms  `yaml:"names"`             // per placeholder, a pattern that extracts it from the wrapper's label
+	Machine  string `yaml:"run-on,machine"`    // appended to the run-on of a rewritten step
+	Others   string `yaml:"excludes,others"`   // steps whose run-on matches this pattern are dropped
+	Lacks    string `yaml:"unsupported,lacks"` // commands that still match this pattern are dropped
+	Calls    []Call `yaml:"rewrites,calls"`    // the first that matches applies
 }
 
-// Call is what steps call, and what is called instead.
+// Call rewrites one simple command.
 type Call struct {
-	Call     string `yaml:"call"`     // a pattern of a whole call
-	Is       string `yaml:"is"`       // with ${group}, {name} and {tool}; ":" for nothing; without it the whole step is not needed there
-	Versions string `yaml:"versions"` // releases that it is for
+	Call     string `yaml:"match,call"` // a pattern for the whole command
+	Is       string `yaml:"replace,is"` // may use ${group} and {name}; ":" drops the command, empty drops the step
+	Versions string `yaml:"versions"`   // the OpenZiti versions that it applies to
 
 	Clustered bool `yaml:"clustered"` // it applies only to a controller that runs Raft
 }

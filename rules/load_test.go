@@ -108,7 +108,7 @@ func TestABombOfAliasesIsRefusedAtOnce(t *testing.T) {
 		fmt.Fprintf(&b, "a%d: &a%d [%s]\n", i, i, strings.TrimSuffix(strings.Repeat(fmt.Sprintf("*a%d, ", i-1), 10), ", "))
 	}
 	_, err := Load([]File{{Name: "x.yaml", Text: b.String()}}, nil)
-	if err == nil || !strings.Contains(err.Error(), "anchors are not used") {
+	if err == nil || !strings.Contains(err.Error(), "anchors are not supported") {
 		t.Error(err)
 	}
 }
@@ -133,7 +133,7 @@ func TestExplainsThatLeadBackAreRefused(t *testing.T) {
   - {id: c, explains: [a], REST}
 `, "REST", "title: x, kind: fault, severity: error, summary: x, cause: x, when: [{confidence: likely, steps: [{see: 'fact:killed'}]}]")
 	_, err := Load([]File{{Name: "x.yaml", Text: text}}, facts)
-	if err == nil || !strings.Contains(err.Error(), `rule "c": explains "a" leads back to itself`) {
+	if err == nil || !strings.Contains(err.Error(), `rule "c": explains: "a" forms a cycle`) {
 		t.Error(err)
 	}
 }
@@ -161,7 +161,7 @@ func FuzzLoad(f *testing.F) {
 
 func TestAnErrorOfVeryManyMistakesIsShort(t *testing.T) {
 	_, err := Load([]File{{Name: "x.yaml", Text: "signatures:\n" + strings.Repeat("  - {}\n", 5000)}}, nil)
-	if lines := strings.Split(err.Error(), "\n"); len(lines) != mostTold+1 || lines[mostTold] != "and 4900 mistakes more; zlog rules check tells them all" {
+	if lines := strings.Split(err.Error(), "\n"); len(lines) != mostTold+1 || lines[mostTold] != `4900 more not shown; run "zlog rules check" to list all errors` {
 		t.Errorf("%d lines, the last %s", len(lines), lines[len(lines)-1])
 	}
 	var wrong Mistakes

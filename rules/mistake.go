@@ -64,7 +64,7 @@ func (m Mistakes) Error() string {
 		lines = append(lines, m[i].String())
 	}
 	if more := len(m) - mostTold; more > 0 {
-		lines = append(lines, fmt.Sprintf("and %d mistakes more; zlog rules check tells them all", more))
+		lines = append(lines, fmt.Sprintf("%d more not shown; run \"zlog rules check\" to list all errors", more))
 	}
 	return strings.Join(lines, "\n")
 }

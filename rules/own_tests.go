@@ -18,18 +18,18 @@ import (
 type Trial struct {
 	Name    string            `yaml:"name"`
 	Logs    []Log             `yaml:"logs"`
-	Want    []string          `yaml:"want"`    // diagnoses that must be made, or signatures that are findings
-	Not     []string          `yaml:"not"`     // diagnoses that must not be made; * stands for any text
+	Want    []string          `yaml:"want"`    // findings that must be reported
+	Not     []string          `yaml:"not"`     // findings that must not be reported; * is a wildcard
 	Matches []string          `yaml:"matches"` // signatures that must match a line
-	Verdict diagnosis.Verdict `yaml:"verdict"` // "" for any
+	Verdict diagnosis.Verdict `yaml:"verdict"` // the expected verdict; empty for any
 
-	File string `yaml:"-"` // the rule file that it stands in
+	File string `yaml:"-"` // the rule file that defines the test
 	pos  position
 }
 
-// Log is one log of a trial: a file, found from the rule file's folder, or lines in place.
+// Log is one input of a test: a path relative to the rule file, or inline lines.
 type Log struct {
-	Name  string `yaml:"name"` // of the file, or for lines the name to show
+	Name  string `yaml:"name"` // the path, or the display name of inline lines
 	Lines string `yaml:"lines"`
 }
 
@@ -42,7 +42,7 @@ func (l *Log) readNode(d *decoder, n *yaml.Node) {
 	type plain Log
 	d.read(n, (*plain)(l))
 	if l.Name == "" {
-		d.fail(n, "a log without name")
+		d.fail(n, "log has no name")
 	}
 }
 
@@ -63,12 +63,12 @@ func (t *Trial) Failures(r *diagnosis.Result) []string {
 	}
 	for _, id := range t.Want {
 		if !made[id] {
-			out = append(out, "want "+id+", which was not diagnosed")
+			out = append(out, "expected "+id+", but it was not reported")
 		}
 	}
 	for _, id := range t.Matches {
 		if !matched[id] {
-			out = append(out, "want a match of "+id+", but no line matched it")
+			out = append(out, "expected a match of "+id+", but no line matched")
 		}
 	}
 	wanted := map[string]bool{}
@@ -78,13 +78,13 @@ func (t *Trial) Failures(r *diagnosis.Result) []string {
 	for _, id := range sortedKeys(made) {
 		for _, p := range t.Not {
 			if ok, _ := path.Match(p, id); ok && !wanted[id] {
-				out = append(out, "diagnosed "+id+", which must not be (not: "+p+")")
+				out = append(out, id+" was reported, but the test forbids it (not: "+p+")")
 				break
 			}
 		}
 	}
 	if t.Verdict != "" && t.Verdict != r.Verdict {
-		out = append(out, "verdict "+string(r.Verdict)+", want "+string(t.Verdict))
+		out = append(out, "the verdict is "+string(r.Verdict)+"; expected "+string(t.Verdict))
 	}
 	return out
 }
@@ -93,26 +93,26 @@ func (t *Trial) Failures(r *diagnosis.Result) []string {
 func (c *checker) trial(t *Trial) {
 	fail := func(format string, args ...any) { c.fail(t.pos, t.Name, format, args...) }
 	if t.Name == "" {
-		fail("a test without name")
+		fail("test has no name")
 	}
 	if len(t.Logs) == 0 {
-		fail("a test without logs")
+		fail("test has no logs")
 	}
 	if len(t.Want)+len(t.Not)+len(t.Matches) == 0 && t.Verdict == "" {
-		fail("a test that wants nothing; give want, not, matches or verdict")
+		fail("test asserts nothing; add want, not, matches or verdict")
 	}
 	for _, id := range t.Want {
 		switch sig := c.set.byID[id]; {
 		case c.set.diagByID[id] != nil || sig != nil && sig.finds():
 		case sig != nil:
-			fail("%q is a signature that is no finding: give it finding: true, or name it under matches", id)
+			fail("signature %q is not a finding; add \"finding: true\" to it, or list it under matches", id)
 		default:
-			fail("no diagnosis %q%s", id, didYouMean(id, c.set.diagByID))
+			fail("unknown diagnosis %q%s", id, didYouMean(id, c.set.diagByID))
 		}
 	}
 	for _, id := range t.Matches {
 		if c.set.byID[id] == nil {
-			fail("no signature %q%s", id, didYouMean(id, c.set.byID))
+			fail("unknown signature %q%s", id, didYouMean(id, c.set.byID))
 		}
 	}
 	for _, p := range t.Not {
@@ -120,18 +120,18 @@ func (c *checker) trial(t *Trial) {
 		for id := range c.set.diagByID {
 			ok, err := path.Match(p, id)
 			if err != nil {
-				fail("not: %q is not a pattern", p)
+				fail("not: invalid pattern %q", p)
 				break
 			}
 			some = some || ok
 		}
 		if !some {
-			fail("not: no diagnosis is like %q%s", p, didYouMean(p, c.set.diagByID))
+			fail("not: no diagnosis matches %q%s", p, didYouMean(p, c.set.diagByID))
 		}
 	}
 	switch t.Verdict {
 	case "", diagnosis.Problem, diagnosis.Healthy, diagnosis.NotAssessable:
 	default:
-		fail("verdict %q: want problem, healthy or not-assessable", t.Verdict)
+		fail("invalid verdict %q; use problem, healthy or not-assessable", t.Verdict)
 	}
 }

@@ -23,7 +23,7 @@ func (d *decoder) parseFile(data string) *yaml.Node {
 		return nil
 	}
 	if len(data) > MaxFile {
-		return whole(strconv.Itoa(len(data)) + " bytes; a rule file may have " + strconv.Itoa(MaxFile))
+		return whole(strconv.Itoa(len(data)) + " bytes; the limit for a rule file is " + strconv.Itoa(MaxFile))
 	}
 	dec := yaml.NewDecoder(strings.NewReader(data))
 	var root, second yaml.Node
@@ -34,7 +34,7 @@ func (d *decoder) parseFile(data string) *yaml.Node {
 		return nil
 	}
 	if err := dec.Decode(&second); err == nil {
-		d.fail(&second, "a second document; a rule file is one document, without --- in it")
+		d.fail(&second, "a rule file must be a single YAML document; remove the --- separator")
 		return nil
 	} else if !errors.Is(err, io.EOF) {
 		d.mistakes = append(d.mistakes, notYAML(d.file, err))
@@ -56,10 +56,10 @@ func (d *decoder) plain(n *yaml.Node, depth int) bool {
 		d.fail(n, "nested deeper than %d levels", maxDepth)
 		return false
 	case n.Kind == yaml.AliasNode:
-		d.fail(n, "YAML aliases are not used in rules; write it out")
+		d.fail(n, "YAML aliases are not supported; repeat the value instead")
 		return false
 	case n.Anchor != "":
-		d.fail(n, "YAML anchors are not used in rules; write it out")
+		d.fail(n, "YAML anchors are not supported; repeat the value instead")
 		return false
 	}
 	ok := true
@@ -73,9 +73,9 @@ var yamlLine = lazy(`^yaml: (?:line (\d+): )?(.*)$`)
 
 // notYAML turns an error of the YAML library ("yaml: line 3: did not find expected key") into a mistake with its line.
 func notYAML(file string, err error) Mistake {
-	m := Mistake{File: file, What: "not YAML: " + strings.TrimPrefix(err.Error(), "yaml: ")}
+	m := Mistake{File: file, What: "invalid YAML: " + strings.TrimPrefix(err.Error(), "yaml: ")}
 	if p := yamlLine().FindStringSubmatch(err.Error()); p != nil {
-		m.What = "not YAML: " + p[2]
+		m.What = "invalid YAML: " + p[2]
 		if m.Line, _ = strconv.Atoi(p[1]); m.Line > 0 {
 			m.Col = 1
 		}

@@ -5,26 +5,26 @@ import (
 	"sync"
 )
 
-// Reason says why something failed, whatever was tried. It stands in a record's error, or at the end of its message.
+// Reason is an underlying error that can make any operation fail. It is matched in a record's error or message.
 type Reason struct {
 	ID      string         `yaml:"id"`
-	Because string         `yaml:"because"` // the second half of a headline: "nothing listens on that port"
-	Whose   string         `yaml:"whose"`   // who has to act: self, target, network, clock, pki or operator
+	Because string         `yaml:"summary,because"` // the second half of a headline: "connection refused"
+	Whose   string         `yaml:"owner,whose"`     // where the fault lies: self, target, network, clock, pki or operator
 	Texts   []Text         `yaml:"texts"`
 	Meaning Later[string]  `yaml:"meaning"`
-	Beside  Later[string]  `yaml:"beside"` // what looks like it and is another, and what it says besides
+	Beside  Later[string]  `yaml:"see-also,beside"` // similar errors and how they differ
 	Causes  Later[[]Cause] `yaml:"causes"`
 	Steps   Later[[]Todo]  `yaml:"steps"`
 
 	pos position
 }
 
-// Attempt is what a program tries, as the first half of a headline: "cannot connect to its controller".
+// Attempt is an operation that can fail, such as "connect to a controller".
 type Attempt struct {
-	Attempt string   `yaml:"attempt"`
-	Cannot  string   `yaml:"cannot"`
-	Needs   []string `yaml:"needs"` // other attempts that must have succeeded: while they fail, a vague failure of this one is their echo
-	Works   []string `yaml:"works"` // signatures whose lines show that it succeeds
+	Attempt string   `yaml:"name,attempt"`
+	Cannot  string   `yaml:"failure,cannot"`   // the first half of a headline: "cannot connect to its controller"
+	Needs   []string `yaml:"depends-on,needs"` // operations whose failure explains a symptom of this one
+	Works   []string `yaml:"success,works"`    // signatures that show that it succeeded
 }
 
 // Cause is a possible cause of a line, and how to check for it.

@@ -60,14 +60,14 @@ func (c *checker) refers(dg *Diagnosis, st *Step, n *names) {
 			case n.vars[ref], head == "self":
 			case n.nodes[head], head == "node":
 				if dotted && part != "id" && part != "address" && part != "version" && part != "cluster" && part != "name" {
-					c.fail(st.pos, dg.ID, "where: a node has id, address, version, cluster and name, not %q", part)
+					c.fail(st.pos, dg.ID, "where: unknown node property %q; use id, address, version, cluster or name", part)
 				}
 			case n.matches[head]:
 				if !dotted {
 					c.fail(st.pos, dg.ID, "where: %q is a match; name one of its captures, such as %s.peer", head, head)
 				}
 			default:
-				c.fail(st.pos, dg.ID, "where: nothing before this step is called %q%s", head, didYouMean(head, n.all()))
+				c.fail(st.pos, dg.ID, "where: no earlier step defines %q%s", head, didYouMean(head, n.all()))
 			}
 		}
 	}
@@ -76,7 +76,7 @@ func (c *checker) refers(dg *Diagnosis, st *Step, n *names) {
 	}
 	for _, v := range st.NotOn {
 		if !n.nodes[v] {
-			c.fail(st.pos, dg.ID, "not-at: no step before is at %q%s", v, didYouMean(v, n.nodes))
+			c.fail(st.pos, dg.ID, "not-at: no earlier step has \"at: %s\"%s", v, didYouMean(v, n.nodes))
 		}
 	}
 }
@@ -91,7 +91,7 @@ func (c *checker) summary(dg *Diagnosis, v *Way, n *names) {
 	for _, ref := range references(text) {
 		head, _, _ := strings.Cut(ref, ".")
 		if head != "nodes" && head != "count" && head != "node" && !n.vars[ref] && !n.nodes[head] && !n.matches[head] {
-			c.fail(v.pos, dg.ID, "summary: nothing in this way is called %q%s", ref, didYouMean(head, n.all()))
+			c.fail(v.pos, dg.ID, "summary: this variant does not define %q%s", ref, didYouMean(head, n.all()))
 		}
 	}
 }
@@ -109,7 +109,7 @@ func (c *checker) captured(dg *Diagnosis, st *Step, ids []string, key, name stri
 		}
 	}
 	if !has[name] {
-		c.fail(st.pos, dg.ID, "%s: %s captures no %q%s", key, strings.Join(ids, ", "), name, didYouMean(name, has))
+		c.fail(st.pos, dg.ID, "%s: %s does not capture %q%s", key, strings.Join(ids, ", "), name, didYouMean(name, has))
 	}
 }
 
@@ -141,10 +141,10 @@ func (c *checker) proved(sig *Signature) {
 		}
 		samples := sig.Lines.Get()
 		if len(samples.Match) == 0 {
-			c.fail(sig.pos, sig.ID, "no sample that matches; a rule of the built-in pack is proved by real lines")
+			c.fail(sig.pos, sig.ID, "missing samples.match; add a real log line that the signature must match")
 		}
 		if len(samples.Other) == 0 {
-			c.fail(sig.pos, sig.ID, "no sample that must not match; a rule of the built-in pack is proved by real lines")
+			c.fail(sig.pos, sig.ID, "missing samples.no-match; add a similar line that the signature must not match")
 		}
 		return
 	}
@@ -155,7 +155,7 @@ func (c *checker) effect(sig *Signature) {
 	if sig.Effect == "" || len(c.set.builtin) == 0 || c.set.effects[string(sig.Effect)] {
 		return
 	}
-	c.fail(sig.pos, sig.ID, "effect %q: the story knows no such effect%s", sig.Effect, didYouMean(string(sig.Effect), c.set.effects))
+	c.fail(sig.pos, sig.ID, "unknown effect %q%s", sig.Effect, didYouMean(string(sig.Effect), c.set.effects))
 }
 
 // words checks the texts that a diagnosis shows: severities of ways, commands, ranges of versions.
@@ -165,10 +165,10 @@ func (c *checker) words(dg *Diagnosis) {
 	for i := range dg.When {
 		v := &dg.When[i]
 		if v.Severity != "" && v.Severity.Rank() < 0 {
-			c.fail(v.pos, dg.ID, "severity %q: want info, warning, error or critical", v.Severity)
+			c.fail(v.pos, dg.ID, "invalid severity %q; use info, warning, error or critical", v.Severity)
 		}
 		if v.Kind != "" && !kinds[v.Kind] {
-			c.fail(v.pos, dg.ID, "kind %q: want fault, transient or client", v.Kind)
+			c.fail(v.pos, dg.ID, "invalid kind %q; use fault, transient or client", v.Kind)
 		}
 	}
 }

@@ -6,17 +6,17 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// Todo is one thing to do, or a recipe whose steps stand in its place.
+// Todo is one step of a procedure, or a reference to a recipe.
 type Todo struct {
 	Do       string           `yaml:"do"`
 	Command  string           `yaml:"command"`
-	Machine  string           `yaml:"machine"`  // where it is done, if that matters
-	Danger   string           `yaml:"danger"`   // what may be lost, and how to avoid it
-	Versions string           `yaml:"versions"` // releases that it is for
-	Takes    diagnosis.Taking `yaml:"takes"`    // what it takes from the cluster
-	Member   string           `yaml:"member"`   // from whom; "" for each node that the diagnosis is about
-	Recipe   string           `yaml:"recipe"`   // the id of a recipe
-	With     Terms            `yaml:"with"`     // names in braces of the recipe: what they stand for here
+	Machine  string           `yaml:"run-on,machine"` // the host on which to perform the step
+	Danger   string           `yaml:"warning,danger"` // a risk of data loss, lockout, outage or weakened security
+	Versions string           `yaml:"versions"`       // the OpenZiti versions that it applies to
+	Takes    diagnosis.Taking `yaml:"impact,takes"`   // what it does to a cluster member: stop, remove or reset
+	Member   string           `yaml:"member"`         // that member; by default, each affected node
+	Recipe   string           `yaml:"recipe"`         // the ID of a recipe to insert
+	With     Terms            `yaml:"with"`           // values for the recipe's placeholders
 
 	If          *Guard   `yaml:"if" json:",omitempty"`           // dropped if the log rules this out
 	ConfirmedBy []string `yaml:"confirmed-by" json:",omitempty"` // texts that move the step to the front
@@ -27,7 +27,7 @@ type Todo struct {
 type Recipe struct {
 	ID    string        `yaml:"id"`
 	Title string        `yaml:"title"`
-	Once  bool          `yaml:"once"` // it stands only where a remedy needs it first
+	Once  bool          `yaml:"once"` // insert it at most once per remedy
 	Steps Later[[]Todo] `yaml:"steps"`
 
 	pos position

@@ -66,19 +66,19 @@ func (s *Set) wrong(sig *Signature, text string, read, every Reader, must bool) 
 	})
 	switch {
 	case must && lost != "":
-		return fmt.Sprintf("it matches, but has no %q, by which the line is looked for; correct the hint", lost)
+		return fmt.Sprintf("the conditions hold, but the line does not contain the hint %q", lost)
 	case must && hits > 0 || !must && hits == 0 && events > 0:
 		return ""
 	case events == 0 && must && every != nil:
 		return s.wrong(sig, text, every, nil, true)
 	case events == 0 && must:
-		return "no record was read from it: it is in no log format, or holds no text of a test"
+		return "the line is not in a supported log format"
 	case events == 0:
 		return "" // the prefilter passes over it: it holds no text of any signature
 	case must:
 		return near
 	}
-	return "it matches"
+	return "the signature matched it"
 }
 
 // Nearness says how near an event comes to a signature.
@@ -93,9 +93,12 @@ type Nearness struct {
 // why gives one sentence.
 func (n Nearness) why() string {
 	if n.Unless != "" {
-		return "it is excepted: " + n.Unless
+		return "it is excluded by unless: " + n.Unless
 	}
-	return fmt.Sprintf("test %d fails: %s", n.Alternative+1, strings.Join(n.Failed, "; "))
+	if len(n.Failed) == 0 {
+		return "none of the texts matched; note that lines below warning need a text with a level"
+	}
+	return fmt.Sprintf("alternative %d failed: %s", n.Alternative+1, strings.Join(n.Failed, "; "))
 }
 
 // near finds the alternative that the event comes nearest to.

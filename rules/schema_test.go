@@ -46,7 +46,7 @@ func (d *describer) special(t reflect.Type) any {
 	case reflect.TypeFor[diagnosis.Confidence]():
 		return object{"enum": []string{"certain", "likely", "possible"}}
 	case reflect.TypeFor[diagnosis.Taking]():
-		return object{"enum": takings}
+		return object{"enum": []string{"stop", "remove", impactReset, "empty"}}
 	case reflect.TypeFor[diagnosis.Verdict]():
 		return object{"enum": []string{"problem", "healthy", "not-assessable"}}
 	case reflect.TypeFor[Test]():
@@ -125,13 +125,11 @@ func (d *describer) structure(t reflect.Type) any {
 	props := object{}
 	for i := range t.NumField() {
 		f := t.Field(i)
-		name := f.Tag.Get("yaml")
-		if !f.IsExported() || name == "-" {
+		keys := fieldKeys(f)
+		if len(keys) == 0 {
 			continue
 		}
-		if name == "" {
-			name = strings.ToLower(f.Name)
-		}
+		name := keys[0]
 		var s any
 		switch {
 		case t == reflect.TypeFor[document]() && f.Name == "Signatures":
@@ -148,8 +146,9 @@ func (d *describer) structure(t reflect.Type) any {
 		if c := d.comments[t.Name()+"."+f.Name]; c != "" {
 			s = object{"allOf": []any{s}, "description": c}
 		}
-		for one := range strings.SplitSeq(name, ",") {
-			props[one] = s
+		props[name] = s
+		for _, former := range keys[1:] {
+			props[former] = object{"allOf": []any{s}, "deprecated": true, "description": "former name of " + name}
 		}
 	}
 	out := object{"type": "object", "properties": props, "additionalProperties": false}
@@ -197,7 +196,7 @@ func schema(t *testing.T) []byte {
 	d := &describer{comments: fieldComments(t), defs: object{}}
 	doc := d.structure(reflect.TypeFor[document]()).(object)
 	doc["$schema"], doc["$defs"] = "https://json-schema.org/draft/2020-12/schema", d.defs
-	doc["title"], doc["description"] = "zlog rules", "A rule file of zlog: signatures, diagnoses and tests. docs/rules.md explains them."
+	doc["title"], doc["description"] = "zlog rules", "A zlog rule file. See docs/rules.md."
 	var b bytes.Buffer
 	enc := json.NewEncoder(&b)
 	enc.SetEscapeHTML(false)

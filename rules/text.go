@@ -13,10 +13,10 @@ import (
 //	service %s has no terminators
 type Text struct {
 	Text  string `yaml:"text"`
-	File  string `yaml:"file"`  // where it is written; needed where others write the same, or where it is short
-	Level string `yaml:"level"` // likewise. A text of level info or debug is looked for in all lines, others only in warnings and errors
-	End   bool   `yaml:"end"`   // of a reason: it counts only at the end
-	Weak  bool   `yaml:"weak"`  // it counts only if no other stands there: what fails says more than that it failed
+	File  string `yaml:"file"`         // the source file that logs it, if the text is short or ambiguous
+	Level string `yaml:"level"`        // its level; needed to match lines below warning
+	End   bool   `yaml:"at-end,end"`   // for a reason: match only at the end of the error
+	Weak  bool   `yaml:"generic,weak"` // match only if no other text does
 
 	mark string // the letters by which a lookup finds it, "" if they were not chosen yet; see statements
 }
@@ -30,13 +30,13 @@ func (t *Text) readNode(d *decoder, n *yaml.Node) {
 		d.read(n, (*plain)(t))
 	}
 	if t.constant() < shortestLiteral && !t.End {
-		d.fail(n, "text %q: fewer than %d letters that do not vary", t.Text, shortestLiteral)
+		d.fail(n, "text %q has fewer than %d literal characters", t.Text, shortestLiteral)
 	}
 	if l := len(t.test().literal()); t.quiet() && l < longLiteral {
-		d.fail(n, "text %q: of level %s, so it is looked for in every line and needs %d plain letters in a row", t.Text, t.Level, longLiteral)
+		d.fail(n, "text %q: at level %s, a text needs %d consecutive literal characters", t.Text, t.Level, longLiteral)
 	}
 	if t.Level != "" && event.ParseLevel(t.Level).String() != t.Level {
-		d.fail(n, "text %q: %q is no level", t.Text, t.Level)
+		d.fail(n, "text %q: invalid level %q", t.Text, t.Level)
 	}
 }
 

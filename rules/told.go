@@ -9,12 +9,12 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// toldValues says how the words of a line tell what a step asks for, {.host} or {routerId}, where no signature captures it: by the names of
-// the groups. Only what looks and changes nothing may trust that.
+// toldValues extracts values such as {.host} from a line's text when no signature captures them. These values are
+// guesses, so they are used only in read-only commands.
 type toldValues struct {
-	Looks  []string `yaml:"looks"`  // how commands begin that only look
-	Texts  []string `yaml:"texts"`  // the first that has a name tells it
-	Ignore []string `yaml:"ignore"` // parts of a line that hold other values, such as the client's own address
+	Looks  []string `yaml:"read-only-commands,looks"` // prefixes of commands that change nothing
+	Texts  []string `yaml:"patterns,texts"`           // the first match with a group of that name wins
+	Ignore []string `yaml:"ignore"`                   // text to skip, such as the client's own address
 }
 
 // by gives a value from a line's text, "" if it does not tell it.

@@ -310,7 +310,7 @@ type Confirm struct {
 // Rival is another explanation of the same lines, and what tells the two apart.
 type Rival struct {
 	Cause string `json:"cause"`
-	Tell  string `json:"tell"`
+	Tell  string `json:"tell" yaml:"check,tell"`
 }
 
 // Evidence is an event that shows a diagnosis. Text is the record as written, without its wrapper. A line that
