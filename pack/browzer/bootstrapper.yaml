@@ -1,3 +1,4 @@
+# BrowZer bootstrapper errors.
 version: 1
 
 signatures:
@@ -5,7 +6,7 @@ signatures:
     title: BrowZer cannot reach the controller
     category: browzer
     severity: critical
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - cannot contact specified controller # ziti-browzer-bootstrapper/index.js
       - timeout attempting to contact specified controller # ziti-browzer-bootstrapper/index.js
@@ -22,17 +23,17 @@ signatures:
     steps:
       - do: Request the controller's version from the bootstrapper's host or container.
         command: curl -k https://{controllerHost}:{controllerPort}/version
-        machine: the bootstrapper's host
+        run-on: the bootstrapper's host
       - do: >-
           If there is no response, correct the controller host and port or start the controller, then restart the
           bootstrapper.
-        machine: the bootstrapper's host
+        run-on: the bootstrapper's host
 
   - id: browzer-controller-incompatible
     title: BrowZer is incompatible with the controller version
     category: browzer
     severity: critical
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - incompatible controller version # ziti-browzer-bootstrapper/index.js
     capture: [controllerVersion, compatibleControllerVersion]
@@ -47,7 +48,7 @@ signatures:
     title: BrowZer's certificate expires within a week
     category: browzer
     severity: warning
-    attempt: renew a certificate
+    operation: renew a certificate
     texts:
       - certificate expiration warning # ziti-browzer-bootstrapper/index.js
     capture: [certificate, remainingDays]
@@ -55,13 +56,13 @@ signatures:
     steps:
       - do: Check the expiration date, then renew the certificate with its issuer.
         command: openssl x509 -noout -subject -enddate -in {certificate}
-        machine: the bootstrapper's host
+        run-on: the bootstrapper's host
 
   - id: browzer-certificate-refused
     title: BrowZer cannot verify the controller's certificate or use its own
     category: browzer
     severity: error
-    attempt: open a TLS connection
+    operation: open a TLS connection
     texts:
       - 'uncaughtException: unable to verify the first certificate' # Node.js
       - 'uncaughtException: self-signed certificate in certificate chain' # Node.js
@@ -78,18 +79,18 @@ signatures:
     steps:
       - do: Check which certificate the controller presents at that address.
         command: openssl s_client -connect {.host}:{.port} -servername {.host} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates
-        machine: the bootstrapper's host
+        run-on: the bootstrapper's host
       - do: >-
           If the network's private CA issued it, add a publicly trusted certificate under the web listener's
           `alt_server_certs` and restart the controller.
-        machine: the controller
-        danger: do not replace the controller's other certificates. Routers and clients need them to connect.
+        run-on: the controller
+        warning: do not replace the controller's other certificates. Routers and clients need them to connect.
 
   - id: browzer-login-to-controller-failed
     title: BrowZer cannot authenticate to the controller
     category: browzer
     severity: error
-    attempt: log in
+    operation: authenticate
     texts:
       - 'ZitiContext.getFreshAPISession(): Bootstrapper-to-Controller authentication failed' # ziti-browzer-bootstrapper/lib/edge/context.js
     meaning: The controller rejected the token that the bootstrapper presented for its own identity.
@@ -102,14 +103,14 @@ signatures:
     steps:
       - do: Find the rejection reason in the controller's log at the same timestamp.
         command: journalctl -u ziti-controller --since '10 minutes ago'
-        machine: the controller
+        run-on: the controller
       - do: Correct the signer, the identity's external ID or its auth policy, as the reason indicates.
 
   - id: browzer-identity-provider-unreachable
     title: BrowZer cannot reach the identity provider
     category: browzer
     severity: error
-    attempt: load an identity provider
+    operation: load an external JWT signer
     texts:
       - 'error attempting to access IdP [%s] - %s' # ziti-browzer-bootstrapper/lib/oidc/utils.js
     meaning: Users cannot log in to BrowZer applications until the provider responds.
@@ -119,7 +120,7 @@ signatures:
     steps:
       - do: Request the provider's OIDC discovery document.
         command: curl -sS {.issuer|the address in brackets}/.well-known/openid-configuration
-        machine: the bootstrapper's host
+        run-on: the bootstrapper's host
 
   - id: browzer-host-without-target
     title: BrowZer has no target for the requested hostname
@@ -129,19 +130,19 @@ signatures:
       - Host header has no match in targets array # ziti-browzer-bootstrapper/lib/http-proxy/common.js
       - req terminate; vhost unknown # ziti-browzer-bootstrapper/lib/http-proxy/passes/web-incoming-zitified.js
     capture: [host, vhost]
-    normal: This is expected from scanners, which request arbitrary hostnames.
+    harmless-note: This is expected from scanners, which request arbitrary hostnames.
     harmless:
       - {times: 20, in: 1h}
     meaning: The request's Host header matches no `vhost` in `ZITI_BROWZER_BOOTSTRAPPER_TARGETS`.
     steps:
       - do: If the hostname is yours, add a target with that `vhost` and restart the bootstrapper.
-        machine: the bootstrapper's host
+        run-on: the bootstrapper's host
 
   - id: browzer-targets-wrong
     title: BrowZer targets configuration is invalid
     category: browzer
     severity: critical
-    attempt: read the configuration
+    operation: load the configuration
     texts:
       - targets specification error # ziti-browzer-bootstrapper/index.js
       - idp_authorization_endpoint_parms does not valid URL search parms # ziti-browzer-bootstrapper/index.js
@@ -152,13 +153,13 @@ signatures:
     steps:
       - do: Validate the JSON and compare each target with the BrowZer documentation.
         command: printf %s "$ZITI_BROWZER_BOOTSTRAPPER_TARGETS" | jq .
-        machine: in the bootstrapper's environment
+        run-on: in the bootstrapper's environment
 
   - id: browzer-port-refused
     title: BrowZer cannot listen on its port
     category: browzer
     severity: critical
-    attempt: open a port
+    operation: listen on a port
     texts:
       - 'listen EACCES: permission denied %s' # Node.js
       - 'listen EADDRINUSE: address already in use %s' # Node.js
@@ -171,9 +172,9 @@ signatures:
         if: {text: [EADDRINUSE]}
     steps:
       - do: Configure a listen port above 1023 and publish it as 443.
-        machine: the bootstrapper's host
+        run-on: the bootstrapper's host
         if: {text: [EACCES]}
       - do: Find the process that is using the port.
         command: sudo ss -ltnp
-        machine: the bootstrapper's host
+        run-on: the bootstrapper's host
         if: {text: [EADDRINUSE]}

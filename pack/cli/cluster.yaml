@@ -1,3 +1,4 @@
+# ziti CLI errors from cluster commands and controller initialization.
 version: 1
 
 signatures:
@@ -7,11 +8,11 @@ signatures:
     severity: info
     finding: true
     program: cli
-    attempt: check or watch the network
+    operation: inspect the network
     texts:
       - controller not running in clustered mode # controller/agent.go
       - The server is not running in HA mode. HA operations are not permitted # controller/apierror/messages.go, from 0.32.2
-    normal: This is expected if the controller is meant to be standalone.
+    harmless-note: This is expected if the controller is meant to be standalone.
     meaning: >-
       This command requires a cluster, but the controller is standalone: its configuration has `db` and no `cluster`
       section. Nothing was changed.
@@ -21,7 +22,7 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: change a router
+    operation: update a router
     texts:
       - The router was not added via the Edge API and cannot be updated # controller/apierror/messages.go
     meaning: The router was created with `ziti fabric create router`, so `ziti edge` commands cannot modify it.
@@ -30,12 +31,12 @@ signatures:
         command: ziti fabric update router {.id} --help
 
   - id: controller-without-administrator
-    was: [standalone-not-initialized]
+    aliases: [standalone-not-initialized]
     title: 'Controller is not initialized: no default admin exists'
     category: commands
     severity: critical
     program: controller
-    attempt: set up a new controller
+    operation: initialize a controller
     texts:
       - the Ziti Edge has not been initialized via 'ziti controller edge init', no default admin exists # controller/server/controller.go
     retried: {limit: 10m, once: true}
@@ -49,38 +50,38 @@ signatures:
     steps:
       - do: If this controller was in use before, check its data path and locate the original data.
         command: sudo grep -nE '^ *(db|dataDir):' /var/lib/ziti-controller/config.yml
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           do not initialize an existing controller. That would bootstrap a second, empty network alongside your data.
       - do: >-
           If the original data is elsewhere, stop the controller, fix the path or remount the volume, and start the
           controller.
-        machine: the controller's host
+        run-on: the controller's host
       - do: If this is a new standalone controller, stop the service, create the administrator, then start the service.
         command: sudo sh -c 'cd /var/lib/ziti-controller && { ziti controller edge init config.yml -u {.username|the username} -p {.password}; chown -R --reference=. .; }'
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           do not run this if the configuration has a `cluster` or `raft` section. Keep the final `chown`, or the
           service cannot open its files.
       - do: If this is the first member of a new cluster, initialize it while it is running.
         command: ziti agent cluster init {.username|the username} {.password} 'Default Admin'
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           do not run this on a controller that should join an existing cluster. It would bootstrap a second cluster.
         versions: '>=1.4'
       - do: If this controller should join an existing cluster, add it using a current member's address.
         command: ziti agent cluster add tls:{.host}:{.port}
-        machine: the new controller, as root
+        run-on: the new controller, as root
 
   - id: cli-admin-exists
     title: Controller is already initialized with a default admin
     category: commands
     severity: info
     program: cli
-    attempt: set up a new controller
+    operation: initialize a controller
     texts:
       - 'already initialized: Ziti Edge default admin already defined' # controller/model/identity_manager.go
-    normal: This is expected when a setup script runs again.
+    harmless-note: This is expected when a setup script runs again.
     meaning: >-
       The default administrator can be created only once. Nothing was changed, and the original credentials remain
       valid.
@@ -93,8 +94,8 @@ signatures:
         command: ziti edge login {.host}:{.port} -u {.username|the username}
       - do: If the credentials are lost, stop the controller, back up its database file and add a debug administrator.
         command: ziti ops db add-debug-admin {.dbfile|the database file} {.username|the username} {.password}
-        machine: the sole controller's host, as the service user
-        danger: >-
+        run-on: the sole controller's host, as the service user
+        warning: >-
           do not do this in a cluster, because the controllers' databases would diverge. Do not delete the database to
           start over: it holds all identities, services and policies.
       - do: Reset the original administrator's password, then delete the `debug-admin` identity.
@@ -105,7 +106,7 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: set up a new controller
+    operation: initialize a controller
     texts:
       - username must be 4 or more characters # controller/subcmd/init.go
       - password must be 5 or more characters # controller/subcmd/init.go
@@ -120,23 +121,23 @@ signatures:
     steps:
       - do: If the controller is standalone, stop the service and initialize it with longer values.
         command: sudo sh -c 'cd /var/lib/ziti-controller && { ziti controller edge init config.yml -u {.username|the username} -p {.password}; chown -R --reference=. .; }'
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           do not run this if the configuration has a `cluster` or `raft` section. Keep the final `chown`, or the
           service cannot open its files.
       - do: If this is the first member of a new cluster, initialize it with longer values while it is running.
         command: ziti agent cluster init {.username|the username} {.password} 'Default Admin'
-        machine: the controller's host
-        danger: do not run this on any other member. It would bootstrap a second cluster.
+        run-on: the controller's host
+        warning: do not run this on any other member. It would bootstrap a second cluster.
         versions: '>=1.4'
 
   - id: cli-join-node-not-empty
-    was: [already-initialized-join]
+    aliases: [already-initialized-join]
     title: 'Controller cannot join the cluster: already initialized'
     category: commands
     severity: warning
     program: cli
-    attempt: connect to another controller
+    operation: connect to a peer controller
     texts:
       - Local instance is already initialized. Only uninitialized nodes may be joined to a cluster # controller/agent.go, from 1.2.2
     meaning: Only an uninitialized controller can join a cluster, and this one already has data. Nothing was changed.
@@ -148,10 +149,10 @@ signatures:
     steps:
       - do: Check whether the controller is already a member.
         command: ziti agent cluster list
-        machine: the controller's host
+        run-on: the controller's host
       - do: If it was initialized by mistake, confirm that it does not hold your identities and services.
         command: ziti edge list identities
-        danger: >-
+        warning: >-
           the next steps erase this controller's data. Make sure the CLI is logged in to this exact controller when
           you check.
       - recipe: recipe-rejoin-node

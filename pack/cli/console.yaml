@@ -1,3 +1,4 @@
+# Admin console and browser errors.
 version: 1
 
 signatures:
@@ -22,14 +23,14 @@ signatures:
         check: run `ls /opt/openziti/share/console`.
     steps:
       - do: Open `https://HOST:PORT/zac/` and force a reload with Ctrl+Shift+R.
-        machine: in the browser
+        run-on: in the browser
       - do: If the page is still blank, check that `index.html` and several `.js` files are installed.
         command: ls -l /opt/openziti/share/console
-        machine: the controller's host
+        run-on: the controller's host
       - do: If files are missing, reinstall the console.
         command: sudo apt install --reinstall openziti-console
-        machine: the controller's host
-    beside: These messages appear on the Console tab of the browser's developer tools (F12).
+        run-on: the controller's host
+    see-also: These messages appear on the Console tab of the browser's developer tools (F12).
 
   - id: console-not-served
     title: Requested page returns 404 page not found
@@ -49,17 +50,17 @@ signatures:
       - cause: The URL omits `/zac` or uses the wrong port.
     steps:
       - do: Open the console at `https://HOST:PORT/zac/`.
-        machine: in the browser
+        run-on: in the browser
       - do: Check the console binding and its file location.
         command: "sudo grep -nE -A4 'binding: (zac|spa)' /var/lib/ziti-controller/config.yml"
-        machine: the controller's host
+        run-on: the controller's host
       - do: If the files are missing, install the console.
         command: sudo apt install openziti-console
-        machine: the controller's host
+        run-on: the controller's host
       - do: If there is no binding, add it and restart the controller.
         command: sudo cp -pn /var/lib/ziti-controller/config.yml /var/lib/ziti-controller/config.yml.old && sudo ziti ops console configure /var/lib/ziti-controller/config.yml --all --location /opt/openziti/share/console && sudo chown --reference=/var/lib/ziti-controller/config.yml.old /var/lib/ziti-controller/config.yml
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           authentication and new connections through this controller pause during the restart, so restart cluster
           members one at a time. Keep the final `chown`, or the service cannot read its configuration.
         versions: '>=2.1'
@@ -69,7 +70,7 @@ signatures:
     category: commands
     severity: error
     program: cli
-    attempt: log in
+    operation: authenticate
     texts:
       - Unable to login to selected edge controller - %s. Please make sure the selected controller is online and accessible # app-ziti-console/src/app/login/controller-login.service.ts
       - Unable to login to selected edge controller # app-ziti-console/src/app/login/controller-login.service.ts
@@ -88,19 +89,19 @@ signatures:
       - do: >-
           Open `https://HOST:PORT/edge/management/v1/version` in a new tab. A certificate warning or no response
           explains the failure.
-        machine: in the browser
+        run-on: in the browser
       - do: If the controller responds, test the credentials with the CLI, which prompts for the password.
         command: ziti edge login {.host}:{.port} -u {.username|the username}
       - do: Find the rejection reason in the controller's log.
         command: sudo journalctl -u ziti-controller --since '10 minutes ago'
-        machine: the controller's host
+        run-on: the controller's host
 
   - id: second-factor-code-refused
     title: MFA (TOTP) code was rejected
     category: commands
     severity: error
     program: common
-    attempt: give a second factor
+    operation: complete MFA
     texts:
       - An invalid token/code was provided # controller/apierror/messages.go
       - Invalid code. Please try again. # app-ziti-console/src/app/login/login.component.ts
@@ -116,12 +117,12 @@ signatures:
       - do: Enter the next code as soon as it appears.
       - do: Compare the controller's clock with the phone's.
         command: date -u
-        machine: the controller's host
+        run-on: the controller's host
       - do: >-
           If the phone is lost, use a recovery code or ask an administrator to reset MFA under Identities in the
           console.
-        machine: in an administrator's browser
-        danger: >-
+        run-on: in an administrator's browser
+        warning: >-
           verify who is asking before you reset MFA. Until the user re-enrolls, the password alone grants access, or
           login fails entirely if the policy requires MFA.
 
@@ -130,7 +131,7 @@ signatures:
     category: commands
     severity: warning
     program: common
-    attempt: give a second factor
+    operation: complete MFA
     texts:
       - An MFA record already exists, try removing it # controller/apierror/messages.go
       - MFA enrollment has not be started # controller/apierror/messages.go
@@ -149,14 +150,14 @@ signatures:
     steps:
       - do: Re-enroll the identity in MFA from the client that uses it.
       - do: If enrollment fails with `already exists`, ask an administrator to use `Reset MFA` in the console first.
-        danger: verify who is asking before you reset MFA. Without it, the device alone can authenticate.
+        warning: verify who is asking before you reset MFA. Without it, the device alone can authenticate.
 
   - id: console-controller-not-accepted
     title: Admin console rejects the controller URL
     category: commands
     severity: error
     program: cli
-    attempt: log in
+    operation: authenticate
     texts:
       - 'Invalid Edge Controller: %s' # ziti-console-lib/src/lib/services/settings.service.ts
       - 'Edge Controller not Online: %s' # ziti-console-lib/src/lib/services/settings.service.ts
@@ -174,17 +175,17 @@ signatures:
       - do: Check whether a controller responds at this address.
         command: curl -sk https://{.host}:{.port}/edge/management/v1/version
       - do: Enter the URL as `https://HOST:PORT`, with no trailing path.
-        machine: in the browser
+        run-on: in the browser
       - do: If the console is standalone, check that its host reaches the controller by the same hostname.
         command: curl -sk https://{.host}:{.port}/edge/management/v1/version
-        machine: the console's host
+        run-on: the console's host
 
   - id: console-without-controllers
     title: Admin console has no controller URL configured
     category: commands
     severity: error
     program: cli
-    attempt: log in
+    operation: authenticate
     texts:
       - You must set at least one controller URL, prior to starting the ZAC node server # app-ziti-console/src/app/login/login.component.html
       - No Controllers Available # app-ziti-console/src/app/login/login.component.html
@@ -195,16 +196,16 @@ signatures:
         check: run `docker inspect CONTAINER | grep ZAC_`.
     steps:
       - do: Set the variable and restart the console. With Docker, pass `-e ZAC_CONTROLLER_URLS=https://HOST:PORT`.
-        machine: the console's host
+        run-on: the console's host
       - do: If you do not need a standalone console, use the controller's at `https://HOST:PORT/zac/`.
-        machine: in the browser
+        run-on: in the browser
 
   - id: console-session-over
     title: Admin console session is invalid or expired
     category: commands
     severity: warning
     program: cli
-    attempt: keep a login alive
+    operation: keep an API session alive
     texts:
       - Your current session is invalid. Returning to the login page. # app-ziti-console/src/app/services/simple-ziti-domain-controller.service.ts
       - Session Expired%sPlease log in again. # app-ziti-console/src/app/interceptors/ziti-api.interceptor.ts
@@ -222,9 +223,9 @@ signatures:
         check: the console works directly at the controller's address.
     steps:
       - do: Log in again.
-        machine: in the browser
+        run-on: in the browser
       - do: If the login page returns immediately, bypass any proxy and log in at `https://HOST:PORT/zac/`.
-        machine: in the browser
+        run-on: in the browser
       - do: If the error persists, check whether the identity is an administrator, and switch to one that is.
         command: ziti edge list identities -j 'name="{.name}"'
 
@@ -233,18 +234,18 @@ signatures:
     category: commands
     severity: info
     program: cli
-    attempt: log in
+    operation: authenticate
     texts:
       - controllers in HA cluster but was unable to authenticate with all of them. Reverting to standard zt-session authentication # app-ziti-console/src/app/login/controller-login.service.ts
       - controller(s) unreachable (possibly cert issues) # app-ziti-console/src/app/login/controller-login.service.ts
       - Failed to connect to peer controllers in HA cluster # app-ziti-console/src/app/login/controller-login.service.ts
-    normal: >-
+    harmless-note: >-
       This is almost always harmless, because browsers rarely have access to those addresses. To confirm that all
       controllers are up, run `ziti agent cluster list` on a controller's host.
     meaning: >-
       The login succeeded and the console works through one controller. The browser could not reach the others at
       their internal cluster addresses.
-    beside: >-
+    see-also: >-
       The message wrongly blames authentication. This is a known bug, openziti/ziti-console#933 (open as of August
       2026).
 
@@ -253,7 +254,7 @@ signatures:
     category: commands
     severity: error
     program: cli
-    attempt: give a second factor
+    operation: complete MFA
     texts:
       - This identity requires MFA but is not yet enrolled. Complete TOTP enrollment with another client before logging in to the console # app-ziti-console/src/app/login/controller-login.service.ts
     meaning: >-
@@ -263,14 +264,14 @@ signatures:
       - do: Enroll in MFA from a desktop or mobile client that has this identity.
       - do: If no client is available, ask another administrator to temporarily assign an auth policy without MFA.
         command: ziti edge update identity {.name|the identity name} -P {.policy}
-        danger: the password alone then grants console access. Restore the original policy after enrollment.
+        warning: the password alone then grants console access. Restore the original policy after enrollment.
 
   - id: console-provider-login-not-started
     title: Admin console cannot initialize OAuth login
     category: commands
     severity: error
     program: cli
-    attempt: log in through an identity provider
+    operation: authenticate with an identity provider
     texts:
       - Unable to initialize OAuth login # ziti-console-lib/src/lib/services/auth.service.ts
     meaning: The console could not start the login flow with the identity provider.
@@ -288,14 +289,14 @@ signatures:
         command: ziti ops verify ext-jwt-signer oidc {.name} --controller-url https://{.host}:{.port} --authenticate
         versions: '>=1.5'
       - do: Add `https://HOST:PORT/zac/callback` as an allowed redirect URI.
-        machine: in the identity provider's settings
+        run-on: in the identity provider's settings
 
   - id: browser-cross-origin-refused
     title: 'Browser blocked a controller request: CORS policy'
     category: commands
     severity: warning
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - has been blocked by CORS policy # Chrome, Edge
       - Cross-Origin Request Blocked # Firefox
@@ -313,26 +314,26 @@ signatures:
         check: if the URL in the error is the provider's, the provider must allow the console's origin.
     steps:
       - do: Check that `https://HOST:PORT/edge/management/v1/version` opens in a new tab without a warning.
-        machine: in the browser
+        run-on: in the browser
       - do: Check that the response has exactly one CORS header.
         command: "curl -sk -D - -o /dev/null -H 'Origin: https://example.com' https://{.host}:{.port}/edge/management/v1/version | grep -i access-control-allow-origin"
       - do: If the header appears twice, remove it from the proxy's configuration.
-        machine: the proxy
+        run-on: the proxy
       - do: Use the controller's own console at `https://HOST:PORT/zac/` to avoid CORS entirely.
-        machine: in the browser
+        run-on: in the browser
 
   - id: browser-certificate-warning
     title: Browser does not trust the controller's certificate
     category: commands
     severity: info
     program: cli
-    attempt: open a TLS connection
+    operation: open a TLS connection
     texts:
       - ERR_CERT_AUTHORITY_INVALID # Chrome, Edge
       - SEC_ERROR_UNKNOWN_ISSUER # Firefox
       - MOZILLA_PKIX_ERROR_SELF_SIGNED_CERT # Firefox
       - ERR_CERT_COMMON_NAME_INVALID # Chrome, Edge
-    normal: This is expected on a new network, provided that you recognize the certificate.
+    harmless-note: This is expected on a new network, provided that you recognize the certificate.
     meaning: >-
       By default, the controller's certificate comes from a private CA that devices and routers trust but browsers do
       not.
@@ -353,11 +354,11 @@ signatures:
       - do: >-
           Add a browser-trusted certificate for a separate hostname under `identity.alt_server_certs`, then restart
           the controller.
-        machine: the controller's host
-        danger: do not change `server_cert`, which devices and routers need to connect. Back up the configuration first.
+        run-on: the controller's host
+        warning: do not change `server_cert`, which devices and routers need to connect. Back up the configuration first.
       - do: If this is a lab, accept the browser's warning.
-        machine: in the browser
-        danger: >-
+        run-on: in the browser
+        warning: >-
           do not continue until you have verified the certificate. The server will receive the administrator's
           password.
 
@@ -366,7 +367,7 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: open a TLS connection
+    operation: open a TLS connection
     texts:
       - no peer certificate available # openssl s_client
     meaning: >-

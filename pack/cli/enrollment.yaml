@@ -1,3 +1,4 @@
+# ziti CLI enrollment errors.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: commands
     severity: error
     program: common
-    attempt: enrol a device
+    operation: enroll an identity
     texts:
       - The supplied token is not valid # controller/apierror/messages.go
       - INVALID_ENROLLMENT_TOKEN # controller/apierror/messages.go
@@ -24,7 +25,7 @@ signatures:
         check: a retry succeeds a few seconds later.
     steps:
       - do: Check for an identity file (`.json`). If one exists, the device is already enrolled.
-        machine: the device
+        run-on: the device
       - do: >-
           If there is none, create a one-day token for the same identity. On `ENROLLMENT_EXISTS`, find the unused
           enrollment with `ziti edge list enrollments 'identity="IDENTITYID"'` and remove it with `ziti edge delete
@@ -32,8 +33,8 @@ signatures:
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
       - do: Enroll the device with the new token.
         command: ziti edge enroll {.file|the token file without .jwt}.jwt
-        machine: the device
-    beside: >-
+        run-on: the device
+    see-also: >-
       Anyone else who used the token now holds this identity. Revoke their certificate with `ziti edge delete
       authenticator ID` before you re-enroll.
 
@@ -42,7 +43,7 @@ signatures:
     category: commands
     severity: error
     program: common
-    attempt: enrol a device
+    operation: enroll an identity
     texts:
       - The window for this enrollment has expired # controller/apierror/messages.go
       - ENROLLMENT_EXPIRED # controller/apierror/messages.go
@@ -56,22 +57,22 @@ signatures:
     steps:
       - do: Check the device's clock.
         command: date -u
-        machine: the device
+        run-on: the device
       - do: >-
           Create a new one-day token. On `ENROLLMENT_EXISTS`, find the unused enrollment with `ziti edge list
           enrollments 'identity="IDENTITYID"'` and remove it with `ziti edge delete enrollment ID`.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
       - do: If the token is for a router, re-enroll the router instead.
         command: ziti edge re-enroll edge-router {.name|the router name} -o {.file|a name for the token file}.jwt
-        danger: do not run this for an enrolled router. It immediately revokes the router's certificate.
-    beside: The controller's `edge.enrollment.edgeIdentity.duration` sets the token lifetime for new identities.
+        warning: do not run this for an enrolled router. It immediately revokes the router's certificate.
+    see-also: The controller's `edge.enrollment.edgeIdentity.duration` sets the token lifetime for new identities.
 
   - id: enrol-token-signed-by-another
     title: 'Enrollment failed: token signature is invalid'
     category: commands
     severity: error
     program: common
-    attempt: enrol a device
+    operation: enroll an identity
     texts:
       - 'failed to parse JWT: token signature is invalid: %s' # ziti/enroll/enroll_identity.go
       - 'failed to parse JWT: crypto/rsa: verification error' # ziti/enroll/enroll_identity.go
@@ -90,11 +91,11 @@ signatures:
     steps:
       - do: Check which certificate the device receives.
         command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates
-        machine: the device
+        run-on: the device
       - do: >-
           If the certificate is a proxy's, switch the proxy to TLS passthrough (TCP or `passthrough` mode).
           Certificate authentication also requires this.
-        machine: the proxy
+        run-on: the proxy
       - do: >-
           If the controller's certificate changed, create a new token. On `ENROLLMENT_EXISTS`, find the unused
           enrollment with `ziti edge list enrollments 'identity="IDENTITYID"'` and remove it with `ziti edge delete
@@ -106,7 +107,7 @@ signatures:
     category: commands
     severity: error
     program: common
-    attempt: enrol a device
+    operation: enroll an identity
     texts:
       - 'failed to parse JWT: token is unverifiable: error while executing keyfunc: could not retrieve token URL certificate: %s' # ziti/enroll/enroll_identity.go
       - 'could not contact remote server [%s]: %s' # sdk-golang/enroll/enroll.go
@@ -121,25 +122,25 @@ signatures:
     steps:
       - do: Test the controller address shown in the error.
         command: curl -sk https://{.host}:{.port}/edge/client/v1/version
-        machine: the device
+        run-on: the device
       - do: >-
           If the hostname does not resolve, add it to DNS or the hosts file. The device also needs it after
           enrollment.
-        machine: the device
+        run-on: the device
         stage: dns
       - do: >-
           If the controller advertises the wrong address, correct `edge.api.address`, restart the controller and
           create a new token.
-        machine: the controller's host
-        danger: do not retire the old address. Enrolled devices still connect to it.
-    beside: The enrollment token has not been consumed.
+        run-on: the controller's host
+        warning: do not retire the old address. Enrolled devices still connect to it.
+    see-also: The enrollment token has not been consumed.
 
   - id: enrol-no-authorities
     title: 'Enrollment failed: controller returned no CAs'
     category: commands
     severity: error
     program: common
-    attempt: enrol a device
+    operation: enroll an identity
     texts:
       - expected 1 or more CAs from controller, got 0 # sdk-golang/enroll/enroll.go
     meaning: The device requested the controller's CA bundle and received no usable certificates.
@@ -155,19 +156,19 @@ signatures:
     steps:
       - do: Check that the CA bundle endpoint returns base64 data.
         command: curl -sk https://{.host}:{.port}/.well-known/est/cacerts | head -c 80
-        machine: the device
+        run-on: the device
       - do: Check the certificate's SANs and validity dates.
         command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -dates -ext subjectAltName
-        machine: the device
+        run-on: the device
       - do: Fix the certificate or proxy, then retry with the same token, which is still unused.
-    beside: A known bug, openziti/ziti#1698 (open), causes this during third-party CA enrollment.
+    see-also: A known bug, openziti/ziti#1698 (open), causes this during third-party CA enrollment.
 
   - id: enrol-file-not-usable
     title: Enrollment token (JWT) is missing or malformed
     category: commands
     severity: warning
     program: cli
-    attempt: enrol a device
+    operation: enroll an identity
     texts:
       - 'the provided jwt file does not exist: %s' # ziti/enroll/enroll_identity.go
       - 'ERROR: no jwt provided' # ziti/enroll/enroll_identity.go
@@ -184,7 +185,7 @@ signatures:
     steps:
       - do: Check that the file contains a single line starting with `eyJ`.
         command: head -c 20 {.file|the token file}
-        machine: the device
+        run-on: the device
       - do: >-
           If the token is lost or corrupt, request another copy or create a new one. On `ENROLLMENT_EXISTS`, find the
           unused enrollment with `ziti edge list enrollments 'identity="IDENTITYID"'` and remove it with `ziti edge
@@ -196,7 +197,7 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: enrol a device
+    operation: enroll an identity
     texts:
       - the output path must not be the same as the jwt path # ziti/enroll/enroll_identity.go
       - unexpected configuration. cannot infer '%s' flag if the jwt file ends in .json # ziti/enroll/enroll_identity.go
@@ -204,14 +205,14 @@ signatures:
     steps:
       - do: Specify a separate output file with `-o`.
         command: ziti edge enroll {.file|the token file without .jwt}.jwt -o {.identity}.json
-        machine: the device
+        run-on: the device
 
   - id: enrol-result-not-saved
     title: Enrollment succeeded but the identity file could not be written
     category: commands
     severity: error
     program: cli
-    attempt: enrol a device
+    operation: enroll an identity
     texts:
       - 'enrollment successful but the identity file was not able to be written to: %s' # ziti/enroll/enroll_identity.go
       - 'failed to open file ''%s'': %s' # ziti/enroll/enroll_identity.go
@@ -226,20 +227,20 @@ signatures:
     steps:
       - do: Check that the output directory is writable and has free space.
         command: df -h {.folder|the directory}; ls -ld {.folder|the directory}
-        machine: the device
+        run-on: the device
       - do: Delete the orphaned authenticator. Find its ID with `ziti edge list authenticators 'identity="IDENTITYID"'`.
         command: ziti edge delete authenticator {.id|the ID of the authenticator}
-        danger: compare creation dates first. Deleting an authenticator that another device uses locks that device out.
+        warning: compare creation dates first. Deleting an authenticator that another device uses locks that device out.
       - do: Create a new token and re-enroll.
         command: ziti edge create enrollment ott {.name|the identity name} -d 1440 -o {.file|a name for the token file}.jwt
 
   - id: enrol-own-certificate-refused
-    vague: true
+    symptom: true
     title: Controller rejected a third-party CA enrollment certificate
     category: commands
     severity: error
     program: common
-    attempt: enrol a device with its own certificate
+    operation: enroll an identity with a third-party CA
     texts:
       - certificate failed to validate against CA # controller/apierror/messages.go
       - No CAs are valid for this request # controller/apierror/messages.go
@@ -269,23 +270,23 @@ signatures:
           If enrollment is disabled, enable `--ottca` for per-identity tokens or `--autoca` for any certificate from
           this CA.
         command: ziti edge update ca {.name|the CA name} --ottca
-        danger: >-
+        warning: >-
           `--autoca` grants an identity to anyone holding a certificate from this CA. On controllers 1.6.17 and
           earlier, 1.7 and 2.0.0, this update leaves an empty external ID claim that blocks new enrollments. Clear it
           with `--clear-external-id-claim` (CLI 1.6.18 or 2.0.1 and later).
-    beside: The controller logs the exact reason.
+    see-also: The controller logs the exact reason.
 
   - id: enrol-identity-exists
     title: Identity or certificate is already enrolled
     category: commands
     severity: warning
     program: common
-    attempt: enrol a device
+    operation: enroll an identity
     texts:
       - the provided identity has already been enrolled # sdk-golang/enroll/enroll.go
       - The certificate supplied is already associated with another identity # controller/apierror/messages.go
       - The token supplied for this enrollment already has a matching identity, cannot enroll a new identity # controller/apierror/messages.go, from 2.0.0
-    normal: This is expected when setup runs again.
+    harmless-note: This is expected when setup runs again.
     meaning: An identity already exists for this certificate or user, so the controller did not create another.
     causes:
       - cause: The device or user enrolled previously.
@@ -297,12 +298,12 @@ signatures:
       - do: If two devices share a certificate, issue a separate one for this device.
 
   - id: enrol-not-allowed
-    vague: true
+    symptom: true
     title: Controller does not allow this enrollment method
     category: commands
     severity: error
     program: common
-    attempt: enrol through an identity provider
+    operation: enroll through an identity provider
     texts:
       - The configuration does not allow this enrollment # controller/apierror/messages.go, from 2.0.0
       - The supplied enrollment method is not valid # controller/apierror/messages.go
@@ -317,7 +318,7 @@ signatures:
     steps:
       - do: Find the rejection reason in the controller's log.
         command: sudo journalctl -u ziti-controller --since '10 minutes ago'
-        machine: the controller's host
+        run-on: the controller's host
       - do: If only this device is affected, ask an administrator to create an identity and enrollment token for it.
         command: ziti edge create identity {.name|a name for the identity} -o {.file|a name for the token file}.jwt
 
@@ -326,7 +327,7 @@ signatures:
     category: commands
     severity: warning
     program: common
-    attempt: enrol a device
+    operation: enroll an identity
     texts:
       - enrollment method 'erott' is not supported # sdk-golang/enroll/enroll.go
       - enrollment method 'trott' is not supported # sdk-golang/enroll/enroll.go
@@ -334,8 +335,8 @@ signatures:
     steps:
       - do: Enroll the router from its service's working directory.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
-        machine: the router's host
-        danger: do not run this on a working router. It overwrites the router's certificate files.
+        run-on: the router's host
+        warning: do not run this on a working router. It overwrites the router's certificate files.
       - do: If you meant to enroll a device, create an identity for it.
         command: ziti edge create identity {.name|a name for the identity} -o {.file|a name for the token file}.jwt
 
@@ -344,7 +345,7 @@ signatures:
     category: commands
     severity: error
     program: common
-    attempt: enrol a device
+    operation: enroll an identity
     texts:
       - The supplied csr could not be processed # controller/apierror/messages.go
       - The supplied enrollment request is missing or contains an invalid CSR # controller/apierror/messages.go
@@ -357,8 +358,8 @@ signatures:
     steps:
       - do: Check the signing certificate's validity dates.
         command: openssl x509 -in {.signer|the signer name}.pem -noout -subject -dates
-        machine: the controller's host
+        run-on: the controller's host
       - do: Review the controller's log at the time of the failure.
         command: sudo journalctl -u ziti-controller --since '10 minutes ago'
-        machine: the controller's host
-    beside: The enrollment token has not been consumed.
+        run-on: the controller's host
+    see-also: The enrollment token has not been consumed.

@@ -1,3 +1,4 @@
+# ziti CLI errors when creating, updating or deleting entities.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - 'role attributes may not be prefixed with #' # controller/db/policy_common.go
       - role attributes may not be prefixed with @ # controller/db/policy_common.go
@@ -16,7 +17,7 @@ signatures:
     steps:
       - do: Retry without the prefix, as in this example for an identity.
         command: ziti edge update identity {.name|the identity name} -a {.role1|the first role},{.role2|the second role}
-        danger: >-
+        warning: >-
           this replaces the whole attribute list. Include every attribute the identity needs, or it will lose access.
 
   - id: cli-policy-role-without-prefix
@@ -24,7 +25,7 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - 'is neither role attribute (prefixed with #) or an entity id or name (prefixed with @)' # controller/db/util.go
     meaning: Policy roles need `#` for a role attribute or `@` for a single entity. Nothing was changed.
@@ -35,14 +36,14 @@ signatures:
     steps:
       - do: Add the prefix and quote the role.
         command: ziti edge create service-policy {.policy} Dial --service-roles '#{.role}' --identity-roles '#{.role}'
-        danger: do not use `#all` unless you mean to grant access to every identity or service.
+        warning: do not use `#all` unless you mean to grant access to every identity or service.
 
   - id: cli-policy-type-unknown
     title: 'Invalid service policy type: must be Dial or Bind'
     category: commands
     severity: warning
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - 'Invalid policy type ''%s''. Valid values: [Bind, Dial]' # ziti/cmd/edge/create_service_policy.go
     meaning: The second argument must be `Dial` to access a service or `Bind` to host it. No policy was created.
@@ -55,7 +56,7 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - 'unable to parse data as json: %s' # ziti/cmd/edge/create_config.go
       - 'Failing parsing JSON: %s' # ziti/cmd/edge/create_config.go
@@ -77,9 +78,9 @@ signatures:
     title: Controller rejected an invalid API request
     category: commands
     severity: warning
-    vague: true
+    symptom: true
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - The supplied request contains an invalid document or no valid accept content were available, see cause # foundation/errorz/messages.go
       - The body of the request could not be parsed # controller/apierror/messages.go
@@ -111,7 +112,7 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - The filter query supplied is invalid # foundation/errorz/messages.go
       - The sort order supplied is invalid # foundation/errorz/messages.go
@@ -131,7 +132,7 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - The entity requested for delete can not be deleted # foundation/errorz/messages.go
       - cannot delete router identity %s until associated router is deleted # controller/db/identity_store.go
@@ -149,17 +150,17 @@ signatures:
         command: ziti edge list edge-routers 'name="{.name}"'
       - do: If that router is no longer needed, delete it instead.
         command: ziti edge delete edge-router {.name|the router name}
-        danger: deleting a router drops every connection through it, and it must re-enroll to return.
+        warning: deleting a router drops every connection through it, and it must re-enroll to return.
       - do: If you want to retire the default administrator, give it a long random password and use a different one.
         command: ziti edge update authenticator updb --identity {.name|the identity name}
-        danger: confirm first that another administrator can log in, or you may be locked out.
+        warning: confirm first that another administrator can log in, or you may be locked out.
 
   - id: cli-delete-still-used
     title: Entity cannot be deleted while it is still referenced
     category: commands
     severity: warning
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - the entity cannot be deleted because it is referenced by another entity, see cause # controller/apierror/messages.go
       - 'entity type %s referenced by %s: %s' # controller/apierror/helpers.go
@@ -174,14 +175,14 @@ signatures:
         command: ziti edge list identities 'authPolicyId="{.id}"'
       - do: Reassign those entities, then retry the deletion.
         command: ziti edge update identity {.name|the identity name} -P default
-        danger: do not assign `default` without reviewing it. It may be less strict than the current policy.
+        warning: do not assign `default` without reviewing it. It may be less strict than the current policy.
 
   - id: cli-router-identity-protected
     title: Router identity cannot be modified directly
     category: commands
     severity: warning
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - may not change name of router identities # controller/model/identity_model.go
       - may not change type of router identities # controller/model/identity_model.go
@@ -203,7 +204,7 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: enrol a device
+    operation: enroll an identity
     texts:
       - ENROLLMENT_EXISTS # controller/apierror/messages.go
     meaning: An unused enrollment of this type, even an expired one, prevents the controller from creating another.
@@ -220,7 +221,7 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - updb authenticator already exists, update or remove it instead # ziti/cmd/edge/create_authenticator_updb.go, from 0.32.2
       - The identity already has the maximum authenticators of the specified method # controller/apierror/messages.go
@@ -228,14 +229,14 @@ signatures:
     steps:
       - do: Update the existing password instead. The command prompts for it.
         command: ziti edge update authenticator updb --identity {.name|the identity name}
-        danger: any client or script that stores the old password will fail to authenticate.
+        warning: any client or script that stores the old password will fail to authenticate.
 
   - id: cli-password-login-missing
     title: Identity has no password (updb) authenticator
     category: commands
     severity: warning
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - incorrect number of results, expected 1, got %s # ziti/cmd/edge/update_authenticator_updb.go
       - no updb authenticator found for the current identity # ziti/cmd/edge/update_authenticator_updb.go
@@ -243,14 +244,14 @@ signatures:
     steps:
       - do: If the identity needs a password, create one. The command prompts for it.
         command: ziti edge create authenticator updb {.name} {.username|the username}
-        danger: if the auth policy allows passwords, this password alone will grant access as the identity.
+        warning: if the auth policy allows passwords, this password alone will grant access as the identity.
 
   - id: cli-authenticator-not-changeable
     title: Authenticator cannot be updated or extended this way
     category: commands
     severity: warning
     program: cli
-    attempt: renew a certificate
+    operation: renew a certificate
     texts:
       - The authenticator cannot be updated in this fashion # controller/apierror/messages.go
       - The provided client certificate is invalid # controller/apierror/messages.go

@@ -1,3 +1,4 @@
+# ziti edge login errors.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: commands
     severity: error
     program: cli
-    attempt: log in
+    operation: authenticate
     texts:
       - the cached certificate authority at %s no longer trusts the server at %s # ziti/cmd/edge/login.go, from 2.1.0
       - server supplied certificate authority doesn't match cached certs at %s # ziti/cmd/edge/login.go
@@ -28,10 +29,10 @@ signatures:
           because the server may be an impostor.
       - do: If the change is confirmed, log out and back in, answering Y to accept the new certificates.
         command: ziti edge logout && ziti edge login {.host}:{.port} -u {.username|the username}
-        danger: >-
+        warning: >-
           do not use `-y`, which accepts the certificates without prompting. An impostor that you trust would receive
           your password.
-    beside: >-
+    see-also: >-
       The CLI caches CAs in `~/.config/ziti/certs` (`~/.ziti/certs` on macOS and Windows). Previously enrolled devices
       also need the new CA. In 2.0 and earlier, the CLI shows only the x509 error; 2.1.0 explains it and offers the
       new CA (openziti/ziti#4039).
@@ -41,7 +42,7 @@ signatures:
     category: commands
     severity: error
     program: cli
-    attempt: log in
+    operation: authenticate
     texts:
       - unable to retrieve server certificate authority from %s # ziti/cmd/edge/login.go
     meaning: >-
@@ -67,14 +68,14 @@ signatures:
       - do: >-
           If the address is correct but behind a proxy, switch the proxy to TLS passthrough (TCP or `passthrough`
           mode).
-        machine: the proxy
+        run-on: the proxy
 
   - id: cli-login-certificate-from-elsewhere
     title: 'CLI login failed: server certificate is not trusted'
     category: commands
     severity: error
     program: cli
-    attempt: log in
+    operation: authenticate
     texts:
       - server supplied certs not trusted by server, unable to continue # ziti/cmd/edge/login.go
     meaning: >-
@@ -95,7 +96,7 @@ signatures:
       - do: >-
           If the certificate is a proxy's, switch the proxy to TLS passthrough (TCP or `passthrough` mode).
           Certificate authentication and enrollment also require this.
-        machine: the proxy
+        run-on: the proxy
       - do: >-
           If you use CLI 2.0 with a public certificate, pass the system CA bundle. On Red Hat and Fedora, use
           `/etc/pki/tls/certs/ca-bundle.crt`.
@@ -103,16 +104,16 @@ signatures:
         versions: '>=2.0 <2.1'
       - do: If the certificate is legitimate, pass its CA file with `--ca`.
         command: ziti edge login {.host}:{.port} -u {.username|the username} --ca {.authority|the CA}.pem
-        danger: >-
+        warning: >-
           do not take the CA from the untrusted connection. Get it from the administrator who issued the certificate.
-    beside: Rejection of public certificates is a known bug, openziti/ziti#3914, fixed in 2.1.0.
+    see-also: Rejection of public certificates is a known bug, openziti/ziti#3914, fixed in 2.1.0.
 
   - id: cli-login-address-not-usable
     title: 'CLI login failed: invalid controller URL'
     category: commands
     severity: error
     program: cli
-    attempt: log in
+    operation: authenticate
     texts:
       - invalid controller URL supplied # ziti/cmd/edge/login.go, from 2.0.0
       - 'invalid controller URL: %s' # ziti/cmd/edge/login.go, until 1.7.2
@@ -126,12 +127,12 @@ signatures:
         command: ziti edge login https://{.host}:{.port} -u {.username|the username}
 
   - id: cli-address-with-wrong-ending
-    vague: true
+    symptom: true
     title: Controller API returned 404 Not Found
     category: commands
     severity: warning
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - 'error listing %s in Ziti Edge Controller. Status code: 404 Not Found' # ziti/util/rest.go, until 2.0.2
       - 'error listing %s. Status code: 404 Not Found' # ziti/util/rest.go, from 2.0.3
@@ -152,23 +153,23 @@ signatures:
         command: ziti edge login {.host}:{.port} -u {.username|the username}
       - do: If the URL is correct, compare versions and use the CLI that matches the controller.
         command: ziti version; ziti edge version
-    beside: >-
+    see-also: >-
       Login accepts a trailing slash, but later commands fail. This is a known bug, openziti/ziti#3217 (open as of
       August 2026).
 
   - id: cli-login-refused
-    was: [invalid-auth]
+    aliases: [invalid-auth]
     title: 'CLI authentication failed: 401 Unauthorized'
     category: commands
     severity: error
     program: cli
-    attempt: log in
-    vague: true
+    operation: authenticate
+    symptom: true
     texts:
       - 'unable to authenticate to %s. Status code: 401 Unauthorized, Server returned: %s' # ziti/cmd/edge/login.go, until 1.7.2
       - credential submission failed with status 401 # sdk-golang/edge-apis/clients_shared.go, from 2.0.0
       - '[POST /authenticate][401] authenticateUnauthorized' # edge-api, rest_management_api_client, from 2.0.0
-      - {text: The authentication request failed, weak: true} # controller/apierror/messages.go; clients repeat it
+      - {text: The authentication request failed, generic: true} # controller/apierror/messages.go; also logged by clients
     meaning: The controller rejected the credentials. By design, it reports the reason only in its own log.
     causes:
       - cause: The password is wrong, often because the shell expanded `$` or `!`.
@@ -184,27 +185,27 @@ signatures:
         command: ziti edge login {.host}:{.port} -u {.username|the username}
       - do: Find the rejection reason in the controller's log.
         command: sudo journalctl -u ziti-controller --since '10 minutes ago'
-        machine: the controller's host
+        run-on: the controller's host
       - do: If another administrator can log in, ask them to reset the password.
         command: ziti edge update authenticator updb --identity {.name|the identity name}
-        danger: any client or script that stores the old password will fail to authenticate.
+        warning: any client or script that stores the old password will fail to authenticate.
       - do: >-
           If all administrators are locked out, stop the controller, back up its database file and add a debug
           administrator.
         command: ziti ops db add-debug-admin {.dbfile|the database file} {.username|the username} {.password}
-        machine: the sole controller's host, as the service user
-        danger: >-
+        run-on: the sole controller's host, as the service user
+        warning: >-
           do not do this in a cluster, because the controllers' databases would diverge. New connections fail while
           the controller is stopped. Afterward, reset the original administrator's password and delete the
           `debug-admin` identity.
-    beside: Use `zlog explain` on the reason that the controller logged.
+    see-also: Use `zlog explain` on the reason that the controller logged.
 
   - id: cli-login-without-password
     title: Authentication request is missing a username or password
     category: commands
     severity: warning
     program: cli
-    attempt: log in
+    operation: authenticate
     texts:
       - username and password fields are required # controller/model/authenticator_mod_updb.go
     meaning: The client requested password authentication without both fields. The account itself is fine.
@@ -224,7 +225,7 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: log in
+    operation: authenticate
     texts:
       - The supplied authentication method is not valid # controller/apierror/messages.go
     meaning: The request specified a method that this controller does not recognize.
@@ -241,7 +242,7 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: log in
+    operation: authenticate
     texts:
       - Cannot accept certs - no terminal # ziti/cmd/edge/login.go, from 2.0.0
       - username required but not provided # ziti/cmd/edge/login.go, from 2.0.0
@@ -257,19 +258,19 @@ signatures:
     steps:
       - do: Pass the username, password and CA as options. Use a variable to keep the password out of the script.
         command: ziti edge login {.host}:{.port} -u {.username|the username} -p "$ZITI_PWD" --ca {.authority|the CA}.pem
-        machine: the host that runs the script
-        danger: other users on the host can see the password in the process list while the command runs.
+        run-on: the host that runs the script
+        warning: other users on the host can see the password in the process list while the command runs.
       - do: If this is a lab, use `-y` instead of `--ca`.
         command: ziti edge login {.host}:{.port} -u {.username|the username} -p "$ZITI_PWD" -y
-        machine: the host that runs the script
-        danger: '`-y` trusts any server at this address and sends it the password.'
+        run-on: the host that runs the script
+        warning: '`-y` trusts any server at this address and sends it the password.'
 
   - id: cli-not-logged-in
     title: CLI is not logged in to a controller
     category: commands
     severity: warning
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - no identities found in CLI config. Please log in using 'ziti edge login' command # ziti/util/identities.go, from 1.1.15
       - no identity '%s' found in CLI config %s. You can select an existing identity using 'ziti edge use <identity_name>' # ziti/util/identities.go, from 1.1.15
@@ -294,13 +295,13 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - 'not authorized: your session is invalid or has expired, please run ''ziti edge login'' again' # ziti/util/rest.go, from 2.0.3
       - the cached access token has expired and the refresh token can no longer be used to re-authenticate, please login again # ziti/util/identities.go, from 2.0.3
       - failed to refresh the access token using the cached refresh token, please login again # ziti/util/identities.go, from 2.0.3
       - 'Status code: 401 Unauthorized, Server returned: %s' # ziti/util/rest.go, until 2.0.2
-      - {text: The request could not be completed. The session is not authorized or the credentials are invalid, weak: true} # foundation/errorz/messages.go; clients repeat it
+      - {text: The request could not be completed. The session is not authorized or the credentials are invalid, generic: true} # foundation/errorz/messages.go; also logged by clients
     meaning: The controller returns the same error for an invalid API session and for an identity that lacks permission.
     causes:
       - cause: The API session timed out while idle (30 minutes by default) or was removed by the controller.
@@ -317,7 +318,7 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - 'not authorized: this identity does not have permission to perform this action (403' # ziti/util/rest.go, from 2.0.3
       - 'Status code: 403 Forbidden, Server returned: %s' # ziti/util/rest.go, until 2.0.2
@@ -337,10 +338,10 @@ signatures:
     category: commands
     severity: info
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - this login is marked read-only, only GET operations are allowed # ziti/util/identities.go
-    normal: This is expected if you use a read-only login to prevent accidental changes.
+    harmless-note: This is expected if you use a read-only login to prevent accidental changes.
     meaning: The saved login is marked read-only, so the CLI blocked the change without contacting the controller.
     causes:
       - cause: The login used `--read-only`, or `--token`, which implies it.
@@ -354,7 +355,7 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: log in
+    operation: authenticate
     texts:
       - error while parsing JSON config file %s # ziti/util/identities.go
       - error while reading config file %s # ziti/util/identities.go
@@ -378,15 +379,15 @@ signatures:
         command: sudo chown -R "$USER" ~/.config/ziti
       - do: If the file is corrupt, move it aside and log in again.
         command: mv --backup=numbered ~/.config/ziti/ziti-cli.json ~/.config/ziti/ziti-cli.json.old && ziti edge login {.host}:{.port} -u {.username|the username}
-        danger: this also removes saved logins for other controllers. Keep the `.old` file, which still contains them.
-    beside: On macOS and Windows, the file is `~/.ziti/ziti-cli.json`. `ZITI_CONFIG_DIR` overrides the directory.
+        warning: this also removes saved logins for other controllers. Keep the `.old` file, which still contains them.
+    see-also: On macOS and Windows, the file is `~/.ziti/ziti-cli.json`. `ZITI_CONFIG_DIR` overrides the directory.
 
   - id: cli-saved-authority-missing
     title: CLI cannot read the saved CA certificate
     category: commands
     severity: warning
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - could not read session certificates [%s] # ziti/util/identities.go
       - CA cert not found [%s] # ziti/cmd/edge/login.go
@@ -401,4 +402,4 @@ signatures:
     steps:
       - do: Log in again with the file's new path, or omit `--ca` to be prompted to save the controller's CA.
         command: ziti edge login {.host}:{.port} -u {.username|the username} --ca {.authority|the CA}.pem
-        danger: do not answer Y to the certificate prompt unless you are sure that the server is your controller.
+        warning: do not answer Y to the certificate prompt unless you are sure that the server is your controller.

@@ -1,3 +1,4 @@
+# ziti pki and third-party CA errors.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: enrol a device with its own certificate
+    operation: enroll an identity with a third-party CA
     texts:
       - The common name of the supplied certificate is invalid # controller/apierror/messages.go
       - The supplied certificate failed to validate against the CA's certificate chain # controller/apierror/messages.go
@@ -31,7 +32,7 @@ signatures:
         command: ziti edge list cas
       - do: If it does not, run the verification with the CA's certificate and key.
         command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA}.pem --cakey {.cakey|the CA key}.pem
-        danger: >-
+        warning: >-
           do not copy the CA's private key to another host, which could expose it. Run the command where the key is
           stored.
 
@@ -41,10 +42,10 @@ signatures:
     severity: info
     finding: true
     program: cli
-    attempt: enrol a device with its own certificate
+    operation: enroll an identity with a third-party CA
     texts:
       - CA has already been verified # controller/apierror/messages.go
-    normal: This message is always harmless.
+    harmless-note: This message is always harmless.
     meaning: The CA passed verification earlier, so no action is needed.
 
   - id: ca-file-not-an-authority
@@ -52,7 +53,7 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: enrol a device with its own certificate
+    operation: enroll an identity with a third-party CA
     texts:
       - Leading certificate is not a CA # controller/apierror/messages.go
       - expected PEM block type 'CERTIFICATE' # controller/apierror/messages.go
@@ -78,7 +79,7 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: set up a new controller
+    operation: initialize a controller
     texts:
       - 'cannot locate signer: failed fetching bundle %s within CA %s' # ziti/cmd/pki/pki_create_server.go
       - 'cannot locate signer: %s' # ziti/cmd/pki/pki_create_server.go
@@ -100,7 +101,7 @@ signatures:
     category: commands
     severity: info
     program: cli
-    attempt: set up a new controller
+    operation: initialize a controller
     texts:
       - a bundle already exists for the name %s within CA %s # ziti/pki/store/local.go
       - a key already exists for the key name %s within CA %s # ziti/pki/store/local.go
@@ -118,17 +119,17 @@ signatures:
           If you need to replace a server or client certificate, back up the PKI directory and pass
           `--allow-overwrite`.
         command: cp -an {.pkiroot|the PKI directory} {.pkiroot|the PKI directory}.old && ziti pki create server --pki-root {.pkiroot|the PKI directory} --ca-name {.name|the CA name} --server-file {.file|a name for the certificate file} --dns {.host} --allow-overwrite
-        danger: >-
+        warning: >-
           unless `--key-file` names the existing key, this generates a new key and invalidates outstanding enrollment
           tokens. Never overwrite a CA, because every device would have to re-enroll.
-    beside: Because of a known bug, openziti/ziti#1893 (open), `--key-file` always requires `--allow-overwrite`.
+    see-also: Because of a known bug, openziti/ziti#1893 (open), `--key-file` always requires `--allow-overwrite`.
 
   - id: pki-key-missing
     title: ziti pki cannot find the private key
     category: commands
     severity: warning
     program: cli
-    attempt: set up a new controller
+    operation: initialize a controller
     texts:
       - 'cannot sign: failed fetching private key: %s' # ziti/pki/pki/pki.go
     meaning: The key named by `--key-file` is not in the CA's directory, so no certificate was created.
@@ -142,7 +143,7 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: set up a new controller
+    operation: initialize a controller
     texts:
       - neither --ip or --dns were specified # ziti/cmd/pki/pki_create.go
     meaning: Neither `--dns` nor `--ip` was specified, so no certificate was created.
@@ -155,7 +156,7 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: set up a new controller
+    operation: initialize a controller
     texts:
       - 'cannot sign: max path len reached' # ziti/pki/pki/pki.go
     meaning: The CA's path length constraint allows no subordinate CAs. Nothing was created.

@@ -1,3 +1,4 @@
+# Failed API requests from the ziti CLI and curl.
 version: 1
 
 signatures:
@@ -6,11 +7,11 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
-      - 'ERROR RESTY %s, Attempt %s' # go-resty/resty/v2, which ziti edge login and the enrolment of routers use
+      - 'ERROR RESTY %s, Attempt %s' # go-resty/resty/v2, which ziti edge login and router enrollment use
       - 'RESTY %s ERROR %s, Attempt %s' # gopkg.in/resty.v1
-      - 'Get "%s/edge/client/v1/%s": %s' # as commands print it, too
+      - 'Get "%s/edge/client/v1/%s": %s' # also printed by commands
       - 'Get "%s/edge/management/v1/%s": %s'
       - 'Post "%s/edge/client/v1/%s": %s'
       - 'Post "%s/edge/management/v1/%s": %s'
@@ -36,7 +37,7 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - 'SSL certificate problem: %s'
     meaning: This is curl's own trust check and does not indicate a problem with the controller, routers or clients.
@@ -48,26 +49,26 @@ signatures:
     steps:
       - do: If the server is your own controller, skip verification with `-k`.
         command: curl -k https://{.host}:{.port}/edge/client/v1/version
-        danger: never send a password or token with `-k`, because the server is not verified.
+        warning: never send a password or token with `-k`, because the server is not verified.
 
   - id: cli-resty-directory-noise
     title: CLI logs a harmless RESTY "is a directory" error
     category: commands
     severity: info
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - 'RESTY %s ERROR read %s: is a directory' # gopkg.in/resty.v1
-    normal: This message is always harmless.
+    harmless-note: This message is always harmless.
     meaning: Older CLI versions try to read a certificate file even when none is needed. The command still succeeds.
-    beside: This is a known bug, openziti/ziti#1003, seen in versions from early 2023.
+    see-also: This is a known bug, openziti/ziti#1003, seen in versions from early 2023.
 
   - id: cli-login-answered-by-health-check
     title: 'CLI login failed: no session token returned'
     category: commands
     severity: error
     program: cli
-    attempt: log in
+    operation: authenticate
     texts:
       - 'no session token returned from login request to %s. Received: %s' # ziti/cmd/edge/login.go, until 1.7.2
     meaning: >-
@@ -84,16 +85,16 @@ signatures:
     steps:
       - do: Log in using the full management API path.
         command: ziti edge login https://{.host}:{.port}/edge/management/v1 -u {.username|the username}
-    beside: This is a known bug, openziti/ziti#2523, seen in 1.1.15.
+    see-also: This is a known bug, openziti/ziti#2523, seen in 1.1.15.
 
   - id: cli-login-second-factor-crash
     title: CLI login cannot prompt for an MFA (TOTP) code
     category: commands
     severity: error
     program: cli
-    attempt: log in
+    operation: authenticate
     texts:
-      - edge-apis.NewTotpCodeProviderFromChStringFunc # sdk-golang/edge-apis/totp.go, in the trace of the crash, from 2.0.0
+      - edge-apis.NewTotpCodeProviderFromChStringFunc # sdk-golang/edge-apis/totp.go, in the stack trace, from 2.0.0
       - totp enrollment is required but no totp enrollment provider was configured # sdk-golang/edge-apis/clients_shared.go, from 2.0.0
     meaning: >-
       The password was accepted, but the identity also requires MFA. `ziti edge login` cannot prompt for a code, so it
@@ -103,17 +104,17 @@ signatures:
         check: look at `isMfaEnabled` in `ziti edge list identities -j 'name="NAME"'`.
     steps:
       - do: Use the admin console, which prompts for the code in 4.3 and later.
-        machine: in the browser
+        run-on: in the browser
       - do: If you need the CLI, log in with the identity file of an administrator that does not require MFA.
         command: ziti edge login {.host}:{.port} -f {.identity}.json
-        danger: protect the identity file like a password. Anyone who has it has administrator access.
+        warning: protect the identity file like a password. Anyone who has it has administrator access.
 
   - id: cli-identity-file-not-read
     title: CLI cannot load the identity file
     category: commands
     severity: warning
     program: cli
-    attempt: load an identity
+    operation: load an identity
     texts:
       - 'could not read file %s: config file (%s) is not found' # ziti/cmd/edge/login.go
       - 'could not read file %s: failed to load ziti configuration (%s)' # ziti/cmd/edge/login.go
@@ -135,7 +136,7 @@ signatures:
     category: commands
     severity: error
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - 'unable to list entities at %s in Ziti Controller at %s. Error: %s' # ziti/util/rest.go
       - 'unable to list entities at %s in Ziti Edge Controller at %s. Error: %s' # ziti/util/rest.go
@@ -161,16 +162,16 @@ signatures:
         command: ziti edge list identities --timeout 60
       - do: If there is no response, check that the controller is running.
         command: systemctl status ziti-controller
-        machine: the controller's host
+        run-on: the controller's host
         stage: connect
-    beside: A change that timed out may still have been applied, so check before you retry it.
+    see-also: A change that timed out may still have been applied, so check before you retry it.
 
   - id: cli-answer-is-no-json
     title: CLI cannot parse the controller's response
     category: commands
     severity: warning
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - 'unable to parse response from %s. Server returned: %s' # ziti/util/rest.go
     meaning: The request returned a success status, but the body was not a controller API response.
@@ -190,14 +191,14 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - no %s found with id or name %s # ziti/cmd/edge/common.go
       - no %s with id or name matching %s # ziti/cmd/edge/common.go, from 0.32.2
       - Found 0 %s with id or name matching %s # ziti/cmd/edge/common.go
       - no %s found for id %s # ziti/cmd/edge/common.go
       - authentication policy id or name '%s' is not found # ziti/cmd/edge/create_identity.go
-    normal: This is harmless when you delete something that no longer exists.
+    harmless-note: This is harmless when you delete something that no longer exists.
     meaning: The controller has no matching entity of this type. Nothing was changed.
     causes:
       - cause: The name is misspelled or has the wrong case.
@@ -217,7 +218,7 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - multiple %s found for name %s, please use id instead # ziti/cmd/edge/common.go
       - ambiguous if %s is id or name # ziti/cmd/edge/common.go, from 0.32.2
@@ -233,7 +234,7 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - no change specified. must specify at least one attribute to change # ziti/cmd/edge/update_identity.go
       - no values changed # ziti/cmd/edge/update_authpolicy.go
@@ -270,9 +271,9 @@ signatures:
     title: Controller API returned an unhandled error
     category: commands
     severity: warning
-    vague: true
+    symptom: true
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - An unhandled error occurred # foundation/errorz/messages.go
     meaning: The request failed with an internal error. The response's cause or the controller's log has the details.
@@ -284,11 +285,11 @@ signatures:
     steps:
       - do: Review the controller's log at the time of the failure.
         command: sudo journalctl -u ziti-controller --since '10 minutes ago'
-        machine: the controller's host
+        run-on: the controller's host
       - do: If the controller is clustered, check that there is a leader.
         command: ziti agent cluster list
-        machine: the controller's host
-    beside: The change may still have been applied, so check before you retry it.
+        run-on: the controller's host
+    see-also: The change may still have been applied, so check before you retry it.
 
   - id: cli-wrong-number-of-words
     title: CLI command has the wrong number of arguments

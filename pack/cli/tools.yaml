@@ -1,3 +1,4 @@
+# Errors from ziti agent, ziti ops, filters and other CLI tools.
 version: 1
 
 signatures:
@@ -6,9 +7,9 @@ signatures:
     category: commands
     severity: error
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
-      - 'message": "path %s was not found' # go-openapi/errors, in the answer of controller/apierror/messages.go
+      - 'message": "path %s was not found' # go-openapi/errors, in the response from controller/apierror/messages.go
       - 'message":"path %s was not found' # go-openapi/errors
     meaning: >-
       The controller does not have the requested endpoint. The CLI is either newer or much older than the controller.
@@ -22,7 +23,7 @@ signatures:
     category: commands
     severity: error
     program: cli
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - 'Unexpected symbol: %s at line: %s column: %s' # openziti/storage, zitiql
       - 'Unexpected symbol: %s line: %s, column: %s, symbol: %s' # openziti/storage, zitiql
@@ -41,18 +42,18 @@ signatures:
     severity: info
     when:
       - {text: {prefix: 'RESTY '}, msg: {suffix: ': is a directory'}}
-    normal: This is expected before 0.27.6 whenever the host already trusts the controller's certificate.
+    harmless-note: This is expected before 0.27.6 whenever the host already trusts the controller's certificate.
     meaning: The CLI ignored the error and completed the command.
     samples:
       match: ['RESTY 2026/11/22 19:40:52 ERROR read /home/ada/lab: is a directory']
-      other: ['RESTY 2026/11/22 19:40:52 ERROR read /home/ada/lab: permission denied']
+      no-match: ['RESTY 2026/11/22 19:40:52 ERROR read /home/ada/lab: permission denied']
 
   - id: agent-no-process
     title: ziti agent found no matching process
     category: commands
     severity: warning
     program: cli
-    attempt: check or watch the network
+    operation: inspect the network
     texts:
       - no processes found matching filter, use 'ziti agent list' to list candidates # ziti/cmd/agentcli/agent.go
     meaning: >-
@@ -72,49 +73,49 @@ signatures:
     steps:
       - do: Check that the service is running.
         command: systemctl status ziti-controller
-        machine: the affected host
+        run-on: the affected host
       - do: Retry as root.
         command: sudo ziti agent list
-        machine: the affected host
+        run-on: the affected host
       - do: >-
           If the service has a private `/tmp`, run the agent in its mount namespace. For a router, substitute
           `ziti-router`.
         command: sudo nsenter --target $(systemctl show -p MainPID --value ziti-controller) --mount -- ziti agent list
-        machine: the affected host
+        run-on: the affected host
       - do: If the process runs in a container, run the agent inside it.
         command: docker exec {.container} ziti agent list
-        machine: the affected host
+        run-on: the affected host
 
   - id: agent-several-processes
     title: ziti agent found too many matching processes
     category: commands
     severity: warning
     program: cli
-    attempt: check or watch the network
+    operation: inspect the network
     texts:
       - 'too many processes found matching filter: [%s] use ''ziti agent list'' for more information' # ziti/cmd/agentcli/agent.go
     meaning: Several OpenZiti processes are running on this host, so the command needs an explicit target.
     steps:
       - do: List the running processes.
         command: sudo ziti agent list
-        machine: the affected host
+        run-on: the affected host
       - do: Select `controller` or `router` with `-t`, or a specific PID with `-p`.
         command: sudo ziti agent stats -t controller
-        machine: the affected host
+        run-on: the affected host
 
   - id: tunneler-command-not-answered
     title: Tunneler did not respond to an IPC command
     category: commands
     severity: warning
-    vague: true
+    symptom: true
     program: edge-tunnel
-    attempt: check or watch the network
+    operation: inspect the network
     texts:
       - 'failed to connect to pipe: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
-      - 'failed to write to pipe: %s' # likewise
-      - 'failed to read from pipe: %s' # likewise
-      - 'failed to connect: -%d/%s' # likewise
-      - 'cmd socket connect: %s' # likewise, on Linux and macOS
+      - 'failed to write to pipe: %s' # same source
+      - 'failed to read from pipe: %s' # same source
+      - 'failed to connect: -%d/%s' # same source
+      - 'cmd socket connect: %s' # same source, on Linux and macOS
     meaning: >-
       Commands such as `ziti-edge-tunnel tunnel_status` need a response from the tunneler running on the same host.
     causes:
@@ -127,20 +128,20 @@ signatures:
     steps:
       - do: Check that the tunneler is running.
         command: sudo systemctl status ziti-edge-tunnel
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
       - do: If it is running, retry as root or an administrator.
         command: sudo ziti-edge-tunnel tunnel_status
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
       - do: If it exited, start it and avoid that command until you have upgraded the tunneler.
         command: sudo systemctl start ziti-edge-tunnel
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
 
   - id: create-config-not-written
     title: CLI cannot write the new configuration file
     category: commands
     severity: warning
     program: cli
-    attempt: set up a new controller
+    operation: initialize a controller
     texts:
       - 'unable to create config file: %s' # ziti/cmd/create/create_config_controller.go
       - 'Provided path: [%s] does not exist' # ziti/cmd/create/create_config_environment.go
@@ -148,18 +149,18 @@ signatures:
     steps:
       - do: Check the output directory.
         command: ls -ld {.folder|the directory}
-        machine: the affected host
+        run-on: the affected host
       - do: Create the directory, or choose another path with `-o`.
         command: ziti create config controller -o {.file|a name for the configuration file}.yml
-        machine: the affected host
-        danger: this overwrites any existing file at that path, so back it up first.
+        run-on: the affected host
+        warning: this overwrites any existing file at that path, so back it up first.
 
   - id: create-config-options-clash
     title: Router config options conflict or are invalid
     category: commands
     severity: warning
     program: cli
-    attempt: set up a new controller
+    operation: initialize a controller
     texts:
       - Flags for private and wss configs are mutually exclusive # ziti/cmd/create/create_config_router_edge.go
       - Unknown tunneler mode [%s] provided # ziti/cmd/create/create_config_router_edge.go
@@ -169,14 +170,14 @@ signatures:
     steps:
       - do: Review the options and retry with a valid combination.
         command: ziti create config router edge --help
-        machine: the affected host
+        run-on: the affected host
 
   - id: quickstart-not-initialised
     title: Quickstart could not initialize its controller
     category: commands
     severity: warning
     program: cli
-    attempt: run a quickstart
+    operation: run a quickstart
     texts:
       - Max retries reached. Failing. # ziti/run/quickstart.go, from 1.4.3
       - 'login failed after %s (%s attempts): %s' # ziti/run/quickstart.go
@@ -191,15 +192,15 @@ signatures:
       - do: Read the error that precedes this message.
       - do: Run the quickstart in a new directory, leaving the old one intact.
         command: ziti edge quickstart --home {.newfolder|the new directory}
-        machine: the affected host
-        danger: this creates a new network, which existing identities cannot access.
+        run-on: the affected host
+        warning: this creates a new network, which existing identities cannot access.
 
   - id: advisor-no-service-policy
     title: No service policy grants the identity access to the service
     category: commands
     severity: error
     program: cli
-    attempt: dial a service
+    operation: dial a service
     texts:
       - No access to service. Adjust service policies. # ziti/cmd/edge/policy_advisor.go
       - Identity does not have access to any services. Adjust service policies. # ziti/cmd/edge/policy_advisor.go
@@ -215,14 +216,14 @@ signatures:
         command: ziti edge list service-policies
       - do: If no policy matches, create one. Use `Bind` instead of `Dial` for hosting.
         command: ziti edge create service-policy {.name|a name for the policy} Dial --service-roles '@{.service}' --identity-roles '@{.identity}'
-        danger: every identity that the policy matches gets access to the service immediately.
+        warning: every identity that the policy matches gets access to the service immediately.
 
   - id: advisor-identity-without-router
     title: Identity has no edge routers assigned
     category: commands
     severity: error
     program: cli
-    attempt: dial a service
+    operation: dial a service
     texts:
       - Identity has no edge routers assigned. Adjust edge router policies. # ziti/cmd/edge/policy_advisor.go
     meaning: No edge router policy grants this identity a router, so it cannot dial or host any service.
@@ -236,14 +237,14 @@ signatures:
         command: ziti edge list edge-router-policies
       - do: Grant the identity access to the routers it needs. This example grants all of them.
         command: ziti edge create edge-router-policy {.name|a name for the policy} --edge-router-roles '#all' --identity-roles '@{.identity}'
-        danger: do not use `#all` if some routers are restricted. Specify role attributes instead.
+        warning: do not use `#all` if some routers are restricted. Specify role attributes instead.
 
   - id: advisor-service-without-router
     title: Service has no edge routers assigned
     category: commands
     severity: error
     program: cli
-    attempt: dial a service
+    operation: dial a service
     texts:
       - Service has no edge routers assigned. Adjust service edge router policies. # ziti/cmd/edge/policy_advisor.go
     meaning: No service edge router policy grants this service a router, so it cannot be dialed or hosted.
@@ -252,14 +253,14 @@ signatures:
         command: ziti edge list service-edge-router-policies
       - do: Assign the service the routers it needs. This example assigns all of them.
         command: ziti edge create service-edge-router-policy {.name|a name for the policy} --edge-router-roles '#all' --service-roles '@{.service}'
-        danger: do not use `#all` if the service must stay on specific routers. Specify role attributes instead.
+        warning: do not use `#all` if the service must stay on specific routers. Specify role attributes instead.
 
   - id: advisor-no-common-router
     title: Identity and service have no edge routers in common
     category: commands
     severity: error
     program: cli
-    attempt: dial a service
+    operation: dial a service
     texts:
       - Identity and services have no edge routers in common. Adjust edge router policies and/or service edge router policies. # ziti/cmd/edge/policy_advisor.go
     meaning: Policies assign routers to both, but the two sets do not overlap.
@@ -268,14 +269,14 @@ signatures:
         command: ziti edge list identity edge-routers {.identity}; ziti edge list service edge-routers {.service}
       - do: Update either policy so that they share at least one online router.
         command: ziti edge update edge-router-policy {.name|the policy name} --edge-router-roles '#{.role1|the first role},#{.role2|the second role}'
-        danger: this replaces the whole role list. Include every existing role, or access to those routers is lost.
+        warning: this replaces the whole role list. Include every existing role, or access to those routers is lost.
 
   - id: advisor-common-routers-offline
     title: All edge routers common to the identity and service are offline
     category: commands
     severity: error
     program: cli
-    attempt: dial a service
+    operation: dial a service
     texts:
       - Common edge routers are all off-line. # ziti/cmd/edge/policy_advisor.go
     meaning: The policies are correct, but none of the shared routers is connected to the controller.
@@ -287,14 +288,14 @@ signatures:
         command: ziti edge list edge-routers
       - do: Check each offline router's status and log.
         command: systemctl status ziti-router; sudo journalctl -u ziti-router -n 50
-        machine: the router's host
+        run-on: the router's host
 
   - id: verify-signer-incomplete
     title: External JWT signer is missing or incomplete
     category: commands
     severity: warning
     program: cli
-    attempt: load an identity provider
+    operation: load an external JWT signer
     texts:
       - external JWT signer has no externalAuthURL configured # ziti/cmd/ops/verify/ext-jwt-signer/oidc/oidc.go, from 2.0.0
       - external JWT signer has no clientId configured # ziti/cmd/ops/verify/ext-jwt-signer/oidc/oidc.go, from 2.0.0
@@ -305,14 +306,14 @@ signatures:
         command: ziti edge list ext-jwt-signers -j 'name="{.name}"'
       - do: Set the missing values from the identity provider's settings.
         command: ziti edge update ext-jwt-signer {.name|the signer name} --external-auth-url https://{.provider} --client-id {.clientid|the client ID}
-        danger: a wrong value locks out every user of this provider.
+        warning: a wrong value locks out every user of this provider.
 
   - id: verify-traffic-leftovers
     title: Traffic verification found leftovers from an earlier run
     category: commands
     severity: info
     program: cli
-    attempt: check or watch the network
+    operation: inspect the network
     texts:
       - exists, remove it before trying again or use --cleanup # ziti/cmd/ops/verify/ops_verify_traffic.go
     meaning: The identities, service or policies from a previous `ziti ops verify traffic` test still exist.
@@ -326,7 +327,7 @@ signatures:
     category: commands
     severity: warning
     program: cli
-    attempt: read the database
+    operation: read the database
     texts:
       - root 'ziti' bucket not found # ziti/cmd/ops/database/delete_sessions.go
     meaning: The file opened successfully but contains no controller data.
@@ -338,7 +339,7 @@ signatures:
     steps:
       - do: "Locate the database: the configured `db` path, or `ctrl-ha.db` in a cluster's `dataDir`."
         command: ls -l {.datadir|the cluster.dataDir path}
-        machine: the controller's host
+        run-on: the controller's host
 
   - id: cli-oidc-issuer-mismatch
     title: External JWT signer's issuer does not match the identity provider's

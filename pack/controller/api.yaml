@@ -1,3 +1,4 @@
+# Controller REST API errors.
 version: 1
 
 signatures:
@@ -6,14 +7,14 @@ signatures:
     category: api
     severity: error
     program: controller
-    attempt: call the controller's API
+    operation: call the controller's API
     versions: ">=1.2"
     when:
       - {msg: unhandled error returned to REST API}
     unless:
-      - {error: In a readonly state} # readonly-write-refused says so
+      - {error: In a readonly state} # covered by readonly-write-refused
     capture: [uri]
-    normal: >-
+    harmless-note: >-
       The error `In a readonly state` is expected during a rolling upgrade, until all members run the same version.
     meaning: >-
       The client received status 500 `UNHANDLED`. The `uri` field identifies the request and `error` gives the reason.
@@ -28,20 +29,20 @@ signatures:
       - do: Identify the request and the reason from `uri` and `error`.
       - do: Finish upgrading all controllers to the same version.
         command: ziti agent cluster list
-        machine: the controller's host
+        run-on: the controller's host
         if: {text: [readonly state, different versions detected]}
       - do: If the error involves the database or disk space, check the disk.
         command: df -h
-        machine: the controller's host
+        run-on: the controller's host
         confirmed-by: [database not open, no space left]
       - do: If one request fails repeatedly, fix the client or script that sends it.
-    beside: >-
+    see-also: >-
       Errors with their own API code, such as a wrong password, expired enrollment or missing entity, are not logged
       this way.
     samples:
       match:
         - '{"error":"leadership lost while committing log","file":"github.com/openziti/ziti/controller/api/responder.go:133","func":"github.com/openziti/ziti/controller/api.(*ResponderImpl).RespondWithError.func1","level":"error","msg":"unhandled error returned to REST API","time":"2026-11-22T19:33:56.880Z","uri":"/edge/management/v1/identities"}'
-      other:
+      no-match:
         - '{"error":"unable to execute command. In a readonly state: different versions detected in cluster","file":"github.com/openziti/ziti/controller/api/responder.go:133","func":"github.com/openziti/ziti/controller/api.(*ResponderImpl).RespondWithError.func1","level":"error","msg":"unhandled error returned to REST API","time":"2026-11-22T19:33:56.880Z","uri":"/edge/management/v1/identities"}'
         - '{"error":"write: broken pipe","file":"github.com/openziti/ziti/controller/api/responder.go:155","func":"github.com/openziti/ziti/controller/api.(*ResponderImpl).RespondWithApiError","level":"error","msg":"could not respond with error, producer errored","requestId":"z0s0","time":"2026-11-22T19:33:56.880Z"}'
 
@@ -50,11 +51,11 @@ signatures:
     category: api
     severity: error
     program: controller
-    attempt: log in with a certificate
+    operation: authenticate with a certificate
     when:
       - {msg: no client certificates found}
     capture: [changeContext]
-    normal: Occasional messages from scripts or scanners are harmless.
+    harmless-note: Occasional messages from scripts or scanners are harmless.
     meaning: A client requested certificate authentication, but no certificate reached the controller.
     causes:
       - cause: A proxy, load balancer or CDN terminates TLS and drops client certificates.
@@ -66,19 +67,19 @@ signatures:
     steps:
       - do: Check that the address devices use presents the controller's own certificate.
         command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
-        machine: an external host
+        run-on: an external host
       - do: If it presents a proxy's certificate, enable layer 4 TLS passthrough for the client API.
-        machine: the proxy
-        danger: >-
+        run-on: the proxy
+        warning: >-
           the change briefly drops connections through the proxy. If browsers rely on the proxy's public certificate,
           the controller must serve that certificate afterward.
-    beside: >-
+    see-also: >-
       In 1.6.2 and later, `src.remote` in `changeContext` is the client's address. C SDK clients (ziti-edge-tunnel,
       desktop and mobile) log `API request[/authenticate] failed code[INVALID_AUTH]`.
     samples:
       match:
         - '{"authMethod":"cert","file":"github.com/openziti/ziti/controller/model/authenticator_mod_cert.go:128","func":"github.com/openziti/ziti/controller/model.(*AuthModuleCert).Process","level":"error","msg":"no client certificates found","time":"2026-11-22T19:45:08.870Z"}'
-      other:
+      no-match:
         - '{"error":"x509: certificate signed by unknown authority","file":"github.com/openziti/ziti/controller/model/authenticator_mod_cert.go:154","func":"github.com/openziti/ziti/controller/model.(*AuthModuleCert).verifyClientCerts","level":"error","msg":"error verifying client certificate via static root pool, trying other pools","time":"2026-11-22T20:00:39.842Z"}'
 
   - id: api-jwt-rejected
@@ -86,10 +87,10 @@ signatures:
     category: api
     severity: error
     program: controller
-    attempt: call the controller's API
+    operation: call the controller's API
     when:
       - {msg: error during JWT parsing during API request}
-    normal: This is harmless as long as users can authenticate.
+    harmless-note: This is harmless as long as users can authenticate.
     meaning: >-
       The token has expired or was not signed by this controller. Versions 1.1 and earlier log this before checking
       whether it is an external JWT.
@@ -102,11 +103,11 @@ signatures:
     remedy: >-
       If only one controller rejects valid clients, run `ziti agent cluster list` to confirm that it is a member and
       up to date.
-    beside: This is a known bug, openziti/ziti#1690.
+    see-also: This is a known bug, openziti/ziti#1690.
     samples:
       match:
         - '{"error":"token signature is invalid: token is unverifiable: ''none'' signature type is not allowed","file":"github.com/openziti/ziti/controller/env/appenv.go:862","func":"github.com/openziti/ziti/controller/env.(*AppEnv).getJwtTokenFromRequest","level":"error","msg":"error during JWT parsing during API request","time":"2026-11-22T19:45:08.837Z"}'
-      other:
+      no-match:
         - '{"audience":"","authMethod":"ext-jwt","error":"jwt failed to parse: token is malformed: could not base64 decode header: illegal base64 data at input byte 0","file":"github.com/openziti/ziti/controller/model/authenticator_mod_ext_jwt.go:86","func":"github.com/openziti/ziti/controller/model.(*candidateResult).LogResult","issuer":"","level":"error","msg":"failed to validate candidate JWT at index 0","time":"2026-11-22T19:45:08.899Z"}'
 
   - id: oidc-request-error
@@ -115,7 +116,7 @@ signatures:
     severity: error
     when:
       - {oidc_error.type: {exists: true}, hint: oidc_error, level: [warning, error, fatal, panic]}
-    normal: >-
+    harmless-note: >-
       This is expected when a client sends an invalid request, such as one with an unknown client ID or no redirect
       URI.
     meaning: The OIDC provider logs every bad request as an error, in its own non-JSON format with a separate timestamp.
@@ -130,7 +131,7 @@ signatures:
         - '2026/11/22 20:00:40 ERROR auth request oidc_error.parent="auth request is missing redirect_uri" oidc_error.description="auth request is missing redirect_uri" oidc_error.type=server_error'
         - '2026/11/22 20:00:40 ERROR request error oidc_error.parent="client not found" oidc_error.description="client not found" oidc_error.type=server_error'
         - '{"time":"2026-11-22T20:00:40.120Z","level":"ERROR","msg":"request error","oidc_error":{"parent":"client not found","description":"client not found","type":"server_error"}}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/env/security_ctx.go:480","func":"github.com/openziti/ziti/controller/env.(*SecurityCtx).verifyOidcCertPoP","level":"warning","msg":"OIDC cert PoP failed: no client certificate presented","time":"2026-11-22T20:00:39.842Z"}'
 
   - id: oidc-request-not-found
@@ -153,7 +154,7 @@ signatures:
         - '{"error":"request not found","file":"github.com/openziti/ziti/controller/oidc_auth/login.go:120","func":"github.com/openziti/ziti/controller/oidc_auth.(*login).authenticate","level":"error","msg":"could not load auth request","time":"2026-11-22T20:00:39.842Z"}'
         - '2026/11/22 20:00:40 ERROR request error oidc_error.parent="request not found" oidc_error.description="request not found" oidc_error.type=server_error'
         - '{"time":"2026-11-22T20:00:40.120Z","level":"ERROR","msg":"request error","oidc_error":{"parent":"request not found","description":"request not found","type":"server_error"}}'
-      other:
+      no-match:
         - '{"error":"invalid entity. No entity with id abc: not found","level":"error","msg":"request failed","time":"2026-11-22T20:00:39.842Z"}'
         - '2026/11/22 20:00:40 ERROR request error oidc_error.parent="client not found" oidc_error.description="client not found" oidc_error.type=server_error'
 
@@ -162,7 +163,7 @@ signatures:
     category: api
     severity: error
     program: controller
-    attempt: enrol a device with its own certificate
+    operation: enroll an identity with a third-party CA
     when:
       - {msg: 'failed enrollment, no matching CA found'}
       - {msg: 'enrollment failed, fingerprint already in use'}
@@ -184,22 +185,22 @@ signatures:
         command: ziti edge list cas
       - do: Check that the device's certificate is current and allows client authentication.
         command: openssl x509 -in cert.pem -noout -issuer -dates -ext extendedKeyUsage
-        machine: the device
+        run-on: the device
       - do: If the certificate is at fault, reissue it or configure the device to send the full chain.
       - do: If the CA is unverified, verify it with its private key.
         command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA} --cakey {.key}
       - do: If auto-enrollment is disabled, enable it.
         command: ziti edge update ca {.name|the CA name} --autoca
-        danger: >-
+        warning: >-
           anyone holding a certificate from this CA can then create an identity. On controllers 1.6.17 and earlier,
           1.7 and 2.0.0, the update adds an empty external ID claim to a CA that had none, which blocks enrollment.
           Clear it with `ziti edge update ca NAME --clear-external-id-claim` (CLI 1.6.18 or 2.0.1 and later).
-    beside: The client receives `CERT_FAILED_VALIDATION`.
+    see-also: The client receives `CERT_FAILED_VALIDATION`.
     samples:
       match:
         - '{"caCheckCount":1,"file":"github.com/openziti/ziti/controller/model/enrollment_mod_ca.go:117","func":"github.com/openziti/ziti/controller/model.(*EnrollModuleCa).Process","level":"error","msg":"failed enrollment, no matching CA found","time":"2026-11-22T20:00:39.842Z"}'
         - '{"file":"github.com/openziti/ziti/controller/model/enrollment_mod_ca.go:153","func":"github.com/openziti/ziti/controller/model.(*EnrollModuleCa).Process","level":"error","msg":"enrollment failed, fingerprint already in use","time":"2026-11-22T20:00:39.842Z"}'
-      other:
+      no-match:
         - '{"error":"token is expired","level":"error","msg":"could not verify token","time":"2026-11-22T20:00:39.842Z"}'
 
   - id: jwt-audience-type
@@ -211,7 +212,7 @@ signatures:
       - {error: 'invalid token type, expected'}
       - {msg: 'invalid audience, expected an instance of'}
       - {msg: 'invalid token type, expected'}
-    normal: This is harmless when a single client sends the wrong token, such as a refresh token.
+    harmless-note: This is harmless when a single client sends the wrong token, such as a refresh token.
     retried: {limit: 10m}
     meaning: This cluster signed the token, but it is not valid for this request.
     causes:
@@ -224,7 +225,7 @@ signatures:
         - '{"error":"invalid token type, expected a, got r","level":"error","msg":"could not validate token","time":"2026-11-22T20:00:39.842Z"}'
         - '{"level":"error","msg":"could not validate token: invalid audience, expected an instance of openziti or legacy, got [native]","time":"2026-11-22T20:00:39.842Z"}'
         - '{"level":"error","msg":"could not validate token: invalid token type, expected a, got r","time":"2026-11-22T20:00:39.842Z"}'
-      other:
+      no-match:
         - '{"error":"token audience [x] does not match expected audience [openziti]","level":"error","msg":"token verification failed","time":"2026-11-22T19:45:08.899Z"}'
 
   - id: jwt-issuer-host
@@ -244,7 +245,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/env/appenv.go:378","func":"github.com/openziti/ziti/controller/env.(*AppEnv).getEnrollmentTlsCert","hostnameErrors":[{}],"level":"error","msg":"could not find a server certificate for the edge.api.address host [ctrl.example.com]","time":"2026-11-22T20:00:39.842Z"}'
-      other:
+      no-match:
         - '{"error":"could not find [edge.api.address] value [ctrl.example.com:1280] in any server","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T20:00:39.842Z"}'
 
   - id: totp-auth-lock
@@ -252,11 +253,11 @@ signatures:
     category: api
     severity: error
     program: controller
-    attempt: log in with a password
+    operation: authenticate with a password
     when:
       - {msg: 'could not lock identity, unhandled error'}
     capture: [username, identityId]
-    normal: In 1.x, successful attempts also count toward the limit, so this may not be an attack.
+    harmless-note: In 1.x, successful attempts also count toward the limit, so this may not be an attack.
     meaning: >-
       The identity reached its limit of failed attempts, but the lockout was not saved, so password guessing can
       continue.
@@ -266,31 +267,31 @@ signatures:
     steps:
       - do: Resolve the reported error. In a cluster, start by checking for a leader.
         command: ziti agent cluster list
-        machine: the controller's host
+        run-on: the controller's host
       - do: Check whether the attempts are ongoing and malicious. Continue with the next two steps only if they are.
       - do: Authenticate to the management API and copy `token` from the response.
         command: 'curl -sk ''https://localhost:{.port}/edge/management/v1/authenticate?method=password'' -H ''Content-Type: application/json'' -d ''{"username":"{.admin}","password":"{.password}"}'''
-        machine: the controller's host
+        run-on: the controller's host
       - do: Disable the identity for an hour.
         command: 'curl -sk -X POST -H ''zt-session: {.token|your session token}'' -H ''Content-Type: application/json'' -d ''{"durationMinutes": 60}'' https://localhost:{.port}/edge/management/v1/identities/{identityId}/disable'
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           this immediately terminates the identity's sessions and every service that it dials or hosts. A duration of
           0 disables it until an administrator enables it.
-    beside: The controller logs `max attempts exceeded` just before this message.
+    see-also: The controller logs `max attempts exceeded` just before this message.
     samples:
       match:
         - '{"authMethod":"password","error":"Cluster has no leader, unable to make model updates.","file":"github.com/openziti/ziti/controller/model/authenticator_mod_updb.go:175","func":"github.com/openziti/ziti/controller/model.(*AuthModuleUpdb).Process","level":"error","msg":"could not lock identity, unhandled error","time":"2026-11-22T20:00:39.842Z","username":"admin"}'
-      other:
+      no-match:
         - '{"authMethod":"password","authPolicyId":"default","authenticatorId":"eZz6x9OwOW","file":"github.com/openziti/ziti/controller/model/authenticator_mod_updb.go:202","func":"github.com/openziti/ziti/controller/model.(*AuthModuleUpdb).Process","identityId":"n28R9x5a5","level":"error","msg":"could not authenticate, password does not match","time":"2026-11-22T20:00:39.842Z","username":"admin"}'
 
   - id: api-answer-not-delivered
-    was: [rest-producer-error]
+    aliases: [rest-producer-error]
     title: Controller could not write an API response
     category: access
     severity: info
     program: controller
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - could not respond, producer errored # controller/api/responder.go
       - could not respond with producer error # controller/api/responder.go
@@ -305,7 +306,7 @@ signatures:
       - error writing payload # controller/oidc_auth/render.go, from 0.34.0
       - 'error serving logged out page: %s' # controller/oidc_auth/provider.go
     capture: [path, requestId]
-    normal: Occasional messages are harmless.
+    harmless-note: Occasional messages are harmless.
     meaning: The client disconnected before the response was sent, or used an unsupported HTTP method.
 
   - id: admin-stream-not-opened
@@ -313,11 +314,11 @@ signatures:
     category: access
     severity: info
     program: controller
-    attempt: check or watch the network
+    operation: inspect the network
     texts:
       - unable to upgrade request to websocket # controller/webapis/fabric-management-api.go
       - unable to create channel over websocket # controller/webapis/fabric-management-api.go
-    normal: Occasional messages are harmless.
+    harmless-note: Occasional messages are harmless.
     meaning: The WebSocket upgrade used by `ziti fabric stream …` and `ziti fabric validate …` did not complete.
     causes:
       - cause: A proxy does not forward WebSocket connections.
@@ -327,23 +328,23 @@ signatures:
     steps:
       - do: If the error recurs, try the command locally.
         command: ziti fabric stream events --routers
-        machine: the controller's host
+        run-on: the controller's host
       - do: >-
           If it works locally, configure the proxy to forward the `Upgrade` and `Connection` headers or use TLS
           passthrough.
-        machine: the proxy
+        run-on: the proxy
 
   - id: api-entity-refused
     title: Controller rejected an invalid create or update
     category: access
     severity: info
     program: controller
-    attempt: apply a change to the model
+    operation: apply a data model change
     texts:
       - could not create %s in bolt storage # controller/model/base_manager.go
       - could not update %s entity # controller/model/base_manager.go
       - 'batch: could not update %s entity' # controller/model/base_manager.go
-    normal: This does not affect the network. In a cluster, every controller logs it for the same request.
+    harmless-note: This does not affect the network. In a cluster, every controller logs it for the same request.
     meaning: The entity failed validation, and the client received the error.
     causes:
       - cause: The name is already in use.
@@ -358,7 +359,7 @@ signatures:
     category: access
     severity: info
     program: controller
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - could not build query options # controller/internal/routes/base_router.go
       - could not convert list # controller/internal/routes/base_router.go
@@ -376,7 +377,7 @@ signatures:
     category: access
     severity: info
     program: controller
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - could not load entity by id # controller/internal/routes/base_router.go
       - 'error streaming cas for authentication: %ss' # controller/model/authenticator_manager.go
@@ -399,7 +400,7 @@ signatures:
     category: access
     severity: info
     program: controller
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - 'error converting edgeRouter role [%s] to a named role: %s' # controller/internal/routes/edge_router_api_model.go
       - 'error converting identity role [%s] to a named role: %s' # controller/internal/routes/identity_api_model.go
@@ -409,7 +410,7 @@ signatures:
       - could not render service [%s] for Session [%s] - should not be possible # controller/internal/routes/session_api_model.go
       - 'could not render edge routers for Session [%s]: %s' # controller/internal/routes/session_api_model.go
       - could not render API Session [%s] for Session [%s], orphaned session - should not be possible # controller/internal/routes/session_api_model.go
-    normal: Messages about a `Session` are expected while sessions are being removed.
+    harmless-note: Messages about a `Session` are expected while sessions are being removed.
     meaning: >-
       A policy, enrollment or session refers to an entity that no longer exists, shown as `@ID`. The API response
       omits it.
@@ -427,7 +428,7 @@ signatures:
     category: access
     severity: info
     program: controller
-    attempt: read the configuration
+    operation: load the configuration
     texts:
       - 'the "%s" binding is deprecated; switch to `binding: spa` with `path: zac` in your controller config' # controller/webapis/zac.go, from 2.0.0
       - edge-oidc allowedHostnames entry "%s" contains uppercase characters; normalizing to "%s" (OIDC issuer hostnames are case-sensitive per RFC 8414) # controller/webapis/oidc-api.go, from 2.1.0
@@ -448,10 +449,10 @@ diagnoses:
     confirm:
       - command: ziti edge login
         expect: a successful login with the correct password
-    rivals:
+    alternatives:
       - cause: Controllers are rejecting each other.
-        tell: the messages would identify a peer instead of a client address.
-    shows: [tls-not-tls, cli-login-refused, login-password-record-unreadable, login-unknown-username, login-wrong-password, api-jwt-rejected, enroll-token-refused, idp-issuer-unknown, idp-signer-disabled, idp-token-without-key-id, oidc-certificate-does-not-fit-session, cert-auth-no-cert]
+        check: the messages would identify a peer instead of a client address.
+    evidence: [tls-not-tls, cli-login-refused, login-password-record-unreadable, login-unknown-username, login-wrong-password, api-jwt-rejected, enroll-token-refused, idp-issuer-unknown, idp-signer-disabled, idp-token-without-key-id, oidc-certificate-does-not-fit-session, cert-auth-no-cert]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     when:
       - confidence: certain

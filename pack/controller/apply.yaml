@@ -1,3 +1,4 @@
+# Failures to apply a Raft log entry to the data model.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: controllers
     severity: error
     program: controller
-    attempt: connect to a controller
+    operation: connect to a controller
     texts:
       - could not determine edge-router membership for connecting router, treating as non-edge # controller/env/broker.go, from 2.1.0-pre2
       - 'router without fingerprints connecting [id: %s], ignoring' # controller/env/broker.go
@@ -22,25 +23,25 @@ signatures:
     steps:
       - do: Enroll the router, which has never been enrolled. No other action is needed.
         command: ziti router enroll {.config|the configuration file} --jwt {.file|the name of the token file}
-        machine: the router's host
-        danger: enrollment overwrites the router's existing certificates.
+        run-on: the router's host
+        warning: enrollment overwrites the router's existing certificates.
         if: {text: [router without fingerprints]}
       - do: Restart the controller to make the router reconnect.
         command: sudo systemctl restart ziti-controller
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           authentication to this controller fails for a few seconds, but existing connections stay up. Do not restart
           the router instead, which would drop its connections.
-        takes: stop
+        impact: stop
         if: {not-text: [router without fingerprints]}
-    beside: The router still appears in `connected routers`.
+    see-also: The router still appears in `connected routers`.
 
   - id: database-entry-of-newer-release
     title: Controller database contains an unsupported entity type
     category: controllers
     severity: error
     program: controller
-    attempt: read the database
+    operation: read the database
     texts:
       - cannot load unsupported posture check type [%s] # controller/db/posture_check_store.go
       - unknown authenticator subtype %s # controller/db/authenticator_store.go
@@ -55,16 +56,16 @@ signatures:
     steps:
       - do: Compare the controllers' versions. On a standalone controller, run `ziti version`.
         command: ziti agent cluster list
-        machine: any member, as root
+        run-on: any member, as root
       - do: Upgrade all controllers to the newer version.
-        danger: do not restore an older backup. The entry is intact, and you would lose later changes.
+        warning: do not restore an older backup. The entry is intact, and you would lose later changes.
 
   - id: change-panicked
     title: Controller panicked while applying a data model change
     category: controllers
     severity: error
     program: controller
-    attempt: apply a change to the model
+    operation: apply a data model change
     texts:
       - error while dispatching command of type # controller/command/command.go
     capture: [cmdType]
@@ -80,12 +81,12 @@ signatures:
       - do: Report the stack trace at https://github.com/openziti/ziti/issues.
 
   - id: cluster-change-failed-here
-    was: [apply-error, raft-index-update-failed]
+    aliases: [apply-error, raft-index-update-failed]
     title: Controller failed to apply a Raft log entry
     category: controllers
     severity: error
     program: controller
-    attempt: apply a change to the model
+    operation: apply a data model change
     when:
       - {msg: applying log resulted in error}
     effect: apply-failed
@@ -93,7 +94,7 @@ signatures:
       - applying log resulted in error # controller/raft/fsm.go
       - unable to update raft index in database # controller/raft/fsm.go
     capture: [index, cmdType, error]
-    normal: This is harmless if every member logs it and the error concerns the request instead of the disk.
+    harmless-note: This is harmless if every member logs it and the error concerns the request instead of the disk.
     harmless:
       - {when: {error: {not: {regex: 'no space|input/output|read-only file|permission denied|quota|mmap|too large|not open'}}}}
     retried: {}
@@ -111,15 +112,15 @@ signatures:
     steps:
       - do: Check whether the other members logged the same error at this index.
         command: journalctl -u ziti-controller --no-pager -o cat | grep 'applying log resulted in error' | grep {index}
-        machine: each of the other members
+        run-on: each of the other members
       - do: If every member logged it, correct or ignore the request. The cluster is consistent.
       - do: If only this member logged it, check its disk and free space as needed.
         command: df -h {.datadir|the cluster.dataDir path}
-        machine: this controller's host
+        run-on: this controller's host
       - do: If this is the only controller, repeat the change. No further action is needed.
       - do: If other members applied the change, reset this controller's data directory and rejoin it.
       - recipe: recipe-rejoin-node
-    beside: >-
+    see-also: >-
       If `unable to update raft index in database` follows immediately, the entry was not marked as applied. Freeing
       space and promptly restarting the controller may still apply it.
     references: ["https://github.com/openziti/ziti/issues/2221"]
@@ -127,7 +128,7 @@ signatures:
       match:
         - '{"error":"controller with id ctrl1 not found","file":"github.com/openziti/ziti/controller/raft/fsm.go:160","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":66,"level":"error","msg":"applying log resulted in error","time":"2026-11-22T19:34:21.834Z"}'
         - 'time="2026-11-22T19:52:51Z" level=error msg="applying log resulted in error" func="github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply" file="github.com/openziti/ziti/controller/raft/fsm.go:160" error="the value ''ctrl2'' for ''name'' is invalid: name must be unique" index=18'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/raft/fsm.go:147","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":37,"level":"info","msg":"apply log with type *command.CreateEntityCommand[*github.com/openziti/ziti/controller/model.Controller]","time":"2026-11-22T19:34:21.834Z"}'
         - '{"error":"no space left on device","index":37,"level":"fatal","msg":"failed to apply critical base-state command; halting rather than advancing over incomplete state","time":"2026-11-22T19:34:21.834Z"}'
 
@@ -138,7 +139,7 @@ signatures:
     when:
       - {error: ' with id ', text: ' not found', level: [warning, error, fatal, panic]}
       - {error: ' with name ', text: ' not found', level: [warning, error, fatal, panic]}
-    normal: This is harmless when a client requests an entity that was deleted or never existed.
+    harmless-note: This is harmless when a client requests an entity that was deleted or never existed.
     meaning: >-
       The data model has no entity with this type and ID. A missing controller is serious, because a cluster never
       removes its members automatically.
@@ -154,7 +155,7 @@ signatures:
       match:
         - '{"error":"controller with id ctrl1 not found","file":"github.com/openziti/ziti/controller/raft/fsm.go:160","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":66,"level":"error","msg":"applying log resulted in error","time":"2026-11-22T19:34:21.834Z"}'
         - '{"error":"service with name echo not found","level":"error","msg":"could not read service","time":"2026-11-22T19:34:21.834Z"}'
-      other:
+      no-match:
         - '{"error":"log not found","file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).appendEntries","last-index":0,"level":"warning","msg":"failed to get previous log","previous-index":5,"time":"2026-11-22T19:54:44.632Z"}'
         - '{"error":"duplicate channel with id ctrl2","level":"error","msg":"unable to connect controller, stopping retries.","time":"2026-11-22T20:02:53.474Z"}'
 
@@ -164,7 +165,7 @@ signatures:
     severity: warning
     when:
       - {error: in unique index on}
-    normal: This is harmless when all members reject a request for an existing name or key.
+    harmless-note: This is harmless when all members reject a request for an existing name or key.
     meaning: The database rejected a value that is already in use. The error identifies the value and the store.
     causes:
       - >-
@@ -177,7 +178,7 @@ signatures:
     samples:
       match:
         - '{"error":"duplicate value ''dup'' in unique index on identities store","file":"github.com/openziti/ziti/controller/raft/fsm.go:160","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":42,"level":"error","msg":"applying log resulted in error","time":"2026-11-22T19:42:36.897Z"}'
-      other:
+      no-match:
         - '{"error":"the value ''ctrl3'' for ''name'' is invalid: name must be unique","file":"github.com/openziti/ziti/controller/raft/fsm.go:160","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":20,"level":"error","msg":"applying log resulted in error","time":"2026-11-22T20:11:46.217Z"}'
 
   - id: reference-exists
@@ -186,7 +187,7 @@ signatures:
     severity: warning
     when:
       - {error: 'cannot delete '}
-    normal: This is expected when a client tries to delete an entity that is in use.
+    harmless-note: This is expected when a client tries to delete an entity that is in use.
     meaning: The error identifies what still refers to the entity.
     causes:
       - Entities were deleted in the wrong order.
@@ -194,7 +195,7 @@ signatures:
     samples:
       match:
         - '{"error":"cannot delete configType with id abc is referenced by config with id(s) [def], field type","level":"error","msg":"applying log resulted in error","index":42,"time":"2026-11-22T19:42:36.897Z"}'
-      other:
+      no-match:
         - '{"error":"could not delete identity","level":"error","msg":"applying log resulted in error","index":42,"time":"2026-11-22T19:42:36.897Z"}'
 
   - id: invalid-field
@@ -205,7 +206,7 @@ signatures:
       - {error: ''' is invalid: ', text: the value }
     unless:
       - {error: must be unique}
-    normal: This is expected when a client sends a value that fails validation.
+    harmless-note: This is expected when a client sends a value that fails validation.
     meaning: The error gives the field, the value and the reason.
     causes:
       - The client sent bad input, in which case every member logs the same error at the same Raft index.
@@ -213,7 +214,7 @@ signatures:
     samples:
       match:
         - '{"error":"the value ''[nothing]'' for ''identityRoles'' is invalid: no identities found with the given ids","file":"github.com/openziti/ziti/controller/model/base_manager.go:168","func":"github.com/openziti/ziti/controller/model.(*baseEntityManager[...]).createEntityInTx","level":"error","msg":"could not create servicePolicy in bolt storage","time":"2026-11-22T19:45:49.569Z"}'
-      other:
+      no-match:
         - '{"error":"the value ''ctrl3'' for ''name'' is invalid: name must be unique","file":"github.com/openziti/ziti/controller/raft/fsm.go:160","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":20,"level":"error","msg":"applying log resulted in error","time":"2026-11-22T20:11:46.217Z"}'
         - '{"error":"token signature is invalid: token is unverifiable: ''none'' signature type is not allowed","level":"error","msg":"error during JWT parsing during API request","time":"2026-11-22T19:45:08.837Z"}'
 
@@ -223,7 +224,7 @@ signatures:
     severity: warning
     when:
       - {error: an entity of type , text: already exists with id}
-    normal: This is expected when a client tries to create an entity with an existing ID.
+    harmless-note: This is expected when a client tries to create an entity with an existing ID.
     meaning: The database rejected a second entity with the same type and ID.
     causes:
       - A client retried a successful create, in which case every member logs the error at the same Raft index.
@@ -234,7 +235,7 @@ signatures:
     samples:
       match:
         - '{"error":"an entity of type controller already exists with id ctrl2","level":"error","msg":"applying log resulted in error","index":42,"time":"2026-11-22T19:42:36.897Z"}'
-      other:
+      no-match:
         - '{"error":"config type ''intercept.v1'' already exists with id ''abc'', but this controller expects id ''def''","level":"error","msg":"migration failed","time":"2026-11-22T19:42:36.897Z"}'
 
   - id: create-terminator-sharedid
@@ -242,12 +243,12 @@ signatures:
     category: model
     severity: warning
     program: controller
-    attempt: host a service
+    operation: host a service
     finding: true
     when:
       - {msg: 'validation of terminator failed, shared identity belongs to different identity'}
     capture: [terminatorIdentity, existingIdentity, instanceId, terminatorId, siblingId]
-    normal: This is expected for a few minutes after a re-enrollment.
+    harmless-note: This is expected for a few minutes after a re-enrollment.
     retried: {limit: 10m}
     meaning: >-
       Another identity already hosts this addressable service with the same `instanceId`, so the controller rejected
@@ -266,20 +267,20 @@ signatures:
           If both should host the service, set `listenOptions.identity` to `$tunneler_id.name` in the host config,
           using the console or the CLI.
         command: ziti edge update config {.name|the config name} -d {.json|the new value}
-        danger: >-
+        warning: >-
           the CLI replaces the whole config, so save it first with `ziti edge list configs -j`. Clients that dial the
           old fixed name will fail.
       - do: >-
           If the host re-enrolled, stop the client that uses the old identity. Its terminator is removed when it
           disconnects.
-        machine: the hosting tunneler's host
+        run-on: the hosting tunneler's host
       - do: If the old terminator remains after that client stops, delete it.
         command: ziti edge delete terminator {siblingId}
-        danger: do not delete the terminator of a running host. That interrupts the service.
+        warning: do not delete the terminator of a running host. That interrupts the service.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/model/create_terminator_cmd.go:54","func":"github.com/openziti/ziti/controller/model.(*CreateTerminatorCommand).validateTerminatorIdentity","identity":"host-a","level":"warning","msg":"validation of terminator failed, shared identity belongs to different identity","time":"2026-11-22T19:42:36.897Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/model/create_terminator_cmd.go:40","func":"github.com/openziti/ziti/controller/model.(*CreateTerminatorCommand).Apply","level":"info","msg":"validation of terminator failed","time":"2026-11-22T19:42:36.897Z"}'
 
   - id: apply-decode-failed
@@ -287,7 +288,7 @@ signatures:
     category: raft
     severity: critical
     program: controller
-    attempt: apply a change to the model
+    operation: apply a data model change
     when:
       - {msg: {is: failed to create command}}
     capture: [index, error]
@@ -302,19 +303,19 @@ signatures:
     steps:
       - do: Compare the controllers' versions.
         command: ziti agent cluster list
-        machine: any member, as root
+        run-on: any member, as root
       - do: Upgrade every controller to the newest version in the cluster.
-        danger: upgrade one at a time to preserve quorum. The cluster is read-only until all versions match.
+        warning: upgrade one at a time to preserve quorum. The cluster is read-only until all versions match.
       - do: Reset this member's data directory and rejoin it.
       - recipe: recipe-rejoin-node
-    beside: >-
+    see-also: >-
       `ziti ops cluster recover` prints the same message because it cannot decode data model commands. See
       `recipe-recover-without-quorum`.
     samples:
       match:
         - '{"error":"no decoder for command type 42","file":"github.com/openziti/ziti/controller/raft/fsm.go:252","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":8,"level":"error","msg":"failed to create command","time":"2026-11-22T19:18:07.212Z"}'
         - '{"error":"no decoder for command type 42","file":"github.com/openziti/ziti/v2/controller/raft/fsm.go:332","func":"github.com/openziti/ziti/v2/controller/raft.(*BoltDbFsm).Apply","index":8,"level":"error","msg":"failed to create command","time":"2026-11-22T19:18:07.212Z"}'
-      other:
+      no-match:
         - '{"error":"controller with id ctrl1 not found","file":"github.com/openziti/ziti/controller/raft/fsm.go:160","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":66,"level":"error","msg":"applying log resulted in error","time":"2026-11-22T19:34:21.834Z"}'
 
   - id: apply-log
@@ -335,7 +336,7 @@ signatures:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/fsm.go:153","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":3,"level":"info","msg":"apply log with type *command.CreateEntityCommand[*github.com/openziti/ziti/controller/model.Identity]","time":"2026-11-22T19:32:14.390Z"}'
         - '{"cmdType":"*command.SyncSnapshotCommand","index":7,"level":"info","msg":"applying log","time":"2026-11-22T19:32:14.390Z"}'
-      other:
+      no-match:
         - '{"error":"the value is invalid","index":8,"level":"error","msg":"applying log resulted in error","time":"2026-11-22T19:18:07.212Z"}'
 
   - id: apply-restored-snapshot
@@ -353,7 +354,7 @@ signatures:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/fsm.go:153","index":4,"level":"info","msg":"apply log with type *command.SyncSnapshotCommand","time":"2026-11-22T19:32:14.390Z"}'
         - '{"cmdType":"*command.SyncSnapshotCommand","index":4,"level":"info","msg":"applying log","time":"2026-11-22T19:32:14.390Z"}'
-      other:
+      no-match:
         - '{"index":3,"level":"info","msg":"apply log with type *raft.InitClusterIdCmd","time":"2026-11-22T19:32:14.390Z"}'
         - '{"cmdType":"*raft.InitClusterIdCmd","index":3,"level":"info","msg":"applying log","time":"2026-11-22T19:32:14.390Z"}'
         - '{"cmdType":"*command.SyncSnapshotCommand","level":"info","msg":"queueing","time":"2026-11-22T19:32:14.390Z"}'
@@ -370,11 +371,11 @@ diagnoses:
     confirm:
       - command: ziti edge list identities 'name="'"${ENTITY_NAME:?the name in the message}"'"'
         expect: exactly one entity
-    rivals:
+    alternatives:
       - cause: Two controllers share a name.
-        tell: the failed record would be a controller.
+        check: the failed record would be a controller.
     references: ["https://github.com/openziti/ziti/issues/2221"]
-    shows: [duplicate-name, duplicate-index, cluster-change-failed-here]
+    evidence: [duplicate-name, duplicate-index, cluster-change-failed-here]
     when:
       - confidence: likely
         steps:

@@ -1,20 +1,21 @@
+# Certificate authentication failures.
 version: 1
 
 signatures:
   - id: login-cert-not-trusted
-    was: [cert-auth-no-authenticator]
+    aliases: [cert-auth-no-authenticator]
     title: Controller does not trust the client certificate
     category: access
     severity: error
     program: controller
-    attempt: log in with a certificate
+    operation: authenticate with a certificate
     texts:
       - failed to verify client via all pools, no valid roots # controller/model/authenticator_mod_cert.go, from 1.6.2
       - error verifying client certificate via third party anchor pool # controller/model/authenticator_mod_cert.go, from 1.6.2
       - failed to verify client, no valid roots # controller/model/authenticator_mod_cert.go, until 1.6.1
       - error verifying client certificate # controller/model/authenticator_mod_cert.go, until 1.6.1
     capture: [changeContext]
-    normal: This is expected on a public API when the source address is not one of your devices.
+    harmless-note: This is expected on a public API when the source address is not one of your devices.
     retried: {limit: 10m}
     meaning: >-
       The certificate does not chain to any CA enabled for authentication. This check ignores the client certificate's
@@ -33,27 +34,27 @@ signatures:
     steps:
       - do: Check the issuer of the device's certificate.
         command: jq -r .id.cert {.file|the identity file without .json}.json | sed 's/^pem://' | openssl x509 -noout -subject -issuer -dates
-        machine: the device
+        run-on: the device
       - do: If the issuer is a third-party CA, check that it has the V (verified) and E (authentication enabled) flags.
         command: ziti edge list cas
       - do: If the third-party CA is unverified, verify it with its private key.
         command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA} --cakey {.key}
       - do: If authentication is disabled for the CA, enable it.
         command: ziti edge update ca {.name|the CA name} --auth
-        danger: >-
+        warning: >-
           on controllers 1.6.17 and earlier, 1.7 and 2.0.0, this adds an empty external ID claim to a CA that had
           none, which blocks new enrollments. Clear it with `ziti edge update ca NAME --clear-external-id-claim` (CLI
           1.6.18 or 2.0.1 and later).
       - do: >-
           If the PKI was rotated, append the old root and signing certificates to the `edge.enrollment.signingCert.ca`
           file, then restart the controllers one at a time. Devices do not need to re-enroll.
-        machine: each controller's host
-        danger: >-
+        run-on: each controller's host
+        warning: >-
           do not trust the old PKI if its key was compromised. In that case, every device must re-enroll. Back up the
           file first.
       - do: If the identity file is for a different network, create an identity in this one and enroll the device.
         command: ziti edge create identity {.name|a name for the identity} -o {.file|a name for the token file}.jwt
-    beside: >-
+    see-also: >-
       The message has no fingerprint, but `src.remote` in `changeContext` gives the client's address in 1.6.2 and
       later. C SDK clients (ziti-edge-tunnel, desktop and mobile) log `API request[/authenticate] failed
       code[INVALID_AUTH]`. A known CA with authentication disabled is not reported as such (openziti/ziti#1603, open).
@@ -63,11 +64,11 @@ signatures:
     category: access
     severity: warning
     program: controller
-    attempt: log in with a certificate
+    operation: authenticate with a certificate
     texts:
       - failed to find authenticator by fingerprint # controller/model/authenticator_mod_cert.go
     capture: [fingerprint, changeContext]
-    normal: >-
+    harmless-note: >-
       This is expected after an identity is deliberately deleted, because the device retries for as long as it has the
       identity file.
     retried: {limit: 10m, subject: [fingerprint]}
@@ -99,7 +100,7 @@ signatures:
           If the identity was deleted by mistake, recreate it and enroll the device. It gets a new ID, so update any
           policies that referenced it directly.
         command: ziti edge create identity {.name|a name for the identity} -a {.attributes} -o {.file|a name for the token file}.jwt
-    beside: >-
+    see-also: >-
       C SDK clients (ziti-edge-tunnel, desktop and mobile) log `API request[/authenticate] failed code[INVALID_AUTH]`.
       Controllers 1.6.2 and later also emit a failed `authentication` event with the remote address and reason, if
       subscribed under `events`.
@@ -109,7 +110,7 @@ signatures:
     category: access
     severity: error
     program: controller
-    attempt: log in with a certificate
+    operation: authenticate with a certificate
     texts:
       - failed to find identity by externalId # controller/model/authenticator_mod_cert.go
     capture: [externalId, changeContext]
@@ -127,12 +128,12 @@ signatures:
         command: ziti edge list cas -j
       - do: If the identity exists, set its external ID.
         command: ziti edge update identity {.name|the identity name} -x '{externalId}'
-        danger: >-
+        warning: >-
           verify who holds the certificate first. Any certificate with this external ID can then authenticate as the
           identity.
       - do: If the identity does not exist, create it.
         command: ziti edge create identity {.name|a name for the identity} --external-id '{externalId}' -a {.attributes}
-    beside: >-
+    see-also: >-
       C SDK clients (ziti-edge-tunnel, desktop and mobile) log `API request[/authenticate] failed code[INVALID_AUTH]`.
 
   - id: login-cert-external-id-not-in-certificate
@@ -140,11 +141,11 @@ signatures:
     category: access
     severity: error
     program: controller
-    attempt: log in with a certificate
+    operation: authenticate with a certificate
     texts:
       - encountered an error getting externalId from x509.Certificate # controller/model/authenticator_mod_cert.go
     capture: [changeContext]
-    normal: >-
+    harmless-note: >-
       This is harmless unless `failed to find authenticator by fingerprint` follows, because the device was enrolled
       by certificate.
     harmless:
@@ -169,15 +170,15 @@ signatures:
       - do: If the claim is correct, reissue the certificates with the required field.
       - do: If the claim is wrong, correct it.
         command: ziti edge update ca {.name|the CA name} --location {.location} --matcher {.matcher} --parser {.parser}
-        danger: the claim applies to every device of this CA. Devices that match only the old claim will be locked out.
-    beside: The empty claim is a known bug, openziti/ziti#3952, fixed in 1.6.18, 2.0.1 and 2.1.0.
+        warning: the claim applies to every device of this CA. Devices that match only the old claim will be locked out.
+    see-also: The empty claim is a known bug, openziti/ziti#3952, fixed in 1.6.18, 2.0.1 and 2.1.0.
 
   - id: login-cert-expired
     title: 'Authentication failed: client certificate has expired'
     category: access
     severity: error
     program: controller
-    attempt: log in with a certificate
+    operation: authenticate with a certificate
     texts:
       - failed to verify expiration period of client certificate # controller/model/authenticator_mod_cert.go
     capture: [identityId, fingerprint, authenticatorId, authPolicyId]
@@ -194,7 +195,7 @@ signatures:
     steps:
       - do: Check the controller's clock. If it is wrong, correcting it is the only fix needed.
         command: date -u
-        machine: the controller's host
+        run-on: the controller's host
       - do: Check the certificate's source. If `1st Party` is false, a third-party CA issued it.
         command: ziti edge list authenticators 'id="{authenticatorId}"'
       - do: >-
@@ -205,17 +206,17 @@ signatures:
           find the unused enrollment with `ziti edge list enrollments 'identity="IDENTITYID"'` and remove it with
           `ziti edge delete enrollment ID`.
         command: ziti edge create enrollment ott {identityId} -d 1440 -o {.file|a name for the token file}.jwt
-        danger: >-
+        warning: >-
           do not use `ziti edge update authenticator cert ID --re-enroll`. It immediately deletes the authenticator
           and prints a bare token instead of the JWT that the device needs.
       - do: >-
           If you cannot access the device, allow expired certificates for a few hours so that ziti-edge-tunnel or the
           desktop or mobile client can renew automatically.
         command: ziti edge create auth-policy expired-for-now --primary-cert-allowed --primary-cert-expired-allowed && ziti edge update identity {identityId} -P expired-for-now
-        danger: >-
+        warning: >-
           anyone with a copy of the expired certificate can also authenticate, without the MFA that the original
           policy required. Record that policy and restore it as soon as the device renews.
-    beside: >-
+    see-also: >-
       An expired CA produces different messages, from the earlier trust check. ziti-edge-tunnel and the desktop and
       mobile clients renew automatically while they can still authenticate.
 
@@ -224,7 +225,7 @@ signatures:
     category: access
     severity: error
     program: controller
-    attempt: log in with a certificate
+    operation: authenticate with a certificate
     texts:
       - error obtaining client certificates # controller/model/authenticator_mod_cert.go
       - could not read edge router by fingerprint %s # controller/model/authenticator_mod_cert.go
@@ -249,7 +250,7 @@ signatures:
     category: access
     severity: error
     program: controller
-    attempt: log in with a certificate
+    operation: authenticate with a certificate
     texts:
       - failed to find a valid identity for authentication # controller/model/authenticator_mod_cert.go
       - failed to convert authenticator to cert auth # controller/model/authenticator_mod_cert.go, from 1.6.2
@@ -277,7 +278,7 @@ signatures:
     category: access
     severity: error
     program: controller
-    attempt: load certificates
+    operation: load certificates
     texts:
       - error refreshing active auth cas on mutate # controller/model/ca_manager.go, from 1.6.0
     meaning: >-
@@ -290,25 +291,25 @@ signatures:
       - do: Fix any database or disk problem reported in `error`.
       - do: Restart the controller to reload the CAs.
         command: systemctl restart ziti-controller
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           authentication and new connections through this controller pause during the restart. Restart cluster members
           one at a time.
-        takes: stop
-    beside: Affected devices cause `failed to verify client via all pools` errors.
+        impact: stop
+    see-also: Affected devices cause `failed to verify client via all pools` errors.
 
   - id: login-cert-other-pool-tried
-    was: [cert-auth-no-authenticator]
+    aliases: [cert-auth-no-authenticator]
     title: Controller is trying other CA pools for a client certificate
     category: access
     severity: info
     program: controller
-    attempt: log in with a certificate
+    operation: authenticate with a certificate
     texts:
       - error verifying client certificate via static root pool, trying other pools # controller/model/authenticator_mod_cert.go, from 1.6.2
       - error verifying client certificate via static trust anchor pool, trying other pools # controller/model/authenticator_mod_cert.go, from 1.6.2
     capture: [changeContext]
-    normal: This is harmless unless `failed to verify client via all pools` follows.
+    harmless-note: This is harmless unless `failed to verify client via all pools` follows.
     meaning: >-
       The controller checks its CA pools in turn and logs each miss as an error. Even a successful authentication logs
       one for a device with no intermediates, or two for a third-party CA certificate.
@@ -318,13 +319,13 @@ signatures:
     category: access
     severity: info
     program: controller
-    attempt: log in with a certificate
+    operation: authenticate with a certificate
     texts:
       - error during cert auth update attempt # controller/model/authenticator_mod_cert.go, from 1.6.2
       - system too busy, unable to queue authenticator for synchronization update # controller/model/authenticator_mod_cert.go, from 2.0.0
       - error during cert auth attempting to update PEM # controller/model/authenticator_mod_cert.go, until 1.6.1
     capture: [authenticatorId]
-    normal: Occasional messages are harmless.
+    harmless-note: Occasional messages are harmless.
     meaning: >-
       Authentication succeeded, but the stored copy of the certificate was not updated. The controller retries at the
       next authentication.
@@ -334,15 +335,15 @@ signatures:
     steps:
       - do: If the message is frequent, check the cluster's leader and the controller's load.
         command: ziti agent cluster list; uptime
-        machine: the controller's host
+        run-on: the controller's host
 
   - id: login-device-details-not-saved
-    was: [identity-update-dropped]
+    aliases: [identity-update-dropped]
     title: Controller could not save an identity's SDK and environment info
     category: access
     severity: info
     program: controller
-    attempt: log in
+    operation: authenticate
     texts:
       - 'unable to update identity %s sdk/env info: %s' # controller/model/identity_manager.go, from 2.0.0
       - background update queue is full, dropping identity env/sdk update # controller/model/identity_manager.go, from 2.0.0
@@ -350,7 +351,7 @@ signatures:
       - cannot update sdk env info, continuing with authentication # controller/oidc_auth/login.go, from 1.6.7
       - unable to parse sdk and env info, continuing with authentication processing but sdk and env info will not be updated # controller/model/authenticator.go, from 1.6.7
     capture: [identityId]
-    normal: Occasional messages are harmless.
+    harmless-note: Occasional messages are harmless.
     meaning: Authentication succeeded, but the version and OS shown by `ziti edge list identities -j` were not updated.
     causes:
       - cause: The cluster had no leader, or the `command.background` queue was full.

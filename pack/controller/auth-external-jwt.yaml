@@ -1,3 +1,4 @@
+# External JWT signer and identity provider failures.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: access
     severity: error
     program: controller
-    attempt: log in through an identity provider
+    operation: authenticate with an identity provider
     texts:
       - 'primary external jwt processing failed on authentication policy [%s]: %s' # controller/model/authenticator_mod_ext_jwt.go, until 1.8
       - 'secondary external jwt authentication failed on authentication policy [%s]: %s' # controller/model/authenticator_mod_ext_jwt.go, until 1.8
@@ -24,28 +25,28 @@ signatures:
       - do: Authenticate first with a method that the policy allows, such as the device's certificate.
       - do: If this user should authenticate with the provider alone, assign a policy that allows it.
         command: ziti edge update identity {identityId} -P {.policy|the policy name}
-        danger: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
+        warning: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
       - do: If every identity with this policy should have that access, enable external JWTs in the policy.
         command: ziti edge update auth-policy {authPolicyId} --primary-ext-jwt-allowed
-        danger: this allows external JWT authentication for every identity that uses the policy.
-    beside: In 2.0 and later, the controller gives no reason for a rejected authentication.
+        warning: this allows external JWT authentication for every identity that uses the policy.
+    see-also: In 2.0 and later, the controller gives no reason for a rejected authentication.
 
   - id: idp-login-unexplained
-    was: [ext-jwt-failed]
+    aliases: [ext-jwt-failed]
     title: 'External JWT authentication failed: no valid token'
     category: access
     severity: warning
     program: controller
-    attempt: log in through an identity provider
+    operation: authenticate with an identity provider
     texts:
-      - {text: 'encountered %s candidate JWTs, none of which were valid for %s authentication', weak: true} # controller/model/authenticator_mod_ext_jwt.go, from 2.0.0
-      - {text: encountered %s candidate and all failed to validate for %s authentication, weak: true} # controller/model/authenticator_mod_ext_jwt.go, until 1.8
-      - {text: encountered %s candidate JWTs and all failed to validate for %s authentication, weak: true} # controller/model/authenticator_mod_ext_jwt.go, until 1.8
+      - {text: 'encountered %s candidate JWTs, none of which were valid for %s authentication', generic: true} # controller/model/authenticator_mod_ext_jwt.go, from 2.0.0
+      - {text: encountered %s candidate and all failed to validate for %s authentication, generic: true} # controller/model/authenticator_mod_ext_jwt.go, until 1.8
+      - {text: encountered %s candidate JWTs and all failed to validate for %s authentication, generic: true} # controller/model/authenticator_mod_ext_jwt.go, until 1.8
       - authorization failed, jwt did not verify # controller/model/authenticator_mod_ext_jwt.go, older releases
       - encountered unhandled error during authentication # controller/model/authenticator_mod_ext_jwt.go, older releases
       - encountered unhandled nil auth policy during authentication # controller/model/authenticator_mod_ext_jwt.go, older releases
       - encountered unhandled nil identity during authentication # controller/model/authenticator_mod_ext_jwt.go, older releases
-    normal: >-
+    harmless-note: >-
       Bursts are expected in the morning, when devices and browsers try the previous day's token before
       re-authenticating.
     harmless:
@@ -70,17 +71,17 @@ signatures:
       - do: If all users are affected, check that the controller can reach the provider and whether the signer changed.
 
   - id: idp-login-refused
-    was: [ext-jwt-failed]
+    aliases: [ext-jwt-failed]
     title: External JWT authentication failed
     category: access
     severity: error
     program: controller
-    attempt: log in through an identity provider
-    vague: true
+    operation: authenticate with an identity provider
+    symptom: true
     texts:
-      - {text: failed to validate candidate JWT at index %s, weak: true} # controller/model/authenticator_mod_ext_jwt.go, from 1.1.8, until 1.7.2
+      - {text: failed to validate candidate JWT at index %s, generic: true} # controller/model/authenticator_mod_ext_jwt.go, from 1.1.8, until 1.7.2
     capture: [identityId, extJwtSignerId, issuer, expectedAudience, tokenAudiences, authPolicyId]
-    normal: >-
+    harmless-note: >-
       Scripts and scanners cause harmless `token is malformed` errors. An expired token is also harmless if the client
       re-authenticates within a minute.
     harmless:
@@ -119,22 +120,22 @@ signatures:
           Run a test login and compare its tokens with the signer. The provider must allow
           `http://localhost:20314/auth/callback`.
         command: ziti ops verify ext-jwt-signer oidc {.signer|the signer name} --controller-url {.url|the URL} --authenticate
-        machine: a host with a browser
+        run-on: a host with a browser
         versions: '>=1.5'
       - do: Check the signer's issuer, audience and claims property.
         command: ziti edge list ext-jwt-signers -j
       - do: If the identity's external ID is wrong, correct it.
         command: ziti edge update identity {.name|the identity name} -x {.externalid|the external ID}
-        danger: verify who owns this ID at the provider. They will be able to authenticate as this identity.
+        warning: verify who owns this ID at the provider. They will be able to authenticate as this identity.
       - do: If the user's auth policy does not allow this signer, assign one that does.
         command: ziti edge update identity {.name|the identity name} -P {.policy}
-        danger: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
+        warning: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
       - do: If all users are affected, correct the signer using the options in `--help`.
         command: ziti edge update ext-jwt-signer --help
-        danger: >-
+        warning: >-
           updating a signer affects all its users and clears its cached keys. If the provider is unreachable, they are
           locked out until it recovers.
-    beside: >-
+    see-also: >-
       In 2.x, the client receives `WWW-Authenticate: … error="expired"`, `"invalid"` or `"missing"`. A valid token
       with no matching identity or policy also gets `missing`. In 2.0.x, signers that share keys, such as Entra
       tenants, intermittently reject valid tokens (openziti/ziti#4118, fixed in 2.1.0-pre2). Version 2.0.1 can return
@@ -145,7 +146,7 @@ signatures:
     category: access
     severity: error
     program: controller
-    attempt: log in
+    operation: authenticate
     texts:
       - identity not found by externalId # controller/model/authenticator_mod_cert.go
       - encountered error during %s auth when looking up authenticator # controller/model/authenticator_mod_cert.go
@@ -155,7 +156,7 @@ signatures:
       - claims property on external jwt signer not found in claims # controller/model/authenticator_mod_ext_jwt.go, older releases
       - expected claims id was not a string or was empty # controller/model/authenticator_mod_ext_jwt.go, older releases
     capture: [externalId, identityId, authMethod, authenticatorId]
-    normal: This is expected for users who have a provider account but no access to the network.
+    harmless-note: This is expected for users who have a provider account but no access to the network.
     retried: {limit: 10m, subject: [externalId]}
     meaning: >-
       The credentials are valid but do not map to an identity. When `authMethod` is ext-jwt, `externalId` is the
@@ -176,30 +177,30 @@ signatures:
       - do: Confirm who the user is and whether they should have access.
       - do: If the user has an identity, set its external ID.
         command: ziti edge update identity {.name|the identity name} -x '{externalId}'
-        danger: verify who owns this ID at the provider. They will be able to authenticate as this identity.
+        warning: verify who owns this ID at the provider. They will be able to authenticate as this identity.
       - do: If the user has no identity, create one.
         command: ziti edge create identity {.name|a name for the identity} --external-id '{externalId}' -a {.attributes}
-        danger: whoever owns this ID at the provider gets the new identity's access, so verify the owner first.
+        warning: whoever owns this ID at the provider gets the new identity's access, so verify the owner first.
       - do: If all users are affected, correct the signer's claims property.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} -c {.claim} -x
-        danger: >-
+        warning: >-
           updating a signer affects all its users and clears its cached keys. If the provider is unreachable, they are
           locked out until it recovers.
-    beside: A `… candidate JWTs …` message follows.
+    see-also: A `… candidate JWTs …` message follows.
 
   - id: idp-keys-not-fetched
     title: Controller cannot fetch the identity provider's JWKS
     category: access
     severity: error
     program: controller
-    attempt: load an identity provider
+    operation: load an external JWT signer
     texts:
       - error during routine resolve of external jwt signer cert/jwks, attempting to verify the token with any cached keys # controller/model/token_provider_cache.go, from 2.0.0
       - could not resolve ext jwt token issuer cert/jwks # controller/model/token_provider_cache.go, from 2.0.0
       - error attempting to resolve extJwtSigner certificate used for signing # controller/model/token_provider_cache.go
       - could not resolve signer cert/jwks # controller/model/authenticator_mod_ext_jwt.go, until 1.7.2
     capture: [name, id, jwksEndpoint, issuer, tokenIssuerName, extJwtSignerName]
-    normal: During a brief provider or network outage, expect one message per authentication until it recovers.
+    harmless-note: During a brief provider or network outage, expect one message per authentication until it recovers.
     retried: {limit: 10m}
     meaning: >-
       Cached signing keys still work. Authentication through this provider will fail after a controller restart, a
@@ -221,18 +222,18 @@ signatures:
     steps:
       - do: Test the JWKS endpoint.
         command: curl -v '{jwksEndpoint}'
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           do not restart the controller until this works. A restart clears the cached keys and locks out this
           provider's users.
       - do: Fix DNS or the firewall, or add the provider's CA to the system trust store. No restart is needed.
-        machine: the controller's host
+        run-on: the controller's host
       - do: If the JWKS URL is wrong, test the correct one with curl, then update the signer.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} -u {.url|the URL}
-        danger: >-
+        warning: >-
           updating a signer clears its cached keys. If the provider is unreachable, its users are locked out until it
           recovers.
-    beside: >-
+    see-also: >-
       The 2.x warning omits the signer's name, so identify it by the URL in `error`. Failures to fetch rotated keys
       were fixed in 1.1.2 and 1.1.12 (openziti/ziti#2002 and #2397).
 
@@ -241,7 +242,7 @@ signatures:
     category: access
     severity: error
     program: controller
-    attempt: load an identity provider
+    operation: load an external JWT signer
     texts:
       - external jwt signer jwks endpoint is not permitted by the current jwks fetch configuration, its keys cannot be resolved and authentication with this signer will fail # controller/model/token_provider_cache.go, from 1.6.20
     capture: [name, id, jwksEndpoint]
@@ -261,21 +262,21 @@ signatures:
           If the endpoint is correct, change that setting under `edge.externalJwtSigners.jwksFetch` and restart the
           controllers one at a time.
         command: systemctl restart ziti-controller
-        machine: each controller's host
-        danger: authentication and new connections through each controller pause while it restarts.
-        takes: stop
+        run-on: each controller's host
+        warning: authentication and new connections through each controller pause while it restarts.
+        impact: stop
       - do: If the endpoint is wrong, update the signer.
         command: ziti edge update ext-jwt-signer '{name}' -u {.url|the URL}
-        danger: a wrong URL locks out every user of this provider.
-    beside: A hostname that resolves to a blocked address is detected only when the keys are fetched.
+        warning: a wrong URL locks out every user of this provider.
+    see-also: A hostname that resolves to a blocked address is detected only when the keys are fetched.
 
   - id: idp-issuer-unknown
-    was: [api-token-refused]
+    aliases: [api-token-refused]
     title: No external JWT signer matches the token's issuer
     category: access
     severity: error
     program: controller
-    attempt: log in through an identity provider
+    operation: authenticate with an identity provider
     texts:
       - issuer not found, kid not found, issuers and kids are compared and must match # controller/model/token_provider_cache.go, from 2.0.0
       - kid matched an external jwt signer but issuer string did not match, rejecting to prevent cross-issuer token acceptance # controller/model/token_provider_cache.go, from 2.0.0
@@ -302,25 +303,25 @@ signatures:
         command: ziti edge create ext-jwt-signer --help
       - do: If the signer's issuer has a typo, set it to the logged value.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} -l {.issuer}
-        danger: >-
+        warning: >-
           use only your own provider's issuer, because its tokens will grant network access. Tokens from the old
           issuer stop working by the next controller restart.
-    beside: >-
+    see-also: >-
       In 2.0 and later, only enrollment logs this message. Authentication with an unknown issuer logs `none of which
       were valid`.
 
   - id: idp-signer-disabled
-    was: [api-token-refused]
+    aliases: [api-token-refused]
     title: External JWT signer is disabled
     category: access
     severity: warning
     program: controller
-    attempt: log in through an identity provider
+    operation: authenticate with an identity provider
     texts:
       - token issuer is disabled # controller/model/token_provider_cache.go, from 2.0.0
       - external jwt is disabled # controller/model/authenticator_mod_ext_jwt.go, until 1.7.2
     capture: [issuer, tokenIssuerName, extJwtSignerName, extJwtSignerId]
-    normal: This is expected if the signer was deliberately disabled.
+    harmless-note: This is expected if the signer was deliberately disabled.
     meaning: The token matches a known signer, but the controller rejects it while that signer is disabled.
     causes:
       - cause: An administrator disabled the signer.
@@ -329,16 +330,16 @@ signatures:
       - do: Find out who disabled the signer and why.
       - do: If it was disabled by mistake, enable it.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} -e
-        danger: this restores access for every user of the provider.
-    beside: In 2.0 and later, only enrollment logs this message. Authentication logs `none of which were valid`.
+        warning: this restores access for every user of the provider.
+    see-also: In 2.0 and later, only enrollment logs this message. Authentication logs `none of which were valid`.
 
   - id: idp-token-audience-wrong
-    was: [ext-jwt-failed]
+    aliases: [ext-jwt-failed]
     title: 'External JWT authentication failed: audience mismatch'
     category: access
     severity: error
     program: controller
-    attempt: log in through an identity provider
+    operation: authenticate with an identity provider
     texts:
       - 'audience validation failed: %s' # controller/model/authenticator_mod_ext_jwt.go, until 1.8
       - token audience does not match expected audience, expected %s, got %s # controller/model/token_provider_cache.go, from 2.0.0
@@ -360,31 +361,31 @@ signatures:
           selects the right token.
         command: ziti edge list ext-jwt-signers -j
       - do: If the token's audience is wrong, fix it in the provider's settings.
-        machine: at the identity provider
+        run-on: at the identity provider
       - do: If the signer's audience is wrong, correct it.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} -a {.audience}
-        danger: >-
+        warning: >-
           this affects every user of the signer. Never use another application's audience, because its tokens would
           then be accepted too.
       - do: If clients send the wrong token, set the target token to ACCESS or ID.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} --target-token {.access|ACCESS or ID}
-        danger: a wrong value locks out every user of the signer once their clients refresh it.
+        warning: a wrong value locks out every user of the signer once their clients refresh it.
         versions: '>=1.4'
-    beside: In 2.0 and later, only enrollment logs this message. Failed authentication gives no reason.
+    see-also: In 2.0 and later, only enrollment logs this message. Failed authentication gives no reason.
 
   - id: idp-token-without-key-id
-    was: [api-token-refused]
+    aliases: [api-token-refused]
     title: External JWT has no key ID (kid)
     category: access
     severity: error
     program: controller
-    attempt: log in through an identity provider
+    operation: authenticate with an identity provider
     texts:
       - {text: missing kid, file: controller/model/token_provider_cache.go}
       - kid is not a string # controller/model/token_provider_cache.go
       - {text: kid is empty, file: controller/model/token_provider_cache.go} # from 2.0.0
     capture: [method]
-    normal: This is harmless when the tokens come from scanners.
+    harmless-note: This is harmless when the tokens come from scanners.
     retried: {}
     meaning: Without a `kid` header, the controller cannot select a key to verify the token.
     causes:
@@ -393,21 +394,21 @@ signatures:
     steps:
       - do: Decode a token's header to confirm that `kid` is missing or empty.
         command: printf %s {.token|the API session token} | cut -d. -f1 | tr '_-' '/+' | base64 -d 2>/dev/null
-        danger: do not paste the token into a website. It is a credential until it expires.
+        warning: do not paste the token into a website. It is a credential until it expires.
       - do: Configure the provider to include `kid` in its tokens.
-        machine: at the identity provider
-    beside: In 2.0 and later, only enrollment logs this message. Authentication logs `none of which were valid`.
+        run-on: at the identity provider
+    see-also: In 2.0 and later, only enrollment logs this message. Authentication logs `none of which were valid`.
 
   - id: idp-signer-without-key-id
     title: External JWT signer has no key ID (kid)
     category: access
     severity: info
     program: controller
-    attempt: log in through an identity provider
+    operation: authenticate with an identity provider
     texts:
       - 'external jwt signer does not have a kid, generated: %s' # controller/model/token_provider_cache.go
     capture: [name, id]
-    normal: This is harmless if your tokens use that fingerprint as their `kid`.
+    harmless-note: This is harmless if your tokens use that fingerprint as their `kid`.
     meaning: >-
       The signer has a static certificate but no `kid`, so the controller uses the certificate's SHA-1 fingerprint,
       shown in the message. It rejects tokens with any other `kid`.
@@ -417,18 +418,18 @@ signatures:
     steps:
       - do: Decode a token's header and compare its `kid` with the logged value.
         command: printf %s {.token|the API session token} | cut -d. -f1 | tr '_-' '/+' | base64 -d 2>/dev/null
-        danger: do not paste the token into a website. It is a credential until it expires.
+        warning: do not paste the token into a website. It is a credential until it expires.
       - do: If the values differ, set the signer's `kid` to the token's.
         command: ziti edge update ext-jwt-signer '{name}' -k {.kid|the key ID}
-        danger: tokens with any other `kid` will be rejected.
-    beside: The message repeats at every startup and signer update.
+        warning: tokens with any other `kid` will be rejected.
+    see-also: The message repeats at every startup and signer update.
 
   - id: idp-signer-not-loaded
     title: Controller could not load an external JWT signer
     category: access
     severity: error
     program: controller
-    attempt: load an identity provider
+    operation: load an external JWT signer
     texts:
       - error loading external jwt as token issuer # controller/model/token_provider_cache.go, from 2.0.0
       - error loading existing external jwt token issuers # controller/model/token_provider_cache.go, from 2.0.0
@@ -450,31 +451,31 @@ signatures:
         command: ziti edge list ext-jwt-signers -j
       - do: If the issuer is missing, set it.
         command: ziti edge update ext-jwt-signer '{name}' -l {.issuer}
-        danger: use only your own provider's issuer, because its tokens will grant network access.
+        warning: use only your own provider's issuer, because its tokens will grant network access.
       - do: >-
           If a database read failed, fix the database or disk, then save the signer with its current name to force a
           reload.
         command: ziti edge update ext-jwt-signer '{name}' -n '{name}'
       - do: If the signer still does not load, restart the controller.
         command: systemctl restart ziti-controller
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           authentication and new connections through this controller pause during the restart. Restart cluster members
           one at a time.
-        takes: stop
+        impact: stop
 
   - id: idp-no-token-sent
     title: External JWT authentication request has no token
     category: access
     severity: info
     program: controller
-    attempt: log in through an identity provider
+    operation: authenticate with an identity provider
     texts:
       - encountered 0 candidate JWTs, verification cannot occur # controller/model/authenticator_mod_ext_jwt.go, from 1.1.9
       - authorization header missing Bearer prefix # controller/model/authenticator_mod_ext_jwt.go, older releases
       - no authorization header found # controller/model/authenticator_mod_ext_jwt.go, older releases
     capture: [authMethod]
-    normal: This is harmless if the user authenticates successfully right afterward.
+    harmless-note: This is harmless if the user authenticates successfully right afterward.
     meaning: The client requested external JWT authentication without sending a bearer token.
     causes:
       - cause: >-
@@ -489,4 +490,4 @@ signatures:
       - do: Wait a few minutes for the user to finish logging in at the provider.
       - do: If authentication never succeeds, upgrade the client.
       - do: If all users are affected, make sure that the proxy forwards the `Authorization` header.
-        machine: the proxy
+        run-on: the proxy

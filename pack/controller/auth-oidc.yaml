@@ -1,13 +1,14 @@
+# OIDC and MFA failures on the controller.
 version: 1
 
 signatures:
   - id: second-factor-token-refused
-    was: [ext-jwt-failed]
+    aliases: [ext-jwt-failed]
     title: Secondary JWT authentication failed
     category: access
     severity: error
     program: controller
-    attempt: give a second factor
+    operation: complete MFA
     texts:
       - token verification failed # controller/model/authenticator_mod_ext_jwt.go, from 2.0.0
       - token claim verification failed # controller/model/authenticator_mod_ext_jwt.go, from 2.0.0
@@ -30,10 +31,10 @@ signatures:
       - do: If the token has expired, ask the user to log in at the provider again.
       - do: If the identity's external ID is missing or wrong, set it.
         command: ziti edge update identity {.name|the identity name} -x {.externalid|the external ID}
-        danger: verify who owns this ID at the provider. They will be able to authenticate as this identity.
+        warning: verify who owns this ID at the provider. They will be able to authenticate as this identity.
       - do: If all users are affected, correct the signer using the options in `--help`.
         command: ziti edge update ext-jwt-signer --help
-        danger: >-
+        warning: >-
           updating a signer affects all its users and clears its cached keys. If the provider is unreachable, they are
           locked out until it recovers.
 
@@ -42,7 +43,7 @@ signatures:
     category: access
     severity: error
     program: controller
-    attempt: give a second factor
+    operation: complete MFA
     texts:
       - identity mismatch, the primary identity did not match the secondary # controller/model/authenticator_mod_ext_jwt.go, from 2.0.0
     capture: [authMethod]
@@ -55,15 +56,15 @@ signatures:
         check: run `ziti edge list identities 'externalId="EXTERNALID"'`.
     steps:
       - do: Log out at the provider and log in with the correct account.
-        machine: the device
+        run-on: the device
       - do: If the account is correct, find the identity that has its external ID.
         command: ziti edge list identities 'externalId="{.externalid|the external ID}"'
       - do: If the wrong identity has the external ID, move it to the right one. External IDs must be unique.
         command: ziti edge update identity {.wrong|the wrong value} -x '' && ziti edge update identity {.right|the correct value} -x {.externalid|the external ID}
-        danger: >-
+        warning: >-
           the first identity loses access through the provider. Verify who owns this ID, because they will be able to
           authenticate as the second identity.
-    beside: >-
+    see-also: >-
       Versions 1.3 to 1.7 log both identities in a candidate JWT's error: `jwt mapped to identity [x], which does not
       match the current sessions identity [y]`.
 
@@ -72,7 +73,7 @@ signatures:
     category: access
     severity: error
     program: controller
-    attempt: accept logins of another controller
+    operation: validate a peer controller's tokens
     texts:
       - could not add controller token issuer, no certificates found # controller/model/token_provider_cache.go, from 2.0.0
       - error on controller update, could not update controller token issuer # controller/model/token_provider_cache.go, from 2.0.0
@@ -90,16 +91,16 @@ signatures:
     steps:
       - do: Check that the cluster has a leader and that all members are connected.
         command: ziti agent cluster list
-        machine: the controller's host
+        run-on: the controller's host
       - do: Restart the peer identified in the message so that it republishes its certificate.
         command: systemctl restart ziti-controller
-        machine: the controller named in the record
-        danger: >-
+        run-on: the controller named in the record
+        warning: >-
           restart only one controller at a time, and only while there is a leader. Authentication and new connections
           through it pause until it is back.
-        takes: stop
+        impact: stop
         member: '{.another}'
-    beside: >-
+    see-also: >-
       Peers do not learn a renewed certificate until its controller restarts, and routers then log `public key not
       found`. This is a known bug, openziti/ziti#4116 (open).
 
@@ -108,14 +109,14 @@ signatures:
     category: access
     severity: warning
     program: controller
-    attempt: renew a login
+    operation: refresh an API session
     texts:
       - ERROR request error oidc_error.%s # github.com/zitadel/oidc/v3/pkg/op/error.go, from 1.6.3
       - ERROR auth request oidc_error.%s # github.com/zitadel/oidc/v3/pkg/op/error.go, from 1.6.3
       - WARN request error oidc_error.%s # github.com/zitadel/oidc/v3/pkg/op/error.go, from 1.6.3
       - WARN auth request oidc_error.%s # github.com/zitadel/oidc/v3/pkg/op/error.go, from 1.6.3
     capture: [oidc_error.description, oidc_error.type, status_code]
-    normal: This is expected for scanners and for expired or revoked refresh tokens.
+    harmless-note: This is expected for scanners and for expired or revoked refresh tokens.
     harmless:
       - {when: {text: expired}}
       - {when: {text: revoked}}
@@ -141,8 +142,8 @@ signatures:
       - do: >-
           If a custom application is affected, add its URI to the `edge-oidc` API's `redirectURIs` under `web`, then
           restart the controllers one at a time.
-        machine: each controller's host
-        danger: >-
+        run-on: each controller's host
+        warning: >-
           setting `redirectURIs` replaces the defaults, which locks out standard clients. Also list
           `openziti://auth/callback` and the `http` and `https` forms of `127.0.0.1:*/auth/callback` and
           `localhost:*/auth/callback`.
@@ -152,11 +153,11 @@ signatures:
     category: access
     severity: warning
     program: controller
-    attempt: log in
+    operation: authenticate
     texts:
       - a server certificate has a wildcard DNS SAN but no edge-oidc 'allowedHostnames' are configured; the wildcard will not be used as an OIDC issuer # controller/webapis/oidc-api.go, from 2.1.0
       - edge-oidc allowedHostnames entry "%s" is not covered by any active server certificate SAN; ignoring # controller/webapis/oidc-api.go, from 2.1.0
-    normal: This is harmless if clients use a hostname that is an exact SAN in the certificate.
+    harmless-note: This is harmless if clients use a hostname that is an exact SAN in the certificate.
     meaning: >-
       OIDC requires an explicit hostname that matches a server certificate, and a wildcard SAN alone is not enough.
       Clients that use any other hostname get `404` for `/oidc` and cannot authenticate.
@@ -175,10 +176,10 @@ signatures:
           Add the exact hostnames to the `edge-oidc` API's `allowedHostnames` option under `web`, then restart the
           controllers one at a time.
         command: systemctl restart ziti-controller
-        machine: each controller's host
-        danger: authentication and new connections through each controller pause while it restarts.
-        takes: stop
-    beside: >-
+        run-on: each controller's host
+        warning: authentication and new connections through each controller pause while it restarts.
+        impact: stop
+    see-also: >-
       The controller does not log the 404 responses. In 2.0, authentication through a wildcard hostname fails silently
       (openziti/ziti#3891, fixed in 2.1.0-pre1).
 
@@ -187,7 +188,7 @@ signatures:
     category: access
     severity: warning
     program: controller
-    attempt: accept logins of another controller
+    operation: validate a peer controller's tokens
     texts:
       - could not convert cert to JWKS key, unknown signing method # controller/oidc_auth/storage.go
     capture: [subject, issuer, kid, publicKeyType]
@@ -201,22 +202,22 @@ signatures:
       - do: >-
           Reissue the certificate with an RSA key or a 256-, 384- or 521-bit elliptic-curve key, then restart that
           controller so that its peers learn it.
-        machine: the controller named in `subject`
-        danger: >-
+        run-on: the controller named in `subject`
+        warning: >-
           keep the same CA and SANs, or peers will reject the certificate. Back up the old certificate and key first.
 
   - id: oidc-revocation-lost
-    was: [revocation-dropped]
+    aliases: [revocation-dropped]
     title: Controller failed to revoke a used OIDC refresh token
     category: access
     severity: warning
     program: controller
-    attempt: renew a login
+    operation: refresh an API session
     texts:
       - revocation batcher queue full, dropping revocation # controller/oidc_auth/revocation_batcher.go, from 1.6.15
       - failed to flush %s batched revocations # controller/oidc_auth/revocation_batcher.go, from 1.6.15
     capture: [tokenId]
-    normal: A few messages are expected during a leader change.
+    harmless-note: A few messages are expected during a leader change.
     harmless:
       - {stop: 30s}
     retried: {}
@@ -230,24 +231,24 @@ signatures:
     steps:
       - do: Check for a cluster leader, and restore one first if there is none.
         command: ziti agent cluster list
-        machine: the controller's host
+        run-on: the controller's host
       - do: Revoke the logged token manually. The client already has its replacement.
         command: ziti edge create revocation jti {tokenId}
         versions: '>=2.0'
       - do: If you suspect that tokens were stolen, revoke all of the identity's sessions.
         command: ziti edge create revocation identity {.identityid|the identity ID}
-        danger: >-
+        warning: >-
           this disconnects the identity's clients until they re-authenticate. To block access, you must also disable
           the identity.
         versions: '>=2.0'
 
   - id: oidc-certificate-does-not-fit-session
-    was: [oidc-pop-failed, api-token-refused]
+    aliases: [oidc-pop-failed, api-token-refused]
     title: OIDC certificate proof of possession (PoP) failed
     category: access
     severity: error
     program: controller
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - 'OIDC cert PoP failed: no client certificate presented' # controller/env/security_ctx.go, from 2.0.0
       - 'OIDC cert PoP failed: client certificate not issued by a trusted CA' # controller/env/security_ctx.go, from 2.0.0
@@ -255,7 +256,7 @@ signatures:
       - 'OIDC cert PoP failed: client certificate is expired and auth policy does not allow expired certs' # controller/env/security_ctx.go, from 2.0.0
       - 'OIDC cert PoP failed: client certificate does not match any bound fingerprint or SPIFFE ID' # controller/env/security_ctx.go, from 2.0.0
     capture: [fingerprint]
-    normal: A single failure is harmless if the client re-authenticates automatically.
+    harmless-note: A single failure is harmless if the client re-authenticates automatically.
     retried: {subject: [fingerprint]}
     meaning: >-
       The API session is bound to a certificate, but the request presented no valid matching one, so the controller
@@ -274,14 +275,14 @@ signatures:
         if: {text: [not issued by a trusted CA]}
     steps:
       - do: Re-authenticate the client, which is enough after a certificate renewal.
-        machine: the device
+        run-on: the device
       - do: If all clients fail, check that their address presents the controller's own certificate.
         command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
-        machine: an external host
+        run-on: an external host
         if: {text: [no client certificate presented]}
       - do: If the certificate is a proxy's, switch the proxy to TLS passthrough.
-        machine: the proxy
-        danger: the change briefly drops connections through the proxy.
+        run-on: the proxy
+        warning: the change briefly drops connections through the proxy.
         if: {text: [no client certificate presented]}
       - do: >-
           Check whether the CA was deliberately removed or disabled. For an expired certificate, see

@@ -1,17 +1,18 @@
+# Password authentication failures and lockouts.
 version: 1
 
 signatures:
   - id: login-wrong-password
-    was: [invalid-auth]
+    aliases: [invalid-auth]
     title: 'Authentication failed: password does not match'
     category: access
     severity: error
     program: controller
-    attempt: log in with a password
+    operation: authenticate with a password
     texts:
       - could not authenticate, password does not match # controller/model/authenticator_mod_updb.go, from 1.6.2
     capture: [username, identityId, authenticatorId, authPolicyId]
-    normal: One or two failures followed by a successful login are harmless.
+    harmless-note: One or two failures followed by a successful login are harmless.
     retried: {limit: 10m, subject: [username]}
     meaning: >-
       The username exists, but the password is wrong. Each failure counts toward a lockout if the auth policy sets a
@@ -31,23 +32,23 @@ signatures:
       - do: Update any script or saved login that has the old password.
       - do: If the user forgot the password, reset it.
         command: ziti edge update authenticator updb --identity {identityId}
-        danger: any client that stores the old password will fail and may trigger a lockout.
-    beside: >-
+        warning: any client that stores the old password will fail and may trigger a lockout.
+    see-also: >-
       Versions before 1.6.2 do not log wrong passwords. Later versions also emit a failed `authentication` event with
       the remote address and reason, if subscribed under `events`. C SDK clients (ziti-edge-tunnel, desktop and
       mobile) log `API request[/authenticate] failed code[INVALID_AUTH]`.
 
   - id: login-unknown-username
-    was: [invalid-auth]
+    aliases: [invalid-auth]
     title: 'Password authentication failed: unknown username'
     category: access
     severity: warning
     program: controller
-    attempt: log in with a password
+    operation: authenticate with a password
     texts:
       - could not authenticate, authenticator lookup returned nil # controller/model/authenticator_mod_updb.go
     capture: [username]
-    normal: This is expected when scanners guess usernames on a public API.
+    harmless-note: This is expected when scanners guess usernames on a public API.
     retried: {limit: 10m, subject: [username], noise: 20}
     meaning: No authenticator on this network has that username. The `error` field is always null for this message.
     causes:
@@ -65,15 +66,15 @@ signatures:
       - do: If the identity has no password authenticator, create one.
         command: ziti edge create authenticator updb {.identity} {.username|the username}
       - do: If even `admin` is unknown, check the startup log to find out why the database is empty.
-        machine: the controller's host
-        danger: do not initialize this controller if the network has others. That would bootstrap a second cluster.
+        run-on: the controller's host
+        warning: do not initialize this controller if the network has others. That would bootstrap a second cluster.
 
   - id: login-locked-after-failures
     title: 'Identity locked out: max password attempts exceeded'
     category: access
     severity: error
     program: controller
-    attempt: log in with a password
+    operation: authenticate with a password
     texts:
       - 'updb auth failed, max attempts exceeded, attempts: %s, maxAttempts: %s' # controller/model/authenticator_mod_updb.go, from 1.6.2
       - updb auth failed, max attempts exceeded # controller/model/authenticator_mod_updb.go, until 1.6.1
@@ -91,42 +92,42 @@ signatures:
       - do: Check for password guessing, shown by many usernames or many failures per minute.
       - do: Restart the controller to reset its 1.x attempt counter, or the next login will lock the identity again.
         command: systemctl restart ziti-controller
-        machine: the controller that logged the message
-        danger: >-
+        run-on: the controller that logged the message
+        warning: >-
           authentication and new connections through this controller pause during the restart. Restart cluster members
           one at a time, and only while there is a leader.
         versions: <2.0
-        takes: stop
+        impact: stop
       - do: Authenticate to the management API and copy `token` from the response.
         command: 'curl -sk ''https://localhost:{.port}/edge/management/v1/authenticate?method=password'' -H ''Content-Type: application/json'' -d ''{"username":"{.admin}","password":"{.password}"}'''
-        machine: the controller's host
+        run-on: the controller's host
       - do: >-
           Unlock the identity through the API, because the CLI has no command for it. By default, the lockout does not
           expire.
         command: "curl -sk -X POST -H 'zt-session: {.token|your session token}' https://localhost:{.port}/edge/management/v1/identities/{identityId}/enable"
-        machine: the controller's host
-        danger: unlocking the identity allows any password-guessing attack to resume.
+        run-on: the controller's host
+        warning: unlocking the identity allows any password-guessing attack to resume.
       - do: Raise the limit for scripts that log in frequently until you can upgrade to 2.0, which fixes the counter.
         command: ziti edge update auth-policy {.name|the name of the auth policy} --primary-updb-max-attempts {.number}
-        danger: >-
+        warning: >-
           the limit applies to every identity with this policy. Do not set it to 0, which disables lockout protection.
         versions: <2.0
       - do: >-
           If the only administrator is locked out, stop the controller, back up its database file and add a debug
           administrator.
         command: ziti ops db add-debug-admin {.dbfile|the database file} {.username|the username} {.password}
-        machine: the sole controller's host, as the service user
-        danger: >-
+        run-on: the sole controller's host, as the service user
+        warning: >-
           do not do this in a cluster, because the controllers' databases would diverge. Afterward, start the
           controller, unlock the original administrator and delete the `debug-admin` identity.
       - do: >-
           If a cluster's only administrator is locked out, add the debug administrator to a new snapshot and restore
           it with `recipe-restore-cluster`.
         command: ziti agent controller snapshot-db {.copy|the backup file} && ziti ops db add-debug-admin {.copy|the backup file} {.username|the username} {.password}
-        machine: the leader's host, as the service user
-        danger: >-
+        run-on: the leader's host, as the service user
+        warning: >-
           this procedure is untested. It restarts all controllers and discards any changes made after the snapshot.
-    beside: >-
+    see-also: >-
       Later attempts log `identity is disabled`, even with a certificate. If the `admin` policy has a limit (`default`
       has none), anyone who can reach the API can lock it out. The 1.x counter bug is openziti/ziti#3333, fixed in
       2.0.0.
@@ -136,14 +137,14 @@ signatures:
     category: access
     severity: warning
     program: controller
-    attempt: log in
+    operation: authenticate
     texts:
       - 'the identity [%s] is disabled, disabledAt %s, disabledUntil: %s' # controller/model/authenticator_mod_ext_jwt.go, until 1.8
       - 'identity is disabled, disabledAt: %s, disabledUntil: %s' # controller/model/authenticator_mod_updb.go, from 1.6.2
       - 'authentication failed, identity is disabled (disabledAt: %s, disabledUntil: %s)' # controller/model/authenticator_mod_cert.go, from 1.6.2
       - authentication failed, identity is disabled # controller/model/authenticator_mod_cert.go, until 1.6.1
     capture: [identityId, username, fingerprint, externalId, disabledAt, disabledUntil, authPolicyId]
-    normal: This is expected when a deliberately disabled device keeps retrying.
+    harmless-note: This is expected when a deliberately disabled device keeps retrying.
     meaning: >-
       The credentials are valid, but the identity is disabled until `disabledUntil`. A value of `forever` or null
       means that an administrator must enable it.
@@ -158,26 +159,26 @@ signatures:
       - do: Wait until `disabledUntil`. If it is null or `forever`, find out who disabled the identity and why.
       - do: If failed attempts caused the lockout, restart the controller first, or the next login will lock it again.
         command: systemctl restart ziti-controller
-        machine: the controller that logged `max attempts exceeded`
-        danger: >-
+        run-on: the controller that logged `max attempts exceeded`
+        warning: >-
           authentication and new connections through this controller pause during the restart. Restart cluster members
           one at a time, and only while there is a leader.
         versions: <2.0
-        takes: stop
+        impact: stop
       - do: Authenticate to the management API and copy `token` from the response.
         command: 'curl -sk ''https://localhost:{.port}/edge/management/v1/authenticate?method=password'' -H ''Content-Type: application/json'' -d ''{"username":"{.admin}","password":"{.password}"}'''
-        machine: the controller's host
+        run-on: the controller's host
       - do: Enable the identity through the API, because the CLI has no command for it.
         command: "curl -sk -X POST -H 'zt-session: {.token|your session token}' https://localhost:{.port}/edge/management/v1/identities/{identityId}/enable"
-        machine: the controller's host
-        danger: this restores access for a deliberately blocked user and allows any password-guessing attack to resume.
+        run-on: the controller's host
+        warning: this restores access for a deliberately blocked user and allows any password-guessing attack to resume.
 
   - id: login-method-not-allowed
     title: Authentication method is not allowed by the auth policy
     category: access
     severity: error
     program: controller
-    attempt: log in
+    operation: authenticate
     texts:
       - invalid certificate authentication, not allowed by auth policy # controller/model/authenticator_mod_cert.go
       - 'auth policy does not allow updb authentication, authPolicyId: %s' # controller/model/authenticator_mod_updb.go, from 1.6.2
@@ -197,13 +198,13 @@ signatures:
       - do: Authenticate with an allowed method, such as the identity provider.
       - do: If this identity needs the rejected method, assign a policy that allows it.
         command: ziti edge update identity {identityId} -P {.policy}
-        danger: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
+        warning: the new policy also replaces the MFA requirements. Do not choose one that is less strict.
       - do: >-
           If every identity with this policy needs the method, enable it in the policy. For passwords, use
           `--primary-updb-allowed`.
         command: ziti edge update auth-policy {authPolicyId} --primary-cert-allowed
-        danger: this allows the method for every identity that uses the policy.
-    beside: >-
+        warning: this allows the method for every identity that uses the policy.
+    see-also: >-
       C SDK clients (ziti-edge-tunnel, desktop and mobile) log `API request[/authenticate] failed code[INVALID_AUTH]`.
 
   - id: login-auth-policy-missing
@@ -211,7 +212,7 @@ signatures:
     category: access
     severity: error
     program: controller
-    attempt: log in
+    operation: authenticate
     texts:
       - auth policy look up returned nil # controller/model/authenticator_mod_updb.go
       - could not look up auth policy by identity id # controller/model/authenticator_mod_updb.go
@@ -234,17 +235,17 @@ signatures:
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
       - do: Assign the identity an existing auth policy.
         command: ziti edge update identity {identityId} -P default
-        danger: >-
+        warning: >-
           `default` usually allows passwords, certificates and all identity providers. Do not use it to replace a
           stricter policy.
 
   - id: login-password-record-unreadable
-    was: [invalid-auth]
+    aliases: [invalid-auth]
     title: Controller cannot read a password authenticator
     category: access
     severity: error
     program: controller
-    attempt: log in with a password
+    operation: authenticate with a password
     texts:
       - could not decode salt # controller/model/authenticator_mod_updb.go, from 1.6.2
       - could not authenticate, authenticator lookup by username errored # controller/model/authenticator_mod_updb.go
@@ -259,4 +260,4 @@ signatures:
       - do: Check whether other users also fail. If so, investigate the database errors first.
       - do: If only this user is affected, reset the password.
         command: ziti edge update authenticator updb --identity {identityId}
-        danger: any client that stores a different password will fail to authenticate.
+        warning: any client that stores a different password will fail to authenticate.

@@ -1,3 +1,4 @@
+# Messages that record a cluster's bootstrap.
 version: 1
 
 signatures:
@@ -23,7 +24,7 @@ signatures:
       match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/v2/common/handler_common/common.go:35","func":"github.com/openziti/ziti/v2/common/handler_common.SendOpResult","level":"error","msg":"agent error performing init.edge: (unable to bootstrap command dispatcher (refusing to bootstrap a new cluster: node is already connected to 1 cluster peer(s) [tls:127.0.2.1:6262]; this node should join the existing cluster (e.g. ''ziti agent cluster add'' from a current member), not initialize a new one))","operation":"init.edge","time":"2026-11-22T19:33:06.328Z"}'
         - '{"error":"refusing to bootstrap a new cluster: node is already connected to 2 cluster peer(s) [tls:127.0.2.1:6262 tls:127.0.2.3:6262]; this node should join the existing cluster","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:33:06.328Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:795","func":"github.com/openziti/ziti/controller/raft.(*Controller).Bootstrap","level":"info","msg":"bootstrapping cluster","time":"2026-11-22T19:45:30.091Z"}'
 
   - id: bootstrap-start
@@ -51,7 +52,7 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:795","func":"github.com/openziti/ziti/controller/raft.(*Controller).Bootstrap","level":"info","msg":"bootstrapping cluster","time":"2026-11-22T19:45:30.091Z"}'
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:812","func":"github.com/openziti/ziti/controller/raft.(*Controller).tryBootstrap","level":"info","msg":"min cluster member count met, bootstrapping cluster","time":"2026-11-22T19:44:54.863Z"}'
         - '[71613.431]    INFO ziti/controller/raft.(*Controller).tryBootstrap: min cluster member count met, bootstrapping cluster'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:685","func":"github.com/openziti/ziti/controller/raft.(*Controller).Bootstrap","level":"info","msg":"raft already bootstrapped","time":"2026-11-22T20:10:58.894Z"}'
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:818","func":"github.com/openziti/ziti/controller/raft.(*Controller).tryBootstrap","level":"info","msg":"raft cluster bootstrap complete","time":"2026-11-22T19:44:54.896Z"}'
 
@@ -70,7 +71,7 @@ signatures:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:818","func":"github.com/openziti/ziti/controller/raft.(*Controller).tryBootstrap","level":"info","msg":"raft cluster bootstrap complete","time":"2026-11-22T19:44:54.896Z"}'
         - '[71613.437]    INFO ziti/controller/raft.(*Controller).tryBootstrap: raft cluster bootstrap complete'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:812","func":"github.com/openziti/ziti/controller/raft.(*Controller).tryBootstrap","level":"info","msg":"min cluster member count met, bootstrapping cluster","time":"2026-11-22T19:44:54.863Z"}'
 
   - id: bootstrap-timeout
@@ -94,7 +95,7 @@ signatures:
       match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing init.edge: (unable to bootstrap command dispatcher (node did not bootstrap in time))","operation":"init.edge","time":"2026-11-22T19:33:06.328Z"}'
         - '{"error":"unable to bootstrap cluster (node did not bootstrap in time)","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:33:06.328Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:807","func":"github.com/openziti/ziti/controller/raft.(*Controller).Bootstrap","level":"info","msg":"raft cluster bootstrap complete","time":"2026-11-22T19:45:30.191Z"}'
 
   - id: min-cluster-not-met
@@ -104,7 +105,7 @@ signatures:
     versions: "<1.4.0"
     when:
       - {msg: unable to get id for bootstrap member}
-    normal: >-
+    harmless-note: >-
       This is expected while the controllers of a new cluster are still starting. The controller retries every six
       seconds.
     meaning: >-
@@ -123,7 +124,7 @@ signatures:
     samples:
       match:
         - '{"error":"unable to dial tls:127.0.3.3:6262: dial tcp 127.0.3.3:6262: connect: connection refused","file":"github.com/openziti/ziti/controller/raft/raft.go:729","func":"github.com/openziti/ziti/controller/raft.(*Controller).addConfiguredBootstrapMembers","level":"error","msg":"unable to get id for bootstrap member [tls:127.0.3.3:6262]","time":"2026-11-22T19:33:06.328Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:717","func":"github.com/openziti/ziti/controller/raft.(*Controller).addBootstrapServer","level":"info","msg":"adding bootstrap server id=ctrl2, addr=tls:127.0.3.2:6262","time":"2026-11-22T19:54:39.481Z"}'
 
   - id: cluster-id-initialized
@@ -144,7 +145,7 @@ signatures:
     samples:
       match:
         - '{"clusterId":"d46ce8b2-9bff-4a83-99b1-c6ae1f538cc8","file":"github.com/openziti/ziti/controller/raft/raft.go:827","func":"github.com/openziti/ziti/controller/raft.(*Controller).Bootstrap","level":"info","msg":"cluster id initialized","time":"2026-11-22T19:45:32.320Z"}'
-      other:
+      no-match:
         - '{"clusterId":"d46ce8b2-9bff-4a83-99b1-c6ae1f538cc8","file":"github.com/openziti/ziti/v2/controller/raft/raft.go:816","func":"github.com/openziti/ziti/v2/controller/raft.(*Controller).backfillClusterId","level":"info","msg":"cluster has no cluster id; backfilling one on leadership acquisition","time":"2026-11-22T19:45:32.320Z"}'
 
   - id: cluster-id-backfill
@@ -163,7 +164,7 @@ signatures:
     samples:
       match:
         - '{"clusterId":"d46ce8b2-9bff-4a83-99b1-c6ae1f538cc8","file":"github.com/openziti/ziti/v2/controller/raft/raft.go:816","func":"github.com/openziti/ziti/v2/controller/raft.(*Controller).backfillClusterId","level":"info","msg":"cluster has no cluster id; backfilling one on leadership acquisition","time":"2026-11-22T19:45:32.320Z"}'
-      other:
+      no-match:
         - '{"clusterId":"d46ce8b2-9bff-4a83-99b1-c6ae1f538cc8","error":"CLUSTER_NO_LEADER: Cluster has no leader, unable to make model updates.","level":"error","msg":"failed to backfill cluster id","time":"2026-11-22T19:45:32.320Z"}'
 
   - id: cluster-id-kept
@@ -176,7 +177,7 @@ signatures:
     effect: cluster-id
     capture:
       cluster: existingClusterId
-    normal: >-
+    harmless-note: >-
       The bootstrap and the first leader can each generate an ID at the same time. Every member then keeps the first
       and logs this once.
     meaning: The Raft log contains two cluster IDs, and the controller kept the first. The message shows both.
@@ -189,7 +190,7 @@ signatures:
     samples:
       match:
         - '{"existingClusterId":"12daf68c-ee97-4997-86c4-9581f2176ac7","file":"github.com/openziti/ziti/v2/controller/db/db.go:93","func":"github.com/openziti/ziti/v2/controller/db.InitClusterId.func1","ignoredClusterId":"d3c2e537-13de-45ab-8446-e1b3e046ebbb","level":"warning","msg":"cluster id already set; keeping existing value and ignoring the new one","time":"2026-11-27T00:07:52.398Z"}'
-      other:
+      no-match:
         - '{"clusterId":"d46ce8b2-9bff-4a83-99b1-c6ae1f538cc8","level":"info","msg":"cluster has no cluster id; backfilling one on leadership acquisition","time":"2026-11-22T19:45:32.320Z"}'
 
   - id: bootstrap-server
@@ -206,7 +207,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:1","level":"info","msg":"adding bootstrap server id=ctrl1, addr=tls:127.0.2.1:6262","time":"2026-11-22T19:32:10.394Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:1","level":"info","msg":"min cluster member count met, bootstrapping cluster","time":"2026-11-22T19:32:10.394Z"}'
 
   - id: raft-blank
@@ -222,7 +223,7 @@ signatures:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/api.go","func":"github.com/hashicorp/raft.NewRaft","index":0,"level":"info","msg":"initial configuration","servers":"[[]]","time":"2026-11-22T19:32:15.525Z"}'
         - '2026-11-22T19:22:42.208Z [INFO]  raft: initial configuration: index=0 servers=[]'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/api.go","func":"github.com/hashicorp/raft.NewRaft","index":29,"level":"info","msg":"initial configuration","servers":"[[{Suffrage:Voter ID:ctrl1 Address:tls:127.0.2.1:6262}]]","time":"2026-11-22T19:32:15.525Z"}'
         - '2026-11-22T19:22:42.208Z [INFO]  raft: initial configuration: index=29 servers="[{Suffrage:Voter ID:ctrl1 Address:tls:127.0.2.1:6262}]"'
         - '{"level":"info","msg":"updating configuration","servers":"[]","time":"2026-11-22T19:32:15.525Z"}'
@@ -238,5 +239,5 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:1","level":"info","msg":"raft already bootstrapped","time":"2026-11-22T19:32:37.748Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:1","level":"info","msg":"raft cluster bootstrap complete","time":"2026-11-22T19:32:10.401Z"}'

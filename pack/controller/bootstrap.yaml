@@ -1,3 +1,4 @@
+# Diagnoses of clusters that are uninitialized or were bootstrapped separately.
 version: 1
 
 diagnoses:
@@ -14,27 +15,27 @@ diagnoses:
     remedy:
       - do: Log in to a controller in each cluster to determine which has the data you want to keep.
         command: ziti edge list identities
-        danger: do not modify the cluster that you are keeping, or you may lose its data.
+        warning: do not modify the cluster that you are keeping, or you may lose its data.
       - recipe: recipe-copy-model
         with: {node: a controller of the other cluster}
       - do: >-
           If the other cluster has nothing you need, reset its controllers and add them to the surviving cluster one
           at a time, as follows.
-        danger: this destroys the other cluster and all of its data.
+        warning: this destroys the other cluster and all of its data.
       - recipe: recipe-fresh-data
         with: {node: the joining controller}
     prevention: Initialize exactly one controller. Start the others uninitialized and add them to its cluster.
     confirm:
       - command: ziti agent cluster list
         expect: each controller lists its own cluster without the other
-    rivals:
+    alternatives:
       - cause: The certificates have different root CAs.
-        tell: the TLS handshake would fail before cluster IDs are compared.
+        check: the TLS handshake would fail before cluster IDs are compared.
     references: ["https://github.com/openziti/ziti/issues/4104"]
     explains: [not-initialized, member-removal-without-effect]
-    hides: [divergent-state, two-bootstrapped-clusters-joined, join-unreachable, failover, duplicate-controller-id]
-    shows: [agent-op-failed, cluster-id-initialized, cluster-no-leader, incoming-conn-error, peer-of-another-cluster]
-    over:
+    suppresses: [divergent-state, two-bootstrapped-clusters-joined, join-unreachable, failover, duplicate-controller-id]
+    evidence: [agent-op-failed, cluster-id-initialized, cluster-no-leader, incoming-conn-error, peer-of-another-cluster]
+    resolved-by:
       - {see: peer-connected, at: node, where: {address: $refusal.address}}
       - {see: peer-connected, at: node, where: {peer: $refusal.peer}}
     when:
@@ -56,7 +57,7 @@ diagnoses:
     remedy:
       - do: If they should be one cluster, log in to each to determine which has the data you want to keep.
         command: ziti edge list identities
-        danger: >-
+        warning: >-
           do not join the clusters as they are, which would mix two databases. Leave the one you are keeping
           unchanged.
       - recipe: recipe-copy-model
@@ -64,16 +65,16 @@ diagnoses:
       - do: >-
           If the other cluster has nothing you need, reset its controllers and add them to the surviving cluster one
           at a time, as follows.
-        danger: this destroys the other cluster and all of its data.
+        warning: this destroys the other cluster and all of its data.
       - recipe: recipe-fresh-data
         with: {node: the joining controller}
     prevention: Initialize exactly one controller. Start the others uninitialized and add them to its cluster.
     confirm:
       - command: ziti agent cluster list
         expect: each controller lists its own cluster without the other
-    rivals:
+    alternatives:
       - cause: The controllers joined after these logs end.
-        tell: analyze the later logs too.
+        check: analyze the later logs too.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     when:
       - confidence: possible # the clusters may be separate on purpose
@@ -94,44 +95,44 @@ diagnoses:
           Check whether the controller had data before. Any content in `snapshots` suggests an unmounted disk. The
           other files are created at first startup.
         command: sudo ls -lR "${DATADIR:?the cluster.dataDir path}"
-        machine: '{node}'
-        danger: if it had data, restore that data and restart it. Do not continue with the remaining steps.
+        run-on: '{node}'
+        warning: if it had data, restore that data and restart it. Do not continue with the remaining steps.
       - recipe: recipe-add-member
         with: {do: 'If the controller should join an existing cluster, add it.', address: '{node.address}'}
       - recipe: recipe-agent
       - do: If this is the first controller of a new network, initialize it.
         command: ziti agent controller init "${ADMIN_USER:?a name for the administrator}" "${ADMIN_PASSWORD:?a password}" "${ADMIN_NAME:?the full name}"
-        machine: '{node}, as root'
-        danger: >-
+        run-on: '{node}, as root'
+        warning: >-
           do not initialize any other controller. That bootstraps a second cluster, which cannot be merged with the
           first.
         versions: <1.4
       - do: If this is the first controller of a new network, initialize the cluster.
         command: ziti agent cluster init "${ADMIN_USER:?a name for the administrator}" "${ADMIN_PASSWORD:?a password}" "${ADMIN_NAME:?the full name}"
-        machine: '{node}, as root'
-        danger: >-
+        run-on: '{node}, as root'
+        warning: >-
           do not initialize any other controller. That bootstraps a second cluster, which cannot be merged with the
           first.
         versions: '>=1.4'
     confirm:
       - command: ziti agent cluster list
         expect: no members, or an error that no cluster exists
-    rivals:
+    alternatives:
       - cause: An existing member lost its data directory.
-        tell: its ID appears as a member in another controller's log.
+        check: its ID appears as a member in another controller's log.
       - cause: The controller was added with an address that members cannot reach.
-        tell: the leader lists it as a member and logs failed dials to it.
+        check: the leader lists it as a member and logs failed dials to it.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
-    shows: [not-initialized, raft-no-known-peers, leaderless-threshold, agent-op-failed, login-unknown-username]
+    evidence: [not-initialized, raft-no-known-peers, leaderless-threshold, agent-op-failed, login-unknown-username]
     when:
       - name: other members' logs are missing
         confidence: likely
         steps:
           - {see: not-initialized, at: node, as: waits}
-          - {absent: [fact:took-part, edge-initialized, peer-connected, mesh-raft-stream-asked, raft-election-timeout], at: node} # who asks for votes in vain has members
+          - {absent: [fact:took-part, edge-initialized, peer-connected, mesh-raft-stream-asked, raft-election-timeout], at: node} # a node that requests votes already has a member list
           - {absent: members-updated, at: node, where: {first: "!"}}
           - {absent: raft-initial-config, at: node, where: {servers: "~Voter"}}
-          - {absent: peer-connected, at: node, within: {of: waits, from: 0s, to: 30s}} # a log that ends before may end before the join
+          - {absent: peer-connected, at: node, within: {of: waits, from: 0s, to: 30s}} # a shorter log may end before the join
           - {maybe: leaderless-threshold, at: node}
       - name: no cluster exists
         confidence: certain
@@ -140,23 +141,23 @@ diagnoses:
           - {absent: [fact:took-part, edge-initialized, mesh-raft-stream-asked, raft-election-timeout], at: node}
           - {absent: members-updated, at: node, where: {first: "!"}}
           - {absent: raft-initial-config, at: node, where: {servers: "~Voter"}}
-          - {absent: members-updated, at: node, where: {first: "!"}, within: {of: waits, from: 0s, to: 30s}} # a log that ends before may end before the join
+          - {absent: members-updated, at: node, where: {first: "!"}, within: {of: waits, from: 0s, to: 30s}} # a shorter log may end before the join
           - {absent: fact:took-part}
           - {maybe: leaderless-threshold, at: node}
       - name: the leader did not add it
         confidence: certain
-        begins: waits
+        starts-at: waits
         steps:
           - {see: not-initialized, at: node, as: waits}
           - {absent: [fact:took-part, edge-initialized, peer-connected, mesh-raft-stream-asked, raft-election-timeout], at: node}
           - {absent: members-updated, at: node, where: {first: "!"}}
           - {absent: raft-initial-config, at: node, where: {servers: "~Voter"}}
-          - {absent: peer-connected, at: node, within: {of: waits, from: 0s, to: 30s}} # a log that ends before may end before the join
+          - {absent: peer-connected, at: node, within: {of: waits, from: 0s, to: 30s}} # a shorter log may end before the join
           - {see: raft-entering-leader, not-at: [node]}
           - {maybe: leaderless-threshold, at: node}
       - name: only missing-leader messages remain
         confidence: possible
-        begins: waits
+        starts-at: waits
         steps:
           - {see: leaderless-threshold, at: node, as: waits}
           - {absent: [fact:took-part, edge-initialized, peer-connected, raft-failed-to-contact, raft-entering-candidate], at: node}
@@ -169,5 +170,5 @@ diagnoses:
           - {see: not-initialized, at: node, as: waits}
           - {see: raft-election-won, at: node, as: won, where: {tally: "1"}}
           - {absent: [edge-initialized, raft-updating-config, raft-already-bootstrapped, raft-election-timeout], at: node}
-          - {absent: edge-initialized, at: node, within: {of: won, from: 0s, to: 30s}} # it is given one seconds after it founded
+          - {absent: edge-initialized, at: node, within: {of: won, from: 0s, to: 30s}} # normal for a few seconds after the bootstrap
           - {absent: fact:took-part, where: {how: "!led"}}

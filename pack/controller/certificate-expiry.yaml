@@ -1,3 +1,4 @@
+# Controller certificates that have expired or are not yet valid.
 version: 1
 
 signatures:
@@ -30,7 +31,7 @@ signatures:
         - '{"error":"error dialing peer tls:127.0.1.3:6262: tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time 2026-11-22T19:38:01Z is after 2026-11-20T19:37:59Z","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicateTo","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T19:38:01.401Z"}'
         - '{"backoff time":500000000,"error":"error dialing peer tls:127.0.1.3:6262: tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time 2026-11-22T20:09:12Z is before 2026-11-23T01:09:09Z","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).heartbeat","level":"error","msg":"failed to heartbeat to","peer":"tls:127.0.1.3:6262","time":"2026-11-22T20:09:12.202Z"}'
         - '{"_context":"tls:127.0.2.1:6262","file":"github.com/openziti/channel/v4@v4.2.28/classic_listener.go:213","func":"github.com/openziti/channel/v4.(*classicListener).acceptConnection.func1","level":"error","msg":"connection handler error for [tls:127.0.0.1:52034] (x509: certificate has expired or is not yet valid: current time 2026-11-22T20:02:53Z is after 2026-11-17T20:02:53Z)","time":"2026-11-22T20:02:53.476Z"}'
-      other:
+      no-match:
         - '{"error":"could not determine enrollent extension wait time: client certificate has expired","file":"github.com/openziti/ziti/router/state/certchecker.go:82","func":"github.com/openziti/ziti/router/state.NewCertExpirationChecker.func1","level":"error","msg":"error while running certchecker","time":"2026-11-22T20:02:53.424Z"}'
         - '{"error":"error dialing peer tls:127.0.3.3:6262: tls: failed to verify certificate: x509: certificate is valid for 192.0.2.10, not 127.0.3.3","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicateTo","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.3.3:6262"},"time":"2026-11-22T19:48:06.972Z"}'
 
@@ -59,7 +60,7 @@ signatures:
       match:
         - '{"address":"tls:127.0.2.3:6262","error":"error dialing peer tls:127.0.2.3:6262: remote error: tls: expired certificate","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:39.501Z"}'
         - '{"file":"github.com/openziti/xweb/v2@v2.3.4/server.go:180","func":"github.com/openziti/xweb/v2.(*Server).Write","level":"warning","msg":"http: TLS handshake error from 127.0.0.1:58894: remote error: tls: expired certificate","time":"2026-11-22T19:46:08.011Z"}'
-      other:
+      no-match:
         - '{"_context":"tls:127.0.1.3:6262","error":"remote error: tls: bad certificate","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:257","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:39074","time":"2026-11-22T19:38:01.356Z"}'
 
   - id: peer-cert-expired
@@ -92,7 +93,7 @@ signatures:
         - '{"error":"error dialing peer tls:127.0.1.3:6262: tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time 2026-11-22T19:38:01Z is after 2026-11-20T19:37:59Z","file":"github.com/hashicorp/raft@v1.7.1/replication.go","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T19:32:15.525Z"}'
         - '{"level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:127.0.1.3:6262: tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time 2026-11-22T19:38:01Z is after 2026-11-20T19:37:59Z)","operation":"cluster.add-peer","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"unable to validate peer connection: leaf certificate not trusted: x509: certificate has expired or is not yet valid: current time 2026-11-22T19:38:01Z is after 2026-11-20T19:37:59Z","level":"error","msg":"error handling incoming connection, closing connection","time":"2026-11-22T19:32:15.525Z"}'
-      other:
+      no-match:
         - '{"error":"unable to validate peer connection: leaf certificate not trusted: x509: certificate signed by unknown authority","level":"error","msg":"error handling incoming connection, closing connection","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"error dialing peer tls:127.0.1.3:6262: tls: failed to verify certificate: x509: certificate signed by unknown authority","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T19:32:15.525Z"}'
         - '{"level":"error","msg":"connection handler error for [tls:127.0.0.1:36244] (x509: certificate has expired or is not yet valid: current time 2026-11-22T19:38:01Z is after 2026-11-20T19:37:59Z)","time":"2026-11-22T19:32:15.525Z"}'
@@ -118,7 +119,7 @@ signatures:
       match:
         - '{"level":"error","msg":"connection handler error for [tls:127.0.0.1:36244] (x509: certificate has expired or is not yet valid: current time 2026-11-22T20:03:01Z is before 2026-11-23T20:02:59Z)","time":"2026-11-22T20:03:01.000Z"}'
         - '{"address":"tls:127.0.0.1:36244","error":"unable to verify dialer, routerId: PY79yLmzs: x509: certificate has expired or is not yet valid: current time 2026-11-22T20:03:01Z is before 2026-11-23T20:02:59Z","level":"ERROR","msg":"connection handler error","time":"2026-11-22T20:03:01.000Z"}'
-      other:
+      no-match:
         - '{"level":"error","msg":"connection handler error for [tls:127.0.0.1:36244] (x509: certificate has expired or is not yet valid: current time 2026-11-22T20:03:01Z is after 2026-11-20T20:02:59Z)","time":"2026-11-22T20:03:01.000Z"}'
 
 diagnoses:
@@ -133,32 +134,32 @@ diagnoses:
     remedy:
       - do: Check the certificate's dates.
         command: sudo openssl x509 -noout -subject -dates -in "${CERT:?the identity.server_cert path}"
-        machine: '{refusal.address.name,refusal.address|the rejected controller}'
+        run-on: '{refusal.address.name,refusal.address|the rejected controller}'
       - do: 'If that certificate has expired, reissue it:'
       - recipe: recipe-controller-certificate
         with: {node: '{refusal.address.name,refusal.address|the rejected controller}', id: '{refusal.address.id}'}
       - do: If the file was already renewed, restart the controller to load it.
         command: sudo systemctl restart ziti-controller
-        machine: '{refusal.address.name,refusal.address|the rejected controller}'
-        danger: >-
+        run-on: '{refusal.address.name,refusal.address|the rejected controller}'
+        warning: >-
           the controller will not start with an expired certificate, and its routers and clients must fail over.
-        takes: stop
+        impact: stop
         member: '{refusal.address.name,refusal.address}'
       - do: Check whether the other controllers' certificates expire soon.
         command: sudo openssl x509 -noout -subject -dates -in "${CERT:?the identity.server_cert path}"
-        machine: every other controller
+        run-on: every other controller
     prevention: >-
       Monitor certificate expiration dates and renew early, because established connections hide an expired
       certificate.
     confirm:
       - command: openssl s_client -alpn ziti-ctrl -connect {refusal.address.host|the hostname}:{refusal.address.port|the port} </dev/null | openssl x509 -noout -dates
         expect: a notAfter date in the past
-    rivals:
+    alternatives:
       - cause: The rejecting controller's clock is wrong.
-        tell: compare `current time` in the error with the actual time.
+        check: compare `current time` in the error with the actual time.
     explains: [quorum-loss, not-initialized]
-    hides: [join-unreachable]
-    shows: [cert-expired, cert-bad-remote, cert-remote-expired, cluster-peer-not-connected, incoming-conn-error]
+    suppresses: [join-unreachable]
+    evidence: [cert-expired, cert-bad-remote, cert-remote-expired, cluster-peer-not-connected, incoming-conn-error]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     when:
       - {confidence: certain, blame: [refusal.address], steps: [{see: peer-cert-expired, at: node, as: refusal, where: {until: "!", address: "!"}}]}
@@ -183,25 +184,25 @@ diagnoses:
     remedy:
       - do: Check the clocks.
         command: timedatectl
-        machine: "{node} and the CA's host"
+        run-on: "{node} and the CA's host"
       - do: If a clock is wrong, enable NTP.
         command: sudo timedatectl set-ntp true
-        machine: the host with the wrong clock
-        danger: a large clock jump can invalidate API sessions on this host.
+        run-on: the host with the wrong clock
+        warning: a large clock jump can invalidate API sessions on this host.
       - do: If the clocks are correct, wait for the start date or reissue the certificate with this procedure.
         command: zlog rules show recipe-controller-certificate
     confirm:
       - command: openssl s_client -alpn ziti-ctrl -connect {refusal.address.host|the hostname}:{refusal.address.port|the port} </dev/null | openssl x509 -noout -dates
         expect: a notBefore date in the future
-    rivals:
+    alternatives:
       - cause: The certificate has expired.
-        tell: the error would contain `is after` instead of `is before`.
+        check: the error would contain `is after` instead of `is before`.
       - cause: The verifying controller's clock is wrong.
-        tell: "`current time` in the error differs from the peers' timestamps."
+        check: "`current time` in the error differs from the peers' timestamps."
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     explains: [quorum-loss, clock-skew, not-initialized]
-    hides: [join-unreachable]
-    shows: [cert-expired, cert-bad-remote]
+    suppresses: [join-unreachable]
+    evidence: [cert-expired, cert-bad-remote]
     when:
       - {confidence: certain, blame: [refusal.address], steps: [{see: peer-cert-expired, at: node, as: refusal, where: {until-start: "!", address: "!"}}]}
       - name: rejected on an incoming connection, owner known
@@ -227,15 +228,15 @@ diagnoses:
     remedy:
       - do: Check whether the clocks are synchronized.
         command: timedatectl
-        machine: '{node} and its peers'
+        run-on: '{node} and its peers'
       - do: If a clock is not synchronized, enable NTP.
         command: sudo timedatectl set-ntp true
-        machine: the host with the wrong clock
-        danger: a large clock jump can invalidate API sessions on this host.
+        run-on: the host with the wrong clock
+        warning: a large clock jump can invalidate API sessions on this host.
     confirm: [{command: "timedatectl", expect: "System clock synchronized: no"}]
-    rivals:
+    alternatives:
       - cause: The hosts use different time zones.
-        tell: the offset would be a multiple of 15 minutes.
+        check: the offset would be a multiple of 15 minutes.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     when:
       - {name: clock changed while running, confidence: likely, summary: "{node}'s clock jumped by {skew.offset} at line {skew.line}, or its peers' clocks jumped the opposite way.", steps: [{see: fact:clock-skew, at: node, as: skew, where: {line: "!"}}]}

@@ -1,3 +1,4 @@
+# Circuit requests that the controller rejects for lack of access.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: circuits
     severity: error
     program: controller
-    attempt: dial a service
+    operation: dial a service
     texts:
       - matching fingerprint not found for connect # controller/handler_edge_ctrl/common.go, until 1.4.2
     capture: [sessionId, operation, apiSessionFingerprints, clientFingerprints]
@@ -20,15 +21,15 @@ signatures:
         if: {versions: '>=1.4.0 <1.4.3'}
     steps:
       - do: Restart the client so that it re-authenticates with its current certificate.
-        machine: the client's host
-        danger: restarting drops the client's open connections.
+        run-on: the client's host
+        warning: restarting drops the client's open connections.
       - do: If the error recurs on 1.4.0 to 1.4.2, upgrade the controller to 1.4.3 or later.
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           authentication and new connections fail while the controller restarts. Back up first with `ziti agent
           controller snapshot-db FILE`.
         versions: '>=1.4.0 <1.4.3'
-    beside: >-
+    see-also: >-
       The controller then logs `responded with error` with `invalid api session`. The session certificate bug is
       openziti/ziti#2865, fixed in 1.4.3 by removing this check.
 
@@ -37,7 +38,7 @@ signatures:
     category: circuits
     severity: warning
     program: controller
-    attempt: dial a service
+    operation: dial a service
     texts:
       - wrong session type # controller/handler_edge_ctrl/common.go
       - incorrect session type # controller/handler_edge_ctrl/errors.go
@@ -50,17 +51,17 @@ signatures:
       - do: Identify the application and report the bug to its developer. No network change is needed.
 
   - id: dial-router-not-allowed
-    was: [edge-router-not-allowed]
+    aliases: [edge-router-not-allowed]
     title: Policies do not allow this edge router for the service
     category: circuits
     severity: error
     program: controller
-    attempt: dial a service
+    operation: dial a service
     texts:
       - invalid edge router for session # controller/handler_edge_ctrl/errors.go
       - 'edge router %s may not be used for service %s by identity %s: %s' # controller/handler_edge_ctrl/common.go, from 2.1.0-pre2
     capture: [routerId, operation, error]
-    normal: This is expected briefly while policies are being created. A router's tunneler retries after 2 to 3 minutes.
+    harmless-note: This is expected briefly while policies are being created. A router's tunneler retries after 2 to 3 minutes.
     retried: {subject: [error]}
     meaning: >-
       The identity is not allowed to use the service through this router. Despite the wording `invalid edge router for
@@ -92,8 +93,8 @@ signatures:
           If you do not restrict services by router, allow all services on all routers. Service policies still control
           access.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles '#all' --edge-router-roles '#all'
-        danger: this removes every existing restriction of a service to specific routers.
-    beside: >-
+        warning: this removes every existing restriction of a service to specific routers.
+    see-also: >-
       The router logs the same error in `failed to dial fabric` or `tunnel failed`. Before 2.1.0, it logs nothing for
       hosting and the error omits the missing policy (openziti/ziti#4193).
 
@@ -102,7 +103,7 @@ signatures:
     category: circuits
     severity: error
     program: controller
-    attempt: dial a service
+    operation: dial a service
     texts:
       - encryption required on service, initiator did not send public header # controller/handler_edge_ctrl/common.go
       - encryption required on service, terminator did not send public header # controller/handler_edge_ctrl/common.go
@@ -126,7 +127,7 @@ signatures:
       - do: >-
           Restart the end that sent no key: the client for `initiator`, or the host for `terminator` unless its
           binding is `transport`.
-        danger: restarting drops its open connections.
+        warning: restarting drops its open connections.
       - do: If the binding is `transport`, create a terminator that supports encryption at the same address.
         command: ziti fabric create terminator {.service} {.router} tcp:{.host}:{.port}
         if: {text: [terminator did not send]}
@@ -134,11 +135,11 @@ signatures:
         if: {text: [terminator did not send]}
       - do: Delete the old terminator, leaving encryption enabled.
         command: ziti fabric delete terminator {.id|the ID of the terminator}
-        danger: >-
+        warning: >-
           confirm that the ID belongs to the `transport` terminator. A deleted terminator is not recreated
           automatically.
         if: {text: [terminator did not send]}
-    beside: >-
+    see-also: >-
       The client receives the same error. When the terminator is at fault, the controller creates the circuit and then
       removes it.
 
@@ -147,7 +148,7 @@ signatures:
     category: circuits
     severity: error
     program: controller
-    attempt: run a router's tunneler
+    operation: run a router's tunneler
     texts:
       - tunneling not enabled # controller/handler_edge_ctrl/errors.go
     capture: [routerId, operation, error]
@@ -159,24 +160,24 @@ signatures:
         check: look at `isTunnelerEnabled` in `ziti edge list edge-routers 'name="ROUTER"' -j`.
     steps:
       - do: Confirm that the router is meant to have the `tunnel` listener in its configuration.
-        machine: the router's host
+        run-on: the router's host
       - do: Enable tunneling for the router.
         command: ziti edge update edge-router {routerId} --tunneler-enabled
-        danger: >-
+        warning: >-
           this creates an identity for the router, which gains access from every policy that matches `#all`
           identities.
       - do: If the error persists after a few minutes, restart the router.
         command: sudo systemctl restart ziti-router
-        machine: the router's host
-        danger: restarting drops all connections through the router.
-    beside: The router logs the same error in `failed to dial fabric` or `failed to authenticate`.
+        run-on: the router's host
+        warning: restarting drops all connections through the router.
+    see-also: The router logs the same error in `failed to dial fabric` or `failed to authenticate`.
 
   - id: router-ended-as-no-tunneler
     title: Router exited because tunneler mode is not enabled
     category: circuits
     severity: critical
     program: router
-    attempt: run a router's tunneler
+    operation: run a router's tunneler
     texts:
       - xgress_edge_tunnel unable to authenticate to controller. ensure tunneler mode is enabled for this router or disable tunnel listener. exiting # router/xgress_edge_tunnel/servicepoll.go
     capture: [error]
@@ -191,22 +192,22 @@ signatures:
     steps:
       - do: If the router should be a tunneler, enable tunneling. systemd then restarts it automatically.
         command: ziti edge update edge-router {.router|the router name} --tunneler-enabled
-        danger: >-
+        warning: >-
           this creates an identity for the router, which gains access from every policy that matches `#all`
           identities.
       - do: If it should not be a tunneler, remove the `tunnel` listener from its configuration and start it.
         command: sudo systemctl start ziti-router
-        machine: the router's host
+        run-on: the router's host
 
   - id: router-tunneler-switched-off
     title: Router's tunneler identity was deleted or disabled
     category: circuits
     severity: error
     program: router
-    attempt: run a router's tunneler
+    operation: run a router's tunneler
     texts:
       - {text: 'identity deleted or disabled %s, eventType: %s', level: info} # router/xgress_edge_tunnel/tunneler.go, from 1.4.0
-    normal: This is expected if you deliberately turned off tunneling for the router.
+    harmless-note: This is expected if you deliberately turned off tunneling for the router.
     meaning: >-
       The built-in tunneler immediately stops intercepting and hosting, but the router keeps serving other clients.
       The logged ID is the router's.
@@ -226,9 +227,9 @@ signatures:
       - do: If the identity is disabled, enable it with the management API's `identities/ROUTERID/enable` endpoint.
       - do: If the tunneler does not recover within a few minutes, restart the router.
         command: sudo systemctl restart ziti-router
-        machine: the router's host
-        danger: restarting drops all connections through the router.
-    beside: >-
+        run-on: the router's host
+        warning: restarting drops all connections through the router.
+    see-also: >-
       The router logs `identity updated` with the same ID on recovery. Until then, the controller rejects the
       tunneler's requests with `tunneling not enabled`.
 
@@ -237,14 +238,14 @@ signatures:
     category: circuits
     severity: error
     program: controller
-    attempt: dial a service
+    operation: dial a service
     texts:
       - no api session token provided in create circuit v3 request # controller/handler_edge_ctrl/create_circuit_v3.go, from 2.0.3
       - invalid api session token in create circuit v3 request # controller/handler_edge_ctrl/create_circuit_v3.go, from 2.0.3
       - create circuit v3 request identity does not match api session identity # controller/handler_edge_ctrl/create_circuit_v3.go, from 2.0.3
       - identity does not have dial access to service # controller/handler_edge_ctrl/create_circuit_v3.go, from 2.0.0-pre8
     capture: [routerId, requestedIdentityId, apiSessionIdentityId, identityId, serviceId, operation, error]
-    normal: This is expected for a few seconds after a policy change.
+    harmless-note: This is expected for a few seconds after a policy change.
     retried: {subject: [identityId, serviceId]}
     meaning: >-
       The router authorized the dial locally, but the controller rejected the API session or found no Dial policy.
@@ -260,22 +261,22 @@ signatures:
       - do: If access was removed by mistake, recreate the Dial policy.
         command: ziti edge create service-policy {.policy} Dial --service-roles @{serviceId} --identity-roles @{identityId}
       - do: If Dial is Y, restart the client to get a new API session.
-        machine: the client's host
-        danger: restarting drops the client's open connections.
-    beside: The controller then logs `responded with error` with `invalid service` or `invalid api session`.
+        run-on: the client's host
+        warning: restarting drops the client's open connections.
+    see-also: The controller then logs `responded with error` with `invalid service` or `invalid api session`.
 
   - id: controller-cannot-check-access
     title: Controller could not read its database to verify access
     category: circuits
     severity: error
     program: controller
-    attempt: dial a service
+    operation: dial a service
     texts:
       - unable to verify edge router access # controller/handler_edge_ctrl/common.go
       - unable to verify edge router access to bind service # controller/handler_edge_ctrl/common.go, from 1.1.8
       - unable to verify dial access to service # controller/handler_edge_ctrl/create_circuit_v3.go, from 2.0.0-pre8
     capture: [routerId, identityId, serviceId, operation, error]
-    normal: This is expected while the controller shuts down.
+    harmless-note: This is expected while the controller shuts down.
     harmless:
       - {stop: 30s}
     retried: {}
@@ -287,5 +288,5 @@ signatures:
     steps:
       - do: Check whether the controller is stopping or has just restored a snapshot.
         command: systemctl status ziti-controller
-        machine: the controller's host
+        run-on: the controller's host
       - do: Retry from the client once the controller is running.

@@ -1,3 +1,4 @@
+# Circuit requests that fail for lack of a terminator or a path.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: circuits
     severity: error
     program: controller
-    attempt: dial a service
+    operation: dial a service
     texts:
       - service %s has no terminators # controller/network/network.go
     capture:
@@ -15,9 +16,9 @@ signatures:
       operation: operation
       token: token
       serviceId: [{field: error, regex: 'service (\S+) has no terminators'}, {field: msg, regex: 'service (\S+) has no terminators'}]
-    normal: This is expected for a few seconds after the hosting application or its router restarts.
+    harmless-note: This is expected for a few seconds after the hosting application or its router restarts.
     harmless:
-      - {after: [dial-router-disconnected], within: 2m} # its host connects to another router
+      - {after: [dial-router-disconnected], within: 2m} # the hosting application moves to another router
     retried: {subject: [serviceId], success: [terminator-created]}
     meaning: >-
       No router, tunneler or application is currently hosting the service, so dials fail. The message identifies the
@@ -33,7 +34,7 @@ signatures:
         check: run `ziti edge list service configs NAME`.
     steps:
       - do: Start the hosting tunneler or application.
-        machine: the hosting tunneler's host
+        run-on: the hosting tunneler's host
       - do: Confirm that the service has a terminator. You can use the service ID from the error.
         command: ziti edge list service terminators {.service}
       - do: >-
@@ -42,14 +43,14 @@ signatures:
         command: ziti edge policy-advisor identities {.host} {.service} -q
       - do: If Bind is N, create a Bind policy for the hosting identity.
         command: ziti edge create service-policy {.policy} Bind --service-roles @{.service} --identity-roles @{.host}
-        danger: verify the identity first, because it will receive the service's client traffic.
+        warning: verify the identity first, because it will receive the service's client traffic.
       - do: If there is no common router, assign one of the hosting identity's routers to the service.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles @{.service} --edge-router-roles @{.router}
       - do: >-
           If the policies are correct, check that the service has the `host.v1` or `host.v2` config that tunnelers
           require.
         command: ziti edge list service configs {.service}
-    beside: >-
+    see-also: >-
       The initiating router repeats the error in `failed to dial fabric`. C SDK clients log `failed to connect,
       reason=…` and `ziti dial failed`, and Go clients log `unable to dial service`. The circuit event's cause is
       `NO_TERMINATORS`.
@@ -59,11 +60,11 @@ signatures:
     category: circuits
     severity: error
     program: controller
-    attempt: dial a service
+    operation: dial a service
     texts:
       - service %s has no terminators for instanceId %s # controller/network/network.go
     capture: [error, routerId, operation, token]
-    normal: This is expected while the requested host restarts.
+    harmless-note: This is expected while the requested host restarts.
     retried: {subject: [error]}
     meaning: >-
       The service is hosted, but not under the instance ID that the client dialed. An empty ID means that the client
@@ -81,31 +82,31 @@ signatures:
       - do: List the service's instance IDs, shown in the Identity column.
         command: ziti edge list service terminators {.service}
       - do: If the requested host is not listed, start it.
-        machine: the hosting tunneler's host
+        run-on: the hosting tunneler's host
       - do: >-
           If the IDs differ, dial a listed one using `dialOptions.identity` in `intercept.v1` or `NAME@SERVICE` in an
           application.
       - do: >-
           If you do not need addressable terminators, remove `bindUsingEdgeIdentity` and `identity` from
           `listenOptions` in `host.v1`.
-        danger: clients that dial a specific host by name will then fail.
-    beside: >-
+        warning: clients that dial a specific host by name will then fail.
+    see-also: >-
       The initiating router repeats the error in `failed to dial fabric`. C SDK clients log `failed to connect,
       reason=…` and `ziti dial failed`, and Go clients log `unable to dial service`. The circuit event's cause is
       `NO_TERMINATORS`.
 
   - id: dial-hosting-router-offline
-    was: [router-offline-terminator]
+    aliases: [router-offline-terminator]
     title: Service has no online terminators
     category: circuits
     severity: error
     program: controller
-    attempt: dial a service
+    operation: dial a service
     texts:
       - service %s has no online terminators for instanceId %s # controller/network/network.go
       - router with id=%s on terminator with id=%s for service name=%s is not online # controller/network/network.go
     capture: [error, routerId, operation, token]
-    normal: This is expected during a router or controller restart, until the router reconnects.
+    harmless-note: This is expected during a router or controller restart, until the router reconnects.
     retried: {subject: [error]}
     meaning: Every terminator for the service is on a router that is not connected to this controller, so dials fail.
     causes:
@@ -126,30 +127,30 @@ signatures:
         command: ziti edge list edge-routers
       - do: If the router is offline, start it or restore its connection to the controller.
         command: sudo systemctl start ziti-router
-        machine: that router's host
+        run-on: that router's host
       - do: If the router's log shows that it is connected, wait a minute for it to recover, then restart it.
         command: sudo systemctl restart ziti-router
-        machine: that router's host
-        danger: restarting drops all connections through the router.
+        run-on: that router's host
+        warning: restarting drops all connections through the router.
       - do: Give each hosting identity several routers so that it can tolerate a router failure.
-    beside: >-
+    see-also: >-
       The controller logs `disconnected` or `heartbeat not received in time` for the router, and names the router and
       terminator at debug level. The circuit event's cause is `NO_ONLINE_TERMINATORS`. The lost registration is
       openziti/ziti#4196, fixed in 2.1.0 but not in 2.0.3.
 
   - id: dial-no-path-between-routers
-    was: [no-path]
+    aliases: [no-path]
     title: Controller cannot find a route between routers
     category: circuits
     severity: error
     program: controller
-    attempt: dial a service
+    operation: dial a service
     texts:
       - can't route from %s -> %s # controller/network/network_path.go
       - can't route from %s -> %s. destination unreachable # controller/network/network_path.go
       - not routable (!srcR||!dstR) # controller/network/network_path.go
     capture: [error, routerId, operation, token]
-    normal: This is expected for a few seconds after a router or link comes up.
+    harmless-note: This is expected for a few seconds after a router or link comes up.
     retried: {subject: [error]}
     meaning: >-
       The initiating and terminating routers are online, but no path of links connects them, so dials fail. The error
@@ -176,9 +177,9 @@ signatures:
         command: ziti fabric validate router-links 'name="{.router}"'
       - do: If validation finds a mismatch, restart that router.
         command: sudo systemctl restart ziti-router
-        machine: that router's host
-        danger: restarting drops all connections through the router.
-    beside: >-
+        run-on: that router's host
+        warning: restarting drops all connections through the router.
+    see-also: >-
       The controller logs `error while calculating path for service` at debug level, and the circuit event's cause is
       `NO_PATH`. Missing routes after a control channel loss are tracked in openziti/ziti#4198 (2.0.0, open as of
       August 2026). That is probably a duplicate of openziti/ziti#4196, fixed in 2.1.0 but not in 2.0.3.
@@ -188,11 +189,11 @@ signatures:
     category: circuits
     severity: warning
     program: controller
-    attempt: dial a service
+    operation: dial a service
     texts:
       - no link from r/%s to r/%s # controller/network/network.go
     capture: [error, routerId, operation, token]
-    normal: A single failure is expected when a router restarts.
+    harmless-note: A single failure is expected when a router restarts.
     retried: {}
     meaning: The controller lost a link between choosing the path and using it. It does not retry the dial.
     causes:
@@ -202,15 +203,15 @@ signatures:
       - do: Retry the connection from the client.
       - do: If the error recurs, search the controller's log for flapping links.
         command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep 'link fault'
-        machine: the controller's host
-    beside: The circuit event's cause is `PATH_MISSING_LINK`.
+        run-on: the controller's host
+    see-also: The circuit event's cause is `PATH_MISSING_LINK`.
 
   - id: dial-terminator-strategy-unusable
     title: Service's terminator strategy is unknown or failed
     category: circuits
     severity: error
     program: controller
-    attempt: dial a service
+    operation: dial a service
     texts:
       - terminatorStrategy with name %s not found # controller/xt/registry.go
       - 'strategy %s errored selecting terminator for service %s: %s' # controller/network/network.go
@@ -226,28 +227,28 @@ signatures:
         command: ziti edge list services 'name="{.service}"'
       - do: If it is not smartrouting, weighted, random or sticky, reset it to the default.
         command: ziti edge update service {.service} --terminator-strategy smartrouting
-        danger: >-
+        warning: >-
           this can redirect clients to different hosts. Record the old strategy in case a custom controller build
           provides it.
-    beside: The circuit event's cause is `INVALID_STRATEGY` for an unknown strategy, and `STRATEGY_ERR` otherwise.
+    see-also: The circuit event's cause is `INVALID_STRATEGY` for an unknown strategy, and `STRATEGY_ERR` otherwise.
 
   - id: controller-refused-request
     title: Controller rejected a router request
     category: circuits
     severity: error
     program: controller
-    attempt: dial a service
+    operation: dial a service
     texts:
-      - {text: responded with error, weak: true} # controller/handler_edge_ctrl/common.go
+      - {text: responded with error, generic: true} # controller/handler_edge_ctrl/common.go
     capture: [routerId, operation, token, error, terminatorId, serviceId, service]
-    normal: Occasional messages are expected while hosting applications or routers restart.
+    harmless-note: Occasional messages are expected while hosting applications or routers restart.
     retried: {subject: [error]}
     meaning: >-
       The `error` field gives the reason and `operation` identifies the request, such as `create.circuit` for a dial.
       A `tunnel.` prefix means the router's own tunneler. A `terminatorId` with no `operation` means a client's bind.
     steps:
       - do: Resolve the problem reported in the `error` field.
-    beside: >-
+    see-also: >-
       This is the controller's only error for a dial that fails before path selection. The `token` field is the
       client's session token, a full JWT in 2.0 and later, so keep it secret. In 1.6 and earlier, it matches the token
       in the router's `failed to dial fabric`.
@@ -257,12 +258,12 @@ signatures:
     category: circuits
     severity: error
     program: controller
-    attempt: dial a service
+    operation: dial a service
     texts:
       - invalid service # controller/handler_edge_ctrl/errors.go
       - service not found # controller/handler_edge_ctrl/common.go
     capture: [serviceId, serviceName, sessionId, apiSessionId, operation, router, error, token]
-    normal: This is expected for a few seconds after a service or policy change.
+    harmless-note: This is expected for a few seconds after a service or policy change.
     retried: {subject: [serviceId, token]}
     meaning: >-
       The requested service does not exist. For connect-v2 dials and router tunneler binds, the error can also mean
@@ -278,19 +279,19 @@ signatures:
         command: ziti edge list services 'id="{.id}"'
       - do: If the service was recreated, wait a minute for the client to refresh its service list.
       - do: If the client keeps using the old ID, restart it.
-        machine: the client's host
-        danger: restarting drops the client's open connections.
+        run-on: the client's host
+        warning: restarting drops the client's open connections.
       - do: Check that the policy advisor shows Bind as Y for the router.
         command: ziti edge policy-advisor identities {.router} {.service} -q
         if: {text: [tunnel.create.terminator.v2]}
-    beside: If a circuit event is emitted, its cause is `INVALID_SERVICE`.
+    see-also: If a circuit event is emitted, its cause is `INVALID_SERVICE`.
 
   - id: dial-session-unknown-to-controller
     title: Controller rejected an invalid service session
     category: circuits
     severity: error
     program: controller
-    attempt: dial a service
+    operation: dial a service
     texts:
       - invalid session # controller/handler_edge_ctrl/common.go
       - session does not belong to api session # controller/handler_edge_ctrl/common.go, from 2.0.3
@@ -298,7 +299,7 @@ signatures:
       - legacy api session detected, but session token is not durable # controller/handler_edge_ctrl/common.go, from 1.7.0
       - access and service tokens do not match, got access identity id %s and service identity id %s # controller/handler_edge_ctrl/common.go, from 0.32.0-alpha-1
     capture: [operation, sessionId, apiSessionId, sessionApiSessionId, error, token]
-    normal: >-
+    harmless-note: >-
       One message per client is expected after a policy change. If it persists, ziti-edge-tunnel and the desktop and
       mobile clients may need a restart.
     retried: {subject: [token]}
@@ -316,15 +317,15 @@ signatures:
       - do: >-
           If Dial is Y, restart the client. Go SDK clients renew sessions automatically, but ziti-edge-tunnel and the
           desktop and mobile clients may not.
-        machine: the client's host
-        danger: restarting drops the client's open connections.
+        run-on: the client's host
+        warning: restarting drops the client's open connections.
       - do: If all clients have failed since an upgrade to 2.0.0, 2.0.1 or 2.0.2, upgrade the controller to 2.0.3.
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           authentication and new connections fail while the controller restarts. Back up first with `ziti agent
           controller snapshot-db FILE`.
         versions: '>=2.0.0 <2.0.3'
-    beside: >-
+    see-also: >-
       The controller then logs `responded with error` with `invalid session`. The C SDK (as of 1.18.7) expects the old
       spelling `Invalid Session`, so it logs `failed to connect, reason=invalid session` without renewing. Three
       related bugs are fixed in 2.0.3 and 2.1.0: openziti/ziti#4145 (pre-upgrade sessions rejected), #4125 (token ID
@@ -335,12 +336,12 @@ signatures:
     category: circuits
     severity: error
     program: controller
-    attempt: dial a service
+    operation: dial a service
     texts:
       - invalid api-session # controller/handler_edge_ctrl/common.go
       - invalid api session # controller/handler_edge_ctrl/errors.go
     capture: [operation, error, token]
-    normal: One message per client is expected after a controller restarts with a new database.
+    harmless-note: One message per client is expected after a controller restarts with a new database.
     retried: {subject: [token]}
     meaning: The controller has no record of the client's API session, so the client must re-authenticate.
     causes:
@@ -351,6 +352,6 @@ signatures:
     steps:
       - do: Wait a minute for the client to re-authenticate automatically.
       - do: If the client does not recover, restart it.
-        machine: the client's host
-        danger: restarting drops the client's open connections.
-    beside: The router logs `failed to dial fabric` with `invalid api session`.
+        run-on: the client's host
+        warning: restarting drops the client's open connections.
+    see-also: The router logs `failed to dial fabric` with `invalid api session`.

@@ -1,19 +1,20 @@
+# Failures while the controller routes a circuit.
 version: 1
 
 signatures:
   - id: circuit-attempt-failed
-    was: [circuit-failed]
+    aliases: [circuit-failed]
     title: Circuit route attempt failed
     category: circuits
     severity: warning
     program: controller
-    attempt: dial a service
+    operation: dial a service
     texts:
-      - {text: route attempt for circuit failed, weak: true} # controller/network/network.go
-      - {text: 'received failed route status from [r/%s] for attempt [#%s] of [s/%s] (%s)', weak: true} # controller/network/routesender.go
-      - {text: 'error creating route for [s/%s] on [r/%s] (%s)', weak: true} # controller/network/routesender.go
+      - {text: route attempt for circuit failed, generic: true} # controller/network/network.go
+      - {text: 'received failed route status from [r/%s] for attempt [#%s] of [s/%s] (%s)', generic: true} # controller/network/routesender.go
+      - {text: 'error creating route for [s/%s] on [r/%s] (%s)', generic: true} # controller/network/routesender.go
     capture: [circuitId, serviceId, serviceName, sessionId, apiSessionId, attemptNumber, error]
-    normal: The retry succeeded if no `circuit creation failed after` message follows for the same `circuitId`.
+    harmless-note: The retry succeeded if no `circuit creation failed after` message follows for the same `circuitId`.
     harmless:
       - {without: [circuit-retries-exceeded], within: 2m, same: [circuitId]}
     retried: {}
@@ -28,9 +29,9 @@ signatures:
     steps:
       - do: Search for `circuit creation failed after` with this circuit ID. If it is absent, the retry succeeded.
         command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep {circuitId}
-        machine: the controller's host
+        run-on: the controller's host
       - do: If the retry also failed, resolve the innermost error on the router in `[r/…]`.
-    beside: >-
+    see-also: >-
       The terminating router logs `failure while handling route update` for the same circuit, whose ID appears in
       `[s/…]`. In 1.x, `attemptNumber` runs 1, 2 and then 3 in the final message. In 2.0 and later, it runs 1, 1, 2.
 
@@ -39,11 +40,11 @@ signatures:
     category: circuits
     severity: error
     program: controller
-    attempt: dial a service
+    operation: dial a service
     texts:
       - timeout creating routes for [s/%s] # controller/network/routesender.go
     capture: [circuitId, serviceId, serviceName, sessionId, attemptNumber, error]
-    normal: A single timeout is expected when a router goes down.
+    harmless-note: A single timeout is expected when a router goes down.
     retried: {}
     meaning: A router on the path did not confirm its route within `network.routeTimeoutSeconds` (10 by default).
     causes:
@@ -60,19 +61,19 @@ signatures:
     steps:
       - do: Search the terminating router's log for the circuit. The error may appear a minute or two later.
         command: journalctl -u ziti-router -o cat --since '1 hour ago' | grep {circuitId}
-        machine: the terminating router's host
+        run-on: the terminating router's host
       - do: Test the connection to the service's server.
         command: nc -vz {.host} {.port}
-        machine: the terminating router's host
+        run-on: the terminating router's host
       - do: Search the controller's log for missed heartbeats from routers on the path.
         command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep 'heartbeat not received'
-        machine: the controller's host
+        run-on: the controller's host
       - do: >-
           If the terminator uses `edge_transport` or `transport`, set `connectTimeout: 5s` in that binding's `options`
           under `dialers:` so that the router reports errors in time.
-        machine: the terminating router's host
-        danger: this requires a router restart, which drops all connections through it.
-    beside: >-
+        run-on: the terminating router's host
+        warning: this requires a router restart, which drops all connections through it.
+    see-also: >-
       At debug level, the controller logs `received successful route status from [r/…]` for each router that
       responded. A late response appears as `not routing circuit (and not smart re-route)`. The circuit event's cause
       is `ROUTER_RESPONSE_TIMEOUT`.
@@ -82,7 +83,7 @@ signatures:
     category: circuits
     severity: error
     program: controller
-    attempt: dial a service
+    operation: dial a service
     texts:
       - unhandled error code # controller/network/routesender.go
     capture: [circuitId, serviceId, sessionId, attemptNumber, errorCode]
@@ -104,16 +105,16 @@ signatures:
         command: ziti fabric create terminator {.service} {.router} tcp:{.host}:{.port}
       - do: Delete the faulty terminator by its ID.
         command: ziti fabric delete terminator {.id|the ID of the terminator}
-        danger: >-
+        warning: >-
           deleting a terminator is permanent. Do not delete `edge` or `tunnel` terminators, which hosting applications
           and routers manage.
       - do: >-
           If the next message reports `unable to create dialer`, fix the router's `edge:` section and `dialers:`
           options instead, then restart it.
         command: sudo systemctl restart ziti-router
-        machine: that router's host
-        danger: restarting drops all connections through the router.
-    beside: >-
+        run-on: that router's host
+        warning: restarting drops all connections through the router.
+    see-also: >-
       The next message contains `xgress factory […] not found` or `cannot dial on invalid address`. The circuit event
       reports only `ROUTER_ERR_GENERIC`.
 
@@ -122,14 +123,14 @@ signatures:
     category: circuits
     severity: info
     program: controller
-    attempt: dial a service
+    operation: dial a service
     texts:
       - did not find route sender for [s/%s] # controller/network/routesender.go
       - not routing circuit (and not smart re-route), sending unroute # controller/handler_ctrl/route_result.go
       - 'received successful route status from [r/%s] for alien attempt [#%s (not #%s)] of [s/%s]' # controller/network/routesender.go
       - 'received failed route status from [r/%s] for alien attempt [#%s (not #%s)] of [s/%s]' # controller/network/routesender.go
     capture: [circuitId, routerId]
-    normal: >-
+    harmless-note: >-
       The message `did not find route sender` alone is always harmless. The others are side effects of an earlier dial
       failure.
     meaning: >-
@@ -143,19 +144,19 @@ signatures:
         check: '`timeout creating routes` appears seconds earlier for the same circuit.'
     steps:
       - do: Investigate the earlier dial failure, if there is one. These messages need no action.
-    beside: A `rerouting circuit` or `rerouted circuit` message with the same circuit ID confirms a reroute.
+    see-also: A `rerouting circuit` or `rerouted circuit` message with the same circuit ID confirms a reroute.
 
   - id: route-message-not-sent
     title: Controller failed to send a route message to a router
     category: circuits
     severity: error
     program: controller
-    attempt: dial a service
+    operation: dial a service
     texts:
       - failure sending route message # controller/network/routesender.go
       - error sending route message # controller/network/network.go
     capture: [routerId, circuitId, sessionId, serviceId, attemptNumber, timeout, error]
-    normal: A single failure is expected when a router disconnects.
+    harmless-note: A single failure is expected when a router disconnects.
     retried: {}
     meaning: >-
       The route could not be sent within a few seconds. `error sending route message` can also mean that the router
@@ -172,8 +173,8 @@ signatures:
           If the router is offline or the error persists, test its connection to the controller address under `ctrl:`
           in its configuration.
         command: nc -vz {.controller|the controller's hostname} {.port}
-        machine: the router's host
-    beside: >-
+        run-on: the router's host
+    see-also: >-
       The dial then fails with `timeout creating routes`. The same message after `rerouting circuit` refers to a
       reroute instead.
 
@@ -182,7 +183,7 @@ signatures:
     category: circuits
     severity: warning
     program: controller
-    attempt: dial a service
+    operation: dial a service
     texts:
       - failed to send create circuit response # controller/handler_edge_ctrl/create_circuit.go
       - failed to send create circuit v3 response # controller/handler_edge_ctrl/create_circuit_v3.go, from 2.0.0-pre8
@@ -192,7 +193,7 @@ signatures:
       - unable to respond with failure to create circuit request for service # controller/handler_ctrl/circuit_request.go
       - failed to send error response # controller/handler_edge_ctrl/common.go
     capture: [token, routerId, serviceId, service, sendError, error]
-    normal: A single failure next to a `disconnected` message is expected.
+    harmless-note: A single failure next to a `disconnected` message is expected.
     retried: {subject: [routerId]}
     meaning: The control channel closed before the result of a dial could be delivered, so the client times out.
     causes:
@@ -201,4 +202,4 @@ signatures:
     steps:
       - do: Find the router's `disconnected` message to learn why its control channel closed.
         command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep disconnected
-        machine: the controller's host
+        run-on: the controller's host

@@ -1,3 +1,4 @@
+# Diagnoses of controller configuration errors.
 version: 1
 
 diagnoses:
@@ -11,20 +12,20 @@ diagnoses:
     cause: The file has a YAML syntax error or an invalid value.
     remedy:
       - do: Fix the setting or line reported in the error. Tabs and missing colons are common causes.
-        machine: '{node}'
-        danger: do not change `db` or `dataDir`, or the controller will start without its data.
+        run-on: '{node}'
+        warning: do not change `db` or `dataDir`, or the controller will start without its data.
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
       - command: sudo python3 -c 'import sys,yaml; yaml.safe_load(open(sys.argv[1]))' "${CONFIG:?the configuration file}"
         expect: the same parse error
-    rivals:
+    alternatives:
       - cause: A section uses a name from a different version.
-        tell: the file would parse, and the error would report a missing section.
+        check: the file would parse, and the error would report a missing section.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
-    hides: [controller-panic, restart-loop, killed-without-trace]
-    shows: [start-failed-config, go-panic, panic-config, panic-at-start, panic-logged, raft-start-failed, controller-did-not-start, raft-timing-invalid, edge-address-not-found, peer-conn-refused]
-    over:
+    suppresses: [controller-panic, restart-loop, killed-without-trace]
+    evidence: [start-failed-config, go-panic, panic-config, panic-at-start, panic-logged, raft-start-failed, controller-did-not-start, raft-timing-invalid, edge-address-not-found, peer-conn-refused]
+    resolved-by:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: config-yaml-invalid, at: node, as: bad}]}
@@ -45,31 +46,31 @@ diagnoses:
     remedy:
       - do: Check which of these sections the configuration has.
         command: sudo grep -nE '^(db|raft|cluster):' "${CONFIG:?the configuration file}"
-        machine: '{node}'
+        run-on: '{node}'
       - do: >-
           Add a `raft` section with the original `dataDir`. For a standalone controller, add `db` with the original
           database file instead.
         versions: <1.4
-        machine: '{node}'
-        danger: do not use a different path, or the controller will start without its data.
+        run-on: '{node}'
+        warning: do not use a different path, or the controller will start without its data.
       - do: >-
           Add a `cluster` section with the original `dataDir`. For a standalone controller, add `db` with the original
           database file instead.
         versions: '>=1.4'
-        machine: '{node}'
-        danger: do not use a different path, or the controller will start without its data.
+        run-on: '{node}'
+        warning: do not use a different path, or the controller will start without its data.
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
       - command: sudo grep -nE '^(db|raft|cluster):' "${CONFIG:?the configuration file}"
         expect: no section, or one that this version does not recognize
-    rivals:
+    alternatives:
       - cause: The file is not valid YAML.
-        tell: the error would start with `yaml:`.
+        check: the error would start with `yaml:`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
-    hides: [controller-panic, restart-loop, config-malformed]
-    shows: [no-db-section, no-datadir, config-section-missing, start-failed-config, panic-config, panic-at-start, peer-conn-refused]
-    over:
+    suppresses: [controller-panic, restart-loop, config-malformed]
+    evidence: [no-db-section, no-datadir, config-section-missing, start-failed-config, panic-config, panic-at-start, peer-conn-refused]
+    resolved-by:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: [no-db-section, no-datadir], at: node}]}
@@ -87,8 +88,8 @@ diagnoses:
       - do: >-
           Set `ctrl.options.advertiseAddress` to an address that peers can reach, such as `tls:host:6262`. The host
           must be in the certificate's SANs.
-        machine: '{node}'
-        danger: >-
+        run-on: '{node}'
+        warning: >-
           for an existing member, use the address in `ziti agent cluster list`, or its peers will be unable to reach
           it.
       - recipe: recipe-start
@@ -96,15 +97,15 @@ diagnoses:
     confirm:
       - command: sudo grep -n advertiseAddress "${CONFIG:?the configuration file}"
         expect: no output
-    rivals:
+    alternatives:
       - cause: The advertised hostname is not in the certificate's SANs.
-        tell: the error would include the hostname.
+        check: the error would include the hostname.
       - cause: A different setting is empty, which also causes a panic in 1.x.
-        tell: '`advertiseAddress` is set, but `dataDir`, `db` or `listener` has no value.'
+        check: '`advertiseAddress` is set, but `dataDir`, `db` or `listener` has no value.'
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
-    hides: [controller-panic, restart-loop, config-malformed]
-    shows: [no-advertise-config, config-nil-text, start-failed-config, panic-config, panic-at-start, peer-conn-refused]
-    over:
+    suppresses: [controller-panic, restart-loop, config-malformed]
+    evidence: [no-advertise-config, config-nil-text, start-failed-config, panic-config, panic-at-start, peer-conn-refused]
+    resolved-by:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: no-advertise-config, at: node}]}
@@ -121,10 +122,10 @@ diagnoses:
     remedy:
       - do: Check the service's configuration path and working directory.
         command: systemctl cat ziti-controller
-        machine: '{node}'
+        run-on: '{node}'
       - do: Correct the path, or restore the file and make it readable by the service user.
-        machine: '{node}'
-        danger: >-
+        run-on: '{node}'
+        warning: >-
           do not generate a new configuration for an existing controller. A different `dataDir` would start it without
           its data.
       - recipe: recipe-start
@@ -132,13 +133,13 @@ diagnoses:
     confirm:
       - command: sudo ls -l "${CONFIG:?the file in that command}"
         expect: a missing file, or permissions that exclude the service user
-    rivals:
+    alternatives:
       - cause: A certificate or key file is missing.
-        tell: the error would mention loading an identity.
+        check: the error would mention loading an identity.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
-    hides: [controller-panic, restart-loop]
-    shows: [start-failed-config, go-panic, panic-config, panic-at-start, peer-conn-refused]
-    over:
+    suppresses: [controller-panic, restart-loop]
+    evidence: [start-failed-config, go-panic, panic-config, panic-at-start, peer-conn-refused]
+    resolved-by:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: config-file-unreadable, at: node}]}
@@ -156,30 +157,30 @@ diagnoses:
     remedy:
       - do: Find the process that is using the port {taken.address.port|shown in the error}.
         command: sudo ss -ltnp
-        machine: '{node}'
+        run-on: '{node}'
       - do: If it is another controller, determine which has the correct configuration and data before stopping either.
         command: systemctl status ziti-controller
-        machine: '{node}'
-        danger: stopping the wrong controller takes down the working network.
+        run-on: '{node}'
+        warning: stopping the wrong controller takes down the working network.
       - do: If it is a process that you need, move the controller's listener to a different port.
-        machine: '{node}'
-        danger: routers, clients and peer controllers that use the old port will be unable to connect.
+        run-on: '{node}'
+        warning: routers, clients and peer controllers that use the old port will be unable to connect.
       - do: If the address is not assigned to the host, restore it or correct the listener's bind address.
         command: ip addr
-        machine: '{node}'
-        danger: do not change the advertised address, which other nodes use to connect.
+        run-on: '{node}'
+        warning: do not change the advertised address, which other nodes use to connect.
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
       - command: ss -ltnp
         expect: another process listening on {taken.address}
-    rivals:
+    alternatives:
       - cause: The bind address is not assigned to this host.
-        tell: the error is `cannot assign requested address`, and `ip addr` does not list the address.
+        check: the error is `cannot assign requested address`, and `ip addr` does not list the address.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
-    hides: [controller-panic, restart-loop]
-    shows: [addr-in-use, addr-not-local, listener-register-failed, panic-at-start, controller-did-not-start, xweb-start-error, web-listener-absent, peer-conn-refused]
-    over:
+    suppresses: [controller-panic, restart-loop]
+    evidence: [addr-in-use, addr-not-local, listener-register-failed, panic-at-start, controller-did-not-start, xweb-start-error, web-listener-absent, peer-conn-refused]
+    resolved-by:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: addr-in-use, at: node, as: taken}]}
@@ -197,20 +198,20 @@ diagnoses:
     remedy:
       - do: Test DNS resolution of the hostname.
         command: getent hosts {dial.address.host|the host in that address}
-        machine: '{node}'
+        run-on: '{node}'
       - do: Restore the DNS record, or add the name to each member's hosts file.
-        danger: do not change the advertised address instead, or the controller must be re-added to the cluster.
+        warning: do not change the advertised address instead, or the controller must be re-added to the cluster.
     confirm:
       - command: getent hosts {dial.address.host|the host in that address}
         expect: no output
-    rivals:
+    alternatives:
       - cause: The peer's host is down.
-        tell: the name would resolve, and the dial would be refused or time out.
+        check: the name would resolve, and the dial would be refused or time out.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     explains: [quorum-loss]
-    hides: [join-unreachable]
-    shows: [peer-dns]
-    over:
+    suppresses: [join-unreachable]
+    evidence: [peer-dns]
+    resolved-by:
       - {see: [peer-connected, raft-pipelining], at: node, where: {address: $dial.address}}
     when:
       - {confidence: certain, steps: [{see: peer-dns, at: node, as: dial, where: {address: "!"}, times: 2}]}
@@ -223,7 +224,7 @@ diagnoses:
     cause: Raft dials the stored address, so the member is unreachable unless that address still reaches it.
     remedy:
       - do: Point {change.old} back to the controller, using DNS or a secondary IP address. No other change is needed.
-        danger: >-
+        warning: >-
           if half of the voters have moved, the cluster has no leader and this is the only fix. Restore the old
           addresses, then move one controller at a time.
       - recipe: recipe-add-member
@@ -232,9 +233,9 @@ diagnoses:
     confirm:
       - command: ziti agent cluster list
         expect: the old address in the ADDRESS column
-    rivals:
+    alternatives:
       - cause: Two controllers share an ID.
-        tell: the old address would still respond.
+        check: the old address would still respond.
     references: ["https://github.com/openziti/fabric/issues/606"]
     explains: [quorum-loss]
     when:

@@ -1,3 +1,4 @@
+# Messages about the controller's configuration file.
 version: 1
 
 signatures:
@@ -23,7 +24,7 @@ signatures:
 
           goroutine 1 [running]:
           github.com/openziti/ziti/ziti/run.(*ControllerAction).Run(0xfcd39ba80f0)
-      other:
+      no-match:
         - '{"dir":"/etc/ziti/vol/none/ctrl3","error":"mkdir /etc/ziti/vol/none: read-only file system","file":"github.com/openziti/ziti/controller/raft/raft.go:550","func":"github.com/openziti/ziti/controller/raft.(*Controller).Init","level":"error","msg":"failed to initialize data directory","time":"2026-11-22T20:00:13.949Z"}'
 
   - id: config-section-missing
@@ -54,7 +55,7 @@ signatures:
 
           goroutine 1 [running]:
           github.com/openziti/ziti/controller/config.LoadConfig({0x7ffc3edc5d84?, 0x32753a95d860?})
-      other:
+      no-match:
         - '{"error":"yaml: line 3: did not find expected key","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
         - |-
           panic: controllerConfig must provide [db] or [cluster]
@@ -91,7 +92,7 @@ signatures:
 
           goroutine 1 [running]:
           github.com/openziti/ziti/controller/config.LoadConfig({0x7fffc4aa7d6f?, 0x19765df69890?})
-      other:
+      no-match:
         - |-
           panic: [ctrl/options/advertiseAddress] is required when raft is enabled
 
@@ -122,7 +123,7 @@ signatures:
 
           goroutine 1 [running]:
           github.com/openziti/ziti/ziti/controller.run(0x19765e243c00?, {0x19765d834500, 0x1, 0x3bd0a7e?})
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/config/config.go:588","func":"github.com/openziti/ziti/controller/config.LoadConfig","level":"fatal","msg":"provided value for ctrl/options/advertiseAddress is invalid (identity is not valid for provided host: [127.0.2.3]. is valid for: [192.0.2.10, ctrl3.example.com])","time":"2026-11-22T20:04:17.355Z"}'
 
   - id: bad-advertise
@@ -149,7 +150,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/config/config.go:588","func":"github.com/openziti/ziti/controller/config.LoadConfig","level":"fatal","msg":"provided value for ctrl/options/advertiseAddress is invalid (identity is not valid for provided host: [127.0.2.3]. is valid for: [192.0.2.10, ctrl3.example.com])","time":"2026-11-22T20:04:17.355Z"}'
-      other:
+      no-match:
         - '{"error":"error parsing value ''ctrl1.example.com:6262'' for [ctrl/options/advertiseAddress]: address (ctrl1.example.com:6262) not parsed","file":"github.com/openziti/ziti/ziti/run/run_controller.go:68","func":"github.com/openziti/ziti/ziti/run.(*ControllerAction).Run","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T20:07:35.837Z"}'
 
   - id: advertise-unparsable
@@ -178,7 +179,7 @@ signatures:
 
           goroutine 1 [running]:
           github.com/openziti/ziti/ziti/controller.run(0x19765e243c00?, {0x19765d834500, 0x1, 0x3bd0a7e?})
-      other:
+      no-match:
         - '{"arch":"amd64","build-date":"2020-01-01 01:01:01","error":"[ctrl/options/advertiseAddress] is required when raft is enabled","file":"github.com/openziti/ziti/ziti/controller/run.go:56","func":"github.com/openziti/ziti/ziti/controller.run","go-version":"go1.26.8","level":"error","msg":"error starting ziti-controller","os":"linux","revision":"local","time":"2026-11-22T19:50:32.621Z","version":"v0.0.0"}'
 
   - id: raft-timing-invalid
@@ -209,7 +210,7 @@ signatures:
         - '{"error":"failed to initialise raft (HeartbeatTimeout is too low)","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T19:59:41.447Z"}'
         - '{"error":"failed to initialise raft (LeaderLeaseTimeout (3s) cannot be larger than heartbeat timeout (1s))","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T19:59:41.447Z"}'
         - '{"error":"failed to initialise raft (ElectionTimeout (1s) must be equal or greater than Heartbeat Timeout (3s))","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T19:59:41.447Z"}'
-      other:
+      no-match:
         - '{"error":"failed to init FSM (unable to open controller database [/var/lib/ziti/ctrl3/ctrl-ha.db] (invalid database))","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T19:59:41.447Z"}'
 
   - id: leaderless-config-low
@@ -226,7 +227,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/config/config.go:304","func":"github.com/openziti/ziti/controller/config.LoadConfig","level":"info","msg":"invalid value 5s for raft.warnWhenLeaderlessFor, must be \u003e= 10s","time":"2026-11-22T19:59:41.447Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/config/config_edge.go:244","func":"github.com/openziti/ziti/controller/config.(*EdgeConfig).loadApiSection","level":"warning","msg":"[edge.api.sessionTimeout] defaulted to 30m0s","time":"2026-11-22T19:44:53.762Z"}'
 
   - id: session-timeout-default
@@ -236,7 +237,7 @@ signatures:
     when:
       - {msg: "[edge.api.sessionTimeout] defaulted to"}
     effect: starting
-    normal: The setting is optional, and almost every controller logs this warning first at startup.
+    harmless-note: The setting is optional, and almost every controller logs this warning first at startup.
     meaning: >-
       `edge.api.sessionTimeout` is unset or below one minute, so the logged default applies. For example, `30s`
       becomes 30 minutes.
@@ -247,7 +248,7 @@ signatures:
       match:
         - '{"file":"github.com/openziti/ziti/controller/config/config_edge.go:244","func":"github.com/openziti/ziti/controller/config.(*EdgeConfig).loadApiSection","level":"warning","msg":"[edge.api.sessionTimeout] defaulted to 30m0s","time":"2026-11-22T19:44:53.762Z"}'
         - 'time="2026-11-22T19:54:49Z" level=warning msg="[edge.api.sessionTimeout] defaulted to 30m0s" func="github.com/openziti/ziti/controller/config.(*EdgeConfig).loadApiSection" file="github.com/openziti/ziti/controller/config/config_edge.go:244"'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/config/config.go:214","func":"github.com/openziti/ziti/controller/config.LoadConfig","level":"warning","msg":"invalid or empty ''network'' stanza","time":"2026-11-22T19:44:53.762Z"}'
 
   - id: network-stanza-invalid
@@ -258,7 +259,7 @@ signatures:
       - msg: {regex: '^invalid or empty .network. stanza'}
         hint: "invalid or empty "
       - {msg: "invalid [healthChecks"}
-    normal: An empty section is harmless.
+    harmless-note: An empty section is harmless.
     meaning: The section is not a map of settings, so the controller uses the defaults.
     causes:
       - The section is empty or contains only comments.
@@ -269,7 +270,7 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/config/config.go:214","func":"github.com/openziti/ziti/controller/config.LoadConfig","level":"warning","msg":"invalid or empty ''network'' stanza","time":"2026-11-22T19:44:53.762Z"}'
         - '{"file":"github.com/openziti/ziti/controller/config/config.go:638","func":"github.com/openziti/ziti/controller/config.LoadConfig","level":"warning","msg":"invalid [healthChecks] stanza","time":"2026-11-22T19:44:53.762Z"}'
         - '{"file":"github.com/openziti/ziti/controller/config/config.go:634","func":"github.com/openziti/ziti/controller/config.LoadConfig","level":"warning","msg":"invalid [healthChecks.bolt] stanza","time":"2026-11-22T19:44:53.762Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/config/config_edge.go:244","func":"github.com/openziti/ziti/controller/config.(*EdgeConfig).loadApiSection","level":"warning","msg":"[edge.api.sessionTimeout] defaulted to 30m0s","time":"2026-11-22T19:44:53.762Z"}'
 
   - id: oidc-auto-added
@@ -279,7 +280,7 @@ signatures:
     versions: ">=2.0"
     when:
       - {msg: edge OIDC API not explicitly configured}
-    normal: This is harmless, and client failover works with the added API.
+    harmless-note: This is harmless, and client failover works with the added API.
     meaning: >-
       Clients need OIDC to use one API session across a cluster, so 2.x adds it to a web listener when it is not
       configured. A warning means that no bind point matched `edge.api.address` and the controller guessed.
@@ -292,7 +293,7 @@ signatures:
       match:
         - '{"file":"github.com/openziti/ziti/v2/controller/controller.go:482","func":"github.com/openziti/ziti/v2/controller.(*Controller).ensureOidcOnClientApiServer","level":"info","msg":"edge OIDC API not explicitly configured; automatically added to ''client-management'' web listener","time":"2026-11-22T20:04:17.355Z"}'
         - '{"file":"github.com/openziti/ziti/v2/controller/controller.go:494","func":"github.com/openziti/ziti/v2/controller.(*Controller).ensureOidcOnClientApiServer","level":"warning","msg":"edge OIDC API not explicitly configured; no edge-client bind point matched [edge.api.address] value [ctrl.example.com:1280]; automatically added to ''client-management'' web listener","time":"2026-11-22T20:04:17.355Z"}'
-      other:
+      no-match:
         - '{"error":"could not find [edge.api.address] value [ctrl.example.com:1280] as a bind point any instance of ApiConfig [edge-client]","level":"fatal","msg":"unable to create fabric controller","nodeId":"ctrl1","time":"2026-11-22T20:04:17.355Z"}'
 
   - id: api-factory-fatal
@@ -321,11 +322,11 @@ signatures:
         - '{"file":"github.com/openziti/ziti/v2/controller/controller.go:398","func":"github.com/openziti/ziti/v2/controller.(*Controller).initWeb","level":"fatal","msg":"failed to create Edge Management API factory: factory already registered","time":"2026-11-22T20:04:17.355Z"}'
         - '{"file":"github.com/openziti/ziti/v2/controller/controller.go:402","func":"github.com/openziti/ziti/v2/controller.(*Controller).initWeb","level":"fatal","msg":"failed to create Edge Client API factory: factory already registered","time":"2026-11-22T20:04:17.355Z"}'
         - '{"file":"github.com/openziti/ziti/v2/controller/controller.go:406","func":"github.com/openziti/ziti/v2/controller.(*Controller).initWeb","level":"fatal","msg":"failed to create OIDC API factory: factory already registered","time":"2026-11-22T20:04:17.355Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/webapis/fabric-management-api.go:62","func":"github.com/openziti/ziti/controller/webapis.NewFabricManagementApiFactory","level":"info","msg":"initializing fabric management api factory with 1 xmgmt instances","time":"2026-11-22T20:04:17.355Z"}'
 
   - id: agent-start-failed
-    was: [router-agent-not-started]
+    aliases: [router-agent-not-started]
     title: CLI agent failed to start
     category: startup
     severity: info
@@ -333,7 +334,7 @@ signatures:
     texts:
       - unable to start CLI agent # ziti/run/run_controller.go, router/router.go
       - {text: unable to register agent log-level handlers, level: error} # ziti/run/run_controller.go, router/router.go, from 2.1.0-pre1
-    normal: Only `ziti agent` commands are affected. The process otherwise runs normally.
+    harmless-note: Only `ziti agent` commands are affected. The process otherwise runs normally.
     meaning: >-
       The process could not open its local agent socket. Commands such as `ziti agent cluster list` will fail until it
       restarts.
@@ -361,7 +362,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/server/controller.go:283","func":"github.com/openziti/ziti/controller/server.(*Controller).checkEdgeInitialized","level":"info","msg":"edge initialized","time":"2026-11-22T19:44:58.908Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/server/controller.go:275","func":"github.com/openziti/ziti/controller/server.(*Controller).checkEdgeInitialized","level":"warning","msg":"the Ziti Edge has not been initialized, no default admin exists. Please run ''ziti agent controller init'' to configure the default admin''","time":"2026-11-22T19:44:57.906Z"}'
 
   - id: raft-recover-exit
@@ -384,7 +385,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:605","func":"github.com/openziti/ziti/controller/raft.(*Controller).Init","level":"info","msg":"raft configuration reset to only include local node. exiting.","time":"2026-11-22T20:04:17.355Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.3/api.go","func":"github.com/hashicorp/raft.NewRaft","index":0,"level":"info","msg":"initial configuration","servers":"[[]]","time":"2026-11-22T20:04:17.355Z"}'
 
   - id: web-listener-absent
@@ -404,7 +405,7 @@ signatures:
     samples:
       match:
         - "panic: runtime error: invalid memory address or nil pointer dereference\n[signal SIGSEGV: segmentation violation code=0x1 addr=0x28 pc=0x923d5e]\n\ngoroutine 71 [running]:\nnet/http.(*onceCloseListener).close(...)\n\tnet/http/server.go:3940\npanic({0x2865c40?, 0x5466be0?})\n\truntime/panic.go:860 +0x13a\nnet/http.(*onceCloseListener).Accept(0x33ad988?)\n\t<autogenerated>:1 +0x15\nnet/http.(*Server).Serve(0x1c07688e1b00, {0x0, 0x0})\n\tnet/http/server.go:3434 +0x30c\ngithub.com/openziti/xweb/v3.(*Server).Start.func1()\n\tgithub.com/openziti/xweb/v3@v3.0.5/server.go:196 +0x338"
-      other:
+      no-match:
         - "panic: runtime error: invalid memory address or nil pointer dereference\n\ngoroutine 71 [running]:\ngithub.com/openziti/ziti/v2/controller/model.(*EntityManager).Read(0x1)\n\tgithub.com/openziti/ziti/v2/controller/model/x.go:42 +0x4\nnet/http.(*Server).Serve(0x1c07688e1b00, {0x0, 0x0})\n\tnet/http/server.go:3434 +0x30c"
         - "panic: unable to bind\n\ngoroutine 71 [running]:\nnet/http.(*onceCloseListener).Accept(0x33ad988?)\n\t<autogenerated>:1 +0x15\ngithub.com/openziti/xweb/v3.(*Server).Start.func1()\n\tgithub.com/openziti/xweb/v3@v3.0.5/server.go:196 +0x338"
 
@@ -428,7 +429,7 @@ signatures:
         - '{"error":"yaml: line 3: did not find expected key","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"unable to parse configuration: yaml: line 3: did not find expected key","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
         - 'panic: yaml: line 3: did not find expected key'
-      other:
+      no-match:
         - '{"error":"open /etc/ziti/ctrl1.yml: no such file or directory","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"yaml: line 3: did not find expected key","level":"error","msg":"could not read policy","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"policy: yaml: line 3: did not find expected key","level":"error","msg":"could not read policy","time":"2026-11-22T19:32:15.525Z"}'
@@ -459,7 +460,7 @@ signatures:
         - '{"error":"time: invalid duration \"5x\"","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"json: cannot unmarshal string into Go value","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"invalid value ''x'' for ctrl.options.outQueueSize","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
-      other:
+      no-match:
         - '{"error":"yaml: line 3: did not find expected key","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"time: invalid duration \"5x\"","level":"error","msg":"could not read policy","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"json: cannot unmarshal string into Go value","level":"error","msg":"could not read policy","time":"2026-11-22T19:32:15.525Z"}'
@@ -482,7 +483,7 @@ signatures:
     samples:
       match:
         - "panic: interface conversion: interface {} is nil, not string\n\ngoroutine 1 [running]:\ngithub.com/openziti/ziti/controller/config.LoadConfig({0x7fff, 0x1})\n\tgithub.com/openziti/ziti/controller/config/config.go:585 +0x45fa"
-      other:
+      no-match:
         - "panic: interface conversion: interface {} is int, not string\n\ngoroutine 1 [running]:\ngithub.com/openziti/ziti/controller/config.LoadConfig({0x7fff, 0x1})\n\tgithub.com/openziti/ziti/controller/config/config.go:420 +0x49e8"
         - "panic: interface conversion: interface {} is nil, not string\n\ngoroutine 7 [running]:\ngithub.com/openziti/ziti/controller/model.(*EntityManager).Read(0x1)\n\tgithub.com/openziti/ziti/controller/model/x.go:42 +0x4"
 
@@ -510,7 +511,7 @@ signatures:
         - '{"error":"open /etc/ziti/ctrl1.yml: permission denied","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"read /etc/ziti: is a directory","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"open /etc/ziti: is a directory","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
-      other:
+      no-match:
         - '{"error":"unable to load identity (open /etc/ziti/server.chain.pem: no such file or directory)","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"open /etc/ziti/x: no such file or directory","level":"error","msg":"could not load plugin","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"open /etc/ziti/x: permission denied","level":"error","msg":"could not load plugin","time":"2026-11-22T19:32:15.525Z"}'

@@ -1,3 +1,4 @@
+# Diagnoses of lost or diverged controller data.
 version: 1
 
 diagnoses:
@@ -12,7 +13,7 @@ diagnoses:
     remedy:
       - do: Find out what removed or replaced `raft.db`, and confirm that the data directory is on persistent storage.
         command: sudo ls -lR "${DATADIR:?the cluster.dataDir path}"; findmnt -T "$DATADIR"
-        machine: '{node}'
+        run-on: '{node}'
       - do: >-
           Reset the member's data directory and rejoin it as follows, because it may be missing changes or vote
           inconsistently.
@@ -20,20 +21,20 @@ diagnoses:
         with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
       - do: If this is the only member, restore its `ctrl-ha.db` as you would a backup, using this procedure.
         command: zlog rules show recipe-restore-alone
-        danger: do not initialize the controller, even though its log suggests it. Changes would be silently lost.
+        warning: do not initialize the controller, even though its log suggests it. Changes would be silently lost.
     confirm:
       - command: ziti agent cluster list
         expect: the member listed on the leader as a connected voter
-    rivals:
+    alternatives:
       - cause: The controller is a new member.
-        tell: it would not appear in any earlier member list.
+        check: it would not appear in any earlier member list.
       - cause: The entire data directory was lost.
-        tell: the controller database would also have been recreated.
+        check: the controller database would also have been recreated.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     explains: [divergent-state]
-    hides: [not-initialized]
-    shows: [raft-prev-log-not-found, raft-append-rejected]
-    over:
+    suppresses: [not-initialized]
+    evidence: [raft-prev-log-not-found, raft-append-rejected]
+    resolved-by:
       - {see: raft-pipelining, where: {peer: $node.id}}
       - {see: raft-entering-follower, at: node, where: {leader: "!"}}
     when:
@@ -60,28 +61,28 @@ diagnoses:
     remedy:
       - do: Check that the data directory is on persistent storage that is mounted before the service starts.
         command: findmnt -T "${DATADIR:?the cluster.dataDir path}"
-        machine: '{node}'
-        danger: until it is, every restart erases this voter's data and its record of past votes.
+        run-on: '{node}'
+        warning: until it is, every restart erases this voter's data and its record of past votes.
       - do: >-
           If this is the only member, mount its data disk and restart it. If the data is lost, restore the latest
           backup with this procedure.
         command: zlog rules show recipe-restore-alone
-        danger: >-
+        warning: >-
           do not initialize the controller, even though its log suggests it. That would bootstrap a new, empty
           network.
     confirm:
       - command: ziti agent cluster list
         expect: the member listed on the leader as a connected voter
-    rivals:
+    alternatives:
       - cause: The member was removed and then deliberately reset.
-        tell: a member removal would be logged first.
+        check: a member removal would be logged first.
       - cause: Only the Raft store was lost.
-        tell: the controller database would not have been recreated.
+        check: the controller database would not have been recreated.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     explains: [raft-log-lost]
-    hides: [not-initialized]
-    shows: [raft-prev-log-not-found, raft-append-rejected]
-    over:
+    suppresses: [not-initialized]
+    evidence: [raft-prev-log-not-found, raft-append-rejected]
+    resolved-by:
       - {see: raft-pipelining, where: {peer: $node.id}}
       - {see: raft-entering-follower, at: node, where: {leader: "!"}}
     when:
@@ -113,8 +114,8 @@ diagnoses:
           Check for snapshots that predate the loss. If there are none, the database is complete and no action is
           needed.
         command: sudo ls -lR "${DATADIR:?the cluster.dataDir path}"
-        machine: '{node}'
-        danger: >-
+        run-on: '{node}'
+        warning: >-
           do not make changes through this controller until it has been reset. It may serve an almost empty data
           model.
       - do: "Reset the member's data directory and rejoin it:"
@@ -125,12 +126,12 @@ diagnoses:
     confirm:
       - command: sudo ls -l "${DATADIR:?the cluster.dataDir path}/snapshots"
         expect: a snapshot, whose contents are missing from the database
-    rivals:
+    alternatives:
       - cause: The controller is a new member.
-        tell: its Raft store would also be empty.
+        check: its Raft store would also be empty.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
-    hides: [divergent-state]
-    shows: [rdm-out-of-order]
+    suppresses: [divergent-state]
+    evidence: [rdm-out-of-order]
     when:
       - confidence: certain
         steps:
@@ -142,7 +143,7 @@ diagnoses:
           - {see: db-migrated, at: node, as: built, where: {from: "0"}}
           - {see: members-updated, at: node, as: known, where: {second: "!"}, within: {of: built, from: 0s, to: 5s}}
           - {absent: [peer-connected, mesh-raft-stream-asked, raft-initial-config], at: node, within: {of: known, from: -5s, to: 0s}}
-          - {absent: members-updated, at: node, within: {of: known, from: -5s, to: -1ms}} # a blank node writes an empty list first, a founder one of itself
+          - {absent: members-updated, at: node, within: {of: known, from: -5s, to: -1ms}} # an uninitialized node logs an empty list; a bootstrapping node lists itself
 
   - id: divergent-state
     title: Controller databases have diverged (split brain)
@@ -154,21 +155,21 @@ diagnoses:
     remedy:
       - do: Log in to each member and compare their data to determine which is correct.
         command: ziti edge list identities
-        danger: do not make changes until all members are consistent. They could be lost.
+        warning: do not make changes until all members are consistent. They could be lost.
       - recipe: recipe-copy-model
         with: {node: each member}
       - do: "Reset the diverged member's data directory and rejoin it:"
-        danger: anything that exists only on that member will be lost, except in its backup.
+        warning: anything that exists only on that member will be lost, except in its backup.
       - recipe: recipe-rejoin-node
         with: {node: the affected member}
     confirm:
       - command: ziti edge list identities
         expect: different identities, services, routers or policies on each member
-    rivals:
+    alternatives:
       - cause: Every member logged the same error.
-        tell: that would indicate an invalid request, with all databases still consistent.
+        check: that would indicate an invalid request, with all databases still consistent.
     references: ["https://github.com/openziti/ziti/issues/2221"]
-    over: # one of the two members rejoins with an empty Raft log
+    resolved-by: # one of the two members rejoins with an empty Raft log
       - {see: raft-prev-log-not-found, at: node, where: {last: "0"}}
       - {see: raft-append-rejected, where: {peer: $node.id, next: "1"}}
       - {see: raft-append-rejected, where: {peer: $conflict.other, next: "1"}}
@@ -185,5 +186,5 @@ diagnoses:
         confidence: likely
         blame: [node]
         steps:
-          # a closed database takes neither the entry nor its index, so that the next start applies it
+          # A closed database stores neither the entry nor its index, so the entry is applied at the next startup.
           - {see: fact:apply-disagreement, at: node, as: failure, where: {error: "!~database not open"}}

@@ -1,3 +1,4 @@
+# Failures to open the controller's database.
 version: 1
 
 signatures:
@@ -33,7 +34,7 @@ signatures:
 
           goroutine 1 [running]:
           github.com/openziti/ziti/ziti/run.(*ControllerAction).Run(0xfcd39ba80f0, 0xfcd3a3f9b78?, {0xfcd39ba85a0, 0x1, 0x0?})
-      other:
+      no-match:
         - '{"error":"open /etc/ziti/vol/ctrl3/raft.db: read-only file system","file":"github.com/openziti/ziti/controller/raft/raft.go:565","func":"github.com/openziti/ziti/controller/raft.(*Controller).Init","level":"error","msg":"failed to initialize raft bolt storage","time":"2026-11-22T20:00:03.276Z"}'
 
   - id: db-folder-missing
@@ -59,7 +60,7 @@ signatures:
       match:
         - '{"error":"unable to open controller database [/persistent/ctrl.db] (open /persistent/ctrl.db: no such file or directory)","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
         - 'panic: unable to open controller database [/persistent/ctrl.db] (open /persistent/ctrl.db: no such file or directory)'
-      other:
+      no-match:
         - '{"error":"open /etc/ziti/ctrl1.yml: no such file or directory","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
         - 'panic: unable to open controller database [/persistent/ctrl.db] (timeout)'
 
@@ -89,7 +90,7 @@ signatures:
 
           goroutine 1 [running]:
           github.com/openziti/ziti/ziti/run.(*ControllerAction).Run(0xfcd39ba80f0, 0xfcd3a3f9b78?, {0xfcd39ba85a0, 0x1, 0x0?})
-      other:
+      no-match:
         - '{"error":"failed to init FSM (unable to open controller database [/var/lib/ziti/ctrl3/ctrl-ha.db] (invalid database))","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T19:59:41.447Z"}'
         - '{"error":"msgpack decode error [pos 0]: timeout","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).heartbeat","level":"error","msg":"failed to heartbeat to","peer":"tls:127.0.3.3:6262","time":"2026-11-22T19:50:22.448Z"}'
 
@@ -109,7 +110,7 @@ signatures:
     samples:
       match:
         - '{"dbPath":"/var/lib/ziti/ctrl2/ctrl-ha.db","file":"github.com/openziti/ziti/controller/raft/fsm.go:58","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Init","level":"info","msg":"initializing fsm","time":"2026-11-22T19:54:37.563Z"}'
-      other:
+      no-match:
         - '{"error":"failed to init FSM (unable to open controller database [/var/lib/ziti/ctrl3/ctrl-ha.db] (invalid database))","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T19:59:41.447Z"}'
 
   - id: migration-source-empty
@@ -134,7 +135,7 @@ signatures:
       match:
         - '{"error":"source db has no default admin identity; it is empty or was never a fully initialized controller","file":"github.com/openziti/ziti/v2/controller/controller.go:325","func":"github.com/openziti/ziti/v2/controller.NewController","level":"panic","msg":"error bootstrapping raft","time":"2026-11-22T20:00:03.276Z"}'
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/v2/common/handler_common/common.go:34","func":"github.com/openziti/ziti/v2/common/handler_common.SendOpResult","level":"error","msg":"agent error performing init.from.db: (source db has no default admin identity; it is empty or was never a fully initialized controller)","operation":"init.from.db","time":"2026-11-22T20:03:11.901Z"}'
-      other:
+      no-match:
         - '{"error":"source db not found at [/var/lib/ziti/ctrl.db], either remove ''db'' config setting or fix path : stat /var/lib/ziti/ctrl.db: no such file or directory","file":"github.com/openziti/ziti/controller/controller.go:314","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error bootstrapping raft","time":"2026-11-22T20:00:03.276Z"}'
 
   - id: migration-source-missing
@@ -159,7 +160,7 @@ signatures:
       match:
         - '{"error":"source db not found at [/var/lib/ziti/ctrl.db], either remove ''db'' config setting or fix path : stat /var/lib/ziti/ctrl.db: no such file or directory","file":"github.com/openziti/ziti/controller/controller.go:314","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error bootstrapping raft","time":"2026-11-22T20:00:03.276Z"}'
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.restore-from-db: (source db not found at [snap.db]: stat snap.db: no such file or directory)","operation":"cluster.restore-from-db","time":"2026-11-22T20:03:11.901Z"}'
-      other:
+      no-match:
         - '{"error":"source db has no default admin identity; it is empty or was never a fully initialized controller","file":"github.com/openziti/ziti/v2/controller/controller.go:325","func":"github.com/openziti/ziti/v2/controller.NewController","level":"panic","msg":"error bootstrapping raft","time":"2026-11-22T20:00:03.276Z"}'
 
 diagnoses:
@@ -174,22 +175,22 @@ diagnoses:
     remedy:
       - do: Find the missing part of the path and locate any database files on the host.
         command: sudo namei -l {gone.path}; sudo find / -xdev -name "*.db" -size +32k 2>/dev/null
-        machine: '{node}'
+        run-on: '{node}'
       - do: Mount the data volume or correct the configured path, then start the controller.
         command: sudo systemctl start ziti-controller
-        machine: '{node}'
-        danger: >-
+        run-on: '{node}'
+        warning: >-
           do not create the directory. The controller would start with an empty database and no identities or
           services.
     confirm:
       - {command: "sudo ls -ld {gone.path}", expect: "no such file or directory"}
-    rivals:
+    alternatives:
       - cause: A different user owns the directory.
-        tell: the error would be `permission denied`.
+        check: the error would be `permission denied`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
-    hides: [controller-panic, restart-loop]
-    shows: [db-folder-missing, db-open-failed, start-failed-config, raft-start-failed, panic-logged, go-panic, panic-at-start, controller-did-not-start, peer-conn-refused]
-    over:
+    suppresses: [controller-panic, restart-loop]
+    evidence: [db-folder-missing, db-open-failed, start-failed-config, raft-start-failed, panic-logged, go-panic, panic-at-start, controller-did-not-start, peer-conn-refused]
+    resolved-by:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: db-folder-missing, at: node, as: gone}]}
@@ -204,8 +205,8 @@ diagnoses:
     remedy:
       - do: Check the disk for errors before reusing it.
         command: sudo dmesg | grep -iE 'i/o error|bad sector'
-        machine: '{node}'
-        danger: do not modify or delete the corrupt files. The most recent data may be stored with them.
+        run-on: '{node}'
+        warning: do not modify or delete the corrupt files. The most recent data may be stored with them.
       - do: >-
           If the cluster has other members, reset this one and rejoin it as follows. With only two voters, skip the
           removal step: there is no leader without this member, and the other has every change.
@@ -213,23 +214,23 @@ diagnoses:
         with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
       - do: If this is the cluster's only member, restore the latest backup with this procedure.
         command: zlog rules show recipe-restore-alone
-        danger: all changes since the backup will be lost.
+        warning: all changes since the backup will be lost.
       - do: If this is a standalone controller, replace its `db:` file with the latest backup.
         command: ': "${DB:?the db path}" "${COPY:?the latest good backup}" && sudo systemctl stop ziti-controller && sudo mv -n "$DB" "$DB.damaged" && sudo cp -an "$COPY" "$DB" && sudo systemctl start ziti-controller'
-        machine: '{node}'
-        danger: all changes since the backup will be lost.
-        takes: stop
+        run-on: '{node}'
+        warning: all changes since the backup will be lost.
+        impact: stop
         member: '{.another}'
     confirm:
       - command: bbolt check "${DATADIR:?the cluster.dataDir path}/ctrl-ha.db"
         expect: errors for this file or for raft.db, with the controller stopped
-    rivals:
+    alternatives:
       - cause: A newer version wrote the database.
-        tell: the error would mention a schema version.
+        check: the error would mention a schema version.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     explains: [divergent-state]
-    hides: [controller-panic, restart-loop]
-    shows: [db-invalid, raft-start-failed, db-open-failed, raft-crc-failed, go-panic, panic-database, panic-logged, cluster-log-not-opened, peer-conn-refused]
+    suppresses: [controller-panic, restart-loop]
+    evidence: [db-invalid, raft-start-failed, db-open-failed, raft-crc-failed, go-panic, panic-database, panic-logged, cluster-log-not-opened, peer-conn-refused]
     when:
       - {confidence: certain, steps: [{see: [db-invalid, page-damaged, raft-crc-failed, panic-database], at: node}]}
 
@@ -248,23 +249,23 @@ diagnoses:
     remedy:
       - do: List the processes that have the Raft store open.
         command: sudo fuser -v "${DATADIR:?the cluster.dataDir path}/raft.db"
-        machine: '{node}'
+        run-on: '{node}'
       - do: >-
           Identify the service's process and gracefully stop the other one. Make sure that only one unit or container
           uses the directory.
         command: systemctl status ziti-controller
-        machine: '{node}'
-        danger: do not stop the controller that is serving the network, and do not use `kill -9`.
+        run-on: '{node}'
+        warning: do not stop the controller that is serving the network, and do not use `kill -9`.
     confirm:
       - command: sudo fuser -v "${DATADIR:?the cluster.dataDir path}/raft.db"
         expect: two processes
-    rivals:
+    alternatives:
       - cause: The disk is slow.
-        tell: '`initializing fsm` would eventually be logged.'
+        check: '`initializing fsm` would eventually be logged.'
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
-    hides: [config-file-missing, controller-panic, restart-loop, duplicate-controller-id, killed-without-trace]
-    shows: [db-lock-timeout, db-open-failed, peer-conn-refused]
-    over:
+    suppresses: [config-file-missing, controller-panic, restart-loop, duplicate-controller-id, killed-without-trace]
+    evidence: [db-lock-timeout, db-open-failed, peer-conn-refused]
+    resolved-by:
       - {see: [storage-opened, db-up-to-date], at: node}
     when:
       - {confidence: certain, steps: [{see: db-lock-timeout, at: node}]}
@@ -281,31 +282,31 @@ diagnoses:
     remedy:
       - do: Stop the service. Each restart writes another full copy of the database and will eventually fill the disk.
         command: sudo systemctl stop ziti-controller
-        machine: '{node}'
-        danger: do not delete the copies yet. You need one of them to roll back.
-        takes: stop
+        run-on: '{node}'
+        warning: do not delete the copies yet. You need one of them to roll back.
+        impact: stop
         member: '{node}'
       - do: Reinstall the newer version and start it, which preserves all data.
         command: sudo systemctl start ziti-controller
-        machine: '{node}'
+        run-on: '{node}'
       - do: >-
           If you must keep the older version and the other members run it with a leader, reset this member and rejoin
           it.
         command: zlog rules show recipe-rejoin-node
       - do: If you must keep the older version and have no such members, restore the backup created by the upgrade.
         command: zlog rules show recipe-restore-alone
-        danger: >-
+        warning: >-
           all changes since the upgrade will be lost, and revoked access will return. Never replace only `ctrl-ha.db`.
     confirm:
       - command: ziti --version
         expect: a version older than the one that wrote the database
-    rivals:
+    alternatives:
       - cause: The database is corrupt.
-        tell: the error would not mention a version.
+        check: the error would not mention a version.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/upgrading"]
-    hides: [controller-panic, restart-loop]
-    shows: [db-version-unsupported, panic-at-start, peer-conn-refused]
-    over:
+    suppresses: [controller-panic, restart-loop]
+    evidence: [db-version-unsupported, panic-at-start, peer-conn-refused]
+    resolved-by:
       - {see: db-up-to-date, at: node}
     when:
       - {confidence: certain, steps: [{see: db-version-unsupported, at: node}]}

@@ -1,3 +1,4 @@
+# Database corruption, migration and integrity errors.
 version: 1
 
 signatures:
@@ -8,7 +9,7 @@ signatures:
     when:
       - {error: database not open}
       - {msg: database not open}
-    normal: >-
+    harmless-note: >-
       This is expected during shutdown, and for about five seconds between a snapshot restore and the restart that
       follows.
     meaning: >-
@@ -28,7 +29,7 @@ signatures:
       match:
         - '{"error":"database not open","file":"github.com/openziti/ziti/controller/db/eventual_eventer.go:538","func":"github.com/openziti/ziti/controller/db.(*EventualEventerBbolt).resolveEventualEvents","level":"error","msg":"error during EventualEventerBbolt processing, could not query events","time":"2026-11-22T20:12:03.835Z"}'
         - '{"file":"github.com/openziti/ziti/controller/internal/policy/api_session_enforcer.go:91","func":"github.com/openziti/ziti/controller/internal/policy.(*ApiSessionEnforcer).Run","level":"error","msg":"encountered error querying for API sessions to remove: database not open","time":"2026-11-22T20:12:05.830Z"}'
-      other:
+      no-match:
         - '{"error":"failed to init FSM (unable to open controller database [/var/lib/ziti/ctrl3/ctrl-ha.db] (invalid database))","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T19:59:41.447Z"}'
 
   - id: db-invalid
@@ -56,7 +57,7 @@ signatures:
 
           goroutine 1 [running]:
           github.com/openziti/ziti/ziti/run.(*ControllerAction).Run(0xfcd39ba80f0, 0xfcd3a3f9b78?, {0xfcd39ba85a0, 0x1, 0x0?})
-      other:
+      no-match:
         - '{"error":"database not open","file":"github.com/openziti/ziti/controller/db/eventual_eventer.go:538","func":"github.com/openziti/ziti/controller/db.(*EventualEventerBbolt).resolveEventualEvents","level":"error","msg":"error during EventualEventerBbolt processing, could not query events","time":"2026-11-22T20:12:03.835Z"}'
 
   - id: page-damaged
@@ -113,7 +114,7 @@ signatures:
 
           goroutine 19 [running]:
           go.etcd.io/bbolt.(*DB).freepages.func2()
-      other:
+      no-match:
         - |-
           panic: unable to load identity (open /etc/ziti/server.chain.pem: no such file or directory)
 
@@ -125,7 +126,7 @@ signatures:
     category: storage
     severity: critical
     program: controller
-    attempt: open or upgrade the database
+    operation: open or upgrade the database
     when:
       - {error: Unsupported edge datastore version}
       - {msg: Unsupported edge datastore version}
@@ -144,33 +145,33 @@ signatures:
     steps:
       - do: Stop the service so that it creates no more database copies.
         command: sudo systemctl stop ziti-controller
-        machine: the controller's host
-        danger: do not delete the copies yet. You need one of them to roll back.
-        takes: stop
+        run-on: the controller's host
+        warning: do not delete the copies yet. You need one of them to roll back.
+        impact: stop
       - do: Reinstall the newer version and start it. This preserves all data and completes the fix.
         command: sudo systemctl start ziti-controller
-        machine: the controller's host
+        run-on: the controller's host
       - do: If you must downgrade permanently instead, back up the database directory.
         command: sudo cp -a {.dir|the directory} {.safe-dir|a directory on another disk}/
-        machine: every controller, while it is stopped
+        run-on: every controller, while it is stopped
       - do: >-
           If you are downgrading a standalone controller, restore the backup created by the upgrade. Its timestamp
           matches the `Migrated edge datastore from` message.
         command: sudo cp -a {.database|the database file}-{.yyyymmdd|the date}-{.hhmmss|the time as HH:MM:SS} {.database|the database file}
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           this overwrites the current database, so confirm that the previous step's backup exists. All changes since
           the upgrade will be lost, and revoked access will return.
       - do: >-
           If you are downgrading a cluster, stop all members and rebuild it on the older version from the pre-upgrade
           backup, as follows.
-        danger: >-
+        warning: >-
           all changes since the upgrade will be lost. Never replace only `ctrl-ha.db`, which makes the members
           silently diverge.
       - recipe: recipe-restore-cluster
       - do: Delete the copies created by the failed startups once the controller is running.
-        danger: do not delete any earlier copies. You need them to roll back.
-    beside: >-
+        warning: do not delete any earlier copies. You need them to roll back.
+    see-also: >-
       In 2.0 and later, `ziti ops db get-db-version FILE` prints a file's schema version. Run it on a copy, because it
       opens the file for writing.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/upgrading"]
@@ -182,7 +183,7 @@ signatures:
 
           goroutine 1 [running]:
           github.com/openziti/ziti/ziti/run.(*ControllerAction).Run(0xfcd39ba80f0, 0xfcd3a3f9b78?, {0xfcd39ba85a0, 0x1, 0x0?})
-      other:
+      no-match:
         - '{"file":"github.com/openziti/storage@v0.3.2/boltz/migration.go:95","func":"github.com/openziti/ziti/controller/db.RunMigrations.(*migrationManager).Migrate.func1","level":"info","msg":"Migrated edge datastore from 0 to 37","time":"2026-11-22T19:44:53.813Z"}'
 
   - id: db-migrated
@@ -207,7 +208,7 @@ signatures:
       match:
         - '{"file":"github.com/openziti/storage@v0.3.2/boltz/migration.go:95","func":"github.com/openziti/ziti/controller/db.RunMigrations.(*migrationManager).Migrate.func1","level":"info","msg":"Migrated edge datastore from 0 to 37","time":"2026-11-22T19:44:53.813Z"}'
         - '{"file":"github.com/openziti/ziti/v2/controller/storage/boltz/migration.go:95","func":"github.com/openziti/ziti/v2/controller/db.RunMigrations.(*migrationManager).Migrate.func1","level":"info","msg":"Migrated edge datastore from 41 to 45","time":"2026-11-22T19:44:53.813Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/storage@v0.3.2/boltz/migration.go:100","func":"github.com/openziti/ziti/controller/db.RunMigrations.(*migrationManager).Migrate.func1","level":"info","msg":"edge datastore is up to date at version 37","time":"2026-11-22T19:44:53.813Z"}'
 
   - id: db-up-to-date
@@ -225,7 +226,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/storage@v0.3.2/boltz/migration.go:100","func":"github.com/openziti/ziti/controller/db.RunMigrations.(*migrationManager).Migrate.func1","level":"info","msg":"edge datastore is up to date at version 37","time":"2026-11-22T19:44:53.813Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/storage@v0.3.2/boltz/migration.go:95","func":"github.com/openziti/ziti/controller/db.RunMigrations.(*migrationManager).Migrate.func1","level":"info","msg":"Migrated edge datastore from 0 to 37","time":"2026-11-22T19:44:53.813Z"}'
 
   - id: db-snapshot-failed
@@ -249,7 +250,7 @@ signatures:
     samples:
       match:
         - '{"error":"open /var/backups/ziti/backup.db: permission denied","file":"github.com/openziti/ziti/controller/agent.go:78","func":"github.com/openziti/ziti/controller.(*Controller).agentOpSnapshotDb","level":"error","msg":"failed to snapshot db","time":"2026-11-22T20:12:03.835Z"}'
-      other:
+      no-match:
         - '{"error":"failed to create snapshot: write /etc/ziti/small/ctrl3/snapshots/2-108-1795376563912.tmp/meta.json: no space left on device","file":"github.com/hashicorp/raft@v1.7.3/snapshot.go","func":"github.com/hashicorp/raft.(*Raft).runSnapshots","level":"error","msg":"failed to take snapshot","time":"2026-11-22T19:42:43.913Z"}'
 
   - id: integrity-error
@@ -257,10 +258,10 @@ signatures:
     category: storage
     severity: warning
     program: controller
-    attempt: check or watch the network
+    operation: inspect the network
     when:
       - {msg: data integrity error reported. fixed}
-    normal: No action is needed when the message ends in `true`.
+    harmless-note: No action is needed when the message ends in `true`.
     meaning: A requested integrity check found inconsistent data. The message ends in `true` if the error was fixed.
     causes:
       - cause: A bug in an earlier version left inconsistent data.
@@ -271,13 +272,13 @@ signatures:
       - do: Leave the data unchanged unless it causes a problem.
       - do: If it does cause a problem, run the check in fix mode during a quiet period.
         command: ziti fabric db start-check-integrity -f
-        danger: >-
+        warning: >-
           fix mode copies the database, then deletes dangling references and blocks all writes while it runs. It
           repairs only the controller you are logged in to, so run it on each member in turn and recheck.
     samples:
       match:
         - '{"error":"service policy abc is missing role attribute link","file":"github.com/openziti/ziti/controller/api_impl/database_router.go:195","func":"github.com/openziti/ziti/controller/api_impl.(*DatabaseRouter).runDataIntegrityCheck.func1","level":"warning","msg":"data integrity error reported. fixed? false","time":"2026-11-22T20:12:03.835Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/api_impl/database_router.go:180","func":"github.com/openziti/ziti/controller/api_impl.(*DatabaseRouter).runDataIntegrityCheck","level":"info","msg":"data integrity check started","time":"2026-11-22T20:12:03.835Z"}'
 
   - id: eventual-events-failed
@@ -286,7 +287,7 @@ signatures:
     severity: warning
     when:
       - {msg: "EventualEventerBbolt processing, could not query events"}
-    normal: >-
+    harmless-note: >-
       The error `database not open` is harmless during a restart or shutdown. The queue is processed after the next
       startup.
     meaning: The task that completes deletions every few seconds could not query the database.
@@ -301,7 +302,7 @@ signatures:
     samples:
       match:
         - '{"error":"database not open","file":"github.com/openziti/ziti/controller/db/eventual_eventer.go:538","func":"github.com/openziti/ziti/controller/db.(*EventualEventerBbolt).resolveEventualEvents","level":"error","msg":"error during EventualEventerBbolt processing, could not query events","time":"2026-11-22T20:12:03.835Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/internal/policy/api_session_enforcer.go:91","func":"github.com/openziti/ziti/controller/internal/policy.(*ApiSessionEnforcer).Run","level":"error","msg":"encountered error querying for API sessions to remove: database not open","time":"2026-11-22T20:12:05.830Z"}'
 
   - id: timeline-check
@@ -320,7 +321,7 @@ signatures:
       match:
         - '{"file":"github.com/openziti/storage@v0.4.26/boltz/db.go:400","func":"github.com/openziti/storage/boltz.(*DbImpl).GetTimelineId.func1","level":"info","msg":"checking timeline id. reset required? true timelineId: nil","time":"2026-11-22T19:48:50.780Z"}'
         - '{"file":"github.com/openziti/ziti/v2/controller/storage/boltz/db.go:418","func":"github.com/openziti/ziti/v2/controller/storage/boltz.(*DbImpl).GetTimelineId.func1","level":"info","msg":"checking timeline id. reset required? false timelineId: rqgGnnRdg","time":"2026-11-22T19:48:50.780Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/controller.go:781","func":"github.com/openziti/ziti/controller.(*Controller).RaftRestoreFromBoltDb","level":"info","msg":"restoring from bolt db","path":"/etc/ziti/snap.db","time":"2026-11-22T19:48:50.781Z","timelineId":"rqgGnnRdg"}'
 
   - id: restoring-from-bolt-db
@@ -342,7 +343,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/controller.go:781","func":"github.com/openziti/ziti/controller.(*Controller).RaftRestoreFromBoltDb","level":"info","msg":"restoring from bolt db","path":"/etc/ziti/snap.db","time":"2026-11-22T19:48:50.781Z","timelineId":"rqgGnnRdg"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/raft/fsm.go:202","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Restore","level":"info","msg":"restoring from snapshot","time":"2026-11-22T20:12:01.899Z"}'
 
   - id: storage-denied
@@ -370,6 +371,6 @@ signatures:
         - '{"error":"unable to open controller database [/persistent/bbolt.db] (open /persistent/bbolt.db: permission denied)","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"mkdir /var/lib/ziti/ctrl3: permission denied","level":"error","msg":"failed to initialize data directory","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"mkdir /var/lib/ziti/ctrl3: operation not permitted","level":"error","msg":"failed to initialize data directory","time":"2026-11-22T19:32:15.525Z"}'
-      other:
+      no-match:
         - '{"error":"open /etc/ziti/ctrl1.yml: permission denied","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"mkdir /run/ziti: permission denied","level":"error","msg":"unable to start CLI agent","time":"2026-11-22T19:32:15.525Z"}'

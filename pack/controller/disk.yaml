@@ -1,3 +1,4 @@
+# Full, failing or unwritable disks on a controller.
 version: 1
 
 signatures:
@@ -33,7 +34,7 @@ signatures:
 
           goroutine 1 [running]:
           github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply(0x15f006b64000)
-      other:
+      no-match:
         - '{"error":"no space left on device","file":"github.com/openziti/ziti/controller/config/config.go:202","func":"github.com/openziti/ziti/controller/config.LoadConfig","level":"warning","msg":"could not enable file watching on identity","time":"2026-11-22T20:04:17.355Z"}'
         - '{"error":"open /etc/ziti/vol/ctrl3/raft.db: read-only file system","file":"github.com/openziti/ziti/controller/raft/raft.go:565","func":"github.com/openziti/ziti/controller/raft.(*Controller).Init","level":"error","msg":"failed to initialize raft bolt storage","time":"2026-11-22T20:00:03.276Z"}'
 
@@ -70,7 +71,7 @@ signatures:
 
           goroutine 1 [running]:
           github.com/openziti/ziti/ziti/run.(*ControllerAction).Run(0xfcd39ba80f0)
-      other:
+      no-match:
         - '{"error":"write /etc/ziti/small/ctrl3/raft.db: no space left on device","file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).appendEntries","level":"error","msg":"failed to append to logs","time":"2026-11-22T19:42:35.955Z"}'
 
 diagnoses:
@@ -86,14 +87,14 @@ diagnoses:
     remedy:
       - do: Find the full file system and what is filling it.
         command: df -h
-        machine: '{node}'
+        run-on: '{node}'
       - do: Free up space, then restart the controller.
         command: sudo systemctl restart ziti-controller
-        machine: '{node}'
-        danger: >-
+        run-on: '{node}'
+        warning: >-
           do not delete files in the data directory. The DATABASE-DATE-TIME copies next to the database are your only
           rollback, so keep at least the newest intact one.
-        takes: stop
+        impact: stop
         member: '{node}'
       - do: >-
           If the full disk also caused `applying log resulted in error` and other members applied that change, reset
@@ -102,15 +103,15 @@ diagnoses:
     confirm:
       - command: df -h
         expect: usage at 100%
-    rivals:
+    alternatives:
       - cause: The file system is mounted read-only.
-        tell: the error would be `read-only file system`.
+        check: the error would be `read-only file system`.
       - cause: The service user exceeded a disk quota.
-        tell: '`df` shows free space.'
+        check: '`df` shows free space.'
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
     explains: [divergent-state, leadership-flapping, quorum-loss]
-    hides: [failover, controller-panic, restart-loop, snapshot-install-loop, join-unreachable]
-    shows: [raft-commit-logs-failed, raft-take-snapshot-failed, disk-full, raft-install-snapshot-failed, index-wait-timeout]
+    suppresses: [failover, controller-panic, restart-loop, snapshot-install-loop, join-unreachable]
+    evidence: [raft-commit-logs-failed, raft-take-snapshot-failed, disk-full, raft-install-snapshot-failed, index-wait-timeout]
     when:
       - {confidence: certain, steps: [{see: disk-full, at: node, as: full}]}
 
@@ -125,29 +126,29 @@ diagnoses:
     remedy:
       - do: Check the data directory's mount options and ownership.
         command: findmnt -T "${DATADIR:?the cluster.dataDir path}"; sudo ls -la "$DATADIR"
-        machine: '{node}'
+        run-on: '{node}'
       - do: If the mount is read-only, check for disk errors and copy the data to another disk before making changes.
         command: sudo dmesg | grep -iE 'remount|i/o error'
-        machine: '{node}'
-        danger: do not remount it read-write until the copy is complete. A failing disk could lose more data.
+        run-on: '{node}'
+        warning: do not remount it read-write until the copy is complete. A failing disk could lose more data.
       - do: >-
           If another user owns the files, typically after a command run as root, restore their ownership and restart
           the controller.
         command: sudo chown -R --reference="${DATADIR:?the cluster.dataDir path}" "$DATADIR" && sudo systemctl restart ziti-controller
-        machine: '{node}'
-        danger: confirm first that the service user owns the directory itself, because every file gets that owner.
-        takes: stop
+        run-on: '{node}'
+        warning: confirm first that the service user owns the directory itself, because every file gets that owner.
+        impact: stop
         member: '{node}'
     confirm:
       - command: findmnt -T "${DATADIR:?the cluster.dataDir path}"
         expect: '`ro` in the mount options'
-    rivals:
+    alternatives:
       - cause: The disk is full.
-        tell: the error would be `no space left on device`.
+        check: the error would be `no space left on device`.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
-    hides: [controller-panic, restart-loop, database-corrupt]
-    shows: [cluster-log-not-opened, disk-io-error, raft-start-failed, db-open-failed, panic-logged, peer-conn-refused]
-    over:
+    suppresses: [controller-panic, restart-loop, database-corrupt]
+    evidence: [cluster-log-not-opened, disk-io-error, raft-start-failed, db-open-failed, panic-logged, peer-conn-refused]
+    resolved-by:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: disk-io-error, at: node}]}

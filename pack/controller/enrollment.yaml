@@ -1,3 +1,4 @@
+# Enrollment failures logged by the controller.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: access
     severity: error
     program: controller
-    attempt: enrol a device with its own certificate
+    operation: enroll an identity with a third-party CA
     texts:
       - attempting enrollment with no CAs present in the system # controller/model/enrollment_mod_ca.go
     capture: [method]
@@ -19,10 +20,10 @@ signatures:
         command: ziti edge list cas
       - do: If the network is correct, register the CA.
         command: ziti edge create ca {.name|a name for the CA} {.certfile|the certificate file} --autoca --auth
-        danger: anyone holding a certificate from this CA can then create an identity.
+        warning: anyone holding a certificate from this CA can then create an identity.
       - do: Verify the CA, which is required before it can enroll devices.
         command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA} --cakey {.key}
-    beside: >-
+    see-also: >-
       The client receives `ENROLLMENT_NO_VALID_CAS`. The controller does not log expired, used or unknown one-time
       tokens. Only the client reports those, as `ENROLLMENT_EXPIRED` or `INVALID_ENROLLMENT_TOKEN`.
 
@@ -31,7 +32,7 @@ signatures:
     category: access
     severity: error
     program: controller
-    attempt: enrol a device with its own certificate
+    operation: enroll an identity with a third-party CA
     texts:
       - attempting enrollment with no client certificates presented # controller/model/enrollment_mod_ca.go
     capture: [method]
@@ -44,21 +45,21 @@ signatures:
     steps:
       - do: Check that the address the device uses presents the controller's own certificate.
         command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer
-        machine: the device
+        run-on: the device
       - do: If it does, pass the certificate and key to the enroll command.
         command: ziti-edge-tunnel enroll --jwt {.file|the token file without .jwt}.jwt --cert {.cert|the certificate} --key {.key} --identity {.file|the name of the token file}.json
-        machine: the device
+        run-on: the device
       - do: If it presents a proxy's certificate, switch the proxy to TLS passthrough.
-        machine: the proxy
-        danger: the change briefly drops connections through the proxy.
-    beside: The client receives `CERT_FAILED_VALIDATION`.
+        run-on: the proxy
+        warning: the change briefly drops connections through the proxy.
+    see-also: The client receives `CERT_FAILED_VALIDATION`.
 
   - id: enroll-ca-external-id-missing
     title: 'CA enrollment failed: certificate has no external ID'
     category: access
     severity: error
     program: controller
-    attempt: enrol a device with its own certificate
+    operation: enroll an identity with a third-party CA
     texts:
       - error retrieving externalId from clientCert # controller/model/enrollment_mod_ca.go
     capture: [method, intermediateCount]
@@ -79,8 +80,8 @@ signatures:
       - do: If the claim is correct, reissue the certificate with the required field.
       - do: If the claim is wrong, correct it.
         command: ziti edge update ca {.name|the CA name} --location {.location} --matcher {.matcher} --parser {.parser}
-        danger: the claim applies to every device of this CA. Devices that match only the old claim will be locked out.
-    beside: >-
+        warning: the claim applies to every device of this CA. Devices that match only the old claim will be locked out.
+    see-also: >-
       The client receives `MISSING_CERT_CLAIM`. The empty claim is a known bug, openziti/ziti#3952, fixed in 1.6.18,
       2.0.1 and 2.1.0.
 
@@ -89,11 +90,11 @@ signatures:
     category: access
     severity: warning
     program: controller
-    attempt: enrol a device with its own certificate
+    operation: enroll an identity with a third-party CA
     texts:
       - enrollment failed, fingerprint already in use # controller/model/enrollment_mod_ca.go
     capture: [fingerprint, subMethod]
-    normal: This is harmless if the device is working.
+    harmless-note: This is harmless if the device is working.
     retried: {}
     meaning: An existing identity is already enrolled with this certificate.
     causes:
@@ -105,14 +106,14 @@ signatures:
       - do: Find the identity that uses the certificate.
         command: ziti edge list authenticators 'certFingerprint="{fingerprint}"'
       - do: If the identity is this device's, use it. Otherwise, issue a separate certificate for each device.
-    beside: The client receives `CERT_IN_USE`.
+    see-also: The client receives `CERT_IN_USE`.
 
   - id: enroll-identity-not-created
     title: Controller failed to create an identity during enrollment
     category: access
     severity: error
     program: controller
-    attempt: enrol a device
+    operation: enroll an identity
     texts:
       - could not read identity by external id to check for duplicate identities # controller/model/enrollment_mod_token.go, from 2.0.0
       - failed to create identity with authenticator # controller/model/enrollment_mod_ca.go
@@ -137,18 +138,18 @@ signatures:
         if: {text: [duplicate value, must be unique]}
       - do: If it is unrelated, rename one of the identities and retry the enrollment.
         command: ziti edge update identity {.old|the identity name} -n {.newname|a new name}
-        danger: >-
+        warning: >-
           do not delete an identity that is in use to free its name. That also deletes its authenticators and access.
         if: {text: [duplicate value, must be unique]}
 
   - id: enroll-token-refused
-    was: [enroll-token-failed, api-token-refused]
+    aliases: [enroll-token-failed, api-token-refused]
     title: 'External JWT enrollment failed: token verification error'
     category: access
     severity: error
     program: controller
-    attempt: enrol through an identity provider
-    vague: true
+    operation: enroll through an identity provider
+    symptom: true
     texts:
       - could not verify token # controller/model/enrollment_mod_token.go, from 2.0.0
       - token failed verification # controller/model/enrollment_mod_token.go, from 2.0.0
@@ -168,12 +169,12 @@ signatures:
         command: ziti edge list ext-jwt-signers -j
       - do: Correct the signer using the options in `--help`.
         command: ziti edge update ext-jwt-signer --help
-        danger: >-
+        warning: >-
           updating a signer affects all its users and clears its cached keys. If the provider is unreachable, they are
           locked out until it recovers.
       - do: If some tokens omit the signer's attribute claim, upgrade to 2.0.3.
         versions: '>=2.0.0 <2.0.3'
-    beside: >-
+    see-also: >-
       The client receives `INVALID_ENROLLMENT_TOKEN`, and `seenIssuers` is always empty. The attribute claim bug,
       openziti/ziti#4063, is fixed in 2.0.3 and 2.1.0-pre2.
 
@@ -182,7 +183,7 @@ signatures:
     category: access
     severity: error
     program: controller
-    attempt: enrol through an identity provider
+    operation: enroll through an identity provider
     texts:
       - token verified but name claim value was empty, cannot create identities with a blank name # controller/model/enrollment_mod_token.go, from 2.0.0
       - token verified but identity id claim value was empty, cannot check for identities with a blank value # controller/model/enrollment_mod_token.go, from 2.0.0
@@ -207,23 +208,23 @@ signatures:
           Configure the provider to populate the ID claim. Use this command to select a different claim only if the
           signer has no users yet.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} -c {.claim}
-        danger: >-
+        warning: >-
           this claim is also used for authentication. All users of the provider are locked out until their identities
           have the new external IDs.
         if: {text: [identity id claim value was empty]}
-    beside: The client receives `INVALID_ENROLLMENT_TOKEN`.
+    see-also: The client receives `INVALID_ENROLLMENT_TOKEN`.
 
   - id: enroll-token-not-enabled
     title: External JWT signer does not allow enrollment
     category: access
     severity: error
     program: controller
-    attempt: enrol through an identity provider
+    operation: enroll through an identity provider
     texts:
       - token enrollment attempted but issuer %s - %s does not allow cert enrollment # controller/model/enrollment_mod_token.go, from 2.0.0
       - token enrollment attempted but issuer %s - %s does not allow token enrollment # controller/model/enrollment_mod_token.go, from 2.0.0
     capture: [issuerName, issuerId]
-    normal: This is expected if users are not meant to enroll themselves.
+    harmless-note: This is expected if users are not meant to enroll themselves.
     meaning: >-
       A user with no identity tried to enroll through the identity provider, but the signer does not allow this type
       of enrollment.
@@ -239,15 +240,15 @@ signatures:
           do not store a certificate.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} --enroll-to-cert
         versions: '>=1.8'
-        danger: anyone with an account at the provider can then create an identity without approval.
-    beside: The client receives `INVALID_ENROLLMENT_NOT_ALLOWED`.
+        warning: anyone with an account at the provider can then create an identity without approval.
+    see-also: The client receives `INVALID_ENROLLMENT_NOT_ALLOWED`.
 
   - id: enroll-token-auth-policy-forbids
     title: External JWT enrollment blocked by the auth policy
     category: access
     severity: error
     program: controller
-    attempt: enrol through an identity provider
+    operation: enroll through an identity provider
     texts:
       - token enrollment attempted but auth policy %s does not allow cert authentication # controller/model/enrollment_mod_token.go, from 2.0.0
       - token enrollment attempted but auth policy %s does not allow ext-jwt authentication # controller/model/enrollment_mod_token.go, from 2.0.0
@@ -270,15 +271,15 @@ signatures:
       - do: Assign the signer a suitable enrollment auth policy.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} --enroll-auth-policy {.policy}
         versions: '>=1.8'
-        danger: this policy's security rules apply to every identity that enrolls afterward.
+        warning: this policy's security rules apply to every identity that enrolls afterward.
       - do: >-
           If you prefer to keep the current policy, allow the method in it. For certificates, use
           `--primary-cert-allowed`.
         command: ziti edge update auth-policy {.policy} --primary-ext-jwt-allowed
-        danger: this allows the method for every identity that uses the policy.
+        warning: this allows the method for every identity that uses the policy.
       - do: Add the signer to the policy's allowed signers.
         command: ziti edge update auth-policy {.policy} --primary-ext-jwt-allowed-signers {.oldid|the old ID} --primary-ext-jwt-allowed-signers {.newid|the new ID}
-        danger: this replaces the whole list. Include every existing signer, or its users will be locked out.
+        warning: this replaces the whole list. Include every existing signer, or its users will be locked out.
         if: {text: [limited to]}
 
   - id: enroll-token-already-enrolled
@@ -286,10 +287,10 @@ signatures:
     category: access
     severity: warning
     program: controller
-    attempt: enrol through an identity provider
+    operation: enroll through an identity provider
     texts:
       - duplicate identity found for external id %s # controller/model/enrollment_mod_token.go, from 2.0.0
-    normal: This is harmless if the user can authenticate.
+    harmless-note: This is harmless if the user can authenticate.
     retried: {limit: 10m}
     meaning: The user tried to enroll again, but an identity already has the logged external ID.
     causes:
@@ -297,21 +298,21 @@ signatures:
         check: run `ziti edge list identities 'externalId="ID"'`.
     steps:
       - do: Log in with the existing identity instead of enrolling.
-        machine: the device
+        run-on: the device
       - do: If a second device needs its own certificate, create an enrollment token for the same identity.
         command: ziti edge create enrollment ott {.identity} -d 1440 -o {.file|a name for the token file}.jwt
-    beside: The client receives `ENROLLMENT_IDENTITY_ALREADY_ENROLLED`.
+    see-also: The client receives `ENROLLMENT_IDENTITY_ALREADY_ENROLLED`.
 
   - id: enroll-token-without-attributes
     title: Identity enrolled with no role attributes
     category: access
     severity: info
     program: controller
-    attempt: enrol through an identity provider
+    operation: enroll through an identity provider
     texts:
       - attribute claim selector resolved to a null claim, enrolling with no role attributes # controller/model/token_provider_cache.go, from 2.0.3
     capture: [selector]
-    normal: This is harmless if your policies do not use role attributes.
+    harmless-note: This is harmless if your policies do not use role attributes.
     meaning: The token's attribute claim was null. The identity can authenticate but usually has no services.
     causes:
       - cause: The user has no groups at the provider, or the provider omits them from tokens.
@@ -321,16 +322,16 @@ signatures:
         command: ziti edge list identities 'isEmpty(roleAttributes) sort by createdAt desc limit 10'
       - do: Configure the provider to send groups, or set the attributes manually.
         command: ziti edge update identity {.name|the identity name} -a {.attributes}
-        danger: >-
+        warning: >-
           this replaces the whole attribute list. Include any existing attributes, or the identity will lose access.
-    beside: A missing claim has the same effect but is logged only at debug level.
+    see-also: A missing claim has the same effect but is logged only at debug level.
 
   - id: enroll-certificate-chain-not-built
     title: 'Enrollment failed: controller cannot parse the issued certificate'
     category: access
     severity: error
     program: controller
-    attempt: enrol a device
+    operation: enroll an identity
     texts:
       - error parsing cert raw during enrollment, attempting to assemble chain # controller/model/enrollment_manager.go, from 1.1.1
     meaning: The controller signed a certificate for the device but could not parse it to build the chain.
@@ -340,22 +341,22 @@ signatures:
     steps:
       - do: Check the signing certificate's validity and whether all enrollments fail.
         command: openssl x509 -in {.signingcert|the signing certificate} -noout -subject -issuer -dates
-        machine: the controller's host
+        run-on: the controller's host
       - do: Restore the correct certificate and key in `edge.enrollment.signingCert`, then restart the controller.
         command: systemctl restart ziti-controller
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           back up both files first. If the signing certificate changes, keep the old one in that section's `ca` file,
           or enrolled devices will be locked out. The restart pauses authentication and new connections, so restart
           cluster members one at a time.
-        takes: stop
+        impact: stop
 
   - id: enroll-by-url-not-possible
     title: Controller cannot sign the network JWT for enrollment
     category: access
     severity: error
     program: controller
-    attempt: enrol a device
+    operation: enroll an identity
     texts:
       - could not get enrollment signer to generate a network JWT # controller/internal/routes/network-jwt_router.go, from 1.2.0
       - could not sign network JWT # controller/internal/routes/network-jwt_router.go, from 1.2.0
@@ -366,31 +367,31 @@ signatures:
     steps:
       - do: Check that the server certificate's SANs include the host in `edge.api.address`.
         command: openssl x509 -in {.servercert|the server certificate} -noout -ext subjectAltName
-        machine: the controller's host
+        run-on: the controller's host
       - do: If `edge.api.address` is wrong, correct it and restart the controller.
         command: systemctl restart ziti-controller
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           new clients must be able to reach this address. The restart pauses authentication and new connections, so
           restart cluster members one at a time.
-        takes: stop
+        impact: stop
       - do: >-
           If the address is correct, install a certificate with that SAN in the `web` section or
           `identity.server_cert`, then restart.
         command: systemctl restart ziti-controller
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           back up the old certificate, and keep the same CA and all existing SANs, or clients will reject it. The
           restart pauses authentication and new connections, so restart cluster members one at a time.
-        takes: stop
-    beside: One-time tokens are also affected, so `ziti edge create identity` and `create enrollment ott` fail.
+        impact: stop
+    see-also: One-time tokens are also affected, so `ziti edge create identity` and `create enrollment ott` fail.
 
   - id: router-re-enrollment-failed
     title: Controller could not re-enroll an edge router
     category: access
     severity: warning
     program: controller
-    attempt: change a router
+    operation: update a router
     texts:
       - unable to update re-enrolling edge router # controller/model/enrollment_manager.go, from 0.32.1
     capture: [routerId]
@@ -403,7 +404,7 @@ signatures:
       - do: Resolve the problem reported in the `error` field.
       - do: Confirm that you can access the router's host, then retry.
         command: ziti edge re-enroll edge-router {routerId} -o {.file|a name for the token file}.jwt
-        danger: >-
+        warning: >-
           this invalidates the router's current certificate. The controller rejects its next connection until it
           enrolls with the new token.
 
@@ -412,7 +413,7 @@ signatures:
     category: access
     severity: info
     program: controller
-    attempt: enrol a device with its own certificate
+    operation: enroll an identity with a third-party CA
     texts:
       - identity and authenticator created, enrollment success # controller/model/enrollment_mod_ca.go
       - identity created, enrollment success # controller/model/enrollment_mod_ca.go

@@ -1,3 +1,4 @@
+# Event handler errors and cluster events.
 version: 1
 
 signatures:
@@ -19,7 +20,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/events/dispatcher.go:304","func":"github.com/openziti/ziti/controller/events.(*Dispatcher).ProcessSubscriptions","level":"warning","msg":"invalid event type. valid types are fabric.cluster,fabric.circuits,edge.sessions,services,metrics","time":"2026-11-22T19:43:15.356Z","type":"cluster"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/events/dispatcher.go:310","func":"github.com/openziti/ziti/controller/events.(*Dispatcher).ProcessSubscriptions","level":"info","msg":"Registration of event handler succeeded","time":"2026-11-22T19:43:15.356Z","type":"cluster"}'
 
   - id: event-handler-failed
@@ -41,7 +42,7 @@ signatures:
       match:
         - '{"file":"github.com/openziti/ziti/controller/events/dispatcher.go:220","func":"github.com/openziti/ziti/controller/events.(*Dispatcher).WireEventHandlers","level":"error","msg":"Unable to create event handler: invalid handler type","time":"2026-11-22T19:43:15.356Z"}'
         - '{"file":"github.com/openziti/ziti/controller/events/dispatcher.go:224","func":"github.com/openziti/ziti/controller/events.(*Dispatcher).WireEventHandlers","level":"error","msg":"Unable to process subscription for event handler: invalid metric filter","time":"2026-11-22T19:43:15.356Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/events/dispatcher.go:304","func":"github.com/openziti/ziti/controller/events.(*Dispatcher).ProcessSubscriptions","level":"warning","msg":"invalid event type. valid types are fabric.cluster","time":"2026-11-22T19:43:15.356Z","type":"cluster"}'
 
   - id: event-queue-full
@@ -64,7 +65,7 @@ signatures:
         - '{"error":"amqp queue full. Message: {\"namespace\":\"metrics\"}","level":"error","msg":"error writing event","time":"2026-11-22T19:43:15.356Z"}'
         - '{"level":"error","msg":"service bus queue full. Message: {\"namespace\":\"metrics\"}","time":"2026-11-22T19:43:15.356Z"}'
         - '{"error":"service bus queue full. Message: {\"namespace\":\"metrics\"}","level":"error","msg":"error writing event","time":"2026-11-22T19:43:15.356Z"}'
-      other:
+      no-match:
         - '{"body":"{}","file":"github.com/openziti/ziti/controller/events/amqp_logger.go:112","func":"github.com/openziti/ziti/controller/events.(*AMQPWriteCloser).handleAMQPMessages","level":"error","msg":"error sending message to amqp","time":"2026-11-22T19:43:15.356Z"}'
 
   - id: event-amqp-failed
@@ -84,7 +85,7 @@ signatures:
       match:
         - '{"file":"github.com/openziti/ziti/controller/events/amqp_logger.go:149","func":"github.com/openziti/ziti/controller/events.(*AMQPWriteCloser).connect","level":"error","msg":"amqp connection failed after exponential backoff: dial tcp 127.0.0.1:5672: connect: connection refused","time":"2026-11-22T19:43:15.356Z"}'
         - '{"body":"{}","file":"github.com/openziti/ziti/controller/events/amqp_logger.go:112","func":"github.com/openziti/ziti/controller/events.(*AMQPWriteCloser).handleAMQPMessages","level":"error","msg":"error sending message to amqp","time":"2026-11-22T19:43:15.356Z"}'
-      other:
+      no-match:
         - '{"level":"error","msg":"amqp queue full. Message: {\"namespace\":\"metrics\"}","time":"2026-11-22T19:43:15.356Z"}'
 
   - id: metrics-decode
@@ -93,7 +94,7 @@ signatures:
     severity: error
     when:
       - {msg: could not update metrics for}
-    normal: This is harmless, although one metric may be off by one.
+    harmless-note: This is harmless, although one metric may be off by one.
     meaning: An internal event was missing a value that a gauge needs.
     causes:
       - This is an OpenZiti bug.
@@ -101,7 +102,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/env/appenv.go:975","func":"github.com/openziti/ziti/controller/env.(*AppEnv).addEventualEventMetrics","level":"error","msg":"could not update metrics for eventual.events gauge on add, event argument length was 0","time":"2026-11-22T19:43:15.356Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/events/dispatcher.go:224","func":"github.com/openziti/ziti/controller/events.(*Dispatcher).WireEventHandlers","level":"error","msg":"Unable to process subscription for event handler: invalid metric filter","time":"2026-11-22T19:43:15.356Z"}'
 
   - id: event-leadership-gained
@@ -114,7 +115,7 @@ signatures:
     meaning: This controller is now the Raft leader.
     samples:
       match: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:42.208449Z","eventType":"leadership.gained"}', '{"namespace":"fabric.cluster","timestamp":"2026-11-22T19:22:42.208449Z","eventType":"leadership.gained"}']
-      other: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:42.208449Z","eventType":"leadership.lost"}', '{"namespace":"service","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:42.208449Z","eventType":"leadership.gained"}']
+      no-match: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:42.208449Z","eventType":"leadership.lost"}', '{"namespace":"service","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:42.208449Z","eventType":"leadership.gained"}']
 
   - id: event-leadership-lost
     title: 'Cluster event: controller lost leadership'
@@ -126,7 +127,7 @@ signatures:
     meaning: This controller is no longer the Raft leader.
     samples:
       match: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:42.208449Z","eventType":"leadership.lost"}']
-      other: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:42.208449Z","eventType":"leadership.gained"}']
+      no-match: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:42.208449Z","eventType":"leadership.gained"}']
 
   - id: event-leaderless
     title: 'Cluster event: no leader'
@@ -135,7 +136,7 @@ signatures:
     when:
       - {eventType: {is: state.is_leaderless}, namespace: cluster}
     effect: leaderless
-    normal: This is expected at every startup and on a controller that is waiting to be initialized or joined.
+    harmless-note: This is expected at every startup and on a controller that is waiting to be initialized or joined.
     meaning: This controller does not currently know of a Raft leader.
     causes:
       - >-
@@ -146,7 +147,7 @@ signatures:
     remedy: Wait for an election. If no leader emerges, check how many voters are running.
     samples:
       match: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:33.979082604Z","eventType":"state.is_leaderless"}']
-      other: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:42.208486814Z","eventType":"state.has_leader","leaderId":"ctrl1"}']
+      no-match: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:42.208486814Z","eventType":"state.has_leader","leaderId":"ctrl1"}']
 
   - id: event-has-leader
     title: 'Cluster event: leader available'
@@ -160,7 +161,7 @@ signatures:
     meaning: This controller recognizes the member in `leaderId` as the Raft leader.
     samples:
       match: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:42.208486814Z","eventType":"state.has_leader","leaderId":"ctrl1"}']
-      other: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:33.979082604Z","eventType":"state.is_leaderless"}']
+      no-match: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:22:33.979082604Z","eventType":"state.is_leaderless"}']
 
   - id: event-members-changed
     title: 'Cluster event: membership changed'
@@ -174,7 +175,7 @@ signatures:
     meaning: The event lists the current members and identifies the controller that emitted it.
     samples:
       match: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:23:14.759926378Z","eventType":"members.changed","index":7,"peers":[{"id":"ctrl1","addr":"tls:localhost:27362","apiAddresses":null}]}']
-      other: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:23:14.759926378Z","eventType":"peer.connected","peers":[{"id":"ctrl1","addr":"tls:localhost:27362","apiAddresses":null}]}']
+      no-match: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:23:14.759926378Z","eventType":"peer.connected","peers":[{"id":"ctrl1","addr":"tls:localhost:27362","apiAddresses":null}]}']
 
   - id: event-peer-connected
     title: 'Cluster event: peer connected'
@@ -189,7 +190,7 @@ signatures:
     meaning: A connection to another controller was established.
     samples:
       match: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:23:14.759926378Z","eventType":"peer.connected","peers":[{"id":"ctrl2","addr":"tls:localhost:27362","apiAddresses":null}]}']
-      other: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:23:14.759926378Z","eventType":"peer.disconnected","peers":[{"id":"ctrl2","addr":"tls:localhost:27362","apiAddresses":null}]}']
+      no-match: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:23:14.759926378Z","eventType":"peer.disconnected","peers":[{"id":"ctrl2","addr":"tls:localhost:27362","apiAddresses":null}]}']
 
   - id: event-peer-disconnected
     title: 'Cluster event: peer disconnected'
@@ -201,18 +202,18 @@ signatures:
     capture:
       peer: peers.0.id
       address: peers.0.addr
-    normal: A single peer disconnect is harmless while the cluster has quorum.
+    harmless-note: A single peer disconnect is harmless while the cluster has quorum.
     meaning: A connection to another controller closed.
     samples:
       match: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:23:14.759926378Z","eventType":"peer.disconnected","peers":[{"id":"ctrl2","addr":"tls:localhost:27362","apiAddresses":null}]}']
-      other: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:23:14.759926378Z","eventType":"peer.connected","peers":[{"id":"ctrl2","addr":"tls:localhost:27362","apiAddresses":null}]}']
+      no-match: ['{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T19:23:14.759926378Z","eventType":"peer.connected","peers":[{"id":"ctrl2","addr":"tls:localhost:27362","apiAddresses":null}]}']
 
   - id: event-broker-unreachable
     title: Controller cannot connect to the event message broker
     category: controllers
     severity: warning
     program: controller
-    attempt: write events
+    operation: write events
     texts:
       - 'unable to dial amqp server at %s: %s' # controller/events/amqp_logger.go
       - 'error getting amqp channel: %s' # controller/events/amqp_logger.go
@@ -236,18 +237,18 @@ signatures:
         confirmed-by: [PRECONDITION_FAILED]
     steps:
       - do: Restart the broker, or correct its address, credentials or queue settings.
-        machine: at the broker or in the `events` configuration
+        run-on: at the broker or in the `events` configuration
       - do: Rotate the broker password, which is exposed in the log.
-        danger: events can be lost until you put the new password in the configuration and restart the controller.
+        warning: events can be lost until you put the new password in the configuration and restart the controller.
         if: {text: [unable to dial amqp server]}
-    beside: The controller logs `connected to amqp server at` on recovery. The network is unaffected.
+    see-also: The controller logs `connected to amqp server at` on recovery. The network is unaffected.
 
   - id: event-not-written
     title: Controller failed to write an event
     category: controllers
     severity: warning
     program: controller
-    attempt: write events
+    operation: write events
     texts:
       - failed to output event # controller/events/formatter.go
       - failed to output event of type %s # controller/events/formatter.go
@@ -265,9 +266,9 @@ signatures:
     steps:
       - do: Check the free space in the event directory.
         command: df -h {.dir|the directory}; ls -lh {.dir|the directory}
-        machine: the controller's host, in the directory set in `events`
+        run-on: the controller's host, in the directory set in `events`
         if: {not-text: [queue full]}
       - do: Free up space and set `maxbackups` for a file handler, or restart the broker for a queue handler.
-        machine: in the `events` configuration
-        danger: archive old event files before deleting them. They may be your only usage records.
-    beside: The network is unaffected.
+        run-on: in the `events` configuration
+        warning: archive old event files before deleting them. They may be your only usage records.
+    see-also: The network is unaffected.

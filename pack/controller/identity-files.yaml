@@ -1,3 +1,4 @@
+# Errors in the controller's certificate and key files.
 version: 1
 
 signatures:
@@ -34,7 +35,7 @@ signatures:
           goroutine 1 [running]:
           github.com/openziti/ziti/ziti/run.(*ControllerAction).Run(0xfcd39ba80f0, 0xfcd3a3f9b78?, {0xfcd39ba85a0, 0x1, 0x0?})
           	github.com/openziti/ziti/ziti/run/run_controller.go:69 +0xd73
-      other:
+      no-match:
         - '{"arch":"amd64","build-date":"2020-01-01 01:01:01","error":"open /etc/ziti/ctrl1.yml: no such file or directory","file":"github.com/openziti/ziti/ziti/run/run_controller.go:68","func":"github.com/openziti/ziti/ziti/run.(*ControllerAction).Run","go-version":"go1.26.8","level":"error","msg":"error starting ziti-controller","os":"linux","revision":"local","time":"2026-11-22T20:07:35.837Z","version":"v0.0.0"}'
 
   - id: identity-reload
@@ -52,7 +53,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/identity@v1.0.111/identity.go:635","func":"github.com/openziti/identity.(*ID).queueReload.func1","level":"info","msg":"reloading identity configuration","time":"2026-11-22T20:04:17.355Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/identity@v1.0.111/identity.go:637","func":"github.com/openziti/identity.(*ID).queueReload.func1","level":"error","msg":"could not reload identity configuration: tls: private key does not match public key","time":"2026-11-22T20:04:17.355Z"}'
 
   - id: identity-reload-failed
@@ -75,20 +76,20 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/identity@v1.0.111/identity.go:637","func":"github.com/openziti/identity.(*ID).queueReload.func1","level":"error","msg":"could not reload identity configuration: tls: private key does not match public key","time":"2026-11-22T20:04:17.355Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/identity@v1.0.111/identity.go:635","func":"github.com/openziti/identity.(*ID).queueReload.func1","level":"info","msg":"reloading identity configuration","time":"2026-11-22T20:04:17.355Z"}'
 
   - id: identity-watch-failed
-    was: [router-certificate-files-not-watched]
+    aliases: [router-certificate-files-not-watched]
     title: Certificate file watching could not be enabled
     category: certificates
     severity: info
     program: common
-    attempt: renew a certificate
+    operation: renew a certificate
     texts:
       - 'could not enable file watching on identity: %s' # router/env/config.go, from 1.1.5
       - 'could not enable file watching on edge router identity: %s' # router/env/config_edge.go, from 1.1.5
-    normal: This is harmless for a process that renews its own certificate, as routers do.
+    harmless-note: This is harmless for a process that renews its own certificate, as routers do.
     meaning: >-
       The process will load a renewed certificate only when it restarts. Otherwise, it keeps using the old one past
       its expiration.
@@ -110,7 +111,7 @@ signatures:
       - {error: could not find a configured server certificate that matches hostname}
       - {msg: could not find a configured server certificate that matches hostname}
     texts:
-      - 'could not find a configured server certificate that matches hostname [%s]' # controller/env/appenv.go; clients repeat it
+      - 'could not find a configured server certificate that matches hostname [%s]' # controller/env/appenv.go; also logged by clients
     meaning: >-
       Signing enrollment tokens requires a server certificate with the `edge.api.address` host in its SANs. Creating
       enrollments fails with an internal error, but nothing else is affected.
@@ -125,7 +126,7 @@ signatures:
       match:
         - '{"error":"could not find a configured server certificate that matches hostname [ctrl.example.com] in root controller identity nor in xweb identities","file":"github.com/openziti/ziti/controller/model/enrollment_manager.go:120","func":"github.com/openziti/ziti/controller/model.(*EnrollmentManager).Create","level":"error","msg":"could not create enrollment","time":"2026-11-22T20:04:17.355Z"}'
         - '{"file":"github.com/openziti/ziti/v2/controller/env/appenv.go:467","func":"github.com/openziti/ziti/v2/controller/env.(*AppEnv).GetServerCert","level":"error","msg":"could not find a configured server certificate that matches hostname [ctrl.example.com]","time":"2026-11-22T20:04:17.355Z"}'
-      other:
+      no-match:
         - '{"error":"could not find [edge.api.address] value [ctrl.example.com:1280] as a bind point any instance of ApiConfig [edge-client]","file":"github.com/openziti/ziti/ziti/run/run_controller.go:76","func":"github.com/openziti/ziti/ziti/run.(*ControllerAction).Run","level":"error","msg":"unable to create fabric controller","time":"2026-11-22T20:04:17.355Z"}'
 
   - id: identity-file-unreadable
@@ -171,7 +172,7 @@ signatures:
         - '{"error":"error loading [edge.enrollment.signingCert]: open /etc/ziti/signer.key: no such file or directory","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"error loading [edge.enrollment.signingCert]: open /etc/ziti/signer.key: permission denied","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"error loading [edge.enrollment.signingCert]: read /etc/ziti/signer.key: is a directory","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
-      other:
+      no-match:
         - '{"error":"open /etc/ziti/ctrl1.yml: no such file or directory","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"unable to load identity (tls: private key does not match public key)","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"error loading [edge.enrollment.signingCert]: tls: private key does not match public key","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
@@ -197,7 +198,7 @@ signatures:
         - '{"error":"unable to load identity (tls: private key type does not match public key type)","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
         - 'panic: unable to load identity (tls: private key does not match public key)'
         - 'panic: unable to load identity (tls: private key type does not match public key type)'
-      other:
+      no-match:
         - '{"error":"unable to load identity (open /etc/ziti/server.chain.pem: no such file or directory)","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
 
 diagnoses:
@@ -210,10 +211,10 @@ diagnoses:
     remedy:
       - do: Check that the identity file exists and that the service user can read it.
         command: sudo namei -l {lost.path|the file named in the message}; systemctl show -p User ziti-controller
-        machine: '{node}'
+        run-on: '{node}'
       - do: Correct the path or give the service user read access.
-        machine: '{node}'
-        danger: do not make a private key world-readable.
+        run-on: '{node}'
+        warning: do not make a private key world-readable.
       - do: >-
           If the file is lost, restore it from a host backup. If there is no backup, reissue the certificate with this
           procedure.
@@ -223,13 +224,13 @@ diagnoses:
     confirm:
       - command: sudo ls -l {lost.path|the file named in the message}
         expect: a missing file, or permissions that exclude the service user
-    rivals:
+    alternatives:
       - cause: The configuration file is missing.
-        tell: the error would not mention an identity.
+        check: the error would not mention an identity.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
-    hides: [controller-panic, restart-loop, config-file-missing, config-malformed]
-    shows: [identity-load-failed, start-failed-config, panic-config, panic-at-start, panic-logged, peer-conn-refused]
-    over:
+    suppresses: [controller-panic, restart-loop, config-file-missing, config-malformed]
+    evidence: [identity-load-failed, start-failed-config, panic-config, panic-at-start, panic-logged, peer-conn-refused]
+    resolved-by:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: identity-file-unreadable, at: node, as: lost}]}
@@ -246,24 +247,24 @@ diagnoses:
     remedy:
       - do: Check the clock, because a wrong time can invalidate a good certificate.
         command: timedatectl
-        machine: '{node}'
+        run-on: '{node}'
       - do: Check the subject, issuer and dates of `identity.server_cert` and any certificates in the `web` section.
         command: sudo openssl x509 -noout -subject -issuer -dates -in "${CERT:?the identity.server_cert path}"
-        machine: '{node}'
+        run-on: '{node}'
       - do: "Reissue the invalid certificate:"
       - recipe: recipe-controller-certificate
         with: {node: '{node}'}
     confirm:
       - command: sudo openssl verify -CAfile "${CA:?the identity.ca path}" -untrusted "${CERT:?the identity.server_cert path}" "$CERT"
         expect: the same verification error
-    rivals:
+    alternatives:
       - cause: The host's clock is wrong.
-        tell: '`current time` in the error would differ from the actual time.'
+        check: '`current time` in the error would differ from the actual time.'
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     explains: [quorum-loss]
-    hides: [controller-panic, restart-loop, killed-without-trace]
-    shows: [start-failed-config, controller-did-not-start, go-panic, panic-config, panic-at-start, panic-logged, cert-expired, cert-unknown-authority, cert-name-mismatch, peer-conn-refused]
-    over:
+    suppresses: [controller-panic, restart-loop, killed-without-trace]
+    evidence: [start-failed-config, controller-did-not-start, go-panic, panic-config, panic-at-start, panic-logged, cert-expired, cert-unknown-authority, cert-name-mismatch, peer-conn-refused]
+    resolved-by:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: [start-failed-config, panic-config], at: node, as: bad, where: {error: "~x509: "}}, {absent: [identity-load-failed, peer-cert-wrong-name], at: node}]}
@@ -277,10 +278,10 @@ diagnoses:
     remedy:
       - do: Compare the public key hashes to find the key that matches the certificate.
         command: sudo openssl x509 -noout -pubkey -in "${CERT:?the certificate file}" | openssl sha256; sudo openssl pkey -pubout -in "${KEY:?the key file}" | openssl sha256
-        machine: '{refusal.address.name,refusal.address,node|the controller with the wrong key}'
+        run-on: '{refusal.address.name,refusal.address,node|the controller with the wrong key}'
       - do: Configure the matching key and certificate.
-        machine: '{refusal.address.name,refusal.address,node|the controller with the wrong key}'
-        danger: back up both files first. A lost private key cannot be recovered.
+        run-on: '{refusal.address.name,refusal.address,node|the controller with the wrong key}'
+        warning: back up both files first. A lost private key cannot be recovered.
       - do: If no matching pair exists, reissue the certificate with this procedure.
         command: zlog rules show recipe-controller-certificate
       - recipe: recipe-start
@@ -288,17 +289,17 @@ diagnoses:
     confirm:
       - command: sudo openssl x509 -noout -pubkey -in "${CERT:?the certificate file}" | openssl sha256; sudo openssl pkey -pubout -in "${KEY:?the key file}" | openssl sha256
         expect: two different hashes
-    rivals:
+    alternatives:
       - cause: A key or certificate file is missing.
-        tell: the error would include a path.
+        check: the error would include a path.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     explains: [quorum-loss]
-    hides: [controller-panic, restart-loop, identity-file-missing, config-malformed, join-unreachable]
-    shows: [tls-decrypt-error, tls-invalid-client-signature, channel-hello-failed, start-failed-config, panic-at-start, panic-config, peer-conn-refused]
-    over:
+    suppresses: [controller-panic, restart-loop, identity-file-missing, config-malformed, join-unreachable]
+    evidence: [tls-decrypt-error, tls-invalid-client-signature, channel-hello-failed, start-failed-config, panic-at-start, panic-config, peer-conn-refused]
+    resolved-by:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: identity-key-wrong, at: node}]}
       - {name: detected by a dialing peer, confidence: certain, summary: '{node} rejects the controller at {refusal.address}, which is using the wrong key.', blame: [refusal.address], steps: [{see: peer-key-wrong, at: node, as: refusal}]}
       - {name: reported by its peers, confidence: likely, summary: 'Peers reject {node} because it is using the wrong key.', steps: [{see: own-key-wrong, at: node, times: 2}]}
-      - {name: detected on an incoming connection, confidence: likely, summary: '{dialled} repeatedly receives connections from a peer that is using the wrong key.', steps: [{see: tls-invalid-client-signature, at: dialled, times: 4, in: 5m}]}
+      - {name: detected on an incoming connection, confidence: likely, summary: '{dialed} repeatedly receives connections from a peer that is using the wrong key.', steps: [{see: tls-invalid-client-signature, at: dialed, times: 4, in: 5m}]}

@@ -1,3 +1,4 @@
+# Internal controller errors.
 version: 1
 
 signatures:
@@ -38,12 +39,12 @@ signatures:
     meaning: An internal assertion failed or a detail was omitted from a response. Access is unaffected.
 
   - id: panic-in-a-controller-worker
-    was: [router-msg-panic]
+    aliases: [router-msg-panic]
     title: Controller recovered from a panic in a worker
     category: circuits
     severity: error
     program: controller
-    attempt: keep the network in order
+    operation: synchronize network state
     texts:
       - panic during message send to router # controller/network/network.go
       - 'panic in connect events handler: %s' # controller/handler_edge_ctrl/connect_events.go, from 2.0.0-pre12
@@ -61,8 +62,8 @@ signatures:
         if: {text: [panic during command processing]}
       - do: Save the log message, including its `backtrace`.
       - do: Upgrade the controller. If it already runs the latest version, report the bug with that message.
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           authentication and new connections fail during the restart, but existing connections stay up. Back up first
           with `ziti agent controller snapshot-db FILE`.
 
@@ -102,13 +103,13 @@ signatures:
     category: controllers
     severity: info
     program: controller
-    attempt: answer a request
+    operation: handle a request
     texts:
       - error while sending success response # controller/handler_peer_ctrl/add_peer.go
       - error while sending error response # controller/handler_peer_ctrl/response.go
       - unable to encode api error # controller/handler_peer_ctrl/response.go
     capture: [error, apiErr]
-    normal: This is expected while a controller shuts down.
+    harmless-note: This is expected while a controller shuts down.
     meaning: The request was processed, but the peer will time out even if its change was applied.
 
   - id: snapshot-leftover
@@ -170,7 +171,7 @@ signatures:
     category: controllers
     severity: info
     program: controller
-    attempt: open or upgrade the database
+    operation: open or upgrade the database
     texts:
       - snapshotting database to file # controller/storage/boltz/db.go
     capture: [path]
@@ -243,7 +244,7 @@ signatures:
       the disconnect. An interrupted `ziti fabric validate …` also causes `failed to close channel`.
 
   - id: internal-consistency-messages
-    was: [config-future-error, mesh-invalid-connid, mesh-listener-closed, mesh-send-response-failed]
+    aliases: [config-future-error, mesh-invalid-connid, mesh-listener-closed, mesh-send-response-failed]
     title: Controller logged an internal diagnostic message
     category: controllers
     severity: info
@@ -331,7 +332,7 @@ signatures:
       accepted peer connection logs `exited`. Report any other message to OpenZiti if it is frequent.
 
   - id: shared-internal-messages
-    was: [agent-conn-error]
+    aliases: [agent-conn-error]
     title: Process logged an internal diagnostic message
     category: controllers
     severity: info

@@ -1,3 +1,4 @@
+# Adding a controller to a cluster.
 version: 1
 
 signatures:
@@ -26,7 +27,7 @@ signatures:
       match:
         - '{"command":0,"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).appendConfigurationEntry","level":"info","msg":"updating configuration","server-addr":"tls:127.0.1.2:6262","server-id":"ctrl2","servers":"[[{Suffrage:Voter ID:ctrl1 Address:tls:127.0.1.1:6262} {Suffrage:Voter ID:ctrl2 Address:tls:127.0.1.2:6262}]]","time":"2026-11-22T19:45:00.376Z"}'
         - '{"command":3,"file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).appendConfigurationEntry","level":"info","msg":"updating configuration","server-addr":"","server-id":"tls:localhost:27363","servers":"[[{Suffrage:Voter ID:ctrl1 Address:tls:localhost:27361}]]","time":"2026-11-22T19:45:00.376Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/api.go","func":"github.com/hashicorp/raft.NewRaft","index":0,"level":"info","msg":"initial configuration","servers":"[[]]","time":"2026-11-22T19:44:53.783Z"}'
 
   - id: members-updated
@@ -38,7 +39,7 @@ signatures:
       - {msg: updated servers configuration}
     capture:
       list: configuration
-      first: [{field: configuration, regex: '"ID":"([^"]+)"'}, {field: configuration, regex: 'Servers: ([^\s>,\]]+)->'}] # of its members; a blank node of 2.1 writes a list without any
+      first: [{field: configuration, regex: '"ID":"([^"]+)"'}, {field: configuration, regex: 'Servers: ([^\s>,\]]+)->'}] # the member list, which is empty on an uninitialized 2.1 node
       second: [{field: configuration, regex: '"ID":"[^"]+".*"ID":"([^"]+)"'}, {field: configuration, regex: 'Servers: [^\s>,\]]+->[^\s,\]]+,? ([^\s>,\]]+)->'}]
     meaning: >-
       The list in `configuration` must be identical on all members at a given index. An uninitialized 2.1 controller
@@ -48,7 +49,7 @@ signatures:
     samples:
       match:
         - '{"configuration":"ServersWithIndex[Index: 13, Servers: ctrl1->tls:localhost:27361, ctrl2->tls:localhost:27362]","file":"github.com/openziti/ziti/v2/controller/raft/fsm.go:304","func":"github.com/openziti/ziti/v2/controller/raft.(*BoltDbFsm).StoreConfiguration","level":"info","msg":"updated servers configuration","time":"2026-11-22T19:45:00.376Z"}'
-      other:
+      no-match:
         - '{"configuration":{"Servers":[],"Index":0},"file":"github.com/openziti/ziti/v2/controller/raft/fsm.go:274","func":"github.com/openziti/ziti/v2/controller/raft.(*BoltDbFsm).GetCurrentState","level":"info","msg":"initialized servers configuration","time":"2026-11-22T19:45:00.376Z"}'
 
   - id: already-member
@@ -65,7 +66,7 @@ signatures:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/member.go:111","func":"github.com/openziti/ziti/controller/raft.(*Controller).HandleAddPeerAsLeader","level":"info","msg":"node ctrl2 at tls:127.0.1.2:6262 already member of cluster, ignoring join request","time":"2026-11-22T19:45:00.376Z"}'
         - '{"file":"github.com/openziti/ziti/v2/controller/raft/member.go:151","func":"github.com/openziti/ziti/v2/controller/raft.(*Controller).HandleAddPeerAsLeader","level":"info","msg":"node ctrl2 at tls:127.0.1.2:6262 already member of cluster matching request, ignoring join request","time":"2026-11-22T19:45:00.376Z"}'
-      other:
+      no-match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.join: (node not member of bootstrapped cluster, unable to add peers)","operation":"cluster.join","time":"2026-11-22T19:33:06.328Z"}'
 
   - id: join-request
@@ -83,7 +84,7 @@ signatures:
     samples:
       match:
         - '{"_context":"ch{ctrl.mesh}-\u003eu{classic}-\u003ei{ctrl1/zpLz}","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/add_peer.go:59","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.(*addPeerHandler).handleAddPeer","level":"info","msg":"received join request id: ctrl1, addr: tls:127.0.2.1:6262, voter: false","time":"2026-11-22T19:33:06.328Z"}'
-      other:
+      no-match:
         - '{"_context":"ch{ctrl.mesh}-\u003eu{classic}-\u003ei{6Obr}","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/remove_peer.go:58","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.(*removePeerHandler).handleRemovePeer","level":"info","msg":"received remove request id: ctrl3","time":"2026-11-22T20:12:02.858Z"}'
 
   - id: agent-op-failed
@@ -116,7 +117,7 @@ signatures:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/v2/common/handler_common/common.go:35","func":"github.com/openziti/ziti/v2/common/handler_common.SendOpResult","level":"error","msg":"agent error performing init.edge: (controller not running in clustered mode)","operation":"init.edge","time":"2026-11-22T19:33:06.328Z"}'
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing raft.join: (no leader, unable to forward request)","operation":"raft.join","time":"2026-11-22T19:33:06.328Z"}'
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing db.snapshot: (open /backup/ctrl.db: permission denied)","operation":"db.snapshot","time":"2026-11-22T19:33:06.328Z"}'
-      other:
+      no-match:
         - '{"_context":"ch{ctrl}-\u003eu{classic}-\u003ei{WRHO}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"router-1 error performing create.terminator: (invalid service id)","operation":"create.terminator","time":"2026-11-22T19:33:06.328Z"}'
 
   - id: join-target-not-member
@@ -142,7 +143,7 @@ signatures:
       match:
         - '{"error":"node not member of bootstrapped cluster, unable to add peers","level":"error","msg":"failed to join cluster","time":"2026-11-22T19:33:06.328Z"}'
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.join: (node not member of bootstrapped cluster, unable to add peers)","operation":"cluster.join","time":"2026-11-22T19:33:06.328Z"}'
-      other:
+      no-match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{mxAZ}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.remove-peer: (no leader, unable to forward request)","operation":"cluster.remove-peer","time":"2026-11-22T19:52:19.181Z"}'
 
   - id: join-peer-unreachable
@@ -185,7 +186,7 @@ signatures:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:127.0.3.3:6262: dial tcp 127.0.3.3:6262: connect: connection refused)","operation":"cluster.add-peer","time":"2026-11-22T20:03:11.901Z"}'
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/v2/common/handler_common/common.go:35","func":"github.com/openziti/ziti/v2/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to reach peer at ''tls:127.0.3.3:6262'' to add it to the cluster; if this node has no inbound ports open (e.g. behind a firewall), run the join from the joining node instead (''ziti agent cluster add -i \u003cjoining-node\u003e \u003cjoining-node-advertise-addr\u003e''): unable to dial tls:127.0.3.3:6262: dial tcp 127.0.3.3:6262: i/o timeout)","operation":"cluster.add-peer","time":"2026-11-22T20:03:11.901Z"}'
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/v2/common/handler_common/common.go:35","func":"github.com/openziti/ziti/v2/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.join: (unable to retrieve peer advertise address)","operation":"cluster.join","time":"2026-11-22T20:03:11.901Z"}'
-      other:
+      no-match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{9O79}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:127.0.3.2:6262: local cluster id c8297388-d397-4580-bc22-6844e5e36efe doesn''t match peer cluster id 667898f7-d99a-4c9b-8206-4a32a0c4dfab)","operation":"cluster.add-peer","time":"2026-11-22T19:36:28.397Z"}'
         - '{"address":"tls:127.0.2.3:6262","error":"error dialing peer tls:127.0.2.3:6262: dial tcp 127.0.2.3:6262: connect: connection refused","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T20:07:53.200Z"}'
 
@@ -214,7 +215,7 @@ signatures:
         - '{"error":"error removing existing node ctrl3: leadership lost while committing log","level":"error","msg":"failed to remove member","time":"2026-11-22T19:33:06.328Z"}'
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (add peer failed: node is not the leader)","operation":"cluster.add-peer","time":"2026-11-22T19:33:06.328Z"}'
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/v2/common/handler_common/common.go:35","func":"github.com/openziti/ziti/v2/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.remove-peer: (error removing existing node ctrl3: leadership lost while committing log)","operation":"cluster.remove-peer","time":"2026-11-22T19:33:06.328Z"}'
-      other:
+      no-match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:127.0.3.3:6262: dial tcp 127.0.3.3:6262: connect: connection refused)","operation":"cluster.add-peer","time":"2026-11-22T20:03:11.901Z"}'
 
   - id: unsupported-peer-address
@@ -233,7 +234,7 @@ signatures:
       match:
         - '{"error":"unsupported peer address format ''ctrl2:6262''","level":"error","msg":"failed to add member","time":"2026-11-22T19:33:06.328Z"}'
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unsupported peer address format ''ctrl2:6262'')","operation":"cluster.add-peer","time":"2026-11-22T19:33:06.328Z"}'
-      other:
+      no-match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:127.0.3.3:6262: dial tcp 127.0.3.3:6262: connect: connection refused)","operation":"cluster.add-peer","time":"2026-11-22T20:03:11.901Z"}'
 
   - id: no-advertise-address
@@ -256,7 +257,7 @@ signatures:
       match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (peer at tls:127.0.3.3:6262 did not supply advertise address)","operation":"cluster.add-peer","time":"2026-11-22T19:33:06.328Z"}'
         - '{"error":"peer at tls:127.0.3.3:6262 did not supply advertise address","file":"github.com/openziti/ziti/controller/raft/raft.go:729","func":"github.com/openziti/ziti/controller/raft.(*Controller).addConfiguredBootstrapMembers","level":"error","msg":"unable to get id for bootstrap member [tls:127.0.3.3:6262]","time":"2026-11-22T19:33:06.328Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/v2/controller/agent.go:210","func":"github.com/openziti/ziti/v2/controller.(*Controller).agentOpRaftJoinCluster","level":"info","msg":"using peer advertise address ''tls:ctrl1.example.com:6262'' instead of given address ''tls:127.0.2.1:6262''","time":"2026-11-22T19:33:06.328Z"}'
 
   - id: using-peer-advertise
@@ -275,7 +276,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/v2/controller/agent.go:210","func":"github.com/openziti/ziti/v2/controller.(*Controller).agentOpRaftJoinCluster","level":"info","msg":"using peer advertise address ''tls:ctrl1.example.com:6262'' instead of given address ''tls:127.0.2.1:6262''","time":"2026-11-22T19:33:06.328Z"}'
-      other:
+      no-match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/v2/common/handler_common/common.go:35","func":"github.com/openziti/ziti/v2/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.join: (unable to retrieve peer advertise address)","operation":"cluster.join","time":"2026-11-22T20:03:11.901Z"}'
 
 diagnoses:
@@ -293,14 +294,14 @@ diagnoses:
           Determine which controller to keep. It is usually the original at {swap.old|the old address}, not the one at
           {swap.new|the new address}.
         command: sudo ls -lR "${DATADIR:?the cluster.dataDir path}"
-        machine: both hosts
+        run-on: both hosts
       - do: Stop and disable the duplicate.
         command: sudo systemctl disable --now ziti-controller
-        machine: the duplicate's host
-        danger: >-
+        run-on: the duplicate's host
+        warning: >-
           stopping the wrong controller can cause quorum loss. In a two-member cluster, do the next step first,
           because adding a member requires a leader.
-        takes: stop
+        impact: stop
         member: '{.another}'
       - recipe: recipe-add-member
         with: {do: 'If the member list does not show the correct address for this ID, re-add the controller you kept. It retains its data.', address: '{swap.old}'}
@@ -309,17 +310,17 @@ diagnoses:
           If you also need the second controller, reissue its certificates with a unique ID, then reset its data
           directory and add it.
         command: zlog rules show recipe-controller-certificate; zlog rules show recipe-fresh-data
-        danger: do not start it with its old certificate, or it will displace the first controller again.
+        warning: do not start it with its old certificate, or it will displace the first controller again.
     confirm:
       - command: ziti agent cluster list
         expect: the ID listed once, with only one of the two addresses
-    rivals:
+    alternatives:
       - cause: A member moved to a new address.
-        tell: the old process would have stopped before the new one joined.
+        check: the old process would have stopped before the new one joined.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     explains: [duplicate-controller-name, not-initialized, advertise-address-changed, quorum-loss, raft-log-lost, removed-member-still-running]
-    hides: [database-locked]
-    shows: [raft-updating-config, raft-peer-removed]
+    suppresses: [database-locked]
+    evidence: [raft-updating-config, raft-peer-removed]
     when:
       - confidence: certain
         blame: [leader]
@@ -346,15 +347,15 @@ diagnoses:
     confirm:
       - command: ziti agent cluster list
         expect: two members, or one member that has the other's ID
-    rivals:
+    alternatives:
       - cause: API clients are creating entities with duplicate names.
-        tell: the failed command would concern an identity or service instead of a controller.
+        check: the failed command would concern an identity or service instead of a controller.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
-    shows: [controller-record-not-updated, cluster-change-failed-here]
+    evidence: [controller-record-not-updated, cluster-change-failed-here]
     when:
       - confidence: likely
         steps:
-          # a record that is stored twice while the leadership moves fails once, too, and bears the member's own id as name
+          # A record stored twice during a leadership change also fails once, but its name is the member's own ID.
           - {see: controller-record-not-updated, at: leader, as: failure, where: {error: "~must be unique", id: "!$self.name"}}
           - {absent: raft-entering-leader, at: leader, within: {of: failure, from: -5s, to: 1s}}
 
@@ -369,24 +370,24 @@ diagnoses:
     remedy:
       - do: Test the connection to the joining controller's port.
         command: nc -vz -w 5 {added.address.host,member.host|the hostname} {added.address.port,member.port|the port}
-        machine: '{leader}'
+        run-on: '{leader}'
       - do: If the connection fails, check that the controller is running and listening, and review its log.
         command: systemctl status ziti-controller; sudo ss -ltnp
-        machine: the new controller's host
+        run-on: the new controller's host
       - do: Open the port, or correct `ctrl.options.advertiseAddress` and restart the controller.
-        machine: the new controller's host
+        run-on: the new controller's host
       - do: >-
           If the controller is standalone, replace `db:` with a `cluster` section (`raft` before 1.4) that has an
           empty `dataDir`, then start it.
-        machine: the new controller's host
-        danger: its existing database is not copied into the cluster, so back it up first.
+        run-on: the new controller's host
+        warning: its existing database is not copied into the cluster, so back it up first.
       - do: If the member is listed with the wrong address, remove it by ID.
         command: ziti agent cluster remove {member.id|the listed ID}
-        machine: '{leader}, as root'
-        danger: >-
+        run-on: '{leader}, as root'
+        warning: >-
           a wrong ID removes a healthy member. Removal requires a leader, so if there is none, point the stored
           address to the new controller instead.
-        takes: remove
+        impact: remove
         member: '{member}'
       - recipe: recipe-agent
       - recipe: recipe-add-member
@@ -394,15 +395,15 @@ diagnoses:
     confirm:
       - command: ziti agent cluster list
         expect: the member listed with CONNECTED false
-    rivals:
+    alternatives:
       - cause: The member is only temporarily down.
-        tell: it would have connected earlier, and its own log would show a shutdown.
+        check: it would have connected earlier, and its own log would show a shutdown.
       - cause: The joining controller failed to start or was not listening yet.
-        tell: its log shows a startup error or a startup at that time. If so, add it again.
+        check: its log shows a startup error or a startup at that time. If so, add it again.
     references: ["https://github.com/openziti/ziti/issues/3841"]
     explains: [quorum-loss]
-    hides: [not-initialized]
-    shows: [peer-conn-refused, peer-timeout, peer-dns, join-peer-unreachable, agent-op-failed, no-type-header]
+    suppresses: [not-initialized]
+    evidence: [peer-conn-refused, peer-timeout, peer-dns, join-peer-unreachable, agent-op-failed, no-type-header]
     when:
       - confidence: certain
         blame: [leader]

@@ -1,3 +1,4 @@
+# Leadership transfers, failovers and flapping.
 version: 1
 
 signatures:
@@ -14,7 +15,7 @@ signatures:
     samples:
       match:
         - '{"_context":"ch{ctrl.mesh}-\u003eu{classic}-\u003ei{6Obr}","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/transfer_leadership.go:59","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.(*transferLeadershipHandler).handleTransferLeadership","level":"info","msg":"received transfer leadership id: ctrl2","time":"2026-11-22T20:12:02.858Z"}'
-      other:
+      no-match:
         - '{"_context":"ch{ctrl.mesh}-\u003eu{classic}-\u003ei{6Obr}","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/remove_peer.go:58","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.(*removePeerHandler).handleRemovePeer","level":"info","msg":"received remove request id: ctrl3","time":"2026-11-22T20:12:02.858Z"}'
         - '{"file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).initiateLeadershipTransfer","level":"info","msg":"cannot transfer leadership to itself","time":"2026-11-22T19:33:06.328Z"}'
 
@@ -37,7 +38,7 @@ signatures:
       match:
         - '{"file":"github.com/openziti/ziti/v2/controller/raft/raft.go:729","func":"github.com/openziti/ziti/v2/controller/raft.(*Controller).setupPreferredLeaderTransfer.func1","level":"info","msg":"non-preferred controller gained leadership, scheduling transfer in 10s","time":"2026-11-22T19:33:52.516Z"}'
         - '{"file":"github.com/openziti/ziti/v2/controller/raft/raft.go:732","func":"github.com/openziti/ziti/v2/controller/raft.(*Controller).setupPreferredLeaderTransfer","level":"info","msg":"non-preferred controller is already leader at setup time, scheduling transfer in 10s (safety net)","time":"2026-11-22T19:33:52.516Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/v2/controller/raft/raft.go:722","func":"github.com/openziti/ziti/v2/controller/raft.(*Controller).setupPreferredLeaderTransfer","level":"info","msg":"this controller is NOT a preferred leader, setting up leadership transfer handlers","time":"2026-11-22T19:33:52.516Z"}'
 
   - id: preferred-transfer
@@ -48,7 +49,7 @@ signatures:
     when:
       - {msg: {is: "transferring leadership to preferred leader"}}
       - {msg: {is: "leadership transfer to preferred leader succeeded"}}
-    normal: This is expected whenever a non-preferred controller wins an election.
+    harmless-note: This is expected whenever a non-preferred controller wins an election.
     meaning: A preferred leader, shown in `targetPeer`, is connected and will take over.
     causes:
       - The preferred controller restarted and is regaining leadership.
@@ -57,7 +58,7 @@ signatures:
       match:
         - '{"file":"github.com/openziti/ziti/v2/controller/raft/raft.go:777","func":"github.com/openziti/ziti/v2/controller/raft.(*Controller).transferToPreferredLeader","level":"info","msg":"transferring leadership to preferred leader","targetPeer":"ctrl2","time":"2026-11-22T19:33:02.328Z"}'
         - '{"file":"github.com/openziti/ziti/v2/controller/raft/raft.go:787","func":"github.com/openziti/ziti/v2/controller/raft.(*Controller).transferToPreferredLeader","level":"info","msg":"leadership transfer to preferred leader succeeded","targetPeer":"ctrl2","time":"2026-11-22T19:33:06.328Z"}'
-      other:
+      no-match:
         - '{"error":"error transferring leadership: leadership transfer timeout","file":"github.com/openziti/ziti/v2/controller/raft/raft.go:783","func":"github.com/openziti/ziti/v2/controller/raft.(*Controller).transferToPreferredLeader","level":"warning","msg":"leadership transfer to preferred leader failed, will try next","targetPeer":"ctrl2","time":"2026-11-22T19:33:06.328Z"}'
 
   - id: acting-as-leader
@@ -76,7 +77,7 @@ signatures:
       match:
         - '{"file":"github.com/openziti/ziti/controller/model/controller_manager.go:226","func":"github.com/openziti/ziti/controller/model.(*ControllerManager).PeersConnected","level":"info","msg":"acting as leader, updating controllers with peers, self: 8d78063563749dbcd334d31c5c67f236d827f943, peers: 2787815592df42c28f51fce5e6d8effb561fd495","time":"2026-11-22T19:45:01.835Z"}'
         - '{"file":"github.com/openziti/ziti/controller/model/controller_manager.go:222","func":"github.com/openziti/ziti/controller/model.(*ControllerManager).UpdateControllerState","level":"info","msg":"acting as leader, updating controllers from peers, connectEvt? true, self: 8d78063563749dbcd334d31c5c67f236d827f943, peer count: 1, peers: fccb669cbc6da8fcde8e039c36a53007bfd1f715","time":"2026-11-22T19:45:33.564Z"}'
-      other:
+      no-match:
         - '{"error":"controller with id ctrl1 not found","file":"github.com/openziti/ziti/controller/model/controller_manager.go:320","func":"github.com/openziti/ziti/controller/model.(*ControllerManager).PeersDisconnected","level":"error","msg":"could not update controller during peer(s) disconnection","time":"2026-11-22T20:11:46.205Z"}'
 
   - id: raft-new-leader-stepping-down
@@ -85,7 +86,7 @@ signatures:
     severity: warning
     when:
       - {msg: "new leader elected, stepping down"}
-    normal: Stepping down is expected after a leadership transfer or a failover that this controller missed.
+    harmless-note: Stepping down is expected after a leadership transfer or a failover that this controller missed.
     meaning: >-
       A leadership verification failed to reach quorum. No official version through 2.1 runs this verification, so the
       message indicates a custom build.
@@ -98,7 +99,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).leaderLoop","level":"warning","msg":"new leader elected, stepping down","time":"2026-11-22T20:15:32.372Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).checkLeaderLease","level":"warning","msg":"failed to contact quorum of nodes, stepping down","time":"2026-11-22T20:15:32.372Z"}'
 
 diagnoses:
@@ -116,23 +117,23 @@ diagnoses:
           Check each former leader's host and log. A gap in the log indicates a stalled host, while lost contact with
           one peer indicates the network.
         command: sudo journalctl -k | grep -iE 'hung|stall|oom|i/o error' | tail
-        machine: each leader's host
+        run-on: each leader's host
       - do: Transfer leadership to the most stable connected voter as a stopgap.
         command: ziti agent cluster transfer-leadership "${NODE_ID:?the ID shown by ziti agent cluster list}"
-        machine: any member, as root
-        danger: writes fail for a few seconds. A controller with `preferredLeader` set will soon take leadership back.
+        run-on: any member, as root
+        warning: writes fail for a few seconds. A controller with `preferredLeader` set will soon take leadership back.
       - recipe: recipe-agent
     confirm:
       - command: ziti agent cluster list
         expect: different leaders across repeated runs
-    rivals:
+    alternatives:
       - cause: A single failover occurred.
-        tell: the leader would change once and remain stable.
+        check: the leader would change once and remain stable.
       - cause: An operator transferred leadership.
-        tell: the new leader would start its election without a missed heartbeat.
+        check: the new leader would start its election without a missed heartbeat.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
-    hides: [failover]
-    shows: [raft-stepping-down-quorum, raft-entering-leader, raft-failed-to-contact, raft-heartbeat-timeout]
+    suppresses: [failover]
+    evidence: [raft-stepping-down-quorum, raft-entering-leader, raft-failed-to-contact, raft-heartbeat-timeout]
     when:
       - confidence: certain
         blame: [node]
@@ -150,25 +151,25 @@ diagnoses:
     remedy:
       - do: Find the configured timeouts.
         command: sudo grep -nE '(heartbeat|election|leaderLease)Timeout' "${CONFIG:?the configuration file}"
-        machine: each controller's host
+        run-on: each controller's host
       - do: >-
           Remove them to use the defaults (election 5s, heartbeat 3s, leader lease 3s), or set them well above the
           longest observed pause.
-        machine: each controller's host
-        danger: >-
+        run-on: each controller's host
+        warning: >-
           the controller will not start if `electionTimeout` is below `heartbeatTimeout` or `leaderLeaseTimeout` is
           above it.
       - recipe: recipe-restart-each
     confirm:
       - command: ziti agent cluster list
         expect: leader changes with no process restarts
-    rivals:
+    alternatives:
       - cause: The network is dropping packets.
-        tell: contact would be lost after the default timeouts instead of milliseconds.
+        check: contact would be lost after the default timeouts instead of milliseconds.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     explains: [leadership-flapping]
-    hides: [failover, process-frozen, quorum-loss]
-    shows: [raft-failed-to-contact, raft-stepping-down-quorum]
+    suppresses: [failover, process-frozen, quorum-loss]
+    evidence: [raft-failed-to-contact, raft-stepping-down-quorum]
     when:
       - confidence: certain
         blame: [leader]
@@ -193,11 +194,11 @@ diagnoses:
     confirm:
       - command: ziti agent cluster list
         expect: one leader and all members connected, when run on the leader
-    rivals:
+    alternatives:
       - cause: Leadership is flapping.
-        tell: the failover would repeat within minutes.
+        check: the failover would repeat within minutes.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
-    shows: [raft-heartbeat-timeout, raft-election-won, raft-leadership-lost-committing]
+    evidence: [raft-heartbeat-timeout, raft-election-won, raft-leadership-lost-committing]
     when:
       - confidence: certain
         blame: [node]
@@ -227,12 +228,12 @@ diagnoses:
     remedy:
       - do: No action is needed.
     confirm: [{command: "ziti agent cluster list", expect: "the new leader"}]
-    rivals:
+    alternatives:
       - cause: The cluster failed over.
-        tell: the new leader would first log a missed heartbeat.
+        check: the new leader would first log a missed heartbeat.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
-    hides: [failover]
-    shows: [transfer-request]
+    suppresses: [failover]
+    evidence: [transfer-request]
     when:
       - {confidence: certain, blame: [node], steps: [{see: fact:leader-moved, at: node}]}
       - {confidence: certain, blame: [node], steps: [{see: transfer-request, at: node}]}
@@ -248,9 +249,9 @@ diagnoses:
     confirm:
       - command: ziti agent cluster list
         expect: all members connected, when run on the leader
-    rivals:
+    alternatives:
       - cause: The controller crashed.
-        tell: no shutdown messages would be logged.
+        check: no shutdown messages would be logged.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/upgrading"]
     when:
       - {confidence: certain, steps: [{see: fact:restart, at: node, where: {how: clean}}]}
@@ -270,18 +271,18 @@ diagnoses:
     remedy:
       - do: Check the host for hypervisor events, CPU steal, disk latency or memory pressure at that time.
         command: sudo journalctl -k | grep -iE 'hung|stall|oom|i/o error|clocksource' | tail
-        machine: '{node}'
+        run-on: '{node}'
     confirm:
       - command: ziti agent stack
         expect: an immediate response if the process has resumed
-    rivals:
+    alternatives:
       - cause: The network was partitioned.
-        tell: the controller would have kept logging.
+        check: the controller would have kept logging.
     explains: [leadership-flapping, quorum-loss]
-    hides: [network-partition, asymmetric-network-partition, failover]
-    shows: [raft-failed-to-contact, raft-stepping-down-quorum, peer-timeout, cluster-peer-not-connected, other-controller-silent, cluster-change-failed-here, controller-record-not-updated]
+    suppresses: [network-partition, asymmetric-network-partition, failover]
+    evidence: [raft-failed-to-contact, raft-stepping-down-quorum, peer-timeout, cluster-peer-not-connected, other-controller-silent, cluster-change-failed-here, controller-record-not-updated]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
-    over:
+    resolved-by:
       - {see: [raft-entering-follower, raft-entering-leader, peer-connected, raft-pipelining], at: node}
     when:
       - {confidence: likely, blame: [node], steps: [{see: fact:frozen, at: node, as: pause}]}

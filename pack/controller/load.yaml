@@ -1,3 +1,4 @@
+# Rate limits and timeouts on an overloaded controller.
 version: 1
 
 signatures:
@@ -24,7 +25,7 @@ signatures:
         - '{"error":"timed out enqueuing operation","level":"error","msg":"could not create identity","time":"2026-11-22T19:43:15.356Z"}'
         - '{"cause":"timed out enqueuing operation","error":"Too many requests to alter state have been issued. Please slow your request rate or try again later.","level":"error","msg":"unable to execute command","time":"2026-11-22T19:43:15.356Z"}'
         - '{"level":"error","msg":"could not create identity: timed out enqueuing operation","time":"2026-11-22T19:43:15.356Z"}'
-      other:
+      no-match:
         - '{"error":"timed out","file":"github.com/openziti/ziti/controller/model/controller_manager.go:379","func":"github.com/openziti/ziti/controller/model.(*ControllerManager).UpdateSelfOnNewLeader","level":"error","msg":"could not update self","time":"2026-11-22T19:43:15.356Z"}'
 
   - id: index-wait-timeout
@@ -46,7 +47,7 @@ signatures:
     samples:
       match:
         - '{"error":"timed out","file":"github.com/openziti/ziti/controller/model/controller_manager.go:379","func":"github.com/openziti/ziti/controller/model.(*ControllerManager).UpdateSelfOnNewLeader","level":"error","msg":"could not update self","time":"2026-11-22T19:43:15.356Z"}'
-      other:
+      no-match:
         - '{"error":"timed out enqueuing operation","level":"error","msg":"could not create identity","time":"2026-11-22T19:43:15.356Z"}'
         - '{"error":"timed out","file":"github.com/openziti/ziti/router/xgress_edge/hosted.go:369","func":"github.com/openziti/ziti/router/xgress_edge.(*hostedServiceRegistry).establishTerminator","level":"error","msg":"error establishing terminator","time":"2026-11-22T19:43:15.356Z"}'
 
@@ -55,13 +56,13 @@ signatures:
     category: load
     severity: error
     program: controller
-    attempt: call the controller's API
+    operation: call the controller's API
     when:
       - {msg: 'timeout for request hit, returning Service Unavailable 503'}
     texts:
-      - The requested operation took too much time to reply # controller/apierror/messages.go; clients repeat it
+      - The requested operation took too much time to reply # controller/apierror/messages.go; also logged by clients
     capture: [url, method]
-    normal: >-
+    harmless-note: >-
       A few among thousands of requests are expected, because a client that disconnects early also triggers the
       message.
     meaning: >-
@@ -77,22 +78,22 @@ signatures:
     steps:
       - do: Check the host's load and disk.
         command: uptime; vmstat 1 5; df -h
-        machine: the controller's host
+        run-on: the controller's host
       - do: If only writes (POST, PUT, PATCH or DELETE) fail, check that the cluster has a leader.
         command: ziti agent cluster list
-        machine: the controller's host
+        run-on: the controller's host
       - do: If only authentication fails, test the identity provider's JWKS endpoint.
         command: curl -v {.jwksendpoint|the JWKS endpoint}
-        machine: the controller's host
+        run-on: the controller's host
       - do: Capture a stack dump for a bug report.
         command: ziti agent stack > /var/tmp/stack.txt
-        machine: the controller's host
+        run-on: the controller's host
       - do: Stop scripts that request very large lists, or add CPUs to the host.
-    beside: The client receives the code `TIMEOUT`, but the controller may still complete the request.
+    see-also: The client receives the code `TIMEOUT`, but the controller may still complete the request.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/api/timeouts.go:127","func":"github.com/openziti/ziti/controller/api.(*timeoutHandler).ServeHTTP","level":"error","method":"GET","msg":"timeout for request hit, returning Service Unavailable 503","time":"2026-11-22T19:43:15.356Z","url":"/edge/management/v1/identities"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/api/timeouts.go:92","func":"github.com/openziti/ziti/controller/api.(*timeoutHandler).ServeHTTP.func1.1","level":"error","msg":"panic caught by timeout next: runtime error: index out of range\ngoroutine 77 [running]:","time":"2026-11-22T19:43:15.356Z"}'
 
   - id: too-many-updates
@@ -103,7 +104,7 @@ signatures:
       - {error: Too many requests to alter state have been issued}
       - {msg: Too many requests to alter state have been issued}
     texts:
-      - Too many requests to alter state have been issued # controller/apierror/messages.go; clients repeat it
+      - Too many requests to alter state have been issued # controller/apierror/messages.go; also logged by clients
     meaning: >-
       The write was rejected with HTTP 429. In 2.0 and later, the same error can mean that the leader was unreachable
       or did not respond within 5 seconds, as `cause` will show.
@@ -124,7 +125,7 @@ signatures:
       match:
         - '{"error":"Too many requests to alter state have been issued. Please slow your request rate or try again later.","level":"error","msg":"could not create terminator","time":"2026-11-22T19:43:15.356Z"}'
         - '{"level":"error","msg":"ch{ctrl} error performing create.terminator: (Too many requests to alter state have been issued. Please slow your request rate or try again later.)","time":"2026-11-22T19:43:15.356Z"}'
-      other:
+      no-match:
         - '{"error":"The requested operation is rate limited and the rate limit has been exceeded. Please try again later","level":"error","msg":"login failed","time":"2026-11-22T19:43:15.356Z"}'
 
   - id: rate-limited-auth
@@ -135,8 +136,8 @@ signatures:
       - {error: the rate limit has been exceeded}
       - {msg: the rate limit has been exceeded}
     texts:
-      - The requested operation is rate limited and the rate limit has been exceeded # controller/apierror/messages.go; clients repeat it
-    normal: This is expected during a burst of authentication requests, and clients retry shortly afterward.
+      - The requested operation is rate limited and the rate limit has been exceeded # controller/apierror/messages.go; also logged by clients
+    harmless-note: This is expected during a burst of authentication requests, and clients retry shortly afterward.
     meaning: The controller rejected an authentication request or another rate-limited call.
     causes:
       - All clients are re-authenticating after an outage, which subsides within minutes.
@@ -146,7 +147,7 @@ signatures:
       match:
         - '{"error":"The requested operation is rate limited and the rate limit has been exceeded. Please try again later","level":"error","msg":"login failed","time":"2026-11-22T19:43:15.356Z"}'
         - '{"level":"error","msg":"login failed: The requested operation is rate limited and the rate limit has been exceeded. Please try again later","time":"2026-11-22T19:43:15.356Z"}'
-      other:
+      no-match:
         - '{"error":"rate limiter shutting down","file":"github.com/openziti/ziti/controller/model/controller_manager.go:341","func":"github.com/openziti/ziti/controller/model.(*ControllerManager).PeersDisconnected","level":"error","msg":"could not update controller during peer(s) disconnection","time":"2026-11-22T20:03:23.225Z"}'
 
   - id: server-busy
@@ -163,7 +164,7 @@ signatures:
     samples:
       match:
         - '{"_context":"ch{ctrl}-\u003eu{classic}-\u003ei{RvY8}","file":"github.com/openziti/ziti/common/handler_common/common.go:46","func":"github.com/openziti/ziti/common/handler_common.SendServerBusy","level":"error","msg":"SNF8BGSQV error performing create.terminator: (server too busy)","operation":"create.terminator","time":"2026-11-22T19:43:15.356Z"}'
-      other:
+      no-match:
         - '{"level":"error","msg":"ch{ctrl} error performing create.terminator: (Too many requests to alter state have been issued. Please slow your request rate or try again later.)","time":"2026-11-22T19:43:15.356Z"}'
 
   - id: command-queue-full
@@ -185,7 +186,7 @@ signatures:
     samples:
       match:
         - '{"error":"timeout","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/command.go:80","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.(*commandHandler).HandleReceive","level":"error","msg":"unable to queue command for processing","time":"2026-11-22T19:43:15.356Z"}'
-      other:
+      no-match:
         - '{"error":"pool full","level":"warning","msg":"unable to queue dial, pool full","time":"2026-11-22T19:43:15.356Z"}'
 
 diagnoses:
@@ -199,24 +200,24 @@ diagnoses:
     remedy:
       - do: Check the leader's disk latency, and reduce the clients' write rate.
         command: iostat -x 5 3
-        machine: the leader
+        run-on: the leader
       - do: >-
           If the load is legitimate, raise `commandRateLimiter.maxQueued` (`cluster.rateLimiter.maxSize` in 1.6.15 and
           later 1.6 versions) and, for forwarded writes, `commandHandler.maxQueueSize`.
         versions: <2.0
-        machine: each controller's host
+        run-on: each controller's host
       - do: If the load is legitimate, raise `cluster.rateLimiter.maxSize` and `cluster.commandHandler.maxQueueSize`.
         versions: '>=2.0'
-        machine: each controller's host
+        run-on: each controller's host
       - recipe: recipe-restart-each
     confirm:
       - command: ziti agent cluster list
         expect: a stable leader, which confirms that load is filling the queue
-    rivals:
+    alternatives:
       - cause: The cluster has no leader.
-        tell: the errors would report that and begin with an election.
+        check: the errors would report that and begin with an election.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
-    shows: [too-many-updates, server-busy, command-queue-full, raft-enqueue-timeout]
+    evidence: [too-many-updates, server-busy, command-queue-full, raft-enqueue-timeout]
     when:
       - confidence: likely
         steps:

@@ -1,3 +1,4 @@
+# Removing a controller from a cluster.
 version: 1
 
 signatures:
@@ -23,7 +24,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).startStopReplication","last-index":40,"level":"info","msg":"removed peer, stopping replication","peer":"ctrl3","time":"2026-11-22T20:12:02.860Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).handleStaleTerm","level":"error","msg":"peer has newer term, stopping replication","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.3.3:6262"},"time":"2026-11-22T20:11:46.179Z"}'
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).startStopReplication","level":"info","msg":"added peer, starting replication","peer":"ctrl2","time":"2026-11-22T19:45:00.378Z"}'
 
@@ -48,7 +49,7 @@ signatures:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).leaderLoop","level":"info","msg":"removed ourself, transitioning to follower","time":"2026-11-22T20:12:02.860Z"}'
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).leaderLoop","level":"info","msg":"removed ourself, shutting down","time":"2026-11-22T20:12:02.860Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).startStopReplication","last-index":40,"level":"info","msg":"removed peer, stopping replication","peer":"ctrl3","time":"2026-11-22T20:12:02.860Z"}'
 
   - id: remove-request
@@ -67,7 +68,7 @@ signatures:
     samples:
       match:
         - '{"_context":"ch{ctrl.mesh}-\u003eu{classic}-\u003ei{6Obr}","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/remove_peer.go:58","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.(*removePeerHandler).handleRemovePeer","level":"info","msg":"received remove request id: ctrl3","time":"2026-11-22T20:12:02.858Z"}'
-      other:
+      no-match:
         - '{"_context":"ch{ctrl.mesh}-\u003eu{classic}-\u003ei{ctrl1/zpLz}","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/add_peer.go:59","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.(*addPeerHandler).handleAddPeer","level":"info","msg":"received join request id: ctrl1, addr: tls:127.0.2.1:6262, voter: false","time":"2026-11-22T19:33:06.328Z"}'
 
   - id: non-member-disconnect
@@ -75,13 +76,13 @@ signatures:
     category: membership
     severity: warning
     program: controller
-    attempt: connect to another controller
+    operation: connect to a peer controller
     versions: ">=1.4.0"
     when:
       - {msg: disconnecting non-member peer after}
     capture: [peer, grace]
     finding: true
-    normal: This is expected while a new controller is waiting to be added.
+    harmless-note: This is expected while a new controller is waiting to be added.
     harmless:
       - {then: [raft-peer-added], same: [peer]}
     meaning: >-
@@ -95,12 +96,12 @@ signatures:
     steps:
       - do: Test the connection to the joining controller, and open the port if it is blocked.
         command: nc -vz {.host|the host in the join request or in peerAddr} {.port|the port of the new controller}
-        machine: the leader's host
+        run-on: the leader's host
       - do: Add the controller again.
         command: ziti agent cluster add tls:{.host}:{.port}
-        machine: a member of the cluster, as root
-        danger: do not re-add a controller that was deliberately removed. Stop it instead.
-    beside: >-
+        run-on: a member of the cluster, as root
+        warning: do not re-add a controller that was deliberately removed. Stop it instead.
+    see-also: >-
       The leader does not log its failed dial, but `ziti agent cluster add` prints it. In 2.1.0 and later, the leader
       reuses the joining controller's connection (openziti/ziti#3841).
     references: ["https://github.com/openziti/ziti/issues/3841"]
@@ -108,7 +109,7 @@ signatures:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:833","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).AcceptUnderlay.func1.1","level":"info","msg":"disconnecting non-member peer after 1 minute","peer":"ctrl3","time":"2026-11-22T19:33:52.516Z"}'
         - '{"file":"github.com/openziti/ziti/v2/controller/raft/mesh/mesh.go:1143","func":"github.com/openziti/ziti/v2/controller/raft/mesh.(*impl).AcceptUnderlay.func1.1","grace":60000000000,"level":"info","msg":"disconnecting non-member peer after grace period","peer":"ctrl3","time":"2026-11-22T19:33:52.516Z"}'
-      other:
+      no-match:
         - '{"error":"closed","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:835","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).AcceptUnderlay.func1.1","level":"error","msg":"error closing channel to non-member peer","time":"2026-11-22T19:33:52.516Z"}'
 
 diagnoses:
@@ -122,22 +123,22 @@ diagnoses:
     remedy:
       - do: Look up the member's ID.
         command: ziti agent cluster list
-        machine: '{leader}, as root'
+        run-on: '{leader}, as root'
       - recipe: recipe-agent
       - do: Remove the member by that ID and confirm that it is no longer a voter.
         command: ziti agent cluster remove "${NODE_ID:?the listed ID}"; ziti agent cluster list
-        machine: '{leader}, as root'
-        danger: >-
+        run-on: '{leader}, as root'
+        warning: >-
           a wrong ID removes a healthy member. In a two-member cluster, keep the departing member running until the
           removal completes, to preserve quorum.
     confirm:
       - command: ziti agent cluster list
         expect: the member still listed as a voter
-    rivals:
+    alternatives:
       - cause: The member was removed but is still connected.
-        tell: it would be listed with VOTER false. If so, stop its process.
+        check: it would be listed with VOTER false. If so, stop its process.
     references: ["https://github.com/openziti/ziti/issues/2221"]
-    shows: [remove-request]
+    evidence: [remove-request]
     when:
       - confidence: certain
         blame: [leader]
@@ -157,28 +158,28 @@ diagnoses:
     remedy:
       - do: Confirm that no voter is listed at {refusal.address,removed.address|the controller's address}.
         command: ziti agent cluster list
-        machine: '{voter|a member of the cluster}, as root'
-        danger: if a voter is listed there, do not stop or reset it. It is still a member.
+        run-on: '{voter|a member of the cluster}, as root'
+        warning: if a voter is listed there, do not stop or reset it. It is still a member.
       - recipe: recipe-agent
       - do: Stop and disable the removed controller.
         command: sudo systemctl disable --now ziti-controller
-        machine: '{removed,refusal.address.name,refusal.address|the removed controller}'
-        danger: routers and clients configured with only this controller will be unable to authenticate.
-        takes: stop
+        run-on: '{removed,refusal.address.name,refusal.address|the removed controller}'
+        warning: routers and clients configured with only this controller will be unable to authenticate.
+        impact: stop
         member: '{removed,refusal.address.name,refusal.address}'
       - do: If the controller should rejoin, reset its data directory and add it as follows.
-        danger: never restart it with its old data, which conflicts with the cluster's.
+        warning: never restart it with its old data, which conflicts with the cluster's.
       - recipe: recipe-start-fresh
         with: {node: '{removed,refusal.address.name,refusal.address|the removed controller}', address: '{refusal.address,removed.address}'}
     confirm:
       - command: ziti agent cluster list
         expect: the controller absent or VOTER false on current members, and the old list on the removed controller
-    rivals:
+    alternatives:
       - cause: A controller from another cluster is dialing by mistake.
-        tell: it would be rejected for its cluster ID or certificate instead of its vote request.
+        check: it would be rejected for its cluster ID or certificate instead of its vote request.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
-    shows: [raft-reject-vote-not-in-config, raft-not-in-stable-config, non-member-disconnect]
-    over:
+    evidence: [raft-reject-vote-not-in-config, raft-not-in-stable-config, non-member-disconnect]
+    resolved-by:
       - {see: shutdown-begin, at: removed}
       - {see: raft-peer-added, at: voter, where: {address: $refusal.address}}
     when:

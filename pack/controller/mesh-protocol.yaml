@@ -1,8 +1,9 @@
+# Protocol errors between peer controllers.
 version: 1
 
 signatures:
   - id: incoming-conn-error
-    was: [defect-foundation-238]
+    aliases: [defect-foundation-238]
     title: Controller rejected an incoming peer or router connection
     category: mesh
     severity: warning
@@ -26,7 +27,7 @@ signatures:
     samples:
       match:
         - '{"error":"local cluster id 667898f7-d99a-4c9b-8206-4a32a0c4dfab doesn''t match peer cluster id c8297388-d397-4580-bc22-6844e5e36efe","file":"github.com/openziti/channel/v4@v4.2.28/accept_dispatcher.go:83","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"error","msg":"error handling incoming connection, closing connection","time":"2026-11-22T19:36:28.437Z"}'
-      other:
+      no-match:
         - '{"error":"connection from peer ctrl1 @ tls:127.0.3.1:6262 already present","file":"github.com/openziti/channel/v3@v3.0.5/accept_dispatcher.go:83","func":"github.com/openziti/channel/v3.(*UnderlayDispatcher).Run","level":"error","msg":"error handling incoming connection, closing connection","time":"2026-11-22T19:54:46.022Z"}'
         - '{"error":"closed","file":"github.com/openziti/channel/v4@v4.2.28/accept_dispatcher.go:63","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"error","msg":"error accepting connection","time":"2026-11-22T20:03:41.726Z"}'
 
@@ -52,7 +53,7 @@ signatures:
       match:
         - '{"file":"github.com/openziti/channel/v4@v4.2.28/accept_dispatcher.go:80","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"warning","msg":"incoming request didn''t have type header, and no default acceptor defined. closing connection","time":"2026-11-22T19:36:28.437Z"}'
         - '{"file":"github.com/openziti/channel/v4@v4.3.11/accept_dispatcher.go:83","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"warning","msg":"incoming request didn''t have a recognized type header, and no default acceptor defined. closing connection","time":"2026-11-22T19:36:45.411Z"}'
-      other:
+      no-match:
         - '{"error":"local cluster id 667898f7-d99a-4c9b-8206-4a32a0c4dfab doesn''t match peer cluster id c8297388-d397-4580-bc22-6844e5e36efe","file":"github.com/openziti/channel/v4@v4.2.28/accept_dispatcher.go:83","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"error","msg":"error handling incoming connection, closing connection","time":"2026-11-22T19:36:28.437Z"}'
 
   - id: bindhandler-not-initialized
@@ -61,7 +62,7 @@ signatures:
     severity: info
     when:
       - {error: bindHandler not initialized}
-    normal: This is expected in the first seconds after startup, and the connection is retried shortly.
+    harmless-note: This is expected in the first seconds after startup, and the connection is retried shortly.
     meaning: The controller's mesh was not yet ready to accept or open connections.
     causes:
       - The controller is still starting, if `starting ziti-controller` was logged seconds earlier.
@@ -70,7 +71,7 @@ signatures:
       match:
         - '{"address":"tls:127.0.2.1:6262","error":"error dialing peer tls:127.0.2.1:6262: bindHandler not initialized, cannot initialize new channels","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:27.053Z"}'
         - '{"error":"error dialing peer tls:127.0.3.1:6262: bindHandler not initialized, cannot initialize new channels","file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).preElectSelf.(*Raft).preElectSelf.func1.func2","level":"error","msg":"failed to make requestVote RPC","target":{"Suffrage":0,"ID":"ctrl1","Address":"tls:127.0.3.1:6262"},"term":3,"time":"2026-11-22T19:48:06.751Z"}'
-      other:
+      no-match:
         - '{"address":"tls:127.0.2.1:6262","error":"error dialing peer tls:127.0.2.1:6262: dial tcp 127.0.2.1:6262: connect: connection refused","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:23.390Z"}'
 
   - id: peer-no-version
@@ -88,7 +89,7 @@ signatures:
       match:
         - '{"address":"tls:127.0.2.2:6262","error":"error dialing peer tls:127.0.2.2:6262: no version header supplied in hello, can''t bind peer","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:27.053Z"}'
         - '{"address":"tls:127.0.2.2:6262","error":"error dialing peer tls:127.0.2.2:6262: no version header supplied in hello response, can''t bind peer","file":"github.com/openziti/ziti/v2/controller/raft/mesh/mesh.go:460","func":"github.com/openziti/ziti/v2/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:27.053Z"}'
-      other:
+      no-match:
         - '{"address":"tls:127.0.2.1:6262","error":"error dialing peer tls:127.0.2.1:6262: bindHandler not initialized, cannot initialize new channels","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:27.053Z"}'
 
   - id: hello-too-big
@@ -110,7 +111,7 @@ signatures:
       match:
         - '{"address":"tls:127.0.2.2:6262","error":"error dialing peer tls:127.0.2.2:6262: hello message too big. header len: 5230, body len: 0","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:27.053Z"}'
         - '{"_context":"tls:127.0.2.2:6262","file":"github.com/openziti/channel/v4@v4.2.28/classic_listener.go:180","func":"github.com/openziti/channel/v4.(*classicListener).acceptConnection.func1","level":"error","msg":"error receiving hello from [tls:127.0.0.1:36244] (receive error (hello message too big. header len: 5230, body len: 0))","time":"2026-11-22T19:46:27.053Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_dialer.go:120","func":"github.com/openziti/channel/v3.(*reconnectingDialer).Reconnect","level":"error","msg":"hello attempt [#1] failed (EOF)","time":"2026-11-22T19:49:38.087Z"}'
 
   - id: hello-not-received
@@ -121,7 +122,7 @@ signatures:
       - {msg: {prefix: error receiving hello}}
     unless:
       - {text: hello message too big}
-    normal: This is expected when the dialer stops or times out between the TLS handshake and its hello.
+    harmless-note: This is expected when the dialer stops or times out between the TLS handshake and its hello.
     meaning: >-
       A client completed the TLS handshake on the control port, but its hello was missing or malformed. The reason is
       in parentheses.
@@ -135,7 +136,7 @@ signatures:
       match:
         - '{"_context":"tls:127.0.1.1:6262","file":"github.com/openziti/channel/v4@v4.3.11/classic_listener.go:202","func":"github.com/openziti/channel/v4.(*classicListener).acceptConnection.func1","level":"error","msg":"error receiving hello from [tls:127.0.0.1:34470] (receive error (local error: tls: bad record MAC))","time":"2026-11-22T19:44:14.298Z"}'
         - '{"address":"tls:127.0.0.1:34470","context":"tls:127.0.1.1:6262","error":"receive error (EOF)","level":"ERROR","msg":"error receiving hello","time":"2026-11-22T19:46:27.053Z"}'
-      other:
+      no-match:
         - '{"_context":"tls:127.0.2.2:6262","file":"github.com/openziti/channel/v4@v4.2.28/classic_listener.go:180","func":"github.com/openziti/channel/v4.(*classicListener).acceptConnection.func1","level":"error","msg":"error receiving hello from [tls:127.0.0.1:36244] (receive error (hello message too big. header len: 5230, body len: 0))","time":"2026-11-22T19:46:27.053Z"}'
         - '{"level":"error","msg":"error receiving handshake from [tls:127.0.0.1:36244]","time":"2026-11-22T19:46:27.053Z"}'
 
@@ -147,7 +148,7 @@ signatures:
       - {msg: {is: write error}, func: channelImpl, level: [warning, error, fatal, panic]}
       - {msg: [write error, tx error], func: multiChannelImpl, level: [warning, error, fatal, panic]}
       - {msg: {is: error closing underlay}, error: failed to send closeNotify alert}
-    normal: This is expected when the remote end closes the connection, and a disconnect message follows.
+    harmless-note: This is expected when the remote end closes the connection, and a disconnect message follows.
     meaning: >-
       A peer or router disconnected, usually with `connection reset by peer`. The message does not show why.
       `_context` identifies the channel type.
@@ -157,7 +158,7 @@ signatures:
         - '{"_context":"ch{Aen036VcVE}-\u003eu{classic}-\u003ei{Aen036VcVE/y7mP-1}","error":"underlay closed","file":"github.com/openziti/channel/v4@v4.3.11/multi.go:405","func":"github.com/openziti/channel/v4.(*multiChannelImpl).Tx","level":"error","msg":"write error","time":"2026-11-22T21:39:22.780Z"}'
         - '{"_context":"ch{Aen036VcVE}-\u003eu{classic}-\u003ei{Aen036VcVE/y7mP-1}","error":"underlay closed","file":"github.com/openziti/channel/v4@v4.3.11/multi.go:486","func":"github.com/openziti/channel/v4.(*multiChannelImpl).Txer","level":"error","msg":"tx error","time":"2026-11-22T21:39:22.780Z"}'
         - '{"context":"ch{ctrl/zt2.prod}-\u003eu{classic}-\u003ei{zt2.prod/x5Jq-3}","error":"tls: failed to send closeNotify alert (but connection was closed anyway): write tcp 127.0.0.1:57566-\u003e127.231.136.3:6262: write: broken pipe","file":"github.com/openziti/channel/v4@v4.3.11/multi.go:433","func":"github.com/openziti/channel/v4.(*multiChannelImpl).closeUnderlay","level":"error","msg":"error closing underlay","time":"2026-11-22T21:52:29.413Z"}'
-      other:
+      no-match:
         - '{"error":"file already closed","level":"error","msg":"error closing underlay","time":"2026-11-22T21:52:29.413Z"}'
         - '{"error":"tls: failed to send closeNotify alert (but connection was closed anyway)","level":"error","msg":"unable to close","time":"2026-11-22T21:52:29.413Z"}'
         - '{"_context":"ch{Aen036VcVE}-\u003eu{classic}-\u003ei{Aen036VcVE/y7mP-1}","func":"github.com/openziti/channel/v4.(*multiChannelImpl).Txer","level":"debug","msg":"tx error","time":"2026-11-22T21:39:22.780Z"}'
@@ -173,7 +174,7 @@ signatures:
     when:
       - {msg: {is: rx error}, level: [warning, error, fatal, panic]}
     effect: connection-broke
-    normal: This is expected alongside the disconnect message when a peer or router stops.
+    harmless-note: This is expected alongside the disconnect message when a peer or router stops.
     meaning: >-
       A peer or router disconnected, usually with `connection reset by peer` or `EOF`. The message does not show why.
       `_context` identifies the channel type.
@@ -183,7 +184,7 @@ signatures:
     samples:
       match:
         - '{"_context":"ch{ctrl.mesh}-\u003eu{classic}-\u003ei{2a92}","error":"read tcp 127.0.0.1:55224-\u003e127.0.1.3:6262: read: connection reset by peer","file":"github.com/openziti/channel/v3@v3.0.5/impl.go:320","func":"github.com/openziti/channel/v3.(*channelImpl).rxer","level":"error","msg":"rx error","time":"2026-11-22T20:09:09.714Z"}'
-      other:
+      no-match:
         - '{"error":"EOF","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_impl.go:80","func":"github.com/openziti/channel/v3.(*reconnectingImpl).Rx","level":"error","msg":"rx error. closed peer and starting reconnection process","time":"2026-11-22T19:49:38.087Z"}'
 
   - id: broken-pipe
@@ -195,7 +196,7 @@ signatures:
     unless:
       - {msg: error encountered during shutdown}
     effect: connection-broke
-    normal: This is expected when a client disconnects before receiving its response.
+    harmless-note: This is expected when a client disconnects before receiving its response.
     meaning: >-
       The remote end had already disconnected. A burst within one second suggests that this process stalled and is
       responding to clients that have since timed out.
@@ -206,7 +207,7 @@ signatures:
     samples:
       match:
         - '{"_context":"tls:127.0.2.1:6262","error":"write tcp 127.0.2.1:6262-\u003e127.0.0.1:55858: write: broken pipe","file":"github.com/openziti/transport/v2@v2.0.188/tls/listener.go:260","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:55858","time":"2026-11-22T20:07:17.344Z"}'
-      other:
+      no-match:
         - '{"error":"multiple errors occurred 0: tls: failed to send closeNotify alert (but connection was closed anyway): write tcp 127.0.0.1:33148-\u003e127.0.3.1:6262: write: broken pipe\n","file":"github.com/openziti/ziti/ziti/router/run.go:148","func":"github.com/openziti/ziti/ziti/router.waitForShutdown","level":"info","msg":"error encountered during shutdown","time":"2026-11-22T19:49:12.919Z"}'
         - '{"_context":"ch{ctrl.mesh}-\u003eu{classic}-\u003ei{2a92}","error":"read tcp 127.0.0.1:55224-\u003e127.0.1.3:6262: read: connection reset by peer","file":"github.com/openziti/channel/v3@v3.0.5/impl.go:320","func":"github.com/openziti/channel/v3.(*channelImpl).rxer","level":"error","msg":"rx error","time":"2026-11-22T20:09:09.714Z"}'
 
@@ -216,7 +217,7 @@ signatures:
     severity: info
     when:
       - msg: {prefix: could not clear connection deadline for}
-    normal: This is a harmless side effect. Any underlying error is logged separately at the same time.
+    harmless-note: This is a harmless side effect. Any underlying error is logged separately at the same time.
     meaning: >-
       The connection closed right after its hello, for example because a router's certificate was unknown or a peer
       exited.
@@ -226,5 +227,5 @@ signatures:
     samples:
       match:
         - '{"_context":"tls:127.0.2.2:6262","file":"github.com/openziti/channel/v4@v4.2.28/classic_listener.go:193","func":"github.com/openziti/channel/v4.(*classicListener).acceptConnection.func1.1","level":"error","msg":"could not clear connection deadline for [tls:127.0.0.1:36244] (set tcp 127.0.2.2:6262: use of closed network connection)","time":"2026-11-22T20:02:53.446Z"}'
-      other:
+      no-match:
         - '{"_context":"tls:127.0.2.2:6262","file":"github.com/openziti/channel/v4@v4.2.28/classic_listener.go:213","func":"github.com/openziti/channel/v4.(*classicListener).acceptConnection.func1","level":"error","msg":"connection handler error for [tls:127.0.0.1:36244] (x509: certificate has expired or is not yet valid: current time 2026-11-22T20:02:53Z is after 2026-11-17T20:02:53Z)","time":"2026-11-22T20:02:53.446Z"}'

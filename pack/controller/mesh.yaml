@@ -1,3 +1,4 @@
+# Connections between peer controllers, and network partitions.
 version: 1
 
 signatures:
@@ -8,7 +9,7 @@ signatures:
     when:
       - {msg: {is: error initiating channel with hello}}
       - {msg: {prefix: "Retrying dial with protocol version "}}
-    normal: The dialer retries once with an older protocol version and logs a separate error if that fails.
+    harmless-note: The dialer retries once with an older protocol version and logs a separate error if that fails.
     meaning: >-
       The remote end disconnected during or just after the handshake. The local error is usually `EOF`, and the reason
       is in the remote log.
@@ -20,12 +21,12 @@ signatures:
       match:
         - '{"_context":"tls:127.0.2.1:6262","error":"EOF","level":"warning","msg":"error initiating channel with hello","time":"2026-11-22T20:02:53.476Z"}'
         - '{"_context":"tls:127.0.2.1:6262","level":"warning","msg":"Retrying dial with protocol version 2","time":"2026-11-22T20:02:53.476Z"}'
-      other:
+      no-match:
         - '{"level":"warning","msg":"an error initiating channel with hello there","time":"2026-11-22T20:02:53.476Z"}'
         - '{"level":"warning","msg":"not Retrying dial with protocol version 2","time":"2026-11-22T20:02:53.476Z"}'
 
   - id: peer-connected
-    was: [cluster-peers-come-and-go]
+    aliases: [cluster-peers-come-and-go]
     title: Peer controller connected
     category: mesh
     severity: info
@@ -46,12 +47,12 @@ signatures:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:500","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).PeerConnected","level":"info","msg":"peer connected","peerAddr":"tls:127.0.1.2:6262","peerId":"ctrl2","time":"2026-11-22T19:45:00.391Z"}'
         - 'time="2026-11-22T19:54:57Z" level=info msg="peer connected" func="github.com/openziti/ziti/controller/raft/mesh.(*impl).PeerConnected" file="github.com/openziti/ziti/controller/raft/mesh/mesh.go:500" peerAddr="tls:127.0.1.2:6262" peerId=ctrl2'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:140","func":"github.com/openziti/ziti/controller/raft/mesh.(*Peer).handleReceiveConnect","level":"info","msg":"raft peer connected","peerId":"ctrl2","time":"2026-11-22T19:45:33.551Z"}'
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:534","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).PeerDisconnected","level":"info","msg":"peer disconnected","peerAddr":"tls:127.0.1.1:6262","peerId":"ctrl1","time":"2026-11-22T19:45:00.375Z"}'
 
   - id: peer-disconnected
-    was: [cluster-peers-come-and-go]
+    aliases: [cluster-peers-come-and-go]
     title: Peer controller disconnected
     category: mesh
     severity: info
@@ -61,7 +62,7 @@ signatures:
     capture:
       peer: {shared: peer}
       address: {shared: address}
-    normal: >-
+    harmless-note: >-
       This is expected when a controller stops or restarts, and during the brief check before a join. Controllers
       reconnect automatically.
     meaning: >-
@@ -82,7 +83,7 @@ signatures:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:534","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).PeerDisconnected","level":"info","msg":"peer disconnected","peerAddr":"tls:127.0.1.1:6262","peerId":"ctrl1","time":"2026-11-22T19:45:00.375Z"}'
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:721","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).PeerDisconnected","level":"info","msg":"peer disconnected","peerAddr":"tls:127.0.2.1:6262","peerId":"ctrl1","time":"2026-11-22T20:04:10.421Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:168","func":"github.com/openziti/ziti/controller/raft/mesh.(*Peer).closeRaftConn","level":"info","msg":"disconnected peer ctrl1 at tls:127.0.1.1:6262","time":"2026-11-22T20:12:01.903Z"}'
 
   - id: peer-already-present
@@ -93,7 +94,7 @@ signatures:
       - error: {regex: 'connection from peer .* already present'}
         hint: already present
       - msg: {prefix: duplicate peer connection}
-    normal: >-
+    harmless-note: >-
       This is expected when two controllers dial each other simultaneously after a restart, election or network
       recovery. One connection is kept.
     meaning: >-
@@ -111,7 +112,7 @@ signatures:
         - '{"error":"connection from peer ctrl1 @ tls:127.0.3.1:6262 already present","file":"github.com/openziti/channel/v3@v3.0.5/accept_dispatcher.go:83","func":"github.com/openziti/channel/v3.(*UnderlayDispatcher).Run","level":"error","msg":"error handling incoming connection, closing connection","time":"2026-11-22T19:54:46.022Z"}'
         - '{"address":"tls:10.99.2.1:6262","error":"error dialing peer tls:10.99.2.1:6262: connection from peer ctrl1 @ tls:10.99.2.1:6262 already present","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:39:43.429Z"}'
         - '{"file":"github.com/openziti/ziti/v2/controller/raft/mesh/mesh.go:898","func":"github.com/openziti/ziti/v2/controller/raft/mesh.(*impl).PeerConnected","level":"info","msg":"duplicate peer connection, local ID wins tie-break, closing accepted connection","peerId":"ctrl3","time":"2026-11-22T19:39:43.429Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/router/link/link_registry.go:668","func":"github.com/openziti/ziti/router/link.(*linkRegistryImpl).DialSucceeded","level":"info","msg":"link already present, attempting to mark established","time":"2026-11-22T19:39:43.429Z"}'
         - '{"error":"local cluster id 667898f7-d99a-4c9b-8206-4a32a0c4dfab doesn''t match peer cluster id c8297388-d397-4580-bc22-6844e5e36efe","file":"github.com/openziti/channel/v4@v4.2.28/accept_dispatcher.go:83","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"error","msg":"error handling incoming connection, closing connection","time":"2026-11-22T19:36:28.437Z"}'
 
@@ -123,7 +124,7 @@ signatures:
       - {error: "error dialing peer "}
       - {error: "unable to dial tls:"}
       - {msg: "unable to dial tls:"}
-    normal: This is expected while a member restarts, and Raft retries automatically.
+    harmless-note: This is expected while a member restarts, and Raft retries automatically.
     meaning: >-
       A Raft heartbeat, vote request or `ziti agent cluster add` failed because the peer was unreachable. The cause
       follows the address in the error.
@@ -138,7 +139,7 @@ signatures:
         - '{"backoff time":10000000,"error":"error dialing peer tls:127.0.1.3:6262: dial tcp 127.0.1.3:6262: connect: connection refused","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).heartbeat","level":"error","msg":"failed to heartbeat to","peer":"tls:127.0.1.3:6262","time":"2026-11-22T19:38:00.334Z"}'
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:127.0.3.3:6262: dial tcp 127.0.3.3:6262: connect: connection refused)","operation":"cluster.add-peer","time":"2026-11-22T20:03:11.901Z"}'
         - '{"error":"unable to dial tls:127.0.3.3:6262: dial tcp 127.0.3.3:6262: connect: connection refused","file":"github.com/openziti/ziti/controller/raft/raft.go:700","func":"github.com/openziti/ziti/controller/raft.(*Controller).Join","level":"error","msg":"unable to add peer","time":"2026-11-22T20:03:11.901Z"}'
-      other:
+      no-match:
         - '{"backoff time":10000000,"error":"connection closed","file":"github.com/hashicorp/raft@v1.7.3/replication.go","func":"github.com/hashicorp/raft.(*Raft).heartbeat","level":"error","msg":"failed to heartbeat to","peer":"tls:127.0.3.3:6262","time":"2026-11-22T19:50:22.448Z"}'
         - '{"file":"github.com/openziti/ziti/controller/events/amqp_logger.go:130","func":"github.com/openziti/ziti/controller/events.(*AMQPWriteCloser).connect","level":"error","msg":"unable to dial amqp server at amqp://localhost:5672: dial tcp 127.0.0.1:5672: connect: connection refused","time":"2026-11-22T20:03:11.901Z"}'
 
@@ -158,7 +159,7 @@ signatures:
       peer: {shared: peer}
       address: {shared: address}
       why: {text: refused}
-    normal: A planned restart typically causes 10 to 20 of these messages over a few seconds.
+    harmless-note: A planned restart typically causes 10 to 20 of these messages over a few seconds.
     meaning: The peer's host is reachable, but no process is listening on that port.
     causes:
       - The peer is stopped, crashed or still starting, in which case its log ends or shows `starting ziti-controller`.
@@ -171,7 +172,7 @@ signatures:
       match:
         - '{"error":"error dialing peer tls:127.0.3.2:6262: dial tcp 127.0.3.2:6262: connect: connection refused","file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).preElectSelf.(*Raft).preElectSelf.func1.func2","level":"error","msg":"failed to make requestVote RPC","target":{"Suffrage":0,"ID":"ctrl2","Address":"tls:127.0.3.2:6262"},"term":3,"time":"2026-11-22T20:15:34.263Z"}'
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:127.0.3.3:6262: dial tcp 127.0.3.3:6262: connect: connection refused)","operation":"cluster.add-peer","time":"2026-11-22T20:03:11.901Z"}'
-      other:
+      no-match:
         - '{"endpoint":"tls:127.0.3.3:6262","error":"error connecting ctrl (dial tcp 127.0.3.3:6262: connect: connection refused)","file":"github.com/openziti/ziti/router/env/ctrls.go:129","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func2","level":"error","msg":"unable to connect controller","time":"2026-11-22T19:49:38.087Z"}'
         - '{"address":"tls:10.99.2.3:6262","error":"error dialing peer tls:10.99.2.3:6262: dial tcp 10.99.2.3:6262: connect: no route to host","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T20:13:14.807Z"}'
 
@@ -213,7 +214,7 @@ signatures:
         - '{"backoff time":10000000,"error":"timeout waiting for message reply: context deadline exceeded","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).heartbeat","level":"error","msg":"failed to heartbeat to","peer":"tls:10.99.1.3:6262","time":"2026-11-22T19:36:45.855Z"}'
         - '{"address":"tls:10.99.2.1:6262","error":"timeout waiting for message reply: context deadline exceeded","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:199","func":"github.com/openziti/ziti/controller/raft/mesh.(*Peer).Connect","level":"error","msg":"failed to send connect message to raft peer, closing channel","peerId":"ctrl1","time":"2026-11-22T19:51:29.888Z"}'
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:10.99.1.3:6262: dial tcp 10.99.1.3:6262: i/o timeout)","operation":"cluster.add-peer","time":"2026-11-22T20:03:11.901Z"}'
-      other:
+      no-match:
         - '{"_context":"tls:127.0.1.1:1280","error":"read tcp 127.0.1.1:1280-\u003e127.0.0.1:56638: i/o timeout","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:257","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:56638","time":"2026-11-22T19:45:08.693Z"}'
         - '{"error":"error dialing peer tls:127.0.1.3:6262: dial tcp 127.0.1.3:6262: connect: connection refused","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicateTo","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T19:38:00.096Z"}'
 
@@ -229,7 +230,7 @@ signatures:
     capture:
       address: [address, {field: error, regex: 'peer at ([^\s)]+)'}, {field: msg, regex: 'peer at ([^\s)]+)'}]
       why: {text: awaited}
-    normal: This is expected for a few seconds while a peer restarts. The controller keeps dialing it.
+    harmless-note: This is expected for a few seconds while a peer restarts. The controller keeps dialing it.
     meaning: >-
       In 2.1 and later, the controller maintains peer connections and Raft waits up to ten seconds for one. The reason
       is logged separately in `peer dial attempt failed`.
@@ -241,7 +242,7 @@ signatures:
       match:
         - '{"time":"2026-11-22T19:20:36.279513Z","level":"error","msg":"unable to get or connect raft peer channel","file":"github.com/openziti/ziti/v2/controller/raft/mesh/mesh.go:460","func":"github.com/openziti/ziti/v2/controller/raft/mesh.(*impl).Dial","address":"tls:10.99.2.3:6262","error":"timeout waiting for peer at tls:10.99.2.3:6262"}'
         - '{"time":"2026-11-22T19:20:36.279513Z","level":"error","msg":"agent error performing cluster.add-peer: (timeout waiting for peer at tls:10.99.2.3:6262)","operation":"cluster.add-peer"}'
-      other:
+      no-match:
         - '{"address":"tls:10.99.2.1:6262","error":"timeout waiting for message reply: context deadline exceeded","level":"error","msg":"failed to send connect message to raft peer, closing channel","time":"2026-11-22T19:36:45.855Z"}'
 
   - id: peer-no-route
@@ -273,7 +274,7 @@ signatures:
         - '{"backoff time":160000000,"error":"error dialing peer tls:10.99.1.3:6262: dial tcp 10.99.1.3:6262: connect: no route to host","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).heartbeat","level":"error","msg":"failed to heartbeat to","peer":"tls:10.99.1.3:6262","time":"2026-11-22T19:37:08.137Z"}'
         - '{"address":"tls:10.99.2.3:6262","error":"error dialing peer tls:10.99.2.3:6262: dial tcp 10.99.2.3:6262: connect: network is unreachable","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T20:13:14.807Z"}'
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:10.99.1.3:6262: dial tcp 10.99.1.3:6262: connect: no route to host)","operation":"cluster.add-peer","time":"2026-11-22T20:03:11.901Z"}'
-      other:
+      no-match:
         - '{"address":"tls:10.99.2.2:6262","error":"error dialing peer tls:10.99.2.2:6262: dial tcp 10.99.2.2:6262: i/o timeout","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:51:36.073Z"}'
 
   - id: peer-dns
@@ -308,7 +309,7 @@ signatures:
         - '{"backoff time":10000000,"error":"error dialing peer tls:ctrl3.example.com:6262: dial tcp: lookup ctrl3.example.com: no such host","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).heartbeat","level":"error","msg":"failed to heartbeat to","peer":"tls:ctrl3.example.com:6262","time":"2026-11-22T19:38:00.334Z"}'
         - '{"address":"tls:ctrl3.example.com:6262","error":"error dialing peer tls:ctrl3.example.com:6262: dial tcp: lookup ctrl3.example.com on 10.0.0.2:53: no such host","file":"github.com/openziti/ziti/v2/controller/raft/mesh/mesh.go:460","func":"github.com/openziti/ziti/v2/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:23.390Z"}'
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:ctrl3.example.com:6262: dial tcp: lookup ctrl3.example.com: no such host)","operation":"cluster.add-peer","time":"2026-11-22T20:03:11.901Z"}'
-      other:
+      no-match:
         - '{"address":"tls:10.99.2.3:6262","error":"error dialing peer tls:10.99.2.3:6262: dial tcp 10.99.2.3:6262: connect: no route to host","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T20:13:14.807Z"}'
 
   - id: mesh-raft-stream-asked
@@ -321,7 +322,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:112","func":"github.com/openziti/ziti/controller/raft/mesh.(*Peer).handleReceiveConnect.func1","level":"info","msg":"received connect request from raft peer","peerId":"ctrl1","time":"2026-11-22T19:46:23.270Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:144","func":"github.com/openziti/ziti/controller/raft/mesh.(*Peer).handleReceiveConnect.func1","level":"info","msg":"raft peer connection sent to listener","peerId":"ctrl1","time":"2026-11-22T19:46:23.271Z"}'
 
   - id: mesh-closing-raft-conn
@@ -339,7 +340,7 @@ signatures:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/peerconn.go:131","func":"github.com/openziti/ziti/controller/raft/mesh.(*raftPeerConn).close","level":"info","msg":"closing raft peer connection","peerId":"ctrl2","time":"2026-11-22T19:46:23.270Z"}'
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/peerconn.go:125","func":"github.com/openziti/ziti/controller/raft/mesh.(*raftPeerConn).Close","level":"info","msg":"close called on peer connection","peerId":"ctrl2","time":"2026-11-22T19:46:23.289Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:721","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).PeerDisconnected","level":"info","msg":"peer disconnected","peerAddr":"tls:127.0.2.1:6262","peerId":"ctrl1","time":"2026-11-22T20:04:10.421Z"}'
 
   - id: mesh-accept-exited
@@ -349,7 +350,7 @@ signatures:
     when:
       - msg: {is: exited}
         func: AcceptUnderlay
-    normal: This warning is logged even on success. The controller itself did not exit.
+    harmless-note: This warning is logged even on success. The controller itself did not exit.
     meaning: The `exited` message refers to the accept handler, whether the connection was accepted or rejected.
     causes:
       - A peer connected.
@@ -357,7 +358,7 @@ signatures:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:653","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).AcceptUnderlay","level":"warning","msg":"exited","time":"2026-11-22T19:45:00.335Z"}'
         - 'time="2026-11-22T19:55:33Z" level=warning msg=exited func="github.com/openziti/ziti/controller/raft/mesh.(*impl).AcceptUnderlay" file="github.com/openziti/ziti/controller/raft/mesh/mesh.go:653"'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/channel/v3@v3.0.5/accept_dispatcher.go:65","func":"github.com/openziti/channel/v3.(*UnderlayDispatcher).Run","level":"warning","msg":"exited","time":"2026-11-22T19:45:54.216Z"}'
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:759","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).AcceptUnderlay","level":"info","msg":"started","time":"2026-11-22T20:04:10.438Z"}'
 
@@ -368,7 +369,7 @@ signatures:
     when:
       - msg: {is: exited}
         func: UnderlayDispatcher
-    normal: Every controller shutdown logs this `exited` warning.
+    harmless-note: Every controller shutdown logs this `exited` warning.
     meaning: >-
       Routers and peers can no longer connect. Outside a shutdown, the controller may appear healthy despite this.
     causes:
@@ -378,6 +379,6 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/channel/v3@v3.0.5/accept_dispatcher.go:65","func":"github.com/openziti/channel/v3.(*UnderlayDispatcher).Run","level":"warning","msg":"exited","time":"2026-11-22T19:45:54.216Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:653","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).AcceptUnderlay","level":"warning","msg":"exited","time":"2026-11-22T19:45:00.335Z"}'
         - '{"error":"closed","file":"github.com/openziti/channel/v4@v4.2.28/accept_dispatcher.go:63","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"error","msg":"error accepting connection","time":"2026-11-22T20:03:41.726Z"}'

@@ -1,3 +1,4 @@
+# Errors from a running controller's background tasks.
 version: 1
 
 signatures:
@@ -6,13 +7,13 @@ signatures:
     category: controllers
     severity: error
     program: controller
-    attempt: load certificates
+    operation: load certificates
     texts:
       - encountered an invalid PEM block type loading configured CAs, block will be ignored # controller/config/config_edge.go
       - block could not be parsed as a certificate, block will be ignored # controller/config/config_edge.go
       - block is not a CA, block will be ignored # controller/config/config_edge.go
     capture: [type, block]
-    normal: >-
+    harmless-note: >-
       The message `block is not a CA` is harmless for an extra certificate. If it refers to the signing certificate,
       certificates issued by the controller will not be trusted.
     harmless:
@@ -31,18 +32,18 @@ signatures:
     steps:
       - do: Check each CA file for a private key. If there is none, just remove the extra certificate.
         command: grep -c "PRIVATE KEY" {.file}
-        machine: the controller's host, for each of those files
-        danger: >-
+        run-on: the controller's host, for each of those files
+        warning: >-
           if it is the signing certificate, replace it with a CA certificate instead of removing it. Nothing signed by
           a non-CA certificate will be trusted.
       - do: If a key was logged, remove it from the CA file immediately and review who can read the log.
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           if the configuration refers to that key, move it to a separate file. The controller will not start without
           it.
       - do: If it was a server or client key, issue a new key and certificate from the same CA.
       - do: If it was a CA or signing key, plan a CA rotation, because anyone with the key can create valid identities.
-        danger: >-
+        warning: >-
           rotation requires new certificates for all routers and clients. Keep trusting the old CA until they have all
           migrated, or they will be locked out.
       - do: Purge the messages from the log and from every log collector.
@@ -52,14 +53,14 @@ signatures:
     category: controllers
     severity: error
     program: controller
-    attempt: clean up after ended sessions
+    operation: clean up expired API sessions
     texts:
       - could not delete event # controller/db/eventual_eventer.go
       - '%s event records were queried and only %s events were loaded' # controller/db/eventual_eventer.go
       - error could not load event id %s # controller/db/eventual_eventer.go
       - error adding event for EventualEventerBbolt # controller/db/eventual_eventer.go
     capture: [id]
-    normal: A few messages with `database not open` are expected during a shutdown or snapshot restore.
+    harmless-note: A few messages with `database not open` are expected during a shutdown or snapshot restore.
     harmless:
       - {when: {text: database not open}}
       - {stop: 30s}
@@ -76,22 +77,22 @@ signatures:
     steps:
       - do: Check whether the disk is full or read-only.
         command: df -h {.dir|the directory}; findmnt -T {.database|the database file}
-        machine: the controller's host
+        run-on: the controller's host
       - do: Make the database writable, then restart the controller.
         command: sudo systemctl restart ziti-controller
-        machine: the controller's host
-        danger: authentication to this controller fails for a few seconds, but existing connections stay up.
-        takes: stop
+        run-on: the controller's host
+        warning: authentication to this controller fails for a few seconds, but existing connections stay up.
+        impact: stop
       - do: Run a read-only integrity check. If it finds errors, see `model-reference-missing`.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
-    beside: Other writes fail at about the same time.
+    see-also: Other writes fail at about the same time.
 
   - id: event-refused-by-broker
     title: Service Bus repeatedly rejects a controller event
     category: controllers
     severity: error
     program: controller
-    attempt: write events
+    operation: write events
     texts:
       - error sending message to service bus # controller/events/servicebus_logger.go, from 1.7.0
     capture: [body, destination, status_code]
@@ -109,12 +110,12 @@ signatures:
       - do: Raise the limit or fix the queue on the broker.
       - do: Restart the controller to discard the stuck event.
         command: sudo systemctl restart ziti-controller
-        machine: the controller's host
-        danger: all queued events are lost too, and authentication to this controller fails for a few seconds.
-        takes: stop
+        run-on: the controller's host
+        warning: all queued events are lost too, and authentication to this controller fails for a few seconds.
+        impact: stop
       - do: If the problem recurs, remove this event type from the handler's subscriptions.
-        machine: in the `events` configuration
-    beside: >-
+        run-on: in the `events` configuration
+    see-also: >-
       Later events log `failed to output event` with `queue full`. The AMQP equivalent is `error sending message to
       amqp`. The network is unaffected.
 
@@ -123,7 +124,7 @@ signatures:
     category: controllers
     severity: warning
     program: common
-    attempt: renew a certificate
+    operation: renew a certificate
     texts:
       - 'could not enable file watching on enrollment signing cert: %s%s' # controller/config/config_edge.go, from 1.1.5
       - 'could not enable file watching on bind point identity: %s' # xweb/v3
@@ -131,7 +132,7 @@ signatures:
       - identity file watcher received an error # identity identity_watcher.go:80
       - identity file watcher received !ok from events, no further information # identity identity_watcher.go
       - identity file watcher received !ok from errors, no further information # identity identity_watcher.go
-    normal: The `!ok` messages are expected during shutdown.
+    harmless-note: The `!ok` messages are expected during shutdown.
     harmless:
       - {when: {msg: 'received !ok'}, stop: 30s}
     meaning: >-
@@ -146,16 +147,16 @@ signatures:
     steps:
       - do: Check the certificate's expiration date.
         command: openssl x509 -noout -enddate -in {.cert|the certificate}
-        machine: the affected host
+        run-on: the affected host
       - do: >-
           Restart the process after each renewal, before the old certificate expires. For a router, replace
           `controller` with `router`.
         command: sudo systemctl restart ziti-controller
-        machine: the host
-        danger: restarting a router drops all connections through it.
-        takes: stop
+        run-on: the host
+        warning: restarting a router drops all connections through it.
+        impact: stop
         member: '{.another}'
-    beside: >-
+    see-also: >-
       A working watcher logs `identity file watcher received event, queuing reload` at info level. Even then, it never
       watches the CA file, and it loses track of a file once that file is replaced instead of overwritten, as `mv`,
       Kubernetes secrets and most certificate tools do.
@@ -165,7 +166,7 @@ signatures:
     category: controllers
     severity: warning
     program: controller
-    attempt: open or upgrade the database
+    operation: open or upgrade the database
     texts:
       - 'unfixable error during authenticator index rebuild:' # controller/db/migrations.go, from 1.6.8
       - unfixable error during policy role-attribute index rebuild # controller/db/migration_policy_role_attr_indexes.go, from 2.1.0-pre1
@@ -174,7 +175,7 @@ signatures:
       - 'service collapse migration: replaced unexpected pre-existing %s "%s" on service %s with edge service data' # controller/db/migration_collapse_fabric_edge_services.go, from 2.1.0-pre1
       - 'unfixable error during orphaned ottca enrollment integrity check: %s' # controller/db/migration_v16.go
     capture: [error, store, field]
-    normal: Messages containing `unexpectedly fixed` or `replaced` report successful repairs.
+    harmless-note: Messages containing `unexpectedly fixed` or `replaced` report successful repairs.
     harmless:
       - {when: {msg: unexpectedly fixed}}
       - {when: {msg: replaced unexpected pre-existing}}
@@ -185,23 +186,23 @@ signatures:
     steps:
       - do: Locate and keep the pre-upgrade backup, `<database>-YYYYMMDD-HHMMSS`.
         command: sudo ls -l {.datadir|the cluster.dataDir path}
-        machine: the controller's host
+        run-on: the controller's host
       - do: Run a read-only integrity check.
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
       - do: If it finds errors, repair them with `-f`, which backs up the database first.
         command: ziti fabric db start-check-integrity -f
-        machine: each cluster member in turn
-        danger: >-
+        run-on: each cluster member in turn
+        warning: >-
           this deletes or rewrites dangling references, and only on the controller you are logged in to. Repair every
           member, or their databases will diverge.
-    beside: The `snapshotting database to file` message gives the backup's path.
+    see-also: The `snapshotting database to file` message gives the backup's path.
 
   - id: model-reference-missing
     title: Controller database has a dangling reference
     category: controllers
     severity: warning
     program: controller
-    attempt: apply a change to the model
+    operation: apply a data model change
     texts:
       - identity for router with id %s not found # controller/db/edge_router_store.go
       - identity matching router with name %s is not a router identity, not updating name # controller/db/edge_router_store.go
@@ -209,7 +210,7 @@ signatures:
       - could not get terminators service %s for terminator %s while deleting terminator # controller/db/terminator_store.go
       - could not find strategy %s on service %s for terminator %s while deleting terminator # controller/db/terminator_store.go
       - could not find service %s for terminator %s while deleting # controller/db/terminator_store.go
-    normal: A single message is expected when a service and its terminators are deleted concurrently.
+    harmless-note: A single message is expected when a service and its terminators are deleted concurrently.
     retried: {}
     meaning: An entity refers to another that does not exist. The requested change was still applied.
     causes:
@@ -220,8 +221,8 @@ signatures:
         command: ziti fabric db start-check-integrity && sleep 30 && ziti fabric db check-integrity-status
       - do: If it finds errors, repair them with `-f`, which backs up the database first.
         command: ziti fabric db start-check-integrity -f
-        machine: each cluster member in turn
-        danger: >-
+        run-on: each cluster member in turn
+        warning: >-
           this deletes or rewrites dangling references, and only on the controller you are logged in to. Repair every
           member, or their databases will diverge.
 
@@ -230,15 +231,15 @@ signatures:
     category: controllers
     severity: warning
     program: common
-    attempt: answer a request
+    operation: handle a request
     texts:
       - error accepting gops connection, closing gops listener # common/agent/agent.go
       - error closing gops listener # common/agent/agent.go
     capture: [error]
-    normal: This is expected during shutdown.
+    harmless-note: This is expected during shutdown.
     harmless:
       - {stop: 30s}
-      - {when: {error: use of closed network connection}} # which it closes only then
+      - {when: {error: use of closed network connection}} # closed only at shutdown
     meaning: >-
       The controller, router or tunneler will not respond to `ziti agent` until it restarts. Nothing else is affected.
     causes:
@@ -248,9 +249,9 @@ signatures:
     steps:
       - do: Restart the process during a quiet period. For a router, replace `controller` with `router`.
         command: sudo systemctl restart ziti-controller
-        machine: the affected host
-        danger: restarting a router drops all connections through it.
-        takes: stop
+        run-on: the affected host
+        warning: restarting a router drops all connections through it.
+        impact: stop
         member: '{.another}'
 
   - id: first-administrator-input
@@ -258,7 +259,7 @@ signatures:
     category: controllers
     severity: warning
     program: controller
-    attempt: set up a new controller
+    operation: initialize a controller
     texts:
       - Name must be 4 or more characters # controller/subcmd/init.go
       - Name must be 100 or less characters # controller/subcmd/init.go
@@ -283,24 +284,24 @@ signatures:
     steps:
       - do: If the controller is standalone, stop the service.
         command: sudo systemctl stop ziti-controller
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           do not stop it if the configuration has a `cluster` or `raft` section. Use `ziti agent cluster init`
           instead.
-        takes: stop
+        impact: stop
       - do: Run the init command with the username and password as options.
         command: sudo sh -c 'cd /var/lib/ziti-controller && { ziti controller edge init config.yml -u {.user|the username} -p {.password}; chown -R --reference=. .; }'
-        machine: the controller's host
-        danger: keep the final `chown`. Without it, root owns the database and the service cannot start.
+        run-on: the controller's host
+        warning: keep the final `chown`. Without it, root owns the database and the service cannot start.
       - do: Start the controller.
         command: sudo systemctl start ziti-controller
-        machine: the controller's host
+        run-on: the controller's host
       - do: >-
           If this is the first member of a new cluster, initialize it while it is running instead. The administrator
           replicates to the other members.
         command: ziti agent cluster init {.user|the username} {.password} {.name}
-        machine: the controller's host, as root
-        danger: >-
+        run-on: the controller's host, as root
+        warning: >-
           do not run this on a controller that should join an existing cluster. It would bootstrap a second cluster.
         versions: '>=1.4'
 
@@ -309,7 +310,7 @@ signatures:
     category: controllers
     severity: warning
     program: controller
-    attempt: run a quickstart
+    operation: run a quickstart
     texts:
       - 'timed out waiting for controller: %s' # ziti/run/quickstart.go, from 0.34.0
       - 'timed out waiting for router on port: %s' # ziti/run/quickstart.go, from 1.5.0
@@ -321,7 +322,7 @@ signatures:
       - could not read persisted controller address from '%s', using flag/default values # ziti/run/quickstart.go, from 2.1.0-pre1
       - could not read persisted router address from '%s', using flag/default values # ziti/run/quickstart.go, from 2.1.0-pre1
       - not all nodes stopped within %s, leaving the environment in place rather than deleting it under a running node # ziti/run/quickstart_cluster.go, from 2.1.0-pre1
-    normal: 'The message `join attempt N failed: …, retrying` is expected while the first controller starts.'
+    harmless-note: 'The message `join attempt N failed: …, retrying` is expected while the first controller starts.'
     harmless:
       - {when: {msg: ', retrying'}}
     meaning: >-
@@ -338,21 +339,21 @@ signatures:
     steps:
       - do: Check whether an earlier quickstart is using the ports.
         command: ss -ltnp
-        machine: this host
+        run-on: this host
       - do: Retry with different ports and a `--home` directory to keep the data.
         command: ziti edge quickstart --home {.dir|the directory} --ctrl-port {.ctrl-port|a free port for the controller} --router-port {.router-port|a free port for the router}
-        machine: this host
-        danger: >-
+        run-on: this host
+        warning: >-
           do not stop an earlier quickstart that is still needed, because without `--home` its data is deleted on
           exit. Do not use a quickstart in production.
 
   - id: log-queue-full
-    was: [log-lines-dropped]
+    aliases: [log-lines-dropped]
     title: Log messages were dropped because the logging queue is full
     category: controllers
     severity: warning
     program: common
-    attempt: write the log
+    operation: write the log
     when:
       - {msg: message drop summary}
     effect: lines-dropped
@@ -372,16 +373,16 @@ signatures:
     steps:
       - do: Set the log level to `info`.
         command: ziti agent set-log-level info --pid {.pid|the process ID}
-        machine: the affected host, as root
+        run-on: the affected host, as root
       - do: >-
           If drops continue, raise `--log-queue-size` (default 4096), or set `--log-block-threshold info` to block
           instead of dropping `info` messages.
-        machine: in the service's command line
-        danger: blocking on a slow log consumer slows down the whole process.
+        run-on: in the service's command line
+        warning: blocking on a slow log consumer slows down the whole process.
     samples:
       match:
         - '{"time":"2026-11-22T19:35:05.123456789Z","level":"WARN","msg":"logging queue full, message drop summary","channel":"logging","dropped":120}'
-      other:
+      no-match:
         - '{"time":"2026-11-22T19:35:05.123456789Z","level":"WARN","msg":"amqp queue full. Message dropped","channel":"events"}'
 
   - id: cleaner-failed
@@ -389,13 +390,13 @@ signatures:
     category: controllers
     severity: warning
     program: controller
-    attempt: clean up after ended sessions
+    operation: clean up expired API sessions
     texts:
       - error running policy enforcer # controller/server/controller.go
       - could not add revocation enforcer # controller/server/controller.go, from 1.6.15
       - could not add session enforcer # controller/server/controller.go
     capture: [enforcerName, cause]
-    normal: The error `database not open` is expected during a shutdown or snapshot restore.
+    harmless-note: The error `database not open` is expected during a shutdown or snapshot restore.
     harmless:
       - {when: {text: database not open}}
       - {stop: 30s}
@@ -413,13 +414,13 @@ signatures:
     steps:
       - do: Check for a cluster leader and free disk space, and fix the problem reported in `cause`.
         command: ziti agent cluster list; df -h {.datadir|the cluster.dataDir path}
-        machine: the controller's host, as root
+        run-on: the controller's host, as root
       - do: Set `edge.oidc.revocationEnforcerFrequency` to one hour or less and restart the controller.
         command: sudo systemctl restart ziti-controller
-        machine: the controller's host
-        danger: authentication to this controller fails for a few seconds.
+        run-on: the controller's host
+        warning: authentication to this controller fails for a few seconds.
         versions: '>=1.6.15'
-        takes: stop
+        impact: stop
         if: {text: [could not add revocation enforcer]}
 
   - id: request-refused
@@ -427,12 +428,12 @@ signatures:
     category: controllers
     severity: info
     program: controller
-    attempt: answer a request
+    operation: handle a request
     texts:
-      - {text: '%s error performing %s: (%s)', weak: true} # common/handler_common/common.go
+      - {text: '%s error performing %s: (%s)', generic: true} # common/handler_common/common.go
       - {text: '%s error (%s)', file: common/handler_common/common.go}
     capture: [operation]
-    normal: >-
+    harmless-note: >-
       This is expected for a mistyped command. So is `(server too busy)` for a few minutes after a restart, because
       routers retry.
     harmless:
@@ -449,17 +450,17 @@ signatures:
       - do: Resolve the error in parentheses. No action is needed for `(server too busy)`, because routers retry.
 
   - id: preferred-leader-not-used
-    was: [no-preferred-connected, preferred-transfer-failed]
+    aliases: [no-preferred-connected, preferred-transfer-failed]
     title: Leadership could not be transferred to a preferred leader
     category: controllers
     severity: info
     program: controller
-    attempt: choose a leader
+    operation: elect a leader
     texts:
       - leadership transfer to preferred leader failed, will try next # controller/raft/raft.go, from 2.0.0
       - no preferred leader peers are connected, retaining leadership # controller/raft/raft.go, from 2.0.0
     capture: [targetPeer, error]
-    normal: This message is always harmless.
+    harmless-note: This message is always harmless.
     meaning: No preferred controller could take over, so the current leader remains. The cluster is operating normally.
     causes:
       - cause: The preferred controllers are down or disconnected.
@@ -467,15 +468,15 @@ signatures:
     steps:
       - do: Transfer leadership to the preferred controller once it is available, if desired.
         command: ziti agent cluster transfer-leadership {.node-id|the node ID}
-        machine: any member, as root
-        danger: writes fail for a few seconds during the transfer.
+        run-on: any member, as root
+        warning: writes fail for a few seconds during the transfer.
 
   - id: quickstart-leftovers
     title: Quickstart could not remove a JWT or open a log file
     category: controllers
     severity: info
     program: controller
-    attempt: run a quickstart
+    operation: run a quickstart
     texts:
       - 'failed to remove router JWT after enrollment: %s' # ziti/run/quickstart.go, from 2.0.0
       - 'could not open log file for node %s: %s' # ziti/run/quickstart_cluster.go, from 2.1.0-pre1
@@ -487,11 +488,11 @@ signatures:
     steps:
       - do: Fix the directory's ownership before the next run.
         command: sudo chown -R "$USER" {.folder|the directory}
-        machine: this host
+        run-on: this host
       - do: >-
           If a router enrollment token was left behind, delete only that `.jwt` file so that the next run does not
           enroll with it again.
-        machine: in that directory
+        run-on: in that directory
         if: {text: [failed to remove router JWT]}
 
   - id: settings-replaced-by-limits
@@ -499,7 +500,7 @@ signatures:
     category: controllers
     severity: info
     program: controller
-    attempt: read the configuration
+    operation: load the configuration
     texts:
       - field [edge.oidc.accessTokenDuration] is too short, setting to 1m # controller/config/config_edge.go, from 1.6.2
       - field [edge.oidc.idTokenDuration] is too short, setting to 1m # controller/config/config_edge.go, from 1.6.2

@@ -1,3 +1,4 @@
+# Errors from the controller's Linux package and its scripts.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: controllers
     severity: critical
     program: common
-    attempt: read the configuration
+    operation: load the configuration
     texts:
       - invalid --log-* flags # ziti/run/root.go, from 2.1.0-pre1
       - unable to build log handler # ziti/run/root.go, from 2.1.0-pre1
@@ -21,17 +22,17 @@ signatures:
     steps:
       - do: Find the flag in the systemd unit or in `ZITI_ARGS`. For a router, replace `controller` with `router`.
         command: systemctl cat ziti-controller; cat /opt/openziti/etc/controller/service.env
-        machine: the host
+        run-on: the host
       - do: Correct or remove the flag, then start the service.
         command: sudo systemctl start ziti-controller
-        machine: the host
+        run-on: the host
 
   - id: package-not-configured
     title: Controller package is installed but not configured
     category: controllers
     severity: critical
     program: controller
-    attempt: start a controller
+    operation: start a controller
     texts:
       - 'ERROR: %s does not exist' # 1.6.8
     meaning: >-
@@ -46,16 +47,16 @@ signatures:
     steps:
       - do: Check whether this host previously ran a controller.
         command: ls -la /var/lib/ziti-controller/ /var/lib/private/ziti-controller/; findmnt -T /var/lib/ziti-controller
-        machine: the controller's host, as root
+        run-on: the controller's host, as root
       - do: If it did, mount the original directory or restore it from backup.
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           do not run the bootstrap script on an existing controller's host. It creates a new network with certificates
           that no router or client trusts.
       - do: If this is a new installation, run the bootstrap script to generate the PKI and configuration.
         command: sudo /opt/openziti/etc/controller/bootstrap.bash
-        machine: the controller's host
-    beside: >-
+        run-on: the controller's host
+    see-also: >-
       The 2.x package has no such check. Instead, `error starting ziti-controller` reports `open config.yml: no such
       file or directory`.
 
@@ -64,7 +65,7 @@ signatures:
     category: controllers
     severity: critical
     program: controller
-    attempt: start a controller
+    operation: start a controller
     texts:
       - 'ERROR: database file ''%s'' is not writable' # 1.6.8, from 1.1.6, until 1.7.2
       - 'realpath: missing operand' # coreutils
@@ -81,36 +82,36 @@ signatures:
     steps:
       - do: Check whether the configuration is clustered or standalone.
         command: sudo grep -nE '^(db|cluster|raft):' /var/lib/ziti-controller/config.yml
-        machine: the controller's host
+        run-on: the controller's host
       - do: >-
           If the controller is standalone and its database file exists, give the file the same owner as its directory
           and restart.
         command: sudo chown --reference={.dir|the directory} {.file} && sudo systemctl restart ziti-controller
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           do not start the controller if the file is missing, or it will have no data. Locate the file or restore the
           latest backup.
-        takes: stop
+        impact: stop
       - do: >-
           If the controller is clustered, use the 2.x package or disable the check with an empty `ExecStartPre=` under
           `[Service]`.
         command: sudo systemctl edit ziti-controller
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           do not add `db:` to a cluster configuration. A controller with no Raft data would bootstrap a new cluster
           from that file.
       - do: >-
           If you disable the check, certificates are no longer renewed automatically. Track their expiration and renew
           them with `--spiffe-id controller/NODE_ID`.
         command: openssl x509 -noout -enddate -in {.server-cert|the server certificate}
-        machine: the controller's host
+        run-on: the controller's host
 
   - id: package-service-user-missing
     title: 'Service failed to start: user does not exist (217/USER)'
     category: controllers
     severity: critical
     program: controller
-    attempt: start a controller
+    operation: start a controller
     texts:
       - 'Failed to determine user credentials: No such process' # systemd
       - 'Failed at step USER spawning %s: No such process' # systemd
@@ -123,38 +124,38 @@ signatures:
     steps:
       - do: Confirm that the data is in one of these two directories. For a router, replace `controller` with `router`.
         command: sudo ls -la /var/lib/ziti-controller/ /var/lib/private/ziti-controller/
-        machine: the host
+        run-on: the host
       - do: >-
           Back up both directories while the service is stopped. You can ignore a tar error about one of them being
           missing.
         command: sudo tar -C /var/lib -czf {.safe-dir|a directory on another disk}/ziti-controller.tgz ziti-controller private/ziti-controller
-        machine: the host
+        run-on: the host
       - do: >-
           Reinstall the package, preferably 2.0.2 or later, to create the user and migrate the data. The router
           package is openziti-router. With dnf, use `dnf reinstall`.
         command: sudo apt install --reinstall openziti-controller
-        machine: the host
-        danger: >-
+        run-on: the host
+        warning: >-
           if prompted to configure the controller, answer no and locate your data. The prompt means that `config.yml`
           is missing.
       - do: >-
           If the installation fails with `could not stop …; aborting upgrade`, stop the service manually and
           reinstall.
         command: sudo systemctl stop ziti-controller
-        machine: the host
-        danger: clients cannot authenticate to this controller while it is stopped.
-        takes: stop
+        run-on: the host
+        warning: clients cannot authenticate to this controller while it is stopped.
+        impact: stop
       - do: Start the service.
         command: sudo systemctl start ziti-controller
-        machine: the host
-    beside: This is a known bug, openziti/ziti#4149, fixed in 2.0.2.
+        run-on: the host
+    see-also: This is a known bug, openziti/ziti#4149, fixed in 2.0.2.
 
   - id: package-bootstrap-input-missing
     title: Controller bootstrap script is missing a required input
     category: controllers
     severity: critical
     program: controller
-    attempt: set up a new controller
+    operation: initialize a controller
     texts:
       - 'ERROR: ZITI_PWD is required' # dist/dist-packages/linux/openziti-controller/bootstrap.bash, from 1.1.6
       - 'ERROR: ZITI_CTRL_ADVERTISED_ADDRESS must be set' # dist/dist-packages/linux/openziti-controller/bootstrap.bash, from 1.1.0
@@ -175,13 +176,13 @@ signatures:
         confirmed-by: [ZITI_CLUSTER_NODE_PKI is required, root CA cert not found, root CA key not found]
     steps:
       - do: Set the reported variable in the container environment or answer file, then rerun the script.
-        danger: >-
+        warning: >-
           do not change `ZITI_CTRL_ADVERTISED_ADDRESS` after setup. Certificates, routers and clients all depend on
           it.
       - do: >-
           If the controller is joining a cluster, set `ZITI_BOOTSTRAP_CLUSTER=false` and point `ZITI_CLUSTER_NODE_PKI`
           to a copy of the first controller's PKI.
-        danger: >-
+        warning: >-
           setting `ZITI_BOOTSTRAP_CLUSTER=true` creates a separate network with its own PKI. The copy contains the
           root CA's private key, so protect it like the original.
         versions: '>=2.0'
@@ -191,7 +192,7 @@ signatures:
     category: controllers
     severity: error
     program: controller
-    attempt: set up a new controller
+    operation: initialize a controller
     texts:
       - 'ERROR: cluster initialization failed (exit %s): %s' # dist/dist-packages/linux/openziti-controller/bootstrap.bash, from 2.0.0
       - 'ERROR: cluster initialization timed out after all retries' # dist/dist-packages/linux/openziti-controller/bootstrap.bash, from 2.0.0
@@ -212,20 +213,20 @@ signatures:
     steps:
       - do: Check that the controller is running, and review its log if it is not.
         command: systemctl status ziti-controller; journalctl -u ziti-controller -n 50 --no-pager
-        machine: the controller's host
+        run-on: the controller's host
       - do: >-
           If this is the first member of a new cluster, initialize it. An `already initialized` error means that this
           is already done.
         command: ziti agent cluster init {.user|the username} {.password} {.name}
-        machine: the affected host, as root or the service user
-        danger: >-
+        run-on: the affected host, as root or the service user
+        warning: >-
           do not run this on a controller that should join a cluster, because it would bootstrap a second one. The
           password will remain in your shell history.
         versions: '>=1.4'
       - do: If this controller should join an existing cluster, add it using a current member's address.
         command: ziti agent cluster add tls:{.host}:{.port}
-        machine: the new controller, as root
-    beside: >-
+        run-on: the new controller, as root
+    see-also: >-
       The controller logs `has not yet been initialized, no default admin exists`. A 2.x container silently skips
       initialization if `ZITI_PWD` is empty. The script can print `INFO: cluster initialized successfully` even after
       a failure, so verify by logging in.

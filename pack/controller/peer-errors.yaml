@@ -1,3 +1,4 @@
+# Failed requests between peer controllers.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: controllers
     severity: critical
     program: controller
-    attempt: open a port
+    operation: listen on a port
     texts:
       - 'error listening on overlay: %s' # common/bindpoints/overlay.go, from 2.0.0
       - 'no identity configured: file or env required' # common/bindpoints/overlay.go, from 2.0.0
@@ -25,25 +26,25 @@ signatures:
     steps:
       - do: Check that the service exists and that the identity can bind it.
         command: ziti edge policy-advisor identities {.identity} {.service}
-        machine: the network that carries the service
+        run-on: the network that carries the service
       - do: Correct the bind point's `identity:` settings and restart the controller.
-        machine: in the `web` configuration
+        run-on: in the `web` configuration
       - do: If you need the controller running before then, remove the bind point.
-        machine: in the `web` configuration
-        danger: >-
+        run-on: in the `web` configuration
+        warning: >-
           the API will be unreachable through that service. Always keep a bind point on a regular port, or an overlay
           failure will lock you out.
-    beside: >-
+    see-also: >-
       The mutual TLS error cannot occur with xweb 3.0.4, which always requests a client certificate and ignores
       `tlsClientAuthenticationPolicy`.
 
   - id: peer-of-another-cluster
-    was: [cluster-id-mismatch, cluster-id-revalidate-drop]
+    aliases: [cluster-id-mismatch, cluster-id-revalidate-drop]
     title: Peer controller has a mismatched cluster ID
     category: controllers
     severity: critical
     program: controller
-    attempt: connect to another controller
+    operation: connect to a peer controller
     when:
       - {error: "match peer cluster id"}
       - {msg: "match peer cluster id"}
@@ -70,15 +71,15 @@ signatures:
     steps:
       - do: Determine which cluster has the data you want to keep.
         command: ziti edge list identities
-        machine: each of the two controllers in turn
-        danger: do not modify the cluster that you are keeping, or you may lose its data.
+        run-on: each controller in turn
+        warning: do not modify the cluster that you are keeping, or you may lose its data.
       - do: Back up the other controller's database and review it for anything you need.
         command: ziti agent controller snapshot-db
-        machine: the controller whose data can be discarded, as root
-        danger: anything that exists only on this controller will be lost in the next steps.
+        run-on: the controller whose data can be discarded, as root
+        warning: anything that exists only on this controller will be lost in the next steps.
       - do: If you need none of its data, reset that controller and add it to the surviving cluster.
       - recipe: recipe-rejoin-node
-    beside: >-
+    see-also: >-
       Only a controller that just acquired a cluster ID, usually the one initialized or joined by mistake, logs
       `dropping peer connection …`. Both sides log `local cluster id … doesn't match …` on later attempts, with their
       own ID first. For incoming connections, it appears in `error handling incoming connection`.
@@ -90,23 +91,23 @@ signatures:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{9O79}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:127.0.3.2:6262: local cluster id c8297388-d397-4580-bc22-6844e5e36efe doesn''t match peer cluster id 667898f7-d99a-4c9b-8206-4a32a0c4dfab)","operation":"cluster.add-peer","time":"2026-11-22T19:36:28.397Z"}'
         - '{"error":"peer ctrl2 cluster id 667898f7-d99a-4c9b-8206-4a32a0c4dfab does not match local cluster id c8297388-d397-4580-bc22-6844e5e36efe","level":"error","msg":"error handling incoming connection, closing connection","time":"2026-11-22T19:36:28.437Z"}'
         - '{"file":"github.com/openziti/ziti/v2/controller/raft/mesh/mesh.go:698","func":"github.com/openziti/ziti/v2/controller/raft/mesh.(*impl).RevalidatePeerClusterIds","level":"error","localClusterId":"c8297388-d397-4580-bc22-6844e5e36efe","msg":"dropping peer connection with mismatched cluster id","peerAddress":"tls:127.0.3.2:6262","peerClusterId":"667898f7-d99a-4c9b-8206-4a32a0c4dfab","peerId":"ctrl2","time":"2026-11-22T19:36:28.437Z"}'
-      other:
+      no-match:
         - '{"error":"connection from peer ctrl1 @ tls:127.0.3.1:6262 already present","file":"github.com/openziti/channel/v3@v3.0.5/accept_dispatcher.go:83","func":"github.com/openziti/channel/v3.(*UnderlayDispatcher).Run","level":"error","msg":"error handling incoming connection, closing connection","time":"2026-11-22T19:54:46.022Z"}'
 
   - id: cluster-peer-not-connected
-    was: [mesh-send-response-failed, mesh-dial-failed, mesh-connect-failed]
+    aliases: [mesh-send-response-failed, mesh-dial-failed, mesh-connect-failed]
     title: Controller cannot open a Raft peer channel
     category: controllers
     severity: warning
     program: controller
-    attempt: connect to another controller
+    operation: connect to a peer controller
     texts:
       - unable to get or connect raft peer channel # controller/raft/mesh/mesh.go, from 1.2.1
       - failed to send connect message to raft peer, closing channel # controller/raft/mesh/mesh.go, from 1.2.1
       - non-success response to raft peer connect message, closing channel # controller/raft/mesh/mesh.go, from 1.2.1
       - failed to send disconnect msg response, closing channel # controller/raft/mesh/mesh.go, from 1.2.1
     capture: [address, peerId, error]
-    normal: A member restart typically causes 10 to 20 of these messages.
+    harmless-note: A member restart typically causes 10 to 20 of these messages.
     harmless:
       - {when: {error: already present}}
       - {when: {error: channel closed}}
@@ -124,30 +125,30 @@ signatures:
     steps:
       - do: Find the disconnected members.
         command: ziti agent cluster list
-        machine: this member, as root
+        run-on: this member, as root
       - do: Start the peer, or restore network connectivity to it.
         command: sudo systemctl start ziti-controller
-        machine: the other host
+        run-on: the other host
         stage: connect
       - do: If the peer is permanently lost and the cluster has a leader, remove it.
         command: ziti agent cluster remove {.node-id|the node ID}
-        machine: any member, as root
-        danger: >-
+        run-on: any member, as root
+        warning: >-
           copy the ID from the member list, because a wrong ID removes a healthy member. A removed controller must be
           reset before it can rejoin (`recipe-rejoin-node`).
 
   - id: cluster-id-not-added
-    was: [cluster-id-backfill-failed, raft-config-store-failed]
+    aliases: [cluster-id-backfill-failed, raft-config-store-failed]
     title: Controller failed to store the cluster ID or member list
     category: controllers
     severity: warning
     program: controller
-    attempt: apply a change to the model
+    operation: apply a data model change
     texts:
       - failed to backfill cluster id # controller/raft/raft.go, from 2.0.3
       - failed to store current raft configuration # controller/raft/fsm.go, from 1.3.0
     capture: [clusterId, index, servers, error]
-    normal: A single failure is expected during an election, or with `bucket not found` when a new cluster first starts.
+    harmless-note: A single failure is expected during an election, or with `bucket not found` when a new cluster first starts.
     harmless:
       - {when: {error: bucket not found, index: 1}}
     retried: {}
@@ -160,11 +161,11 @@ signatures:
     steps:
       - do: Check the disk and free up space if it is full. A failed cluster ID backfill needs no other action.
         command: df -h {.datadir|the cluster.dataDir path}
-        machine: this controller's host
+        run-on: this controller's host
       - do: Force the member list to be rewritten by removing a nonexistent ID.
         command: ziti agent cluster remove none
-        machine: any member, as root
-        danger: do not use an ID from `ziti agent cluster list`. That member would be removed.
+        run-on: any member, as root
+        warning: do not use an ID from `ziti agent cluster list`. That member would be removed.
         if: {text: [failed to store current raft configuration]}
     references: ["https://github.com/openziti/ziti/issues/2683", "https://github.com/openziti/ziti/issues/3501"]
 
@@ -173,11 +174,11 @@ signatures:
     category: controllers
     severity: warning
     program: controller
-    attempt: connect to another controller
+    operation: connect to a peer controller
     texts:
       - peer dial attempt failed, will retry with backoff # controller/raft/mesh/peer_dial_events.go, from 2.1.0-pre1
     capture: [address, error, retryDelay, nextDial]
-    normal: >-
+    harmless-note: >-
       This is expected while a member restarts. It is also harmless if the peer is `already present`, which means that
       both dialed simultaneously.
     harmless:
@@ -196,25 +197,25 @@ signatures:
     steps:
       - do: Test the peer's control port, then start the peer or open the port as needed.
         command: nc -vz {.host} {.port}
-        machine: this controller's host
+        run-on: this controller's host
         stage: connect
       - do: If the peer is permanently lost and the cluster has a leader, remove it.
         command: ziti agent cluster remove {.node-id|the node ID}
-        machine: any member, as root
-        danger: >-
+        run-on: any member, as root
+        warning: >-
           copy the ID from `ziti agent cluster list`, because a wrong ID removes a healthy member. A removed
           controller must be reset before it can rejoin (`recipe-rejoin-node`).
-    beside: >-
+    see-also: >-
       The controller logs `successfully connected to peer` on recovery. Run `ziti fabric inspect ctrl-peer-dialer` for
       the current state.
 
   - id: other-controller-silent
-    was: [peer-heartbeat-timeout]
+    aliases: [peer-heartbeat-timeout]
     title: Peer controller missed its heartbeats
     category: controllers
     severity: warning
     program: controller
-    attempt: connect to another controller
+    operation: connect to a peer controller
     when:
       - msg: {is: "heartbeat not received in time, closing link"}
     effect: connection-broke
@@ -226,7 +227,7 @@ signatures:
       channelType: channelType
       peer: [channelId, {shared: peer}]
       address: {shared: address}
-    normal: This is expected when the peer restarts.
+    harmless-note: This is expected when the peer restarts.
     retried: {limit: 10m, once: true}
     meaning: >-
       The peer did not respond within the heartbeat timeout, so this controller closed the connection and will
@@ -237,15 +238,15 @@ signatures:
     steps:
       - do: Review the log of the controller in `channelId` at that time.
         command: journalctl -u ziti-controller --no-pager -o cat | tail -n 100
-        machine: the host of that controller
-    beside: >-
+        run-on: the host of that controller
+    see-also: >-
       In this message, `link` means a controller connection instead of a router link. Raft errors for the same member
       follow.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     samples:
       match:
         - '{"channelId":"ctrl3","channelType":"router","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/bind.go:91","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.(*heartbeatCallback).CheckHeartBeat","level":"error","msg":"heartbeat not received in time, closing link","time":"2026-11-22T19:36:45.411Z"}'
-      other:
+      no-match:
         - '{"channelId":"er1","channelType":"router","file":"github.com/openziti/ziti/controller/handler_ctrl/bind.go:153","func":"github.com/openziti/ziti/controller/handler_ctrl.(*heartbeatCallback).CheckHeartBeat","level":"error","msg":"heartbeat not received in time, closing control channel connection","time":"2026-11-22T19:36:45.411Z"}'
         - '{"channelType":"link","file":"github.com/openziti/ziti/router/handler_link/bind.go:196","func":"github.com/openziti/ziti/router/handler_link.(*heartbeatCallback).checkHeartBeat","level":"error","msg":"heartbeat not received in time, closing router link connection","time":"2026-11-22T19:36:45.411Z"}'
 
@@ -254,7 +255,7 @@ signatures:
     category: controllers
     severity: warning
     program: controller
-    attempt: connect to another controller
+    operation: connect to a peer controller
     texts:
       - connection didn't provide id '%s' or address '%s', closing connection # controller/raft/mesh/mesh.go
       - can't decode version from returned from dialing peer # controller/raft/mesh/mesh.go
@@ -268,20 +269,20 @@ signatures:
     steps:
       - do: Compare the members' versions.
         command: ziti agent cluster list
-        machine: any member, as root
+        run-on: any member, as root
       - do: Upgrade all members to the newest version.
-        danger: upgrade one at a time to preserve quorum.
+        warning: upgrade one at a time to preserve quorum.
 
   - id: router-on-blank-controller
     title: Controller has no cluster addresses to send to a router
     category: controllers
     severity: warning
     program: controller
-    attempt: keep the list of controllers
+    operation: update controller endpoints
     texts:
       - no addresses to send # controller/settings.go, from 1.3.2
     capture: [routerId, channel]
-    normal: This is expected just before a new cluster is initialized.
+    harmless-note: This is expected just before a new cluster is initialized.
     harmless:
       - {start: 10m}
     retried: {limit: 10m}
@@ -294,16 +295,16 @@ signatures:
           Check for old file dates or content in `snapshots`, which show that the controller had data before. The
           files themselves are created at first startup.
         command: sudo ls -lR {.datadir|the cluster.dataDir path}
-        machine: the controller's host
-        danger: if it had data, do not continue, or you may lose it. See `member-with-new-empty-database`.
+        run-on: the controller's host
+        warning: if it had data, do not continue, or you may lose it. See `member-with-new-empty-database`.
       - do: If the controller is new and a cluster exists, add it by its address.
         command: ziti agent cluster add tls:{.host}:{.port}
-        machine: a member of the cluster, as root
+        run-on: a member of the cluster, as root
       - do: If this is the first controller of a new network, initialize the cluster.
         command: ziti agent cluster init {.user|the username} {.password} {.name}
-        machine: the controller's host, as root
-        danger: >-
+        run-on: the controller's host, as root
+        warning: >-
           do not initialize any other controller. That bootstraps a second cluster, which cannot be merged with the
           first.
         versions: '>=1.4'
-    beside: The same controller logs `has not yet been initialized, no default admin exists`.
+    see-also: The same controller logs `has not yet been initialized, no default admin exists`.

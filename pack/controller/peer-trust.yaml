@@ -1,3 +1,4 @@
+# Peer controllers that do not trust each other's certificates.
 version: 1
 
 signatures:
@@ -9,7 +10,7 @@ signatures:
       - {error: certificate signed by unknown authority}
       - {msg: certificate signed by unknown authority}
     unless:
-      - {msg: {regex: ', Attempt \d+$'}} # a command's, see cli-request-fails
+      - {msg: {regex: ', Attempt \d+$'}} # from the CLI; see cli-request-fails
     retried: {limit: 10m}
     meaning: >-
       The certificate does not chain to any CA in this process's `identity.ca` bundle. The rejected peer logs only
@@ -31,7 +32,7 @@ signatures:
       match:
         - '{"backoff time":500000000,"error":"error dialing peer tls:127.0.3.3:6262: tls: failed to verify certificate: x509: certificate signed by unknown authority (possibly because of \"x509: ECDSA verification failure\" while trying to verify candidate authority certificate \"Example Trust Root\")","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).heartbeat","level":"error","msg":"failed to heartbeat to","peer":"tls:127.0.3.3:6262","time":"2026-11-22T19:47:21.398Z"}'
         - '{"_context":"tls:127.0.2.1:6262","file":"github.com/openziti/channel/v4@v4.2.28/classic_listener.go:213","func":"github.com/openziti/channel/v4.(*classicListener).acceptConnection.func1","level":"error","msg":"connection handler error for [tls:127.0.0.1:52034] (x509: certificate signed by unknown authority)","time":"2026-11-22T20:02:53.476Z"}'
-      other:
+      no-match:
         - '{"_context":"tls:127.0.1.3:6262","error":"remote error: tls: bad certificate","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:257","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:39074","time":"2026-11-22T19:38:01.356Z"}'
 
   - id: cert-bad-remote
@@ -44,7 +45,7 @@ signatures:
       - {msg: "remote error: tls: bad certificate"}
     capture:
       host: [{field: remote, regex: '^(.+):\d+$'}, {field: msg, regex: 'handshake error from (.+?):\d+: '}, {field: msg, regex: 'hello from \[\w+:(.+?):\d+\]'}, {field: address, regex: '^\w+:(.+):\d+$'}]
-    normal: >-
+    harmless-note: >-
       A client's first `ziti edge login` causes one such message on the API port before it fetches the CA and retries.
     meaning: >-
       The TLS alert does not say whether the certificate was untrusted, expired or for the wrong hostname. Only the
@@ -66,7 +67,7 @@ signatures:
         - 'time="2026-11-22T19:55:03Z" level=error msg="handshake failed" func="github.com/openziti/transport/v2/tls.(*sharedListener).processConn" file="github.com/openziti/transport/v2@v2.0.146/tls/listener.go:257" _context="tls:127.0.1.1:1280" error="remote error: tls: bad certificate" remote="127.0.0.1:42818"'
         - '{"address":"tls:127.0.2.3:6262","error":"error dialing peer tls:127.0.2.3:6262: remote error: tls: unknown certificate authority","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:39.501Z"}'
         - '{"file":"github.com/openziti/xweb/v2@v2.3.4/server.go:180","func":"github.com/openziti/xweb/v2.(*Server).Write","level":"warning","msg":"http: TLS handshake error from 127.0.0.1:58894: remote error: tls: bad certificate","time":"2026-11-22T19:46:08.011Z"}'
-      other:
+      no-match:
         - '{"_context":"tls:127.0.1.1:6262","error":"tls: client didn''t provide a certificate","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:257","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:57856","time":"2026-11-22T19:45:08.696Z"}'
         - '{"address":"tls:127.0.2.3:6262","error":"error dialing peer tls:127.0.2.3:6262: remote error: tls: expired certificate","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:39.501Z"}'
 
@@ -75,7 +76,7 @@ signatures:
     category: certificates
     severity: error
     program: controller
-    attempt: connect to another controller
+    operation: connect to a peer controller
     when:
       - {error: unable to validate peer connection}
     unless:
@@ -92,20 +93,20 @@ signatures:
     steps:
       - do: List the peer's certificates and their issuers.
         command: openssl crl2pkcs7 -nocrl -certfile {.cert-file|the identity.cert path} | openssl pkcs7 -print_certs -noout
-        machine: the other controller's host
+        run-on: the other controller's host
       - do: >-
           If the intermediate is missing, point `identity.cert` and `server_cert` to full-chain files and restart the
           peer.
         command: sudo systemctl restart ziti-controller
-        machine: the other controller's host
-        danger: its routers and clients must fail over or wait during the restart.
-        takes: stop
+        run-on: the other controller's host
+        warning: its routers and clients must fail over or wait during the restart.
+        impact: stop
         member: '{.another}'
       - do: If the CAs differ, reissue the peer's certificate from the cluster's CA.
         command: ziti pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --key-file {.key} --server-file {.name} --dns {.names} --ip {.addresses} --spiffe-id controller/{.node-id|the node ID}
-        machine: the host that holds the cluster's CA
-        danger: do not replace the cluster's CA. Routers and clients trust no other.
-    beside: >-
+        run-on: the host that holds the cluster's CA
+        warning: do not replace the cluster's CA. Routers and clients trust no other.
+    see-also: >-
       The error appears in `error handling incoming connection`, while the peer logs only `unable to get or connect
       raft peer channel`. Before 1.4.1, `ziti create config controller` referenced the file without the chain
       (openziti/ziti#2825).
@@ -115,7 +116,7 @@ signatures:
         - '{"error":"unable to validate peer connection, no certs presented matched the CA for this node","file":"github.com/openziti/channel/v4@v4.2.28/accept_dispatcher.go:83","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"error","msg":"error handling incoming connection, closing connection","time":"2026-11-22T19:36:28.437Z"}'
         - '{"error":"unable to validate peer connection: x509: certificate signed by unknown authority","file":"github.com/openziti/channel/v5@v5.0.27/accept_dispatcher.go:86","func":"github.com/openziti/channel/v5.(*UnderlayDispatcher).Run","level":"error","msg":"error handling incoming connection, closing connection","time":"2026-11-22T19:36:28.437Z"}'
         - '{"error":"unable to validate peer connection: leaf certificate not trusted: x509: certificate signed by unknown authority","file":"github.com/openziti/channel/v4@v4.3.11/accept_dispatcher.go:83","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"error","msg":"error handling incoming connection, closing connection","time":"2026-11-22T19:36:28.437Z"}'
-      other:
+      no-match:
         - '{"error":"unable to validate peer connection: leaf certificate not trusted: x509: certificate has expired or is not yet valid: current time 2026-11-22T19:38:01Z is after 2026-11-20T19:37:59Z","level":"error","msg":"error handling incoming connection, closing connection","time":"2026-11-22T19:36:28.437Z"}'
         - '{"error":"local cluster id 667898f7-d99a-4c9b-8206-4a32a0c4dfab doesn''t match peer cluster id c8297388-d397-4580-bc22-6844e5e36efe","file":"github.com/openziti/channel/v4@v4.2.28/accept_dispatcher.go:83","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"error","msg":"error handling incoming connection, closing connection","time":"2026-11-22T19:36:28.437Z"}'
 
@@ -126,7 +127,7 @@ signatures:
     when:
       - {error: did not verify against known CAs}
       - {msg: did not verify against known CAs}
-    normal: This affects only that client's request. The cluster is healthy and unchanged.
+    harmless-note: This affects only that client's request. The cluster is healthy and unchanged.
     meaning: >-
       The certificate supplied for an authenticator does not chain to the network's CA or to a verified third-party
       CA.
@@ -139,7 +140,7 @@ signatures:
       match:
         - '{"error":"error verifying client certificate [4ad01a2ef1fd4a3b2f1e9c3f4e6a] did not verify against known CAs","file":"github.com/openziti/ziti/controller/model/authenticator_manager.go:166","func":"github.com/openziti/ziti/controller/model.(*AuthenticatorManager).Create","level":"error","msg":"could not create authenticator","time":"2026-11-22T20:04:17.355Z"}'
         - '{"file":"github.com/openziti/ziti/controller/model/authenticator_manager.go:166","func":"github.com/openziti/ziti/controller/model.(*AuthenticatorManager).Create","level":"error","msg":"error verifying client certificate [4ad01a2ef1fd4a3b2f1e9c3f4e6a] did not verify against known CAs","time":"2026-11-22T20:04:17.355Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/model/auth_module_cert.go:170","func":"github.com/openziti/ziti/controller/model.(*AuthModuleCert).Process","level":"error","msg":"no client certificates found","time":"2026-11-22T20:04:17.355Z"}'
 
   - id: peer-cert-unknown-authority
@@ -168,7 +169,7 @@ signatures:
       match:
         - '{"error":"error dialing peer tls:127.0.1.3:6262: tls: failed to verify certificate: x509: certificate signed by unknown authority","level":"error","msg":"failed to heartbeat to","peer":"tls:127.0.3.3:6262","time":"2026-11-22T19:32:15.525Z"}'
         - '{"level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:127.0.1.3:6262: tls: failed to verify certificate: x509: certificate signed by unknown authority)","operation":"cluster.add-peer","time":"2026-11-22T19:32:15.525Z"}'
-      other:
+      no-match:
         - '{"error":"tls: failed to verify certificate: x509: certificate signed by unknown authority","level":"error","msg":"unable to connect controller","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"error dialing peer tls:127.0.1.3:6262: tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time 2026-11-22T19:38:01Z is after 2026-11-20T19:37:59Z","level":"error","msg":"failed to heartbeat to","time":"2026-11-22T19:32:15.525Z"}'
 
@@ -194,7 +195,7 @@ signatures:
       match:
         - '{"backoff time":1500000000,"error":"error dialing peer tls:127.0.1.3:6262: tls: invalid signature by the server certificate: ECDSA verification failure","level":"error","msg":"failed to heartbeat to","peer":"tls:127.0.1.3:6262","time":"2026-11-22T19:32:15.525Z"}'
         - '{"level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:127.0.1.3:6262: tls: invalid signature by the server certificate: crypto/rsa: verification error)","operation":"cluster.add-peer","time":"2026-11-22T19:32:15.525Z"}'
-      other:
+      no-match:
         - '{"error":"tls: invalid signature by the server certificate: ECDSA verification failure","level":"error","msg":"unable to connect controller","time":"2026-11-22T19:32:15.525Z"}'
         - '{"level":"error","msg":"tls: invalid signature by the server certificate: ECDSA verification failure","time":"2026-11-22T19:32:15.525Z"}'
 
@@ -217,7 +218,7 @@ signatures:
     samples:
       match:
         - '{"address":"tls:127.0.1.1:6262","error":"error dialing peer tls:127.0.1.1:6262: remote error: tls: error decrypting message","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:32:15.525Z"}'
-      other:
+      no-match:
         - '{"_context":"tls:127.0.1.1:6262","error":"remote error: tls: error decrypting message","level":"warning","msg":"error initiating channel with hello","time":"2026-11-22T19:32:15.525Z"}'
 
   - id: peer-cert-wrong-name
@@ -256,7 +257,7 @@ signatures:
         - '{"level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:127.0.1.3:6262: tls: failed to verify certificate: x509: cannot validate certificate for 127.0.3.3 because it doesn''t contain any IP SANs)","operation":"cluster.add-peer","time":"2026-11-22T19:32:15.525Z"}'
         - '{"level":"fatal","msg":"provided value for ctrl/options/advertiseAddress is invalid (identity is not valid for provided host: [127.0.2.3], is valid for: [192.0.2.10])","time":"2026-11-22T19:32:15.525Z"}'
         - '{"error":"identity is not valid for provided host: [127.0.2.3], is valid for: [192.0.2.10]","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T19:32:15.525Z"}'
-      other:
+      no-match:
         - '{"error":"error dialing peer tls:127.0.3.3:6262: dial tcp 127.0.3.3:6262: connect: connection refused","level":"error","msg":"failed to appendEntries to","time":"2026-11-22T19:32:15.525Z"}'
 
   - id: peer-no-certificate
@@ -266,7 +267,7 @@ signatures:
     versions: ">=1.2.1"
     when:
       - {msg: {suffix: " has no certificate"}, func: ControllerManager, hint: " has no certificate"}
-    normal: This is expected for a member that is down or being added. Its record is written when it connects.
+    harmless-note: This is expected for a member that is down or being added. Its record is written when it connects.
     meaning: >-
       The leader has not seen this member's certificate, so it cannot update the member's record yet. The certificate
       itself is not missing or invalid.
@@ -277,7 +278,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/model/controller_manager.go:237","func":"github.com/openziti/ziti/controller/model.(*ControllerManager).UpdateControllerState","level":"error","msg":"peer ctrl1 has no certificate","time":"2026-11-22T20:00:49.022Z"}'
-      other:
+      no-match:
         - '{"error":"root TLS JWT signer has no certificates","file":"github.com/openziti/ziti/v2/controller/model/controller_manager.go:115","func":"github.com/openziti/ziti/v2/controller/model.(*ControllerManager).Read","level":"error","msg":"root TLS JWT signer has no certificates","time":"2026-11-22T20:00:49.022Z"}'
         - '{"file":"github.com/openziti/ziti/v2/router/state/cert_origin.go:108","func":"github.com/openziti/ziti/v2/router/state.init","level":"warning","msg":"ctrl channel has no certificates","time":"2026-11-22T20:00:49.022Z"}'
 
@@ -293,38 +294,38 @@ diagnoses:
     remedy:
       - do: List the certificates in the `identity.server_cert` file and their issuers.
         command: sudo cat "${CERT:?the identity.server_cert path}" | openssl crl2pkcs7 -nocrl | openssl pkcs7 -print_certs -noout
-        machine: '{odd,refusal.address.name,refusal.address|the rejected controller}'
+        run-on: '{odd,refusal.address.name,refusal.address|the rejected controller}'
       - do: >-
           If the intermediate is missing, point `identity.cert` and `identity.server_cert` to full-chain files and
           restart the controller.
         command: sudo systemctl restart ziti-controller
-        machine: '{odd,refusal.address.name,refusal.address|the rejected controller}'
-        danger: restart one controller at a time. Its routers and clients must fail over or wait.
-        takes: stop
+        run-on: '{odd,refusal.address.name,refusal.address|the rejected controller}'
+        warning: restart one controller at a time. Its routers and clients must fail over or wait.
+        impact: stop
         member: '{odd,refusal.address.name,refusal.address}'
       - do: If a different CA issued the certificate, reissue it from the cluster's CA with this procedure.
         command: zlog rules show recipe-controller-certificate
       - do: >-
           If you are deliberately rotating the root CA, first add the new root to every controller's `identity.ca`,
           then restart them one at a time to load it.
-        machine: each controller's host
-        danger: do not remove the old root yet. Routers and clients still depend on it.
-        takes: stop
+        run-on: each controller's host
+        warning: do not remove the old root yet. Routers and clients still depend on it.
+        impact: stop
         member: '{.another}'
     confirm:
       - command: sudo openssl verify -CAfile "${CA:?the identity.ca path}" -untrusted "${CERT:?the identity.server_cert path}" "$CERT"
         expect: unable to get local issuer certificate
-    rivals:
+    alternatives:
       - cause: The certificate has expired.
-        tell: the error would include the current and expiration times.
+        check: the error would include the current and expiration times.
       - cause: A client is logging in for the first time.
-        tell: there would be a single `bad certificate` error from an address that is not a controller.
+        check: there would be a single `bad certificate` error from an address that is not a controller.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     explains: [not-initialized]
-    hides: [join-unreachable]
-    shows: [cert-unknown-authority, cert-bad-remote, peer-cert-unknown-authority, cluster-peer-not-connected, incoming-conn-error]
+    suppresses: [join-unreachable]
+    evidence: [cert-unknown-authority, cert-bad-remote, peer-cert-unknown-authority, cluster-peer-not-connected, incoming-conn-error]
     when:
-      # two that refuse each other look alike: the odd one out refuses several, or is refused by several
+      # Mutual rejection is symmetric, so blame the node that rejects, or is rejected by, several peers.
       - name: rejects several peers
         confidence: certain
         blame: [odd]
@@ -345,7 +346,7 @@ diagnoses:
           - {see: peer-cert-unknown-authority, at: node, as: refusal}
           - {absent: peer-cert-unknown-authority, at: node, where: {address: "!$refusal.address"}, during: refusal}
           - {absent: peer-cert-unknown-authority, not-at: [node], where: {address: "!$node.address"}, during: refusal}
-      - {name: rejected on an incoming connection, confidence: likely, blame: [refusal.peer], summary: '{node} rejects connections from a controller whose certificate does not chain to a trusted root.', steps: [{see: mesh-no-certs-matched, at: node, as: refusal}]} # no line says who dials
+      - {name: rejected on an incoming connection, confidence: likely, blame: [refusal.peer], summary: '{node} rejects connections from a controller whose certificate does not chain to a trusted root.', steps: [{see: mesh-no-certs-matched, at: node, as: refusal}]} # the dialing peer is not logged
 
   - id: certificate-hostname-mismatch
     title: Controller's hostname is not in its certificate's SANs
@@ -357,12 +358,12 @@ diagnoses:
     remedy:
       - do: List the certificate's SANs.
         command: sudo openssl x509 -noout -ext subjectAltName -in "${CERT:?the identity.server_cert path}"
-        machine: '{refusal.address.name,refusal.address,node|the rejected controller}'
+        run-on: '{refusal.address.name,refusal.address,node|the rejected controller}'
       - do: If {refusal.host} is wrong, correct `ctrl.options.advertiseAddress` and restart the controller.
         command: sudo systemctl restart ziti-controller
-        machine: '{refusal.address.name,refusal.address,node|the rejected controller}'
-        danger: a member whose address changes is unreachable until it is re-added to the cluster.
-        takes: stop
+        run-on: '{refusal.address.name,refusal.address,node|the rejected controller}'
+        warning: a member whose address changes is unreachable until it is re-added to the cluster.
+        impact: stop
         member: '{refusal.address.name,refusal.address,node}'
       - do: >-
           If the address is correct, reissue the certificate with {refusal.host} and all existing SANs, using this
@@ -371,12 +372,12 @@ diagnoses:
     confirm:
       - command: sudo openssl x509 -noout -ext subjectAltName -in "${CERT:?the identity.server_cert path}"
         expect: SANs that do not include the advertised host
-    rivals:
+    alternatives:
       - cause: The certificate belongs to a different node.
-        tell: its SANs would list that node's names.
+        check: its SANs would list that node's names.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates", "https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     explains: [quorum-loss]
-    hides: [controller-panic, restart-loop, join-unreachable]
-    shows: [cert-name-mismatch, cert-bad-remote, cluster-peer-not-connected, peer-conn-refused]
+    suppresses: [controller-panic, restart-loop, join-unreachable]
+    evidence: [cert-name-mismatch, cert-bad-remote, cluster-peer-not-connected, peer-conn-refused]
     when:
       - {confidence: certain, blame: [refusal.address], steps: [{see: peer-cert-wrong-name, at: node, as: refusal}]}

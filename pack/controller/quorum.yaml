@@ -1,3 +1,4 @@
+# Quorum loss and clusters without a leader.
 version: 1
 
 signatures:
@@ -8,7 +9,7 @@ signatures:
     when:
       - {error: node is not the leader}
       - {msg: node is not the leader}
-    normal: This is expected during a leader change, and the client can safely retry.
+    harmless-note: This is expected during a leader change, and the client can safely retry.
     meaning: >-
       The write reached a controller that is not, or is no longer, the leader, and was definitely not applied. In 1.3
       and later, API clients receive `CLUSTER_NO_LEADER` with this as the cause.
@@ -23,7 +24,7 @@ signatures:
       match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/v2/common/handler_common/common.go:35","func":"github.com/openziti/ziti/v2/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (node is not the leader)","operation":"cluster.add-peer","time":"2026-11-22T19:33:06.328Z"}'
         - '{"error":"node is not the leader","file":"github.com/openziti/ziti/controller/model/controller_manager.go:295","func":"github.com/openziti/ziti/controller/model.(*ControllerManager).PeersConnected","level":"error","msg":"could not create controller during peer(s) connection","time":"2026-11-22T19:32:37.623Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","from":"tls:127.0.3.2:6262","func":"github.com/hashicorp/raft.(*Raft).requestPreVote","level":"warning","msg":"rejecting pre-vote request since node is not a voter","time":"2026-11-22T20:11:47.371Z"}'
 
   - id: cluster-no-leader
@@ -39,8 +40,8 @@ signatures:
       - {error: "no leader, unable to forward request"}
       - {msg: "no leader, unable to forward request"}
     texts:
-      - no leader, unable to forward request # controller/command, until 1.2; clients repeat it
-      - Cluster has no leader, unable to make model updates # controller/apierror/messages.go; clients repeat it
+      - no leader, unable to forward request # controller/command, until 1.2; also logged by clients
+      - Cluster has no leader, unable to make model updates # controller/apierror/messages.go; also logged by clients
     effect: write-failed
     meaning: >-
       This controller cannot commit or forward the change. In 1.3.0 and later, API clients receive HTTP 503
@@ -62,7 +63,7 @@ signatures:
         - '{"error":"unable to execute command, cluster has no leader","file":"github.com/openziti/ziti/controller/model/controller_manager.go:261","func":"github.com/openziti/ziti/controller/model.(*ControllerManager).PeersConnected","level":"error","msg":"could not update controller during peer(s) connection","time":"2026-11-22T20:11:46.179Z"}'
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{mxAZ}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.remove-peer: (no leader, unable to forward request)","operation":"cluster.remove-peer","time":"2026-11-22T19:52:19.181Z"}'
         - '{"error":"CLUSTER_NO_LEADER: Cluster has no leader, unable to make model updates.","file":"github.com/openziti/ziti/controller/model/controller_manager.go:379","func":"github.com/openziti/ziti/controller/model.(*ControllerManager).UpdateSelfOnNewLeader","level":"error","msg":"could not update self","time":"2026-11-22T19:33:52.537Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:728","func":"github.com/openziti/ziti/controller/raft.(*Controller).ObserveLeaderChanges.func1","level":"warning","msg":"cluster running without leader for longer than configured threshold","time":"2026-11-22T19:34:05.775Z","timeSinceLeader":"1m0.029770269s"}'
 
   - id: leaderless-threshold
@@ -70,14 +71,14 @@ signatures:
     category: raft
     severity: critical
     program: controller
-    attempt: choose a leader
+    operation: elect a leader
     versions: ">=1.3.0"
     when:
       - {msg: cluster running without leader for longer than configured threshold}
     effect: leaderless
     capture:
       elapsed: timeSinceLeader
-    normal: This is expected on a new controller that is waiting to be added.
+    harmless-note: This is expected on a new controller that is waiting to be added.
     finding: true
     meaning: >-
       This controller has had no leader for over a minute. Existing connections and reads still work, but all writes
@@ -92,11 +93,11 @@ signatures:
     steps:
       - do: Find the missing voters.
         command: ziti agent cluster list
-        machine: several members, as root
+        run-on: several members, as root
       - do: Start the missing controllers or restore the network between them. The cluster then recovers automatically.
         command: sudo systemctl start ziti-controller
-        machine: each missing member
-        danger: >-
+        run-on: each missing member
+        warning: >-
           do not remove members, reset their data or run `cluster init`. Any of these can prolong the outage or lose
           data.
       - do: If the missing voters are permanently lost, recover the cluster as follows.
@@ -106,7 +107,7 @@ signatures:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:728","func":"github.com/openziti/ziti/controller/raft.(*Controller).ObserveLeaderChanges.func1","level":"warning","msg":"cluster running without leader for longer than configured threshold","time":"2026-11-22T19:34:05.775Z","timeSinceLeader":"1m0.029770269s"}'
         - '{"file":"github.com/openziti/ziti/v2/controller/raft/raft.go:903","func":"github.com/openziti/ziti/v2/controller/raft.(*Controller).eventLoop","level":"warning","msg":"cluster running without leader for longer than configured threshold","time":"2026-11-22T19:34:05.775Z","timeSinceLeader":"1m2s"}'
-      other:
+      no-match:
         - '{"error":"unable to execute command, cluster has no leader","file":"github.com/openziti/ziti/controller/model/controller_manager.go:261","func":"github.com/openziti/ziti/controller/model.(*ControllerManager).PeersConnected","level":"error","msg":"could not update controller during peer(s) connection","time":"2026-11-22T20:11:46.179Z"}'
 
   - id: raft-failed-to-contact
@@ -119,9 +120,9 @@ signatures:
     capture:
       peer: {shared: peer}
       address: {shared: address}
-      # milliseconds, of a wait below 300: JSON has nanoseconds, the other formats a duration
+      # The wait in milliseconds, if below 300. JSON logs nanoseconds; other formats log a duration.
       elapsed: [{field: fields.time, regex: '^([12]?\d{1,2})\d{6}$'}, {field: fields.time, regex: '^([12]?\d{1,2})(?:\.\d+)?ms$'}]
-    normal: >-
+    harmless-note: >-
       A few messages with gaps of up to a few seconds are expected during a member restart or load spike. The cluster
       works as long as it has quorum.
     meaning: >-
@@ -138,7 +139,7 @@ signatures:
     samples:
       match:
         - '{"fields.time":500408954,"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).checkLeaderLease","level":"warning","msg":"failed to contact","server-id":"ctrl3","time":"2026-11-22T19:38:00.471Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).checkLeaderLease","level":"warning","msg":"failed to contact quorum of nodes, stepping down","time":"2026-11-22T20:15:32.372Z"}'
 
   - id: raft-stepping-down-quorum
@@ -165,7 +166,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).checkLeaderLease","level":"warning","msg":"failed to contact quorum of nodes, stepping down","time":"2026-11-22T20:15:32.372Z"}'
-      other:
+      no-match:
         - '{"fields.time":500408954,"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).checkLeaderLease","level":"warning","msg":"failed to contact","server-id":"ctrl3","time":"2026-11-22T19:38:00.471Z"}'
 
 diagnoses:
@@ -183,33 +184,33 @@ diagnoses:
           Check which controllers are down. If all are running and the cluster has recovered, find out why they
           stopped.
         command: systemctl status ziti-controller
-        machine: each controller's host
+        run-on: each controller's host
       - do: Start the stopped controllers, which catch up automatically.
         command: sudo systemctl start ziti-controller
-        machine: each stopped controller
-        danger: >-
+        run-on: each stopped controller
+        warning: >-
           do not remove, reset or initialize a member, which can prolong the outage or lose data. Do not start a
           controller that was removed from the cluster.
       - do: If all are running but have no leader, test each control port from the other hosts and fix the network.
         command: nc -vz -w 5 "${PEER_HOST:?another controller's hostname}" "${PEER_PORT:?its ctrl.options.advertiseAddress port}"
-        machine: each controller's host
+        run-on: each controller's host
       - do: >-
           If at least half of the voters are permanently lost, recover from the member with the newest data. The
           procedure starts with a backup.
         command: zlog rules show recipe-recover-without-quorum
-        danger: >-
+        warning: >-
           changes that had not reached that member will be lost. Never restart the lost members with their old data.
     confirm:
       - command: ziti agent cluster list
         expect: no leader, and CONNECTED false for the missing members
-    rivals:
+    alternatives:
       - cause: Only this controller was partitioned.
-        tell: another controller would have won an election in the meantime.
+        check: another controller would have won an election in the meantime.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     explains: [killed-without-trace]
-    hides: [failover]
-    shows: [raft-stepping-down-quorum, raft-failed-to-contact, leaderless-threshold, cluster-no-leader, raft-leadership-lost-committing, raft-election-timeout, raft-requestvote-failed, cluster-peer-not-connected]
-    over:
+    suppresses: [failover]
+    evidence: [raft-stepping-down-quorum, raft-failed-to-contact, leaderless-threshold, cluster-no-leader, raft-leadership-lost-committing, raft-election-timeout, raft-requestvote-failed, cluster-peer-not-connected]
+    resolved-by:
       - {see: raft-entering-leader}
       - {see: raft-entering-follower, at: node, where: {leader: "!"}}
     when:
@@ -241,23 +242,23 @@ diagnoses:
     remedy:
       - do: Check that all members are connected and that there is a leader.
         command: ziti agent cluster list
-        machine: '{node}'
+        run-on: '{node}'
       - do: Review the controller logs for that period.
         command: sudo journalctl -u ziti-controller -o cat
-        machine: each controller's host
+        run-on: each controller's host
     confirm:
       - command: ziti agent cluster list
         expect: no leader, if the outage is ongoing
-    rivals:
+    alternatives:
       - cause: Only this controller was partitioned.
-        tell: another controller's events would show a leader during that time.
+        check: another controller's events would show a leader during that time.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     explains: [failover]
-    shows: [event-leaderless, event-leadership-lost]
-    over: [{see: event-has-leader, at: node}, {see: event-leadership-gained, at: node}]
+    evidence: [event-leaderless, event-leadership-lost]
+    resolved-by: [{see: event-has-leader, at: node}, {see: event-leadership-gained, at: node}]
     when:
       - confidence: likely
-        begins: gone
+        starts-at: gone
         steps:
           - {see: event-leaderless, at: node, as: gone}
           - {see: [event-has-leader, event-leadership-gained], at: node, before: gone}
@@ -279,14 +280,14 @@ diagnoses:
           Test the connection to {link.peer,peer|the peer}. If it succeeds, the network has recovered and no action is
           needed.
         command: nc -vz -w 5 {link.address.host,peer.address.host|the hostname} {link.address.port,peer.address.port|the port}
-        machine: '{node}'
+        run-on: '{node}'
       - do: If the connection fails, check that the peer is running and listening.
         command: systemctl status ziti-controller; sudo ss -ltnp
-        machine: "{link.peer,peer|the other controller's host}"
+        run-on: "{link.peer,peer|the other controller's host}"
       - do: >-
           If it is listening, check routes, firewalls, security groups and MTU between the hosts. The isolated
           controller catches up automatically.
-        danger: >-
+        warning: >-
           do not remove, reset or initialize any controller during the partition. The isolated one may have the newest
           data.
     confirm:
@@ -294,16 +295,16 @@ diagnoses:
         expect: >-
           CONNECTED false for members across the partition, when run on each side (before 2.1, also between healthy
           followers)
-    rivals:
+    alternatives:
       - cause: The controller was down.
-        tell: its port would refuse connections and its log would stop.
+        check: its port would refuse connections and its log would stop.
       - cause: The controller stalled.
-        tell: its log would have a gap for the entire period.
+        check: its log would have a gap for the entire period.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     explains: [leadership-flapping]
-    hides: [asymmetric-network-partition, failover, quorum-loss]
-    shows: [peer-timeout, raft-failed-to-contact, raft-stepping-down-quorum, leaderless-threshold, raft-reject-vote-has-leader, cluster-peer-not-connected, other-controller-silent]
-    over:
+    suppresses: [asymmetric-network-partition, failover, quorum-loss]
+    evidence: [peer-timeout, raft-failed-to-contact, raft-stepping-down-quorum, leaderless-threshold, raft-reject-vote-has-leader, cluster-peer-not-connected, other-controller-silent]
+    resolved-by:
       - {see: fact:link-up, at: node, where: {peer: $link.peer}}
       - {see: raft-entering-follower, at: node, where: {leader: "!"}}
       - {see: peer-connected, at: node, where: {peer: $peer}}
@@ -348,28 +349,28 @@ diagnoses:
     remedy:
       - do: Test the connection to {link.peer}.
         command: nc -vz -w 5 {link.address.host|the hostname} {link.address.port|the port}
-        machine: '{node}'
+        run-on: '{node}'
       - do: Test the reverse direction. If both succeed, the network has recovered.
         command: nc -vz -w 5 {node.address.host|the first controller's hostname} {node.address.port|the port}
-        machine: '{link.peer}'
+        run-on: '{link.peer}'
       - do: Fix the firewall rule, route or ARP entry for the failing direction. The cluster recovers automatically.
-        danger: >-
+        warning: >-
           do not remove, reset or initialize either controller during the partition, or you may lose data or quorum.
     confirm:
       - command: ziti agent cluster list
         expect: >-
           CONNECTED false only between this pair, when run on each controller (before 2.1, also between healthy
           followers)
-    rivals:
+    alternatives:
       - cause: A controller is partitioned from all members.
-        tell: it would lose contact with every peer.
+        check: it would lose contact with every peer.
       - cause: A controller stalled.
-        tell: its log would have a gap.
+        check: its log would have a gap.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     explains: [leadership-flapping]
-    hides: [failover, quorum-loss]
-    shows: [peer-timeout, raft-failed-to-contact, raft-reject-vote-has-leader, leaderless-threshold, cluster-peer-not-connected, other-controller-silent]
-    over:
+    suppresses: [failover, quorum-loss]
+    evidence: [peer-timeout, raft-failed-to-contact, raft-reject-vote-has-leader, leaderless-threshold, cluster-peer-not-connected, other-controller-silent]
+    resolved-by:
       - {see: fact:link-up, at: node, where: {peer: $link.peer}}
     when:
       - confidence: certain

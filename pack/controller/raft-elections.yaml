@@ -1,3 +1,4 @@
+# Raft elections and votes.
 version: 1
 
 signatures:
@@ -10,7 +11,7 @@ signatures:
     effect: lost-leader
     capture:
       leader: last-leader-id
-    normal: >-
+    harmless-note: >-
       An empty `last-leader-id` is expected after startup, initialization or stepping down. Otherwise, one message
       followed by a new leader within seconds is a normal failover.
     meaning: >-
@@ -29,7 +30,7 @@ signatures:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","last-leader-addr":"","last-leader-id":"","level":"warning","msg":"heartbeat timeout reached, starting election","time":"2026-11-22T19:44:55.367Z"}'
         - '[71614.201] WARNING github.com/hashicorp/raft.(*Raft).runFollower: {last-leader-id=[] last-leader-addr=[]} heartbeat timeout reached, starting election'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","level":"warning","msg":"heartbeat timeout reached, not part of a stable configuration or a non-voter, not triggering a leader election","time":"2026-11-22T20:12:05.330Z"}'
 
   - id: raft-nonvoter-no-election
@@ -38,7 +39,7 @@ signatures:
     severity: warning
     when:
       - {msg: "heartbeat timeout reached, not part of a stable configuration or a non-voter, not triggering a leader election"}
-    normal: This is expected on a non-voter, which waits for the voters to elect a leader.
+    harmless-note: This is expected on a non-voter, which waits for the voters to elect a leader.
     meaning: >-
       The heartbeat timeout expired, but this controller cannot start an election. Its latest member list, which may
       be uncommitted, does not make it a voter.
@@ -53,7 +54,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","level":"warning","msg":"heartbeat timeout reached, not part of a stable configuration or a non-voter, not triggering a leader election","time":"2026-11-22T20:12:05.330Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","last-leader-addr":"","last-leader-id":"","level":"warning","msg":"heartbeat timeout reached, starting election","time":"2026-11-22T19:44:55.367Z"}'
 
   - id: raft-no-known-peers
@@ -63,7 +64,7 @@ signatures:
     when:
       - {msg: "no known peers, aborting election"}
     effect: waiting
-    normal: A new controller logs this once at startup, then waits to be initialized or added.
+    harmless-note: A new controller logs this once at startup, then waits to be initialized or added.
     meaning: >-
       The controller has no Raft configuration. It has not been initialized or added to a cluster, or it cannot find
       its existing data.
@@ -80,7 +81,7 @@ signatures:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","level":"warning","msg":"no known peers, aborting election","time":"2026-11-22T19:44:55.415Z"}'
         - '[71612.436] WARNING github.com/hashicorp/raft.(*Raft).runFollower: no known peers, aborting election'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","level":"warning","msg":"not part of stable configuration, aborting election","time":"2026-11-22T19:32:53.301Z"}'
 
   - id: raft-not-in-stable-config
@@ -89,7 +90,7 @@ signatures:
     severity: warning
     when:
       - {msg: "not part of stable configuration, aborting election"}
-    normal: This is expected on a non-voter while the voters elect a new leader.
+    harmless-note: This is expected on a non-voter while the voters elect a new leader.
     meaning: >-
       The controller lost contact with the leader and is either a non-voter or absent from its member list. Despite
       the wording `not part of stable configuration`, healthy non-voters also log this once per leader loss.
@@ -107,7 +108,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","level":"warning","msg":"not part of stable configuration, aborting election","time":"2026-11-22T19:32:53.301Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","level":"warning","msg":"no known peers, aborting election","time":"2026-11-22T19:44:55.415Z"}'
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","level":"warning","msg":"heartbeat timeout reached, not part of a stable configuration or a non-voter, not triggering a leader election","time":"2026-11-22T20:12:05.330Z"}'
 
@@ -131,7 +132,7 @@ signatures:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runCandidate","level":"info","msg":"entering candidate state","node":{},"term":2,"time":"2026-11-22T19:44:55.367Z"}'
         - '[71614.201]    INFO github.com/hashicorp/raft.(*Raft).runCandidate: {node=[Node at tls:127.0.3.1:6262 [Candidate]] term=[2]} entering candidate state'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runLeader","leader":{},"level":"info","msg":"entering leader state","time":"2026-11-22T19:44:55.373Z"}'
 
   - id: raft-election-timeout
@@ -141,7 +142,7 @@ signatures:
     when:
       - {msg: "Election timeout reached, restarting election"}
     effect: became-candidate
-    normal: >-
+    harmless-note: >-
       A few timeouts are expected while members start or campaign simultaneously, provided that a leader soon emerges.
     meaning: >-
       The candidate did not win a majority and is retrying. If the term in `entering candidate state` is not
@@ -159,7 +160,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runCandidate","level":"warning","msg":"Election timeout reached, restarting election","time":"2026-11-22T19:38:03.229Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runCandidate","level":"info","msg":"pre-vote campaign failed, waiting for election timeout","refused":2,"tally":1,"term":2,"time":"2026-11-22T19:38:01.641Z","votesNeeded":2}'
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","last-leader-addr":"","last-leader-id":"","level":"warning","msg":"heartbeat timeout reached, starting election","time":"2026-11-22T19:44:55.367Z"}'
 
@@ -169,7 +170,7 @@ signatures:
     severity: warning
     when:
       - {msg: "pre-vote campaign failed, waiting for election timeout"}
-    normal: >-
+    harmless-note: >-
       A few failures around a startup or restart are harmless. Pre-vote keeps a controller that cannot win from
       disrupting the cluster.
     meaning: >-
@@ -184,7 +185,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runCandidate","level":"info","msg":"pre-vote campaign failed, waiting for election timeout","refused":2,"tally":1,"term":2,"time":"2026-11-22T19:38:01.641Z","votesNeeded":2}'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runCandidate","level":"info","msg":"pre-vote successful, starting election","refused":0,"tally":2,"term":3,"time":"2026-11-22T19:38:01.641Z","votesNeeded":2}'
 
   - id: raft-election-won
@@ -206,7 +207,7 @@ signatures:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runCandidate","level":"info","msg":"election won","tally":1,"term":2,"time":"2026-11-22T19:44:55.373Z"}'
         - '[71614.208]    INFO github.com/hashicorp/raft.(*Raft).runCandidate: {term=[2] tally=[1]} election won'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runCandidate","level":"info","msg":"pre-vote successful, starting election","refused":0,"tally":2,"term":3,"time":"2026-11-22T19:38:01.641Z","votesNeeded":2}'
 
   - id: raft-entering-leader
@@ -228,7 +229,7 @@ signatures:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runLeader","leader":{},"level":"info","msg":"entering leader state","time":"2026-11-22T19:44:55.373Z"}'
         - 'time="2026-11-22T19:44:55Z" level=info msg="entering leader state" file=github.com/hashicorp/raft@v1.7.1/raft.go func="github.com/hashicorp/raft.(*Raft).runLeader" leader="Node at tls:127.0.3.1:6262 [Leader]"'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","follower":{},"func":"github.com/hashicorp/raft.(*Raft).runFollower","leader-address":"","leader-id":"","level":"info","msg":"entering follower state","time":"2026-11-22T19:44:53.791Z"}'
 
   - id: raft-entering-follower
@@ -253,7 +254,7 @@ signatures:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","follower":{},"func":"github.com/hashicorp/raft.(*Raft).runFollower","leader-address":"","leader-id":"","level":"info","msg":"entering follower state","time":"2026-11-22T19:44:53.791Z"}'
         - '[71611.250]    INFO github.com/hashicorp/raft.(*Raft).runFollower: {leader-address=[] leader-id=[] follower=[Node at tls:127.0.3.1:6262 [Follower]]} entering follower state'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runCandidate","level":"info","msg":"entering candidate state","node":{},"term":2,"time":"2026-11-22T19:44:55.367Z"}'
 
   - id: raft-reject-vote-has-leader
@@ -265,7 +266,7 @@ signatures:
       - {msg: rejecting pre-vote request since we have a leader}
     capture:
       address: from
-    normal: A few rejections are expected after a restart or brief interruption, and they protect the current leader.
+    harmless-note: A few rejections are expected after a restart or brief interruption, and they protect the current leader.
     meaning: >-
       The controller in `from` lost contact with the leader, but this one can still reach it. The problem is on the
       requester's side.
@@ -277,7 +278,7 @@ signatures:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","from":"tls:127.0.1.3:6262","func":"github.com/hashicorp/raft.(*Raft).requestPreVote","leader":"tls:127.0.1.1:6262","leader-id":"ctrl1","level":"warning","msg":"rejecting pre-vote request since we have a leader","time":"2026-11-22T19:38:01.641Z"}'
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","from":"tls:127.0.3.3:6262","func":"github.com/hashicorp/raft.(*Raft).requestVote","leader":"tls:127.0.3.2:6262","leader-id":"ctrl2","level":"warning","msg":"rejecting vote request since we have a leader","time":"2026-11-22T19:55:10.646Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","from":"tls:127.0.3.2:6262","func":"github.com/hashicorp/raft.(*Raft).requestPreVote","level":"warning","msg":"rejecting pre-vote request since node is not in configuration","time":"2026-11-22T20:11:47.371Z"}'
 
   - id: raft-reject-vote-not-in-config
@@ -304,7 +305,7 @@ signatures:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","from":"tls:127.0.3.2:6262","func":"github.com/hashicorp/raft.(*Raft).requestPreVote","level":"warning","msg":"rejecting pre-vote request since node is not in configuration","time":"2026-11-22T20:11:47.371Z"}'
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","from":"tls:127.0.3.2:6262","func":"github.com/hashicorp/raft.(*Raft).requestVote","level":"warning","msg":"rejecting vote request since node is not in configuration","time":"2026-11-22T20:11:47.376Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","from":"tls:127.0.1.3:6262","func":"github.com/hashicorp/raft.(*Raft).requestPreVote","leader":"tls:127.0.1.1:6262","leader-id":"ctrl1","level":"warning","msg":"rejecting pre-vote request since we have a leader","time":"2026-11-22T19:38:01.641Z"}'
 
   - id: raft-reject-vote-nonvoter
@@ -314,7 +315,7 @@ signatures:
     when:
       - {msg: rejecting vote request since node is not a voter}
       - {msg: rejecting pre-vote request since node is not a voter}
-    normal: This is harmless if the requester gets the current list from the leader shortly afterward.
+    harmless-note: This is harmless if the requester gets the current list from the leader shortly afterward.
     meaning: >-
       The controller in `from` considers itself a voter, but this one lists it as a non-voter. One of their member
       lists is stale.
@@ -327,7 +328,7 @@ signatures:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.3/raft.go","from":"tls:127.0.3.2:6262","func":"github.com/hashicorp/raft.(*Raft).requestPreVote","level":"warning","msg":"rejecting pre-vote request since node is not a voter","time":"2026-11-22T20:11:47.371Z"}'
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","from":"tls:127.0.3.2:6262","func":"github.com/hashicorp/raft.(*Raft).requestVote","level":"warning","msg":"rejecting vote request since node is not a voter","time":"2026-11-22T20:11:47.371Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","from":"tls:127.0.3.2:6262","func":"github.com/hashicorp/raft.(*Raft).requestPreVote","level":"warning","msg":"rejecting pre-vote request since node is not in configuration","time":"2026-11-22T20:11:47.371Z"}'
 
   - id: raft-reject-vote-log-newer
@@ -339,7 +340,7 @@ signatures:
       - {msg: rejecting vote request since our last index is greater}
       - {msg: rejecting pre-vote request since our last term is greater}
       - {msg: rejecting pre-vote request since our last index is greater}
-    normal: This protects committed writes, and an up-to-date voter usually wins within seconds.
+    harmless-note: This protects committed writes, and an up-to-date voter usually wins within seconds.
     meaning: >-
       This controller has a newer log than `candidate`, so it withheld its vote. The election can still succeed as
       long as a majority is reachable.
@@ -360,7 +361,7 @@ signatures:
         - '{"candidate":"tls:127.0.3.2:6262","file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).requestPreVote","last-candidate-index":40,"last-index":44,"level":"warning","msg":"rejecting pre-vote request since our last index is greater","time":"2026-11-22T19:33:06.328Z"}'
         - '{"candidate":"tls:127.0.3.2:6262","file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).requestPreVote","last-candidate-term":5,"last-term":6,"level":"warning","msg":"rejecting pre-vote request since our last term is greater","time":"2026-11-22T19:40:06.072Z"}'
         - '{"candidate":"tls:127.0.3.2:6262","file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).requestVote","last-candidate-index":40,"last-index":44,"level":"warning","msg":"rejecting vote request since our last index is greater","time":"2026-11-22T19:40:06.072Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).appendEntries","level":"warning","msg":"previous log term mis-match","ours":5,"remote":2,"time":"2026-11-22T20:11:48.416Z"}'
 
   - id: raft-requestvote-failed
@@ -369,7 +370,7 @@ signatures:
     severity: warning
     when:
       - {msg: failed to make requestVote RPC}
-    normal: This is expected in any election while a member is down. The election succeeds if a majority responds.
+    harmless-note: This is expected in any election while a member is down. The election succeeds if a majority responds.
     meaning: >-
       The candidate could not reach the voter in `target`. An EOF or msgpack error means only that no valid response
       arrived in time.
@@ -392,7 +393,7 @@ signatures:
       match:
         - '{"error":"EOF","file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).preElectSelf.(*Raft).preElectSelf.func1.func2","level":"error","msg":"failed to make requestVote RPC","target":{"Suffrage":0,"ID":"ctrl1","Address":"tls:127.0.1.1:6262"},"term":3,"time":"2026-11-22T20:09:12.648Z"}'
         - '{"error":"error dialing peer tls:127.0.3.2:6262: dial tcp 127.0.3.2:6262: connect: connection refused","file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).preElectSelf.(*Raft).preElectSelf.func1.func2","level":"error","msg":"failed to make requestVote RPC","target":{"Suffrage":0,"ID":"ctrl2","Address":"tls:127.0.3.2:6262"},"term":3,"time":"2026-11-22T20:15:34.263Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).requestVote","level":"info","msg":"duplicate requestVote for same term","term":4,"time":"2026-11-22T19:54:50.644Z"}'
 
   - id: raft-vote-asked-twice
@@ -401,7 +402,7 @@ signatures:
     severity: info
     when:
       - {msg: {is: duplicate requestVote from}}
-    normal: This is harmless. The candidate asked twice in one term, usually after a delay, and receives the same vote.
+    harmless-note: This is harmless. The candidate asked twice in one term, usually after a delay, and receives the same vote.
     meaning: Frequent duplicates mean that responses are arriving after the candidate's timeout.
     causes:
       - The Raft timeouts are too short for the network, or the host is overloaded.
@@ -409,5 +410,5 @@ signatures:
     samples:
       match:
         - '{"candidate":"tls:127.0.3.1:6262","file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).requestVote","level":"warning","msg":"duplicate requestVote from","time":"2026-11-27T03:53:33.859Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).requestVote","level":"info","msg":"duplicate requestVote for same term","term":4,"time":"2026-11-22T19:54:50.644Z"}'

@@ -1,3 +1,4 @@
+# Raft log replication.
 version: 1
 
 signatures:
@@ -12,7 +13,7 @@ signatures:
       peer: {shared: peer}
       address: {shared: address}
       next: next
-    normal: >-
+    harmless-note: >-
       This is expected while a follower catches up. It has done so once `pipelining replication` appears for that
       peer.
     meaning: >-
@@ -32,7 +33,7 @@ signatures:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicateTo","level":"warning","msg":"appendEntries rejected, sending older logs","next":1,"peer":{"Suffrage":0,"ID":"ctrl2","Address":"tls:127.0.1.2:6262"},"time":"2026-11-22T19:45:00.395Z"}'
         - '[71618.794] WARNING github.com/hashicorp/raft.(*Raft).replicateTo: {peer=[{Voter ctrl2 tls:127.0.3.2:6262}] next=[1]} appendEntries rejected, sending older logs'
-      other:
+      no-match:
         - '{"error":"EOF","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicateTo","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T20:10:59.948Z"}'
 
   - id: raft-prev-log-term-mismatch
@@ -60,7 +61,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).appendEntries","level":"warning","msg":"previous log term mis-match","ours":5,"remote":2,"time":"2026-11-22T20:11:48.416Z"}'
-      other:
+      no-match:
         - '{"candidate":"tls:127.0.3.2:6262","file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).requestPreVote","last-candidate-term":5,"last-term":6,"level":"warning","msg":"rejecting pre-vote request since our last term is greater","time":"2026-11-22T19:40:06.072Z"}'
 
   - id: raft-clearing-log-suffix
@@ -85,7 +86,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","from":14,"func":"github.com/hashicorp/raft.(*Raft).appendEntries","level":"warning","msg":"clearing log suffix","time":"2026-11-22T20:11:48.425Z","to":22}'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.3/snapshot.go","from":1,"func":"github.com/hashicorp/raft.(*Raft).compactLogsWithTrailing","level":"info","msg":"compacting logs","time":"2026-11-22T20:07:33.986Z","to":121}'
 
   - id: raft-get-log-not-found-leader
@@ -95,7 +96,7 @@ signatures:
     when:
       - {msg: {is: failed to get log}, error: log not found, func: setPreviousLog}
       - {msg: {is: failed to get log}, error: log not found, func: setNewLogs}
-    normal: Raft logs this error whenever it falls back to sending a snapshot.
+    harmless-note: Raft logs this error whenever it falls back to sending a snapshot.
     meaning: >-
       The follower is too far behind to catch up from the log, so the leader sends a snapshot. The follower normally
       exits a few seconds after receiving it, to restart with the new database.
@@ -112,7 +113,7 @@ signatures:
       match:
         - '{"error":"log not found","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).setPreviousLog","index":40,"level":"error","msg":"failed to get log","time":"2026-11-22T20:10:31.067Z"}'
         - 'time="2026-11-22T19:43:06Z" level=error msg="failed to get log" error="log not found" file=github.com/hashicorp/raft@v1.7.3/replication.go func="github.com/hashicorp/raft.(*Raft).setNewLogs" index=121'
-      other:
+      no-match:
         - '{"error":"log not found","file":"github.com/hashicorp/raft@v1.7.3/api.go","func":"github.com/hashicorp/raft.NewRaft","index":40,"level":"error","msg":"failed to get log","time":"2026-11-22T20:10:31.067Z"}'
         - '{"error":"log not found","file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).appendEntries","last-index":0,"level":"warning","msg":"failed to get previous log","previous-index":5,"time":"2026-11-22T19:45:00.395Z"}'
 
@@ -137,7 +138,7 @@ signatures:
       match:
         - '{"error":"log not found","file":"github.com/hashicorp/raft@v1.7.3/api.go","func":"github.com/hashicorp/raft.NewRaft","index":40,"level":"error","msg":"failed to get log","time":"2026-11-22T20:10:31.067Z"}'
         - '{"error":"log not found","file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).processLogs","index":41,"level":"error","msg":"failed to get log","time":"2026-11-22T20:10:31.067Z"}'
-      other:
+      no-match:
         - '{"error":"log not found","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).setPreviousLog","index":40,"level":"error","msg":"failed to get log","time":"2026-11-22T20:10:31.067Z"}'
 
   - id: raft-newer-term-stop-replication
@@ -150,7 +151,7 @@ signatures:
     capture:
       peer: {shared: peer}
       address: {shared: address}
-    normal: This is expected during a transfer or failover, even though Raft logs it as an error.
+    harmless-note: This is expected during a transfer or failover, even though Raft logs it as an error.
     meaning: >-
       The leader stops replicating and steps down. If this immediately follows `added peer, starting replication` for
       the same peer, the added controller has its own Raft history.
@@ -167,7 +168,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).handleStaleTerm","level":"error","msg":"peer has newer term, stopping replication","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.3.3:6262"},"time":"2026-11-22T20:11:46.179Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).startStopReplication","last-index":40,"level":"info","msg":"removed peer, stopping replication","peer":"ctrl3","time":"2026-11-22T20:12:02.860Z"}'
 
   - id: raft-heartbeat-failed
@@ -176,7 +177,7 @@ signatures:
     severity: warning
     when:
       - {msg: failed to heartbeat to}
-    normal: >-
+    harmless-note: >-
       Expect one or two per second while a member is down, or 10 to 20 for a planned restart. The cluster works as
       long as it has quorum.
     meaning: >-
@@ -201,7 +202,7 @@ signatures:
       match:
         - '{"backoff time":10000000,"error":"error dialing peer tls:127.0.1.3:6262: dial tcp 127.0.1.3:6262: connect: connection refused","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).heartbeat","level":"error","msg":"failed to heartbeat to","peer":"tls:127.0.1.3:6262","time":"2026-11-22T19:38:00.334Z"}'
         - '{"backoff time":10000000,"error":"msgpack decode error [pos 3680]: timeout","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).heartbeat","level":"error","msg":"failed to heartbeat to","peer":"tls:10.99.1.3:6262","time":"2026-11-22T19:36:35.716Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).runFollower","last-leader-addr":"","last-leader-id":"","level":"warning","msg":"heartbeat timeout reached, starting election","time":"2026-11-22T19:44:55.367Z"}'
 
   - id: raft-appendentries-failed
@@ -212,7 +213,7 @@ signatures:
       - {msg: failed to appendEntries to}
       - {msg: failed to pipeline appendEntries}
       - {msg: failed to start pipeline replication to}
-    normal: This is expected alongside failed heartbeats while a member is down or restarting.
+    harmless-note: This is expected alongside failed heartbeats while a member is down or restarting.
     meaning: The follower in `peer` falls behind until replication resumes. The `error` field gives the reason.
     causes:
       - The follower is unreachable, in which case heartbeats to it fail with the same error.
@@ -224,7 +225,7 @@ signatures:
         - '{"error":"error dialing peer tls:127.0.1.3:6262: dial tcp 127.0.1.3:6262: connect: connection refused","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicateTo","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T19:38:00.096Z"}'
         - '{"error":"connection closed","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).pipelineSend","level":"error","msg":"failed to pipeline appendEntries","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T19:37:59.998Z"}'
         - '{"error":"EOF","file":"github.com/hashicorp/raft@v1.7.3/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicate","level":"error","msg":"failed to start pipeline replication to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T19:37:59.998Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicateTo","level":"warning","msg":"appendEntries rejected, sending older logs","next":1,"peer":{"Suffrage":0,"ID":"ctrl2","Address":"tls:127.0.1.2:6262"},"time":"2026-11-22T19:45:00.395Z"}'
         - '{"file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).pipelineReplicate","level":"info","msg":"aborting pipeline replication","peer":{"Suffrage":0,"ID":"ctrl1","Address":"tls:127.0.3.1:6262"},"time":"2026-11-22T19:55:10.629Z"}'
 
@@ -246,7 +247,7 @@ signatures:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).startStopReplication","level":"info","msg":"added peer, starting replication","peer":"ctrl2","time":"2026-11-22T19:45:00.378Z"}'
         - '[71618.777]    INFO github.com/hashicorp/raft.(*Raft).startStopReplication: {peer=[ctrl2]} added peer, starting replication'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).startStopReplication","last-index":40,"level":"info","msg":"removed peer, stopping replication","peer":"ctrl3","time":"2026-11-22T20:12:02.860Z"}'
 
   - id: raft-initial-config
@@ -270,7 +271,7 @@ signatures:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/api.go","func":"github.com/hashicorp/raft.NewRaft","index":0,"level":"info","msg":"initial configuration","servers":"[[]]","time":"2026-11-22T19:44:53.783Z"}'
         - '[71611.249]    INFO github.com/hashicorp/raft.NewRaft: {servers=[[[]]] index=[0]} initial configuration'
-      other:
+      no-match:
         - '{"command":0,"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).appendConfigurationEntry","level":"info","msg":"updating configuration","server-addr":"tls:127.0.1.2:6262","server-id":"ctrl2","servers":"[[{Suffrage:Voter ID:ctrl1 Address:tls:127.0.1.1:6262} {Suffrage:Voter ID:ctrl2 Address:tls:127.0.1.2:6262}]]","time":"2026-11-22T19:45:00.376Z"}'
 
   - id: raft-transfer-timeout
@@ -310,7 +311,7 @@ signatures:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.transfer-leadership: (error transferring leadership: leadership transfer timeout)","operation":"cluster.transfer-leadership","time":"2026-11-22T19:33:06.328Z"}'
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.transfer-leadership: (no cluster node found with id ctrl9)","operation":"cluster.transfer-leadership","time":"2026-11-22T19:33:06.328Z"}'
         - '{"file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).initiateLeadershipTransfer","level":"info","msg":"cannot transfer leadership to itself","time":"2026-11-22T19:33:06.328Z"}'
-      other:
+      no-match:
         - '{"error":"error transferring leadership: leadership transfer timeout","file":"github.com/openziti/ziti/v2/controller/raft/raft.go:783","func":"github.com/openziti/ziti/v2/controller/raft.(*Controller).transferToPreferredLeader","level":"warning","msg":"leadership transfer to preferred leader failed, will try next","targetPeer":"ctrl2","time":"2026-11-22T19:33:06.328Z"}'
         - '{"_context":"ch{ctrl.mesh}-\u003eu{classic}-\u003ei{6Obr}","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/transfer_leadership.go:59","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.(*transferLeadershipHandler).handleTransferLeadership","level":"info","msg":"received transfer leadership id: ctrl2","time":"2026-11-22T20:12:02.858Z"}'
 
@@ -333,7 +334,7 @@ signatures:
       match:
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing init.edge: (unable to bootstrap command dispatcher (failed to bootstrap cluster (bootstrap only works on new clusters)))","operation":"init.edge","time":"2026-11-22T19:33:06.328Z"}'
         - '{"error":"failed to bootstrap cluster: bootstrap only works on new clusters","level":"panic","msg":"error bootstrapping raft","time":"2026-11-22T19:33:06.328Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/raft/raft.go:685","func":"github.com/openziti/ziti/controller/raft.(*Controller).Bootstrap","level":"info","msg":"raft already bootstrapped","time":"2026-11-22T20:10:58.894Z"}'
 
   - id: raft-transport-decode-error
@@ -343,7 +344,7 @@ signatures:
     when:
       - {msg: failed to decode incoming command}
       - {msg: failed to flush response}
-    normal: >-
+    harmless-note: >-
       This is expected around restarts, elections and brief stalls, and does not indicate corruption. Raft reconnects
       automatically.
     meaning: >-
@@ -358,7 +359,7 @@ signatures:
       match:
         - '{"error":"unknown rpc type 160","file":"github.com/hashicorp/raft@v1.7.1/net_transport.go","func":"github.com/hashicorp/raft.(*NetworkTransport).handleConn","level":"error","msg":"failed to decode incoming command","time":"2026-11-22T19:40:06.766Z"}'
         - '{"error":"connection closed","file":"github.com/hashicorp/raft@v1.7.1/net_transport.go","func":"github.com/hashicorp/raft.(*NetworkTransport).handleConn","level":"error","msg":"failed to flush response","time":"2026-11-22T20:11:46.183Z"}'
-      other:
+      no-match:
         - '{"error":"invalid message type","file":"github.com/openziti/ziti/controller/raft/fsm.go:252","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":8,"level":"error","msg":"failed to create command","time":"2026-11-22T19:18:07.212Z"}'
 
   - id: raft-msgpack-decode
@@ -367,7 +368,7 @@ signatures:
     severity: warning
     when:
       - {error: "msgpack decode error [pos "}
-    normal: Occasional errors are harmless and do not indicate corrupt data. Raft reconnects automatically.
+    harmless-note: Occasional errors are harmless and do not indicate corrupt data. Raft reconnects automatically.
     meaning: >-
       Raft reports read timeouts as decode errors. `timeout` means that the peer did not respond, and `invalid byte
       descriptor` means that a late response to an earlier request arrived.
@@ -379,7 +380,7 @@ signatures:
       match:
         - '{"backoff time":10000000,"error":"msgpack decode error [pos 3680]: timeout","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).heartbeat","level":"error","msg":"failed to heartbeat to","peer":"tls:10.99.1.3:6262","time":"2026-11-22T19:36:35.716Z"}'
         - '{"error":"msgpack decode error [pos 68]: invalid byte descriptor for decoding bytes, got: 0x0","file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).preElectSelf.(*Raft).preElectSelf.func1.func2","level":"error","msg":"failed to make requestVote RPC","target":{"Suffrage":0,"ID":"ctrl1","Address":"tls:127.0.1.1:6262"},"term":3,"time":"2026-11-22T19:38:03.230Z"}'
-      other:
+      no-match:
         - '{"error":"unknown rpc type 160","file":"github.com/hashicorp/raft@v1.7.1/net_transport.go","func":"github.com/hashicorp/raft.(*NetworkTransport).handleConn","level":"error","msg":"failed to decode incoming command","time":"2026-11-22T19:40:06.766Z"}'
 
   - id: raft-pipelining
@@ -396,5 +397,5 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).pipelineReplicate","level":"info","msg":"pipelining replication","peer":{"Suffrage":0,"ID":"ctrl2","Address":"tls:127.0.2.2:6262"},"time":"2026-11-22T19:32:20.139Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).pipelineReplicate","level":"info","msg":"aborting pipeline replication","peer":{"Suffrage":0,"ID":"ctrl2","Address":"tls:127.0.2.2:6262"},"time":"2026-11-22T19:32:32.235Z"}'

@@ -1,3 +1,4 @@
+# Raft snapshots that are sent to followers.
 version: 1
 
 signatures:
@@ -19,7 +20,7 @@ signatures:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.3/replication.go","func":"github.com/hashicorp/raft.(*Raft).sendLatestSnapshot","id":"2-286-1795376582331","level":"info","msg":"installing snapshot on","peer":"ctrl3","size":219207,"time":"2026-11-22T19:43:06.849Z"}'
         - '{"file":"github.com/hashicorp/raft@v1.7.3/replication.go","func":"github.com/hashicorp/raft.(*Raft).sendLatestSnapshot","id":"2-286-1795376582331","level":"info","msg":"opening snapshot","time":"2026-11-22T19:43:06.849Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.3/file_snapshot.go","func":"github.com/hashicorp/raft.(*FileSnapshotStore).Create","level":"info","msg":"creating new snapshot","path":"/var/lib/ziti/ctrl2/snapshots/2-219-1795378053975.tmp","time":"2026-11-22T20:07:33.975Z"}'
 
   - id: raft-install-snapshot-failed
@@ -55,7 +56,7 @@ signatures:
       match:
         - '{"error":"EOF","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).sendLatestSnapshot","id":"2-174-1795378243956","level":"error","msg":"failed to install snapshot","time":"2026-11-22T20:10:59.948Z"}'
         - '{"error":"EOF","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicateTo","level":"error","msg":"failed to send snapshot to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T20:10:59.948Z"}'
-      other:
+      no-match:
         - '{"error":"failed to restore snapshot 2-205-1795378321883: unable to create gz reader for reading raft snapshot during restore: gzip: invalid header","file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).installSnapshot","level":"error","msg":"failed to restore snapshot","time":"2026-11-22T20:12:01.902Z"}'
         - '{"error":"nothing new to snapshot","file":"github.com/hashicorp/raft@v1.7.1/snapshot.go","func":"github.com/hashicorp/raft.(*Raft).runSnapshots","level":"error","msg":"failed to take snapshot","time":"2026-11-22T20:11:36.113Z"}'
 
@@ -74,7 +75,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).installSnapshot","level":"info","msg":"Installed remote snapshot","time":"2026-11-22T20:10:59.913Z"}'
-      other:
+      no-match:
         - '{"bytes":114040,"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).installSnapshot","level":"info","msg":"copied to local snapshot","time":"2026-11-22T20:10:59.913Z"}'
 
   - id: raft-skipping-old-log
@@ -83,7 +84,7 @@ signatures:
     severity: warning
     when:
       - {msg: skipping application of old log}
-    normal: This is harmless and prevents an entry from being applied twice.
+    harmless-note: This is harmless and prevents an entry from being applied twice.
     meaning: The controller had previously applied the entry at `index`.
     causes:
       - A snapshot was just restored.
@@ -91,7 +92,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).processLogs","index":40,"level":"warning","msg":"skipping application of old log","time":"2026-11-22T20:10:59.913Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/raft/fsm.go:130","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":40,"level":"debug","msg":"skipping replay of command","time":"2026-11-22T20:10:59.913Z"}'
 
   - id: snapshot-restoring
@@ -116,7 +117,7 @@ signatures:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/fsm.go:202","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Restore","level":"info","msg":"restoring from snapshot","time":"2026-11-22T20:10:59.922Z"}'
         - '{"file":"github.com/openziti/ziti/v2/controller/raft/fsm.go:395","func":"github.com/openziti/ziti/v2/controller/raft.(*BoltDbFsm).Restore","level":"info","msg":"restoring from snapshot","time":"2026-11-22T20:10:59.922Z"}'
-      other:
+      no-match:
         - '{"currentIndex":40,"file":"github.com/openziti/ziti/controller/raft/fsm.go:328","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Restore","level":"info","msg":"snapshot index is \u003c= current index, no need to restore snapshot","newIndex":40,"time":"2026-11-22T20:10:59.922Z"}'
 
   - id: snapshot-not-newer
@@ -132,7 +133,7 @@ signatures:
     samples:
       match:
         - '{"currentIndex":40,"file":"github.com/openziti/ziti/controller/raft/fsm.go:328","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Restore","level":"info","msg":"snapshot index is \u003c= current index, no need to restore snapshot","newIndex":40,"time":"2026-11-22T20:10:59.922Z"}'
-      other:
+      no-match:
         - '{"currentIndex":40,"file":"github.com/openziti/ziti/controller/raft/fsm.go:326","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Restore","level":"info","msg":"new index is greater than current index, restoring snapshot","newIndex":67,"time":"2026-11-22T20:10:59.922Z"}'
 
   - id: raft-snapshot-received
@@ -146,5 +147,5 @@ signatures:
     samples:
       match:
         - '{"bytes":114040,"file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).installSnapshot","level":"info","msg":"copied to local snapshot","time":"2026-11-22T20:10:59.913Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/hashicorp/raft@v1.7.1/snapshot.go","level":"info","msg":"starting snapshot up to","index":67,"time":"2026-11-22T20:10:29.991Z"}'

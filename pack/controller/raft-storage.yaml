@@ -1,3 +1,4 @@
+# Failures to store the Raft log or a snapshot.
 version: 1
 
 signatures:
@@ -24,7 +25,7 @@ signatures:
     samples:
       match:
         - '{"error":"failed to create snapshot: write /etc/ziti/small/ctrl3/snapshots/2-108-1795376563912.tmp/meta.json: no space left on device","file":"github.com/hashicorp/raft@v1.7.3/snapshot.go","func":"github.com/hashicorp/raft.(*Raft).runSnapshots","level":"error","msg":"failed to take snapshot","time":"2026-11-22T19:42:43.913Z"}'
-      other:
+      no-match:
         - '{"error":"nothing new to snapshot","file":"github.com/hashicorp/raft@v1.7.1/snapshot.go","func":"github.com/hashicorp/raft.(*Raft).runSnapshots","level":"error","msg":"failed to take snapshot","time":"2026-11-22T20:11:36.113Z"}'
 
   - id: raft-nothing-to-snapshot
@@ -33,7 +34,7 @@ signatures:
     severity: info
     when:
       - {error: nothing new to snapshot, msg: failed to take snapshot}
-    normal: This is expected shortly after startup, even though Raft logs it as an error.
+    harmless-note: This is expected shortly after startup, even though Raft logs it as an error.
     meaning: >-
       No entries have been applied since the last snapshot. If this persists, the controller is receiving entries
       without applying them.
@@ -46,7 +47,7 @@ signatures:
     samples:
       match:
         - '{"error":"nothing new to snapshot","file":"github.com/hashicorp/raft@v1.7.1/snapshot.go","func":"github.com/hashicorp/raft.(*Raft).runSnapshots","level":"error","msg":"failed to take snapshot","time":"2026-11-22T20:11:36.113Z"}'
-      other:
+      no-match:
         - '{"error":"failed to create snapshot: write /etc/ziti/small/ctrl3/snapshots/2-108-1795376563912.tmp/meta.json: no space left on device","file":"github.com/hashicorp/raft@v1.7.3/snapshot.go","func":"github.com/hashicorp/raft.(*Raft).runSnapshots","level":"error","msg":"failed to take snapshot","time":"2026-11-22T19:42:43.913Z"}'
 
   - id: raft-temp-snapshot
@@ -55,7 +56,7 @@ signatures:
     severity: info
     when:
       - msg: {is: found temporary snapshot}
-    normal: This is harmless because Raft ignores incomplete snapshots.
+    harmless-note: This is harmless because Raft ignores incomplete snapshots.
     meaning: >-
       A crash, a full disk or an interrupted transfer left a `.tmp` directory among the snapshots. It only wastes disk
       space.
@@ -66,7 +67,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/hashicorp/raft@v1.7.3/file_snapshot.go","func":"github.com/hashicorp/raft.(*FileSnapshotStore).getSnapshots","level":"warning","msg":"found temporary snapshot","name":"2-108-1795376563912.tmp","time":"2026-11-22T19:43:09.400Z"}'
-      other:
+      no-match:
         - '{"error":"failed to create snapshot: write /etc/ziti/small/ctrl3/snapshots/2-108-1795376563912.tmp/meta.json: no space left on device","file":"github.com/hashicorp/raft@v1.7.3/snapshot.go","func":"github.com/hashicorp/raft.(*Raft).runSnapshots","level":"error","msg":"failed to take snapshot","time":"2026-11-22T19:42:43.913Z"}'
 
   - id: raft-commit-logs-failed
@@ -93,7 +94,7 @@ signatures:
       match:
         - '{"error":"write /etc/ziti/small/ctrl3/raft.db: no space left on device","file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).appendEntries","level":"error","msg":"failed to append to logs","time":"2026-11-22T19:42:35.955Z"}'
         - '{"error":"write /var/lib/ziti/ctrl1/raft.db: input/output error","file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).dispatchLogs","level":"error","msg":"failed to commit logs","time":"2026-11-22T19:42:35.955Z"}'
-      other:
+      no-match:
         - '{"error":"error dialing peer tls:127.0.1.3:6262: dial tcp 127.0.1.3:6262: connect: connection refused","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicateTo","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T19:38:00.096Z"}'
 
   - id: raft-persist-vote-failed
@@ -116,7 +117,7 @@ signatures:
     samples:
       match:
         - '{"error":"write /var/lib/ziti/ctrl3/raft.db: no space left on device","file":"github.com/hashicorp/raft@v1.7.3/raft.go","func":"github.com/hashicorp/raft.(*Raft).requestVote","level":"error","msg":"failed to persist vote","time":"2026-11-22T19:42:35.955Z"}'
-      other:
+      no-match:
         - '{"error":"error dialing peer tls:127.0.3.2:6262: dial tcp 127.0.3.2:6262: connect: connection refused","file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).preElectSelf.(*Raft).preElectSelf.func1.func2","level":"error","msg":"failed to make requestVote RPC","target":{"Suffrage":0,"ID":"ctrl2","Address":"tls:127.0.3.2:6262"},"term":3,"time":"2026-11-22T20:15:34.263Z"}'
 
   - id: raft-restore-snapshot-failed
@@ -147,7 +148,7 @@ signatures:
         - '{"error":"failed to restore snapshot 2-205-1795378321883: unable to create gz reader for reading raft snapshot during restore: gzip: invalid header","file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).installSnapshot","level":"error","msg":"failed to restore snapshot","time":"2026-11-22T20:12:01.902Z"}'
         - '{"error":"failed to load any existing snapshots","file":"github.com/hashicorp/raft@v1.7.3/api.go","func":"github.com/hashicorp/raft.(*Raft).restoreSnapshot","level":"error","msg":"failed to load any existing snapshots","time":"2026-11-22T20:12:01.902Z"}'
         - '{"error":"open /var/lib/ziti/ctrl3/snapshots/2-205-1795378321883/state.bin: no such file or directory","file":"github.com/hashicorp/raft@v1.7.3/api.go","func":"github.com/hashicorp/raft.(*Raft).restoreSnapshot","id":"2-205-1795378321883","level":"error","msg":"failed to open snapshot","time":"2026-11-22T20:12:01.902Z"}'
-      other:
+      no-match:
         - '{"error":"EOF","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).sendLatestSnapshot","id":"2-205-1795378307929","level":"error","msg":"failed to install snapshot","time":"2026-11-22T20:12:01.903Z"}'
         - '{"file":"github.com/openziti/ziti/controller/raft/fsm.go:202","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Restore","level":"info","msg":"restoring from snapshot","time":"2026-11-22T20:12:01.899Z"}'
 
@@ -167,5 +168,5 @@ signatures:
     samples:
       match:
         - '{"computed":"3b1f9a20","file":"github.com/hashicorp/raft@v1.7.3/file_snapshot.go","func":"github.com/hashicorp/raft.(*FileSnapshotStore).Open","level":"error","msg":"CRC checksum failed","stored":"9f00e1aa","time":"2026-11-22T20:12:01.902Z"}'
-      other:
+      no-match:
         - '{"error":"failed to restore snapshot 2-205-1795378321883: unable to create gz reader for reading raft snapshot during restore: gzip: invalid header","file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).installSnapshot","level":"error","msg":"failed to restore snapshot","time":"2026-11-22T20:12:01.902Z"}'

@@ -1,13 +1,14 @@
+# Routers that the controller rejects.
 version: 1
 
 signatures:
   - id: router-unknown-to-controller
-    was: [router-not-found-bind, router-unknown]
+    aliases: [router-not-found-bind, router-unknown]
     title: Controller rejected an unknown or unenrolled router
     category: circuits
     severity: error
     program: controller
-    attempt: connect to a controller
+    operation: connect to a controller
     when:
       - {msg: unknown/unenrolled router}
       - {error: unknown/unenrolled router}
@@ -40,34 +41,34 @@ signatures:
           Count the rejected routers. If there are several, leave them unchanged: the controller has a wrong or
           outdated database.
         command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep 'unknown/unenrolled router'
-        machine: the controller's host
+        run-on: the controller's host
       - do: If only one is rejected, confirm that the router no longer exists.
         command: ziti edge list edge-routers 'id="{routerId}"'
       - do: If the deletion was intentional, stop the router.
         command: sudo systemctl disable --now ziti-router
-        machine: the router's host
-        danger: this drops any connections still using the router.
+        run-on: the router's host
+        warning: this drops any connections still using the router.
       - do: >-
           If the deletion was a mistake, recreate the router. Add `-t` if it was tunneler-enabled and `-a` for its
           role attributes.
         command: ziti edge create edge-router {.name|a name for the router} -o {.file|a name for the token file}.jwt
-        danger: >-
+        warning: >-
           the router gets a new ID and loses access granted by policies that reference it with `@`. Update those
           policies and recreate its manually created terminators.
       - do: Stop the router and back up its certificate directory (/var/lib/ziti-router with the Linux packages).
         command: sudo systemctl stop ziti-router && sudo cp -an {.dir|the directory}/. {.dir|the directory}.old
-        machine: the router's host
-        danger: this drops any connections still using the router.
+        run-on: the router's host
+        warning: this drops any connections still using the router.
       - do: Enroll the router with the new JWT.
         command: sudo ziti router enroll {.config|the configuration file} --jwt {.file|the token file without .jwt}.jwt
-        machine: the router's host, in the service's working directory
-        danger: >-
+        run-on: the router's host, in the service's working directory
+        warning: >-
           enrollment overwrites the certificate files. Keep them owned by the service user (`ls -l`), or the router
           cannot read them.
       - do: Start the router.
         command: sudo systemctl start ziti-router
-        machine: the router's host
-    beside: >-
+        run-on: the router's host
+    see-also: >-
       The router logs only `unable to connect controller` with `EOF`. The controller also logs the reason in
       `connection handler error`.
     samples:
@@ -77,7 +78,7 @@ signatures:
         - '{"error":"unknown/unenrolled router, routerId: 3waMmq7w7","level":"error","msg":"connection handler error","time":"2026-11-22T19:48:57.923Z"}'
         - '{"error":"router with id Hmcj3sRVRz not found","file":"github.com/openziti/ziti/v2/controller/handler_ctrl/accept.go:96","func":"github.com/openziti/ziti/v2/controller/handler_ctrl.(*CtrlAccepter).HandleGroupedUnderlay","level":"error","msg":"failure accepting ctrl channel u{classic}-\u003ei{Hmcj3sRVRz/o2MA-4} with multi-underlay","time":"2026-11-22T21:52:30.273Z"}'
         - '{"error":"router with id Hmcj3sRVRz not found","isGrouped":true,"level":"error","msg":"failed to create multi-underlay channel","time":"2026-11-22T21:52:30.273Z","underlayId":"o2MA-4","underlayType":"ctrl.high"}'
-      other:
+      no-match:
         - '{"error":"router with id Hmcj3sRVRz not found","level":"error","msg":"could not find router","time":"2026-11-22T21:52:30.273Z"}'
         - '{"error":"channel closed","isGrouped":true,"level":"error","msg":"failed to create multi-underlay channel","time":"2026-11-22T21:52:30.273Z"}'
         - '{"error":"channel closed","level":"error","msg":"failure accepting ctrl channel u{classic}-\u003ei{Hmcj3sRVRz/o2MA-4} with multi-underlay","time":"2026-11-22T21:52:30.273Z"}'
@@ -85,12 +86,12 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/handler_ctrl/connect.go:104","func":"github.com/openziti/ziti/controller/handler_ctrl.(*ConnectHandler).HandleConnection","level":"error","msg":"router enrollment incomplete","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:53.476Z"}'
 
   - id: router-refused-certificate-expired
-    was: [dialer-cert-expired]
+    aliases: [dialer-cert-expired]
     title: Router certificate has expired
     category: circuits
     severity: error
     program: controller
-    attempt: connect to a controller
+    operation: connect to a controller
     when:
       - {"msg": {"regex": "connection handler error for .*certificate has expired.* is after "}, "hint": "connection handler error for"}
     texts:
@@ -112,19 +113,19 @@ signatures:
         command: ziti edge list edge-routers
       - do: Create a new enrollment JWT. The router keeps its ID and policies.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
-        danger: this invalidates all of the router's certificates, so confirm that you have the right router.
+        warning: this invalidates all of the router's certificates, so confirm that you have the right router.
       - do: Enroll the router with the new JWT, then start it.
         command: sudo ziti router enroll {.config|the configuration file} --jwt {.file|the token file without .jwt}.jwt
-        machine: the router's host, in the service's working directory
-        danger: >-
+        run-on: the router's host, in the service's working directory
+        warning: >-
           enrollment overwrites the certificate files, so back them up first. Keep them owned by the service user (`ls
           -l`), or the router cannot read them.
-    beside: The router logs only `unable to connect controller` with `EOF`.
+    see-also: The router logs only `unable to connect controller` with `EOF`.
     samples:
       match:
         - '{"file":"github.com/openziti/channel/v4@v4.2.28/multi_listener.go:1","level":"error","msg":"connection handler error for [tls:127.0.0.1:36244] (x509: certificate has expired or is not yet valid: current time 2026-11-22T20:03:01Z is after 2026-11-20T20:02:59Z)","time":"2026-11-22T20:03:01.000Z"}'
         - '{"level":"error","msg":"connection handler error for [tls:127.0.0.1:36244] (unable to verify dialer, routerId: PY79yLmzs: leaf certificate not trusted: x509: certificate has expired or is not yet valid: current time 2026-11-22T20:03:01Z is after 2026-11-20T20:02:59Z)","time":"2026-11-22T20:03:01.000Z"}'
-      other:
+      no-match:
         - '{"level":"error","msg":"connection handler error for [tls:127.0.0.1:36244] (x509: certificate has expired or is not yet valid: current time 2026-11-22T20:03:01Z is before 2026-11-23T20:02:59Z)","time":"2026-11-22T20:03:01.000Z"}'
         - '{"file":"github.com/openziti/channel/v4@v4.2.28/multi_listener.go:1","level":"error","msg":"connection handler error for [tls:127.0.0.1:36244] (unknown/unenrolled router, routerId: abc)","time":"2026-11-22T20:03:01.000Z"}'
 
@@ -133,11 +134,11 @@ signatures:
     category: circuits
     severity: warning
     program: controller
-    attempt: connect to a controller
+    operation: connect to a controller
     texts:
       - router disabled # controller/handler_ctrl/connect.go
     capture: [routerId]
-    normal: This is expected if the router is meant to be out of service.
+    harmless-note: This is expected if the router is meant to be out of service.
     meaning: An administrator disabled the router, so it cannot connect.
     causes:
       - cause: The router's `disabled` flag is set.
@@ -146,18 +147,18 @@ signatures:
       - do: Find out who disabled the router and why.
       - do: If the router should be in service, enable it.
         command: ziti edge update edge-router {routerId} --disabled=false
-        danger: do not enable a router whose host was lost or stolen; it would regain access to the network.
-    beside: >-
+        warning: do not enable a router whose host was lost or stolen; it would regain access to the network.
+    see-also: >-
       The router logs only `unable to connect controller` with `EOF`. The controller also logs the reason in
       `connection handler error`.
 
   - id: router-connects-a-second-time
-    was: [router-already-connected]
+    aliases: [router-already-connected]
     title: Controller rejected a router that is already connected
     category: circuits
     severity: warning
     program: controller
-    attempt: connect to a controller
+    operation: connect to a controller
     when:
       - {msg: router already connected and churn threshold not met}
       - {msg: connection handler error, text: 'router already connected id: '}
@@ -167,7 +168,7 @@ signatures:
       routerId: routerId
       routerName: routerName
       router: [routerId, {field: msg, regex: 'already connected id: ([^,)\s]+)'}, {field: error, regex: 'already connected id: ([^,)\s]+)'}]
-    normal: This is expected for a minute after a dropped connection or a quick router restart.
+    harmless-note: This is expected for a minute after a dropped connection or a quick router restart.
     retried: {subject: [routerId], once: true}
     meaning: >-
       The controller still holds a control channel for this router ID. It rejects new connections for one minute after
@@ -181,21 +182,21 @@ signatures:
       - do: Wait two minutes for the router to reconnect.
       - do: If the rejections continue, compare the source addresses to find a second host using the same router ID.
         command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep 'connection handler error'
-        machine: the controller's host
+        run-on: the controller's host
       - do: Stop the duplicate router.
         command: sudo systemctl disable --now ziti-router
-        machine: the second host
-        danger: this drops all connections through that router. Confirm that it is the duplicate and not the original.
+        run-on: the second host
+        warning: this drops all connections through that router. Confirm that it is the duplicate and not the original.
       - do: If you need both routers, create and enroll a separate router for the second host.
         command: ziti edge create edge-router {.name|a name for the router} -o {.file|a name for the token file}.jwt
-        danger: do not `re-enroll` the existing router for this; that would lock out the original.
-    beside: Each replacement drops the router's links and reroutes its circuits.
+        warning: do not `re-enroll` the existing router for this; that would lock out the original.
+    see-also: Each replacement drops the router's links and reroutes its circuits.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/handler_ctrl/connect.go:96","func":"github.com/openziti/ziti/controller/handler_ctrl.(*ConnectHandler).HandleConnection","level":"error","msg":"router already connected and churn threshold not met","routerId":"SNF8BGSQV","routerName":"router1","time":"2026-11-22T20:02:53.476Z"}'
         - '{"_context":"tls:127.0.2.1:6262","file":"github.com/openziti/channel/v4@v4.2.28/classic_listener.go:213","func":"github.com/openziti/channel/v4.(*classicListener).acceptConnection.func1","level":"error","msg":"connection handler error for [tls:127.0.0.1:52034] (router already connected id: SNF8BGSQV, name: router1)","time":"2026-11-22T20:02:53.476Z"}'
         - '{"address":"tls:127.0.0.1:52034","context":"tls:127.0.2.1:6262","error":"router already connected id: SNF8BGSQV, name: router1","level":"ERROR","msg":"connection handler error","time":"2026-11-22T19:53:02.476Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/handler_ctrl/connect.go:99","func":"github.com/openziti/ziti/controller/handler_ctrl.(*ConnectHandler).HandleConnection","level":"warning","msg":"router already connected, but churn threshold met. replacing connection","routerId":"SNF8BGSQV","routerName":"router1","time":"2026-11-22T20:02:53.476Z"}'
 
   - id: connection-not-queued
@@ -203,10 +204,10 @@ signatures:
     category: circuits
     severity: warning
     program: common
-    attempt: open a port
+    operation: listen on a port
     texts:
       - failed to queue connection accept # channel classic_listener.go, from 5.0
-    normal: This is expected during shutdown.
+    harmless-note: This is expected during shutdown.
     retried: {}
     meaning: >-
       Too many connections arrived at the same time, or the process is shutting down. The rejected peer will retry.
@@ -224,23 +225,23 @@ signatures:
     category: circuits
     severity: info
     program: common
-    attempt: open a port
+    operation: listen on a port
     texts:
       - new underlay has different id than channel owner # channel impl.go, from 5.0
     meaning: The IDs do not match, but the channel still works.
 
   - id: router-silent
-    was: [router-heartbeat-timeout]
+    aliases: [router-heartbeat-timeout]
     title: Router heartbeat timed out
     category: circuits
     severity: warning
     program: controller
-    attempt: keep a connection to a controller
+    operation: maintain a control channel
     texts:
       - heartbeat not received in time, closing control channel connection # controller/handler_ctrl/bind.go
       - error while closing control channel connection # controller/handler_ctrl/bind.go
     capture: [channelId, channelType]
-    normal: One occurrence is expected when a router's host is powered off.
+    harmless-note: One occurrence is expected when a router's host is powered off.
     retried: {}
     meaning: >-
       The controller closed the control channel after 30 seconds without a response. Services hosted on the router
@@ -255,14 +256,14 @@ signatures:
     steps:
       - do: Check that the host is online and the router is running.
         command: systemctl status ziti-router
-        machine: the router's host
+        run-on: the router's host
       - do: Test connectivity to the controller address under `ctrl:` in the router's config file.
         command: nc -vz {.controller|the controller's hostname} {.port}
-        machine: the router's host
+        run-on: the router's host
       - do: If many routers timed out in the same second, check for high load, a full disk or a suspend.
         command: uptime; df -h
-        machine: the controller's host
-    beside: >-
+        run-on: the controller's host
+    see-also: >-
       The controller then logs `disconnected` with this `channelId` as `routerId`, and `service … has no online
       terminators` for the router's services.
 
@@ -271,11 +272,11 @@ signatures:
     category: circuits
     severity: warning
     program: controller
-    attempt: keep a connection to a controller
+    operation: maintain a control channel
     texts:
       - {text: disconnected, file: controller/handler_ctrl/close.go}
     capture: [routerId]
-    normal: >-
+    harmless-note: >-
       This is expected when the router or controller restarts, or when an old connection closes after the router has
       reconnected.
     harmless:
@@ -293,13 +294,13 @@ signatures:
     steps:
       - do: Check whether the same `routerId` has reconnected. If so, no action is needed.
         command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep 'accepted new router connection'
-        machine: the controller's host
+        run-on: the controller's host
       - do: >-
           If the router is still offline, check its status, then start it or restore its connectivity to the
           controller.
         command: systemctl status ziti-router
-        machine: the router's host
-    beside: >-
+        run-on: the router's host
+    see-also: >-
       Circuits that only transit the router move to an alternate path if one exists, logging `rerouting circuit` and
       `rerouted circuit`.
 
@@ -308,11 +309,11 @@ signatures:
     category: circuits
     severity: critical
     program: router
-    attempt: connect to a controller
+    operation: connect to a controller
     texts:
       - controller does not support JWT format legacy sessions, use with controller versions 2.0+ # router/handler_ctrl/bind.go, from 2.0.0-pre1
     capture: [ctrlId]
-    normal: This is expected during a rolling cluster upgrade, provided the router has a 2.x controller.
+    harmless-note: This is expected during a rolling cluster upgrade, provided the router has a 2.x controller.
     retried: {limit: 1h}
     meaning: >-
       The router was upgraded ahead of the controller in `ctrlId` and cannot work with it. Without at least one 2.x
@@ -324,29 +325,29 @@ signatures:
       - do: >-
           Roll the router back to its previous 1.x version and config file. Its certificates and enrollment remain
           valid.
-        machine: the router's host
-        danger: >-
+        run-on: the router's host
+        warning: >-
           do not roll back a router that also has a 2.x controller. It still works, and a restart would drop its
           connections.
       - do: Upgrade all controllers to the latest 1.6, then to 2.x.
-        machine: the controllers' hosts
-        danger: >-
+        run-on: the controllers' hosts
+        warning: >-
           authentication and new connections fail while the controller restarts; established connections stay up. Back
           up first with `ziti agent controller snapshot-db FILE`.
       - do: Upgrade the routers afterward, one at a time.
-        machine: the routers' hosts
-        danger: each upgrade drops the connections through that router.
-    beside: >-
+        run-on: the routers' hosts
+        warning: each upgrade drops the connections through that router.
+    see-also: >-
       The router keeps retrying and connects without a restart once the controller runs 2.x. The controller may log
       each attempt as a dropped connection.
 
   - id: controller-cannot-dial-router
-    was: [dial-pool-full]
+    aliases: [dial-pool-full]
     title: Controller cannot dial a router
     category: circuits
     severity: warning
     program: controller
-    attempt: connect to a controller
+    operation: connect to a controller
     texts:
       - dial attempt failed, will retry with backoff # controller/handler_ctrl/dial_events.go, from 2.0.0-pre4
       - unable to queue dial, pool full # controller/handler_ctrl/dialer.go, from 2.0.0-pre4
@@ -356,7 +357,7 @@ signatures:
       - failed to create dial pool # controller/handler_ctrl/dialer.go, from 2.0.0-pre4
       - error closing underlay after multi channel creation failure # controller/handler_ctrl/dialer.go, from 2.0.0-pre4
     capture: [routerId, address, retryDelay, nextDial, component, error]
-    normal: This is expected while the router restarts.
+    harmless-note: This is expected while the router restarts.
     retried: {limit: 10m, subject: [routerId]}
     meaning: >-
       In 2.0 and later, the controller dials routers that have a control channel listener. This dial failed and will
@@ -373,14 +374,14 @@ signatures:
         if: {text: [already current]}
       - do: Test connectivity to the logged address.
         command: nc -vz {.host} {.port}
-        machine: the controller's host
+        run-on: the controller's host
         stage: connect
       - do: If the address is correct, start the router or open that port to the controller.
-        machine: the router's host
+        run-on: the router's host
         stage: connect
       - do: If the address is wrong, update it.
         command: ziti edge update edge-router {routerId} --bootstrap-ctrl-chan-listener tls:{.host}:{.port}
-        danger: >-
+        warning: >-
           this replaces all of the router's control channel listener addresses. Repeat the option for each one you
           need, or it becomes unreachable there.
         versions: '>=2.0'
@@ -390,14 +391,14 @@ signatures:
     category: circuits
     severity: warning
     program: controller
-    attempt: connect to a controller
+    operation: connect to a controller
     texts:
       - {text: failure accepting ctrl channel %s with multi-underlay, file: controller/handler_ctrl/accept.go, level: error} # from 2.0.0-pre1
       - unable to unmarshall listeners value # controller/handler_ctrl/accept.go
       - unable to unmarshal ctrl chan listeners value # controller/handler_ctrl/accept.go, from 2.0.0-pre4
       - unable to unmarshall router metadata value # controller/handler_ctrl/accept.go, until 1.8.0-pre5
     capture: [routerId, version, error]
-    normal: One occurrence is expected after a dropped connection.
+    harmless-note: One occurrence is expected after a dropped connection.
     retried: {}
     meaning: The router passed the initial checks, but channel setup failed or its listener details could not be parsed.
     causes:

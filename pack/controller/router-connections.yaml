@@ -1,3 +1,4 @@
+# Router connections as the controller logs them.
 version: 1
 
 signatures:
@@ -7,14 +8,14 @@ signatures:
     severity: info
     when:
       - {msg: dial of new underlay failed}
-    normal: >-
+    harmless-note: >-
       In 1.7 and later, links use several underlays. A rejection is expected while a link is closing or being replaced
       after a router restart.
     meaning: The peer rejected an additional connection for the link. The router redials the link if it is still needed.
     samples:
       match:
         - 'time="2026-11-22T19:49:18Z" level=error msg="dial of new underlay failed" func="github.com/openziti/channel/v4.(*multiChannelImpl).DialUnderlay" file="github.com/openziti/channel/v4@v4.3.11/multi.go:540" _context="ch{l/6r5}->u{classic}->i{hlHa/f1c4}" error="new underlay for ''f1c4'' not accepted: multi-channel is closed" underlayType=link.default'
-      other:
+      no-match:
         - 'time="2026-11-22T19:49:18Z" level=error msg="dial failed" func="github.com/openziti/channel/v4.(*multiChannelImpl).DialUnderlay" error="EOF"'
 
   - id: router-disconnected
@@ -25,7 +26,7 @@ signatures:
       - {msg: {is: disconnected}, func: handler_ctrl.(*closeHandler).HandleClose}
     capture:
       router: routerId
-    normal: >-
+    harmless-note: >-
       One disconnect is expected when the router or controller restarts. Investigate only if many routers disconnect
       together or one does so repeatedly.
     meaning: >-
@@ -43,7 +44,7 @@ signatures:
       match:
         - '{"file":"github.com/openziti/ziti/controller/handler_ctrl/close.go:36","func":"github.com/openziti/ziti/controller/handler_ctrl.(*closeHandler).HandleClose","level":"warning","msg":"disconnected","routerId":"3waMmq7w7","time":"2026-11-22T19:48:57.911Z"}'
         - '{"file":"github.com/openziti/ziti/v2/controller/handler_ctrl/close.go:36","func":"github.com/openziti/ziti/v2/controller/handler_ctrl.(*closeHandler).HandleClose","level":"warning","msg":"disconnected","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:53.029Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:500","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).PeerDisconnected","level":"info","msg":"peer disconnected","peerId":"ctrl2","time":"2026-11-22T19:48:57.911Z"}'
         - '{"file":"github.com/openziti/ziti/controller/model/router_manager.go:312","func":"github.com/openziti/ziti/controller/model.(*RouterManager).HandleRouterDelete","level":"warning","msg":"connected router deleted, disconnecting router","routerId":"3waMmq7w7","time":"2026-11-22T19:48:57.912Z"}'
 
@@ -53,7 +54,7 @@ signatures:
     severity: warning
     when:
       - {msg: 'router already connected, but churn threshold met. replacing connection'}
-    normal: This is expected when a router reconnects before the controller detects that the old connection is dead.
+    harmless-note: This is expected when a router reconnects before the controller detects that the old connection is dead.
     meaning: The controller still had a connection for the same router ID and dropped it in favor of the new one.
     causes:
       - The router reconnected after a network interruption, if the message appears once.
@@ -62,7 +63,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/handler_ctrl/connect.go:99","func":"github.com/openziti/ziti/controller/handler_ctrl.(*ConnectHandler).HandleConnection","level":"warning","msg":"router already connected, but churn threshold met. replacing connection","routerId":"SNF8BGSQV","routerName":"router1","time":"2026-11-22T20:02:53.476Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/handler_ctrl/connect.go:96","func":"github.com/openziti/ziti/controller/handler_ctrl.(*ConnectHandler).HandleConnection","level":"error","msg":"router already connected and churn threshold not met","routerId":"SNF8BGSQV","routerName":"router1","time":"2026-11-22T20:02:53.476Z"}'
 
   - id: router-fp-mismatch
@@ -70,7 +71,7 @@ signatures:
     category: routers
     severity: error
     program: controller
-    attempt: connect to a controller
+    operation: connect to a controller
     when:
       - {msg: router fingerprint mismatch}
       - {msg: incorrect fingerprint/unenrolled router}
@@ -91,32 +92,32 @@ signatures:
     steps:
       - do: Stop any duplicate that uses this router ID. If the original then connects, you are done.
         command: sudo systemctl stop ziti-router
-        machine: the second host
-        danger: stopping the original causes an outage. The original's certificate has the fingerprint in `fp`.
+        run-on: the second host
+        warning: stopping the original causes an outage. The original's certificate has the fingerprint in `fp`.
       - do: Search backups and old volumes for the certificate whose fingerprint matches `fp`, ignoring case and colons.
         command: openssl x509 -noout -fingerprint -sha1 -in {.file|the certificate file}
-        machine: the router's host
+        run-on: the router's host
       - do: If you find that certificate, install it and restart the router.
         command: sudo systemctl restart ziti-router
-        machine: the router's host
-        danger: back up the current certificate before overwriting it. The restart drops connections through the router.
+        run-on: the router's host
+        warning: back up the current certificate before overwriting it. The restart drops connections through the router.
       - do: If the certificate is lost, create a re-enrollment JWT. The router keeps its ID, policies and terminators.
         command: ziti edge re-enroll edge-router {routerId} -o {.file|a name for the token file}.jwt
-        danger: this invalidates all of the router's earlier certificates.
+        warning: this invalidates all of the router's earlier certificates.
       - do: Stop the router and back up its certificate directory (/var/lib/ziti-router with the Linux packages).
         command: sudo systemctl stop ziti-router && sudo cp -an {.dir|the directory}/. {.dir|the directory}.old
-        machine: the router's host
-        danger: this drops any connections still using the router.
+        run-on: the router's host
+        warning: this drops any connections still using the router.
       - do: Enroll the router with the new JWT.
         command: sudo ziti router enroll {.config|the configuration file} --jwt {.file|the token file without .jwt}.jwt
-        machine: the router's host, in the service's working directory
-        danger: >-
+        run-on: the router's host, in the service's working directory
+        warning: >-
           enrollment overwrites the certificate files. Keep them owned by the service user (`ls -l`), or the router
           cannot read them.
       - do: Start the router.
         command: sudo systemctl start ziti-router
-        machine: the router's host
-    beside: >-
+        run-on: the router's host
+    see-also: >-
       The router logs only `unable to connect controller` with `EOF`. The controller also logs the reason in
       `connection handler error`.
     samples:
@@ -124,7 +125,7 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/handler_ctrl/connect.go:108","fp":"66d0d8f3","func":"github.com/openziti/ziti/controller/handler_ctrl.(*ConnectHandler).HandleConnection","givenFps":["4fe1e720"],"level":"error","msg":"router fingerprint mismatch","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:53.476Z"}'
         - '{"_context":"tls:127.0.2.1:6262","file":"github.com/openziti/channel/v4@v4.2.28/classic_listener.go:213","func":"github.com/openziti/channel/v4.(*classicListener).acceptConnection.func1","level":"error","msg":"connection handler error for [tls:127.0.0.1:52034] (incorrect fingerprint/unenrolled router, routerId: SNF8BGSQV, given fingerprints: [4fe1e720])","time":"2026-11-22T20:02:53.476Z"}'
         - '{"error":"incorrect fingerprint/unenrolled router, routerId: SNF8BGSQV, given fingerprint: 4fe1e720","level":"error","msg":"connection handler error","time":"2026-11-22T20:02:53.476Z"}'
-      other:
+      no-match:
         - '{"_context":"tls:127.0.3.1:6262","file":"github.com/openziti/channel/v3@v3.0.5/classic_listener.go:216","func":"github.com/openziti/channel/v3.(*classicListener).acceptConnection.func1","level":"error","msg":"connection handler error for [tls:127.0.0.1:53152] (unknown/unenrolled router, routerId: 3waMmq7w7)","time":"2026-11-22T19:48:57.923Z"}'
 
   - id: router-enroll-incomplete
@@ -132,7 +133,7 @@ signatures:
     category: routers
     severity: error
     program: controller
-    attempt: connect to a controller
+    operation: connect to a controller
     when:
       - {msg: router enrollment incomplete}
       - {error: router enrollment incomplete}
@@ -151,28 +152,28 @@ signatures:
         command: ziti edge list edge-routers 'id="{routerId}"' -j
       - do: If the JWT is lost or expired, create a new one. The router keeps its ID and policies.
         command: ziti edge re-enroll edge-router {routerId} -o {.file|a name for the token file}.jwt
-        danger: this invalidates the previous JWT, so any enrollment using it will fail.
+        warning: this invalidates the previous JWT, so any enrollment using it will fail.
       - do: Stop the router and back up its certificate directory (/var/lib/ziti-router with the Linux packages).
         command: sudo systemctl stop ziti-router && sudo cp -an {.dir|the directory}/. {.dir|the directory}.old
-        machine: the router's host
-        danger: this drops any connections still using the router.
+        run-on: the router's host
+        warning: this drops any connections still using the router.
       - do: Enroll the router with the new JWT.
         command: sudo ziti router enroll {.config|the configuration file} --jwt {.file|the token file without .jwt}.jwt
-        machine: the router's host, in the service's working directory
-        danger: >-
+        run-on: the router's host, in the service's working directory
+        warning: >-
           enrollment overwrites the certificate files. Keep them owned by the service user (`ls -l`), or the router
           cannot read them.
       - do: Start the router.
         command: sudo systemctl start ziti-router
-        machine: the router's host
-    beside: >-
+        run-on: the router's host
+    see-also: >-
       The router logs only `unable to connect controller` with `EOF`. The controller also logs the reason in
       `connection handler error`.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/handler_ctrl/connect.go:104","func":"github.com/openziti/ziti/controller/handler_ctrl.(*ConnectHandler).HandleConnection","level":"error","msg":"router enrollment incomplete","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:53.476Z"}'
         - '{"error":"router enrollment incomplete, routerId: SNF8BGSQV","level":"error","msg":"connection handler error","time":"2026-11-22T20:02:53.476Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/ziti/enroll/enroll_edge_router.go:64","func":"github.com/openziti/ziti/ziti/enroll.(*enrollEdgeRouterAction).enrollEdgeRouter","level":"fatal","msg":"enrollment failure: (enrollment response did not contain a cert)","time":"2026-11-22T20:02:53.476Z"}'
 
   - id: router-disabled
@@ -182,7 +183,7 @@ signatures:
     when:
       - {msg: {is: router disabled}, func: 'ConnectHandler).HandleConnection'}
       - {msg: 'router disabld, routerId'}
-    normal: This is expected for as long as the router is intentionally disabled.
+    harmless-note: This is expected for as long as the router is intentionally disabled.
     meaning: >-
       The router is enrolled but marked as disabled, so the controller rejects it. All versions misspell the second
       message as `disabld`.
@@ -193,7 +194,7 @@ signatures:
       match:
         - '{"file":"github.com/openziti/ziti/controller/handler_ctrl/connect.go:112","func":"github.com/openziti/ziti/controller/handler_ctrl.(*ConnectHandler).HandleConnection","level":"error","msg":"router disabled","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:53.476Z"}'
         - '{"_context":"tls:127.0.2.1:6262","file":"github.com/openziti/channel/v4@v4.2.28/classic_listener.go:213","func":"github.com/openziti/channel/v4.(*classicListener).acceptConnection.func1","level":"error","msg":"connection handler error for [tls:127.0.0.1:52034] (router disabld, routerId: SNF8BGSQV)","time":"2026-11-22T20:02:53.476Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/model/router_manager.go:340","func":"github.com/openziti/ziti/controller/model.(*RouterManager).UpdateCachedRouter","level":"warning","msg":"connected router disabled, disconnecting router","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:53.476Z"}'
 
   - id: router-cert-unverified
@@ -223,7 +224,7 @@ signatures:
         - '{"_context":"tls:127.0.2.1:6262","file":"github.com/openziti/channel/v4@v4.2.28/classic_listener.go:213","func":"github.com/openziti/channel/v4.(*classicListener).acceptConnection.func1","level":"error","msg":"connection handler error for [tls:127.0.0.1:52034] (x509: certificate has expired or is not yet valid: current time 2026-11-22T20:02:53Z is after 2026-11-17T20:02:53Z)","time":"2026-11-22T20:02:53.476Z"}'
         - '{"_context":"tls:127.0.2.1:6262","file":"github.com/openziti/channel/v4@v4.3.11/classic_listener.go:213","func":"github.com/openziti/channel/v4.(*classicListener).acceptConnection.func1","level":"error","msg":"connection handler error for [tls:127.0.0.1:52034] (unable to verify dialer, routerId: SNF8BGSQV: x509: certificate signed by unknown authority)","time":"2026-11-22T20:02:53.476Z"}'
         - '{"error":"no certificates provided, unable to verify dialer, routerId: SNF8BGSQV","level":"error","msg":"connection handler error","time":"2026-11-22T20:02:53.476Z"}'
-      other:
+      no-match:
         - '{"_context":"tls:127.0.3.1:6262","file":"github.com/openziti/channel/v3@v3.0.5/classic_listener.go:216","func":"github.com/openziti/channel/v3.(*classicListener).acceptConnection.func1","level":"error","msg":"connection handler error for [tls:127.0.0.1:53152] (unknown/unenrolled router, routerId: 3waMmq7w7)","time":"2026-11-22T19:48:57.923Z"}'
         - '{"error":"no certificates provided, unable to verify dialer","level":"error","msg":"error accepting link","time":"2026-11-22T20:02:53.476Z"}'
 
@@ -232,12 +233,12 @@ signatures:
     category: routers
     severity: error
     program: controller
-    attempt: keep the list of controllers
+    operation: update controller endpoints
     when:
       - {msg: unable to update controller endpoints on router}
       - {msg: error sending UpdateCtrlAddresses}
     capture: [routerId, index, error]
-    normal: This is expected when a router disconnects.
+    harmless-note: This is expected when a router disconnects.
     meaning: The router requested the controller addresses and did not receive them. It retries after 30 seconds.
     causes:
       - The control channel closed, and `disconnected` is logged for the router in the same second.
@@ -249,7 +250,7 @@ signatures:
       match:
         - '{"error":"channel closed","file":"github.com/openziti/ziti/controller/controller.go:655","func":"github.com/openziti/ziti/controller.(*Controller).routerDispatchCallback","level":"error","msg":"unable to update controller endpoints on router","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:53.476Z"}'
         - '{"error":"timeout","file":"github.com/openziti/ziti/controller/settings.go:92","func":"github.com/openziti/ziti/controller.(*OnConnectCtrlAddressesUpdateHandler).RouterConnected","level":"error","msg":"error sending UpdateCtrlAddresses on router connect","time":"2026-11-22T20:02:53.476Z"}'
-      other:
+      no-match:
         - '{"error":"channel closed","file":"github.com/openziti/ziti/controller/controller.go:627","func":"github.com/openziti/ziti/controller.(*Controller).notifyLeaderChange","level":"error","msg":"unable to update cluster leader on router","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:53.476Z"}'
 
   - id: router-leader-update-failed
@@ -258,7 +259,7 @@ signatures:
     severity: error
     when:
       - {msg: unable to update cluster leader on router}
-    normal: 'This is harmless: the router keeps using the former leader, which forwards its requests.'
+    harmless-note: 'This is harmless: the router keeps using the former leader, which forwards its requests.'
     meaning: The cluster leader changed, and the update could not be sent to a connected router.
     causes:
       - The router's control channel was closing.
@@ -267,7 +268,7 @@ signatures:
     samples:
       match:
         - '{"error":"channel closed","file":"github.com/openziti/ziti/controller/controller.go:627","func":"github.com/openziti/ziti/controller.(*Controller).notifyLeaderChange","level":"error","msg":"unable to update cluster leader on router","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:53.476Z"}'
-      other:
+      no-match:
         - '{"error":"channel closed","file":"github.com/openziti/ziti/controller/controller.go:655","func":"github.com/openziti/ziti/controller.(*Controller).routerDispatchCallback","level":"error","msg":"unable to update controller endpoints on router","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:53.476Z"}'
 
   - id: channel-message-dropped
@@ -276,7 +277,7 @@ signatures:
     severity: warning
     when:
       - {msg: 'dropped message. type ['}
-    normal: Early or late messages are harmless while a connection is opening or closing.
+    harmless-note: Early or late messages are harmless while a connection is opening or closing.
     meaning: No handler is registered for this message type on the connection.
     causes:
       - The connection was opening or closing, if the messages are isolated.
@@ -285,7 +286,7 @@ signatures:
     samples:
       match:
         - '{"_context":"ch{G3kos-7L7}-\u003eu{classic}-\u003ei{RvY8}","file":"github.com/openziti/channel/v3@v3.0.5/impl.go:359","func":"github.com/openziti/channel/v3.(*channelImpl).rxer","level":"warning","msg":"dropped message. type [-33], sequence [-1], replyFor [-1]","time":"2026-11-22T19:38:21.139Z"}'
-      other:
+      no-match:
         - '{"_context":"u{reconnecting}-\u003ei{nrZn}","error":"EOF","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_impl.go:44","func":"github.com/openziti/channel/v3.(*reconnectingImpl).Rx","level":"error","msg":"rx error. closed peer and starting reconnection process","time":"2026-11-22T19:37:40.978Z"}'
 
   - id: rdm-out-of-order
@@ -295,7 +296,7 @@ signatures:
     when:
       - {error: 'out of order event detected, currentIndex'}
       - {msg: 'out of order event detected, currentIndex'}
-    normal: >-
+    harmless-note: >-
       This is expected while a controller catches up after startup. Routers on 1.1 also log a few with `receivedIndex`
       0 on every connect.
     meaning: Events must arrive in Raft index order, and this event's index is not higher than the current one.
@@ -315,7 +316,7 @@ signatures:
         - '{"error":"out of order event detected, currentIndex: 40, receivedIndex: 0, type :*common.ForgetfulEventCache","file":"github.com/openziti/ziti/common/router_data_model.go:250","func":"github.com/openziti/ziti/common.(*RouterDataModel).ApplyChangeSet","index":0,"level":"error","msg":"could not store identity event","time":"2026-11-22T19:48:48.246Z"}'
         - '{"action":"Create","entries":1,"error":"out of order event detected, currentIndex: 43, receivedIndex: 43, type :*common.LoggingEventCache","file":"github.com/openziti/ziti/common/router_data_model.go:444","func":"github.com/openziti/ziti/common.(*RouterDataModel).ApplyChangeSet","index":43,"level":"error","msg":"could not apply change set","synthetic":false,"time":"2026-11-22T19:35:31.288Z","type":"*edge_ctrl_pb.DataState_Event_PublicKey"}'
         - '{"level":"error","msg":"could not apply change set: out of order event detected, currentIndex: 43, receivedIndex: 43, type :*common.RouterDataModelSender","time":"2026-11-22T19:35:31.288Z"}'
-      other:
+      no-match:
         - '{"error":"log not found","file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).appendEntries","last-index":0,"level":"warning","msg":"failed to get previous log","previous-index":5,"time":"2026-11-22T19:54:44.632Z"}'
 
   - id: circuit-retries-exceeded
@@ -323,15 +324,15 @@ signatures:
     category: routers
     severity: warning
     program: controller
-    attempt: dial a service
+    operation: dial a service
     finding: true
-    vague: true
+    symptom: true
     when:
       - {error: 'retries creating circuit ['}
       - {msg: 'retries creating circuit ['}
       - {msg: 'circuit creation failed after ['}
     capture: [circuitId, serviceId, serviceName, sessionId, apiSessionId, attemptNumber, error]
-    normal: This is expected while the backend server or its hosting tunneler restarts, provided later dials succeed.
+    harmless-note: This is expected while the backend server or its hosting tunneler restarts, provided later dials succeed.
     meaning: The controller could not route the circuit to a terminator, so the client's dial failed.
     causes:
       - cause: The hosting application failed the dial, for the reason in the innermost error.
@@ -341,8 +342,8 @@ signatures:
     steps:
       - do: Find the circuit's failed attempts and address the error in the innermost parentheses.
         command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep {circuitId}
-        machine: the controller's host
-    beside: >-
+        run-on: the controller's host
+    see-also: >-
       The initiating router (`failed to dial fabric`) and the client log the same error chain: `exceeded maximum …
       [c/CIRCUIT] … error creating route for [s/CIRCUIT] on [r/ROUTER] (REASON)`. In 1.4 and earlier, colons separate
       the parts.
@@ -351,5 +352,5 @@ signatures:
         - '{"circuitId":"hX1bmPsTt","file":"github.com/openziti/ziti/controller/network/network.go:674","func":"github.com/openziti/ziti/controller/network.(*Network).CreateCircuit","level":"warning","msg":"circuit creation failed after [2] attempts, sending cleanup unroutes","time":"2026-11-22T20:02:53.476Z"}'
         - '{"error":"exceeded maximum [2] retries creating circuit [c/hX1bmPsTt] (error creating route for [s/hX1bmPsTt] on [r/SNF8BGSQV])","level":"error","msg":"responded with error","operation":"create.circuit","time":"2026-11-22T20:02:53.476Z"}'
         - '{"level":"error","msg":"ch{ctrl} error performing create.circuit: (exceeded maximum [2] retries creating circuit [c/hX1bmPsTt])","time":"2026-11-22T20:02:53.476Z"}'
-      other:
+      no-match:
         - '{"attemptNumber":1,"circuitId":"hX1bmPsTt","error":"error creating route for [s/hX1bmPsTt] on [r/SNF8BGSQV] (dial tcp 127.0.0.1:8080: connect: connection refused)","file":"github.com/openziti/ziti/controller/network/network.go:665","func":"github.com/openziti/ziti/controller/network.(*Network).CreateCircuit","level":"warning","msg":"route attempt for circuit failed","time":"2026-11-22T20:02:53.476Z"}'

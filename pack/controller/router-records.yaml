@@ -1,3 +1,4 @@
+# Errors in router, terminator and service records.
 version: 1
 
 signatures:
@@ -6,10 +7,10 @@ signatures:
     category: access
     severity: warning
     program: controller
-    attempt: keep the network in order
+    operation: synchronize network state
     texts:
       - unable to update precedence for terminator %s to %s (%s) # controller/model/terminator_manager.go
-    normal: This is harmless if the error is `not found`.
+    harmless-note: This is harmless if the error is `not found`.
     harmless:
       - {when: {text: not found}}
     retried: {}
@@ -28,19 +29,19 @@ signatures:
         command: ziti fabric list terminators 'id="{.terminatorid|the terminator ID}"'
       - do: Check that the cluster has a leader, which all writes require.
         command: ziti agent cluster list
-        machine: the controller's host
+        run-on: the controller's host
       - do: Add the terminator's binding to the router's config file.
-        machine: the router's host
+        run-on: the router's host
 
   - id: service-config-type-missing
     title: Config type name not found for a service
     category: access
     severity: info
     program: controller
-    attempt: follow the list of services
+    operation: refresh the service list
     texts:
       - name for config type %s not found! # controller/model/edge_service_manager.go
-    normal: This is harmless whenever the message shows a type name rather than an ID.
+    harmless-note: This is harmless whenever the message shows a type name rather than an ID.
     meaning: The controller could not resolve a config type's name while building a client's service list.
     causes:
       - cause: The controller looked up a name that it had already resolved, which is harmless.
@@ -55,20 +56,20 @@ signatures:
         command: ziti edge list config-types 'id="{.id}"'
       - do: If the type is missing, recreate the config with an existing type and attach it to the service.
         command: ziti edge create config {.name|a name for the configuration} {.type} {.json|the settings as JSON} && ziti edge update service {.service} -c {.name|a name for the configuration}
-        danger: "`-c` replaces the service's entire config list. Include its other configs, or they will be detached."
+        warning: "`-c` replaces the service's entire config list. Include its other configs, or they will be detached."
 
   - id: router-deleted-in-use
-    was: [router-removed-or-disabled]
+    aliases: [router-removed-or-disabled]
     title: Connected router was deleted
     category: access
     severity: info
     program: controller
-    attempt: change a router
+    operation: update a router
     texts:
       - connected router deleted, disconnecting router # controller/model/router_manager.go
       - deleted router in connected cache doesn't have a connected control channel # controller/model/router_manager.go
     capture: [routerId]
-    normal: This is expected if the deletion was intentional.
+    harmless-note: This is expected if the deletion was intentional.
     meaning: The controller disconnected the router, dropping its clients, links and hosted services.
     causes:
       - cause: An administrator or a script deleted the router.
@@ -77,30 +78,30 @@ signatures:
       - do: If the deletion was intentional, stop the router process so that it stops retrying.
       - do: If the deletion was a mistake, recreate the router. Add `-t` if it was tunneler-enabled.
         command: ziti edge create edge-router {.name|a name for the router} -a {.attributes} -o {.file|a name for the token file}.jwt
-        danger: >-
+        warning: >-
           the router gets a new ID and loses access granted by policies that reference it directly. Update those
           policies and recreate its manually created terminators.
       - do: >-
           Stop the router, back up its certificates and keys, enroll it with the new JWT and start it. Keep the same
           config file.
         command: ziti router enroll {.config|the configuration file} --jwt {.file|the token file without .jwt}.jwt
-        machine: the router's host, as the service user
-        danger: enrollment overwrites the old certificate and key.
+        run-on: the router's host, as the service user
+        warning: enrollment overwrites the old certificate and key.
       - do: Stream entity change events to identify who makes future changes.
         command: ziti fabric stream events --entity-change
-    beside: The controller rejects each of the router's reconnect attempts.
+    see-also: The controller rejects each of the router's reconnect attempts.
 
   - id: router-disabled-in-use
-    was: [router-removed-or-disabled]
+    aliases: [router-removed-or-disabled]
     title: Connected router was disabled
     category: access
     severity: info
     program: controller
-    attempt: change a router
+    operation: update a router
     texts:
       - connected router disabled, disconnecting router # controller/model/router_manager.go
     capture: [routerId]
-    normal: This is expected if the change was intentional.
+    harmless-note: This is expected if the change was intentional.
     meaning: The router's `disabled` flag was set, so the controller disconnected it.
     causes:
       - cause: An administrator disabled the router.
@@ -115,7 +116,7 @@ signatures:
     category: access
     severity: warning
     program: controller
-    attempt: run a router's tunneler
+    operation: run a router's tunneler
     texts:
       - er/t is missing associated identity # controller/model/router_manager.go, from 1.6.3
     meaning: >-
@@ -131,24 +132,24 @@ signatures:
         command: ziti edge list identities 'name="{.routername|the router name}"'
       - do: Disable and re-enable the router's tunneler to recreate the identity.
         command: ziti edge update edge-router {.router} --tunneler-enabled=false && ziti edge update edge-router {.router} --tunneler-enabled=true
-        danger: >-
+        warning: >-
           the new identity has no role attributes and is not in policies that referenced the old one directly, so it
           loses that access.
       - do: Restore the identity's role attributes and its direct policy references.
         command: ziti edge update identity {.routername|the router name} -a {.attributes}
       - do: Restart the router at a quiet time. It keeps serving other clients until then.
         command: systemctl restart ziti-router
-        machine: the router's host
-        danger: this drops connections through the router, and its hosted services are down until it is back.
-    beside: The message does not identify the router.
+        run-on: the router's host
+        warning: this drops connections through the router, and its hosted services are down until it is back.
+    see-also: The message does not identify the router.
 
   - id: controller-record-not-updated
-    was: [controller-delete-failed, controller-update-failed, controller-create-failed]
+    aliases: [controller-delete-failed, controller-update-failed, controller-create-failed]
     title: Controller list could not be updated
     category: access
     severity: warning
     program: controller
-    attempt: keep the list of controllers
+    operation: update controller endpoints
     when:
       - {msg: could not create controller during peer(s) connection}
     texts:
@@ -164,7 +165,7 @@ signatures:
       error: error
       id: ctrlId
       name: [{field: error, regex: "^the value '([^']+)' for 'name'"}]
-    normal: A few of these are expected around a leader change, join, startup or shutdown.
+    harmless-note: A few of these are expected around a leader change, join, startup or shutdown.
     harmless:
       - {start: 2m}
       - {stop: 30s}
@@ -183,23 +184,23 @@ signatures:
     steps:
       - do: Check that the cluster has a leader and that all controllers run the same version.
         command: ziti agent cluster list
-        machine: the controller's host
+        run-on: the controller's host
       - do: If the versions differ, finish the upgrade. The cluster is read-only until then.
       - do: Reissue one of the two controllers' certificates with a unique common name, keeping the same CA and SANs.
-        machine: one of the two hosts
-        danger: >-
+        run-on: one of the two hosts
+        warning: >-
           back up the old certificate and key. This needs a restart: restart one controller at a time, and only while
           there is a leader, to preserve quorum.
         if: {text: [name must be unique]}
       - do: If a controller's certificate was renewed, restart that controller so that its peers learn the new one.
         command: systemctl restart ziti-controller
-        machine: the host of that controller
-        danger: >-
+        run-on: the host of that controller
+        warning: >-
           restart one controller at a time, and only while there is a leader. It cannot serve authentication or new
           connections until it is back.
-        takes: stop
+        impact: stop
         member: '{.another}'
-    beside: >-
+    see-also: >-
       `ziti fabric list controllers` (1.4 and later) and `GET /edge/client/v1/controllers` show the list. A
       certificate renewed at runtime does not reach peers until a restart (open bug openziti/ziti#4116).
     references: ["https://github.com/openziti/ziti/pull/3850", "https://github.com/openziti/ziti/issues/2221"]
@@ -208,7 +209,7 @@ signatures:
         - '{"error":"leadership lost while committing log","file":"github.com/openziti/ziti/controller/model/controller_manager.go:295","func":"github.com/openziti/ziti/controller/model.(*ControllerManager).PeersConnected","level":"error","msg":"could not create controller during peer(s) connection","time":"2026-11-22T20:11:46.179Z"}'
         - '{"file":"github.com/openziti/ziti/controller/model/controller_manager.go:265","func":"github.com/openziti/ziti/controller/model.(*ControllerManager).PeersConnected","level":"error","msg":"could not create controller during peer(s) connection, no server certificate provided","time":"2026-11-22T20:11:46.158Z"}'
         - '{"ctrlId":"ctrl3","error":"unable to execute command. In a readonly state: different versions detected in cluster","file":"github.com/openziti/ziti/controller/model/controller_manager.go:258","func":"github.com/openziti/ziti/controller/model.(*ControllerManager).UpdateControllerState","level":"error","msg":"could not create controller during peer(s) connection","time":"2026-11-22T19:33:52.531Z"}'
-      other:
+      no-match:
         - '{"level":"info","msg":"starting ziti-controller","time":"2026-11-22T20:04:17.355Z"}'
 
   - id: invalid-terminators-not-deleted
@@ -216,21 +217,21 @@ signatures:
     category: access
     severity: info
     program: controller
-    attempt: check or watch the network
+    operation: inspect the network
     texts:
       - unable to batch delete invalid terminators # controller/model/terminator_manager.go, from 0.31.1
     meaning: '`ziti fabric validate terminators` found invalid terminators, but the batch delete failed.'
     steps:
       - do: Check that the cluster has a leader, then rerun the validation.
         command: ziti agent cluster list
-        machine: the controller's host
+        run-on: the controller's host
 
   - id: router-record-not-refreshed
     title: Controller failed to update a router's record
     category: access
     severity: info
     program: controller
-    attempt: report to a controller
+    operation: report to a controller
     texts:
       - router not found # controller/model/router_manager.go, from 2.0.0
       - router ctrl listeners update failed # controller/model/router_manager.go, from 2.0.0
@@ -239,7 +240,7 @@ signatures:
       - failed to persist router reported capabilities/version # controller/sync_strats/sync_instant.go, from 2.1.0
       - router capabilities mask uses %s bits; only bits 0-62 are persisted # controller/sync_strats/sync_instant.go, from 2.1.0
     capture: [routerId, listeners, attempt]
-    normal: This is expected during a leader change or just after a router is deleted.
+    harmless-note: This is expected during a leader change or just after a router is deleted.
     meaning: >-
       The router's version, capabilities or control channel listeners were not saved. The router keeps working, and
       the controller retries.
@@ -252,11 +253,11 @@ signatures:
     category: access
     severity: info
     program: controller
-    attempt: keep the list of controllers
+    operation: update controller endpoints
     texts:
       - peer %s has no certificate # controller/model/controller_manager.go, from 1.2.1
       - could not create controller during peer(s) connection, no server certificate provided # controller/model/controller_manager.go, from 0.34.0, until 1.2.0
-    normal: One occurrence is expected after a leader change.
+    harmless-note: One occurrence is expected after a leader change.
     meaning: >-
       The leader has no certificate for the peer, so it does not advertise that controller to clients and routers. The
       peer announces itself again after the next leader change.
@@ -269,21 +270,21 @@ signatures:
         versions: '>=1.4'
       - do: If clients still do not discover the peer, restart it.
         command: systemctl restart ziti-controller
-        machine: the host of that controller
-        danger: >-
+        run-on: the host of that controller
+        warning: >-
           restart one controller at a time, and only while there is a leader. It cannot serve authentication or new
           connections until it is back.
-        takes: stop
+        impact: stop
         member: '{.another}'
-    beside: The related bug openziti/ziti#2785 was fixed in 1.4.0, but 1.6.8 still logs this message.
+    see-also: The related bug openziti/ziti#2785 was fixed in 1.4.0, but 1.6.8 still logs this message.
 
   - id: router-send-after-close
-    was: [router-duplicate-sync]
+    aliases: [router-duplicate-sync]
     title: Controller dropped messages for a disconnected router
     category: access
     severity: info
     program: controller
-    attempt: keep a router's copy of the policies
+    operation: maintain the router data model
     texts:
       - cannot send to router [%s], rtx'er is stopped # controller/sync_strats/rtx.go
       - cannot send to router [%s], rtx's channel is closed # controller/sync_strats/rtx.go

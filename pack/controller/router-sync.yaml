@@ -1,13 +1,14 @@
+# Synchronization of the data model and links with routers.
 version: 1
 
 signatures:
   - id: router-greeting-not-delivered
-    was: [router-hello-timeout, router-sync-disconnected]
+    aliases: [router-hello-timeout, router-sync-disconnected]
     title: Controller could not complete the hello exchange with a router
     category: access
     severity: warning
     program: controller
-    attempt: connect to a controller
+    operation: connect to a controller
     texts:
       - timed out sending serverHello message for edge router, queuing again # controller/sync_strats/sync_instant.go
       - timed out sending serverHello message for edge router, connection closed, giving up # controller/sync_strats/sync_instant.go
@@ -15,7 +16,7 @@ signatures:
       - 'connecting router has closed control channel [id: %s], ignoring' # controller/sync_strats/sync_instant.go
       - attempting to start synchronization with edge router, but it has disconnected # controller/sync_strats/sync_instant.go
     capture: [routerName, routerId, routerChannelIsOpen]
-    normal: One occurrence per reconnect is expected.
+    harmless-note: One occurrence per reconnect is expected.
     retried: {subject: [routerId]}
     meaning: >-
       The router disconnected or stopped responding during setup. The controller does not advertise it to clients
@@ -30,22 +31,22 @@ signatures:
         command: ziti edge list edge-routers 'name="{routerName}"'
       - do: If the router is offline or the message repeats, check its log, load and connectivity to the controller.
         command: journalctl -u ziti-router --since -1h
-        machine: the router's host
-    beside: The router logs `received server hello, replying` once it has connected.
+        run-on: the router's host
+    see-also: The router logs `received server hello, replying` once it has connected.
 
   - id: router-answer-dropped
     title: Controller dropped a message from an untracked router
     category: access
     severity: warning
     program: controller
-    attempt: connect to a controller
+    operation: connect to a controller
     texts:
       - received hello from router that is currently not tracked by the strategy, dropping hello # controller/sync_strats/sync_instant.go
       - received resync from router that is currently not tracked by the strategy, dropping resync # controller/sync_strats/sync_instant.go
       - received subscribe from router that is not connected, dropping subscribe # controller/sync_strats/sync_instant.go, from 2.1.0
       - could not determine edge-router membership for subscribing router, dropping subscribe # controller/sync_strats/sync_instant.go, from 2.1.0
     capture: [routerName, routerId]
-    normal: This is harmless if the router reconnects immediately.
+    harmless-note: This is harmless if the router reconnects immediately.
     retried: {subject: [routerId]}
     meaning: >-
       The message arrived after the controller had stopped tracking that connection. Unless the router reconnects, it
@@ -60,17 +61,17 @@ signatures:
           If the router stays offline in the edge list but connected in the fabric list for several minutes, restart
           it.
         command: systemctl restart ziti-router
-        machine: the router's host
-        danger: this drops connections through the router, and its hosted services are down until it is back.
-    beside: The open bug openziti/ziti#844 describes this state after a dropped connection.
+        run-on: the router's host
+        warning: this drops connections through the router, and its hosted services are down until it is back.
+    see-also: The open bug openziti/ziti#844 describes this state after a dropped connection.
 
   - id: router-greeting-crashed
-    was: [router-msg-panic]
+    aliases: [router-msg-panic]
     title: Controller panicked while syncing an edge router
     category: access
     severity: error
     program: controller
-    attempt: connect to a controller
+    operation: connect to a controller
     texts:
       - "router connect worker panic, worker recovering: %s\n%s" # controller/sync_strats/sync_instant.go
       - panic during edge router connection, sync failed # controller/sync_strats/sync_instant.go
@@ -83,20 +84,20 @@ signatures:
         check: read the runtime error and stack trace in the message.
     steps:
       - do: Save the error and stack trace for a bug report.
-        machine: the controller's host
+        run-on: the controller's host
       - do: Restart the router at a quiet time to force a full sync.
         command: systemctl restart ziti-router
-        machine: the router's host
-        danger: this drops connections through the router, and its hosted services are down until it is back.
+        run-on: the router's host
+        warning: this drops connections through the router, and its hosted services are down until it is back.
       - do: If the panic recurs, report it with the stack trace and both the router and controller versions.
 
   - id: router-rules-not-sent
-    was: [rdm-send-failed, router-model-unsent]
+    aliases: [rdm-send-failed, router-model-unsent]
     title: Controller failed to send data model updates to a router
     category: access
     severity: warning
     program: controller
-    attempt: keep a router's copy of the policies
+    operation: maintain the router data model
     texts:
       - could not send data state event # controller/sync_strats/rtx.go, from 0.34.0
       - failure sending full data state # controller/sync_strats/rtx.go, from 0.34.0
@@ -104,7 +105,7 @@ signatures:
       - could not send public keys data state event for peers # controller/sync_strats/sync_instant.go, from 1.6.0
       - could not send current router data model index # controller/sync_strats/rtx.go, from 1.3.0
     capture: [routerId, currentIndex]
-    normal: One or two occurrences are expected when a router disconnects.
+    harmless-note: One or two occurrences are expected when a router disconnects.
     harmless:
       - {stop: 30s}
     retried: {subject: [routerId]}
@@ -122,27 +123,27 @@ signatures:
         versions: '>=1.1.8'
       - do: If only routers differ, resync them from the controller.
         command: ziti fabric validate router-data-model --fix
-        danger: >-
+        warning: >-
           do not run this if a controller is also listed; the routers would copy its incorrect state. See
           `change-not-passed-to-routers`.
         versions: '>=1.3'
       - do: If timeouts keep recurring, check the router's load and its connection to the controller.
-        machine: the router's host
+        run-on: the router's host
 
   - id: router-session-list-not-sent
-    was: [session-to-proto]
+    aliases: [session-to-proto]
     title: Controller failed to sync API sessions to a router
     category: access
     severity: warning
     program: controller
-    attempt: keep a router's copy of the policies
+    operation: maintain the router data model
     texts:
       - failure synchronizing api sessions # controller/sync_strats/sync_instant.go
       - 'error querying api session [%s]: %s' # controller/sync_strats/sync_instant.go
       - 'error turning apiSession [%s] into proto: %s' # controller/sync_strats/sync_instant.go
       - 'error for individual api session added, could not convert to proto: %s' # controller/sync_strats/sync_instant.go
     capture: [routerName, routerId, apiSessionId]
-    normal: This is harmless if the error is `not found` or the router is disconnecting.
+    harmless-note: This is harmless if the error is `not found` or the router is disconnecting.
     harmless:
       - {when: {text: not found}}
     retried: {subject: [routerId]}
@@ -158,14 +159,14 @@ signatures:
       - do: Check that the router is online. It resyncs API sessions when it reconnects.
         command: ziti edge list edge-routers 'id="{routerId}"'
       - do: If the router is online but rejects a client, re-authenticate that client.
-        machine: the device
+        run-on: the device
 
   - id: change-not-passed-to-routers
     title: Committed change is missing from the router data model
     category: access
     severity: error
     program: controller
-    attempt: keep a router's copy of the policies
+    operation: maintain the router data model
     texts:
       - could not process post commit service policy change, could not acquire index # controller/sync_strats/sync_instant.go, from 2.0.0
       - could not process post commit create for %s, could not acquire index # controller/sync_strats/sync_instant.go, from 0.34.0
@@ -189,18 +190,18 @@ signatures:
       - do: Make a small edit to the entity named in the message or `configId`, so that it is published again.
       - do: If the controller still differs, restart it to rebuild the router data model.
         command: systemctl restart ziti-controller
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           do not use `--fix`, which would copy the controller's incorrect state to the routers. The restart interrupts
           authentication and new connections, so restart one controller at a time.
-        takes: stop
+        impact: stop
 
   - id: router-data-not-built
     title: Controller cannot build the router data model
     category: access
     severity: critical
     program: controller
-    attempt: start a controller
+    operation: start a controller
     texts:
       - could not build initial data model for router synchronization # controller/sync_strats/sync_instant.go, from 0.34.0
       - could not load initial index # controller/sync_strats/sync_instant.go, from 0.34.0
@@ -215,32 +216,32 @@ signatures:
     steps:
       - do: Check whether the database's disk is full or read-only.
         command: df -h; ls -l {.dbfile|the database file}
-        machine: the controller's host
+        run-on: the controller's host
       - do: If so, free space or restore write access, then start the controller.
         command: systemctl start ziti-controller
-        machine: the controller's host
-        danger: do not free space by deleting files in the controller's data directory; that would lose data.
+        run-on: the controller's host
+        warning: do not free space by deleting files in the controller's data directory; that would lose data.
       - do: If a record is unreadable, keep the controller stopped. Other cluster members continue to run.
         command: systemctl stop ziti-controller
-        machine: the controller's host
-        danger: do not delete anything or copy data from another controller yet; you could lose data.
-        takes: stop
+        run-on: the controller's host
+        warning: do not delete anything or copy data from another controller yet; you could lose data.
+        impact: stop
       - do: 'Back up the database: the `db` file, or in a cluster `ctrl-ha.db`, `raft.db` and `snapshots` in `dataDir`.'
         command: cp -a {.dbfile|the database file} /var/tmp/
-        machine: the controller's host
+        run-on: the controller's host
       - do: Report the `error` to the OpenZiti maintainers before changing anything.
-        danger: restoring an older backup discards every change made since.
+        warning: restoring an older backup discards every change made since.
 
   - id: link-partner-not-verified
     title: Router verification failed for a new link
     category: circuits
     severity: warning
     program: controller
-    attempt: build a link
+    operation: establish a link
     texts:
       - router verification failed # controller/handler_ctrl/verify_router.go
     capture: [routerId, error]
-    normal: This is expected for a few seconds around a certificate renewal.
+    harmless-note: This is expected for a few seconds around a certificate renewal.
     retried: {}
     meaning: >-
       A router asked the controller to verify its link peer. Verification failed, so the link was not established.
@@ -255,13 +256,13 @@ signatures:
         command: ziti edge list edge-routers 'id="{routerId}"' -j
       - do: Compare it with the fingerprint of the certificate that the router uses, ignoring colons.
         command: openssl x509 -noout -fingerprint -sha1 -in {.file|the certificate file}
-        machine: that router's host
+        run-on: that router's host
       - do: >-
           If they differ, confirm the mismatch for that `routerId` and restore the router's correct certificate. If
           you do not recognize the router, find out who owns its host.
         command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep 'fingerprint mismatch'
-        machine: the controller's host
-    beside: >-
+        run-on: the controller's host
+    see-also: >-
       The router logs `unable to verify link`, and dials between the two routers fail with `can't route from A -> B`.
 
   - id: router-certificate-not-renewed
@@ -269,7 +270,7 @@ signatures:
     category: circuits
     severity: error
     program: controller
-    attempt: renew a certificate
+    operation: renew a certificate
     texts:
       - request to extend the enrollment without certificate # controller/handler_edge_ctrl/extend_enrollment.go
       - request to extend edge router enrollment failed # controller/handler_edge_ctrl/extend_enrollment.go
@@ -282,7 +283,7 @@ signatures:
       - could not convert message as enroll extend # controller/handler_edge_ctrl/extend_enrollment.go
       - 'could not send enrollment verification response, channel error: %s' # controller/handler_edge_ctrl/extend_enrollment_verify.go
     capture: [routerId, routerName, fingerprint, channel, error]
-    normal: This is expected while the cluster has no leader.
+    harmless-note: This is expected while the cluster has no leader.
     retried: {limit: 1h, subject: [routerId]}
     meaning: >-
       The controller could not extend the router's enrollment. Renewal attempts start one week before expiry; if the
@@ -298,27 +299,27 @@ signatures:
     steps:
       - do: Check when the current certificate expires.
         command: openssl x509 -noout -enddate -in {.file|the certificate file}
-        machine: the router's host
+        run-on: the router's host
       - do: Fix the cause in `error` before that date. In a cluster, check that there is a leader.
         command: ziti agent cluster list
-        machine: the controller's host
+        run-on: the controller's host
       - do: Wait for the router to retry and log `enrollment extension done`.
-        machine: the router's host
-        danger: do not wait past the expiry date, or the router will be locked out and need re-enrollment.
-    beside: The router logs `could not extend enrollment` or `error during enrollment extension…`.
+        run-on: the router's host
+        warning: do not wait past the expiry date, or the router will be locked out and need re-enrollment.
+    see-also: The router logs `could not extend enrollment` or `error during enrollment extension…`.
 
   - id: routers-not-told-about-each-other
-    was: [router-states-not-sent]
+    aliases: [router-states-not-sent]
     title: Controller failed to send peer state changes to a router
     category: circuits
     severity: warning
     program: controller
-    attempt: build a link
+    operation: establish a link
     texts:
       - failed to send peer state changes to router # controller/network/router_messaging.go
       - failed to check if router exists # controller/network/router_messaging.go, from 0.32.1
     capture: [routerId, notifyRouterId, error]
-    normal: This is expected when a router disconnects.
+    harmless-note: This is expected when a router disconnects.
     retried: {}
     meaning: >-
       The router was not notified that a peer connected, disconnected or changed address. Links to that peer may be
@@ -330,14 +331,14 @@ signatures:
       - do: Wait a minute for the controller to retry.
       - do: If the message persists, check that the router is online.
         command: ziti fabric list routers 'id="{routerId}"'
-    beside: Dials between the two routers fail with `can't route from A -> B`.
+    see-also: Dials between the two routers fail with `can't route from A -> B`.
 
   - id: router-order-failed
     title: Controller could not apply a router's update request
     category: circuits
     severity: warning
     program: controller
-    attempt: change a router
+    operation: update a router
     texts:
       - router quiesce failed # controller/handler_ctrl/quiesce_router.go
       - router dequiesce failed # controller/handler_ctrl/dequiesce_router.go
@@ -351,7 +352,7 @@ signatures:
     steps:
       - do: Check that the cluster has a leader.
         command: ziti agent cluster list
-        machine: the controller's host
+        run-on: the controller's host
       - do: Rerun the command once a leader is elected.
 
   - id: client-activity-not-recorded
@@ -359,14 +360,14 @@ signatures:
     category: circuits
     severity: warning
     program: controller
-    attempt: keep a login alive
+    operation: keep an API session alive
     texts:
       - 'unable to set activity for heartbeat: %s' # controller/handler_edge_ctrl/heartbeat.go
       - unexpected error while marking api session activity # controller/handler_edge_ctrl/common_tunnel.go
       - failed to cache new api session on router identity # controller/handler_edge_ctrl/common_tunnel.go
       - failure while validating session tokens # controller/handler_edge_ctrl/validate_sessions.go
     capture: [routerId, operation, router, error]
-    normal: This is expected during controller shutdown.
+    harmless-note: This is expected during controller shutdown.
     harmless:
       - {when: {text: database not open}}
       - {stop: 30s}
@@ -378,14 +379,14 @@ signatures:
     steps:
       - do: Check disk space and load.
         command: df -h; uptime
-        machine: the controller's host
+        run-on: the controller's host
 
   - id: old-router-tunneler-gets-no-services
     title: Controller failed to list services for a router's tunneler
     category: circuits
     severity: warning
     program: controller
-    attempt: run a router's tunneler
+    operation: run a router's tunneler
     texts:
       - could not load identity # controller/handler_edge_ctrl/list_tunnel_services.go
       - could not create service list query # controller/handler_edge_ctrl/list_tunnel_services.go
@@ -397,7 +398,7 @@ signatures:
       - list service request too long, exiting channel. len=%s # controller/handler_edge_ctrl/list_tunnel_services.go
       - 'failed to parse last update time: %s' # controller/handler_edge_ctrl/list_tunnel_services.go
     capture: [router, service, error]
-    normal: This is expected when a router disconnects.
+    harmless-note: This is expected when a router disconnects.
     retried: {}
     meaning: >-
       The tunneler in a 1.x router received no response to its service list request and keeps using its previous list.

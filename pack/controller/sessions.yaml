@@ -1,3 +1,4 @@
+# API session and service session errors.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: access
     severity: error
     program: controller
-    attempt: give a second factor
+    operation: complete MFA
     texts:
       - 'could not update MFA with new MFA status: %s' # controller/model/mfa_manager.go
       - 'could not update API Session with new MFA status: %s' # controller/model/api_session_manager.go
@@ -19,16 +20,16 @@ signatures:
     steps:
       - do: Fix the logged error. In a cluster, check that there is a leader.
         command: ziti agent cluster list
-        machine: the controller's host
+        run-on: the controller's host
       - do: Submit a new TOTP code.
-        machine: the device
+        run-on: the device
 
   - id: session-not-usable-after-login
     title: Controller could not load a newly created API session
     category: access
     severity: error
     program: controller
-    attempt: log in
+    operation: authenticate
     texts:
       - loading session by id resulted in an error # controller/internal/routes/authenticate_router.go
       - failed to create security token # controller/internal/routes/authenticate_router.go, from 2.0.0
@@ -40,23 +41,23 @@ signatures:
         check: read `cause`, and look for other database errors.
     steps:
       - do: Re-authenticate, in case the API session was deleted at that moment.
-        machine: the device
+        run-on: the device
       - do: If the error recurs, check the database's disk.
         command: df -h; journalctl -k --since -1h
-        machine: the controller's host
+        run-on: the controller's host
 
   - id: sessions-not-expired
-    was: [api-session-enforcer]
+    aliases: [api-session-enforcer]
     title: Controller failed to remove expired API sessions
     category: access
     severity: warning
     program: controller
-    attempt: clean up after ended sessions
+    operation: clean up expired API sessions
     texts:
       - 'encountered error querying for API sessions to remove: %s' # controller/internal/policy/api_session_enforcer.go
       - failure while batch deleting expired api sessions # controller/internal/policy/api_session_enforcer.go
       - 'failure while deleting expired api session: %s' # controller/internal/policy/api_session_enforcer.go
-    normal: A `database not open` error is expected during shutdown or a snapshot install.
+    harmless-note: A `database not open` error is expected during shutdown or a snapshot install.
     harmless:
       - {when: {text: database not open}}
       - {stop: 30s}
@@ -68,7 +69,7 @@ signatures:
     steps:
       - do: Check disk space, file permissions and, in a cluster, that there is a leader.
         command: df -h; ziti agent cluster list
-        machine: the controller's host
+        run-on: the controller's host
       - do: Restore write access to the database. The next cleanup removes the expired sessions.
 
   - id: session-without-routers
@@ -76,7 +77,7 @@ signatures:
     category: access
     severity: error
     program: controller
-    attempt: dial a service
+    operation: dial a service
     texts:
       - 'could not render edge routers for jwt session: %s' # controller/internal/routes/session_router.go, from 0.34.0
     meaning: The client received a session token but no edge routers to use it with.
@@ -87,7 +88,7 @@ signatures:
       - do: Read the database error at the end of the message.
       - do: Check the database's disk.
         command: df -h; journalctl -k --since -1h
-        machine: the controller's host
+        run-on: the controller's host
       - do: Retry the dial from the client.
 
   - id: posture-os-version-unreadable
@@ -95,7 +96,7 @@ signatures:
     category: access
     severity: error
     program: controller
-    attempt: check the state of a device
+    operation: complete a posture check
     texts:
       - 'could not parse versions %s: %s' # controller/model/posture_check_model_os.go
     meaning: >-
@@ -108,13 +109,13 @@ signatures:
       - do: Find the identities that report the logged version.
         command: ziti edge list identities -j 'limit none' | jq -r '.data[] | select(.envInfo.osRelease=="{.version}") | .name'
       - do: Upgrade the client on those devices.
-        machine: the device
+        run-on: the device
       - do: If the error persists, create a separate service policy for those devices with a different posture check.
         command: ziti edge create service-policy {.name|a name for the policy} Dial --service-roles '#{.services}' --identity-roles '#{.devices}' --posture-check-roles '#{.checks}'
-        danger: >-
+        warning: >-
           do not remove the version from the existing check; it would then allow any version on every device it
           covers.
-    beside: >-
+    see-also: >-
       The message names no device and repeats for the life of the session. Ordinary posture failures are not logged;
       see `GET …/identities/ID/failed-service-requests`. Routers evaluate posture for OIDC clients.
 
@@ -123,7 +124,7 @@ signatures:
     category: access
     severity: warning
     program: controller
-    attempt: check the state of a device
+    operation: complete a posture check
     texts:
       - 'could not parse version %s: %s' # controller/model/posture_check_model_os.go
     meaning: The controller skips the constraint. If it is the only one for that OS, every version passes the check.
@@ -135,14 +136,14 @@ signatures:
         command: ziti edge list posture-checks -j 'limit none'
       - do: Rewrite the constraint in a form such as `>=10.0.19041`.
         command: ziti edge update posture-check os {.name} -o 'Windows:>=10.0.19041' -o {.othersystem|the other operating system}:{.rule}
-        danger: this replaces the entire OS list. Include every allowed OS, or those devices lose access.
+        warning: this replaces the entire OS list. Include every allowed OS, or those devices lose access.
 
   - id: posture-not-enforced
     title: Controller failed to enforce posture checks
     category: access
     severity: warning
     program: controller
-    attempt: check the state of a device
+    operation: complete a posture check
     texts:
       - 'error during posture timeout enforcement: %s' # controller/model/posture_response_model.go
       - 'error removing session [%s] due to posture check failure, delete error: %s' # controller/model/posture_response_model.go
@@ -150,7 +151,7 @@ signatures:
       - 'error querying for onWake/onUnlock posture checks: %s' # controller/model/posture_response_manager.go
       - 'error querying for onWake/onUnlock posture checks by id: %s' # controller/model/posture_response_manager.go
       - error querying for onWake/onUnlock posture by id # controller/model/posture_response_manager.go
-    normal: This is harmless if the error is `not found`.
+    harmless-note: This is harmless if the error is `not found`.
     harmless:
       - {when: {text: not found}}
       - {stop: 30s}
@@ -168,7 +169,7 @@ signatures:
         if: {text: [not found]}
       - do: Check for a cluster leader and free disk space. Enforcement retries every 5 seconds.
         command: ziti agent cluster list; df -h
-        machine: the controller's host
+        run-on: the controller's host
       - do: If the message contains a Go runtime error, report it with the controller version.
 
   - id: posture-process-check-damaged
@@ -176,7 +177,7 @@ signatures:
     category: access
     severity: warning
     program: controller
-    attempt: check the state of a device
+    operation: complete a posture check
     texts:
       - {text: 'invalid semantic, expected %s or %s got [%s]', file: controller/model/posture_check_model_process_multi.go, level: panic}
     meaning: >-
@@ -194,7 +195,7 @@ signatures:
         command: ziti edge list service-policies 'limit none'
       - do: Delete the invalid check.
         command: ziti edge delete posture-check {.oldid|the old ID}
-        danger: >-
+        warning: >-
           create the replacement first, or the policies will admit every device. Do not PATCH only `semantic`: that
           clears the process list, and an empty `AllOf` always passes.
 
@@ -203,23 +204,23 @@ signatures:
     category: access
     severity: info
     program: controller
-    attempt: give a second factor
+    operation: complete MFA
     texts:
       - could not verify TOTP code # controller/model/mfa_manager.go, from 0.34.0
     meaning: A user submitted an MFA code that is not six digits. Incorrect six-digit codes are not logged.
 
   - id: session-activity-not-saved
-    was: [heartbeat-flush-overlap]
+    aliases: [heartbeat-flush-overlap]
     title: Controller failed to flush API session heartbeats
     category: access
     severity: info
     program: controller
-    attempt: keep a login alive
+    operation: keep an API session alive
     texts:
       - 'could not flush heartbeat activity for api session id %s: %s' # controller/model/api_session_manager.go
       - 'could not flush heartbeat activity: %s' # controller/model/api_session_manager.go
       - attempting to flush heartbeats from collector, a flush is already in progress, skipping # controller/model/api_session_heartbeats.go
-    normal: This is harmless if the error is `not found`.
+    harmless-note: This is harmless if the error is `not found`.
     meaning: >-
       Last-activity times were not saved. The affected clients may have to re-authenticate if the controller restarts.
     causes:
@@ -233,7 +234,7 @@ signatures:
     category: access
     severity: info
     program: controller
-    attempt: clean up after ended sessions
+    operation: clean up expired API sessions
     texts:
       - failed to delete expired revocations # controller/internal/policy/revocation_enforcer.go, from 1.6.15
     meaning: The revocation list keeps growing, but access is unaffected.
@@ -243,7 +244,7 @@ signatures:
     category: access
     severity: info
     program: controller
-    attempt: take access away
+    operation: revoke access
     texts:
       - 'error while processing event: %s' # controller/internal/policy/service_policy_enforcer.go
     capture: [event]

@@ -1,3 +1,4 @@
+# Restoring a controller from a snapshot or a database backup.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: process
     severity: critical
     program: controller
-    attempt: apply a change to the model
+    operation: apply a data model change
     versions: ">=2.0"
     when:
       - {msg: failed to apply critical base-state command; halting rather than advancing over incomplete state}
@@ -22,17 +23,17 @@ signatures:
     steps:
       - do: Check disk space and file ownership.
         command: df -h {.datadir|the cluster.dataDir path}; sudo ls -l {.datadir|the cluster.dataDir path}
-        machine: this controller's host
+        run-on: this controller's host
       - do: Fix the cause in `error`, then restart the controller to resume.
         command: sudo systemctl restart ziti-controller
-        machine: this controller's host
-        danger: do not modify or delete files in the data directory; you could lose data.
-        takes: stop
+        run-on: this controller's host
+        warning: do not modify or delete files in the data directory; you could lose data.
+        impact: stop
     references: ["https://github.com/openziti/ziti/issues/4104"]
     samples:
       match:
         - '{"cmdType":"*model.SyncSnapshotCommand","error":"no space left on device","file":"github.com/openziti/ziti/v2/controller/raft/fsm.go:326","func":"github.com/openziti/ziti/v2/controller/raft.(*BoltDbFsm).Apply","index":37,"level":"fatal","msg":"failed to apply critical base-state command; halting rather than advancing over incomplete state","time":"2026-11-22T19:34:21.834Z"}'
-      other:
+      no-match:
         - '{"error":"controller with id ctrl1 not found","file":"github.com/openziti/ziti/controller/raft/fsm.go:160","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":66,"level":"error","msg":"applying log resulted in error","time":"2026-11-22T19:34:21.834Z"}'
 
   - id: snapshot-restart-required
@@ -56,7 +57,7 @@ signatures:
         - '{"currentIndex":41,"file":"github.com/openziti/ziti/controller/raft/fsm.go:352","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Restore","level":"info","msg":"restored snapshot to initialized system, restart required. exiting in 5s","newIndex":141,"time":"2026-11-22T19:48:55.814Z"}'
         - '{"currentIndex":41,"level":"info","msg":"restored snapshot to initialized system, restart required, exiting in 5s","newIndex":141,"time":"2026-11-22T19:48:55.814Z"}'
         - '{"currentIndex":41,"level":"info","msg":"restored snapshot to initialized system, restart required, restarting now","newIndex":141,"time":"2026-11-22T19:48:55.814Z"}'
-      other:
+      no-match:
         - '{"level":"info","msg":"restored snapshot to uninitialized system, ok to continue","time":"2026-11-22T19:48:55.814Z"}'
 
   - id: snapshot-self-restart-failed
@@ -64,7 +65,7 @@ signatures:
     category: process
     severity: error
     program: controller
-    attempt: start a controller
+    operation: start a controller
     versions: ">=2.0"
     when:
       - {msg: 'failed to restart controller, exiting now'}
@@ -76,14 +77,14 @@ signatures:
     steps:
       - do: Start the controller. The previous database is preserved as `ctrl-ha.db.backup`.
         command: sudo systemctl start ziti-controller
-        machine: this controller's host
+        run-on: this controller's host
       - do: Set `Restart=always` in the systemd unit, as the Linux package does.
         command: sudo systemctl edit ziti-controller
-        machine: this controller's host
+        run-on: this controller's host
     samples:
       match:
         - '{"error":"fork/exec /usr/bin/ziti: no such file or directory","level":"error","msg":"failed to restart controller, exiting now","time":"2026-11-22T19:48:55.814Z"}'
-      other:
+      no-match:
         - '{"level":"info","msg":"new controller process started, exiting current process","time":"2026-11-22T19:48:55.814Z"}'
 
   - id: db-restore-restart
@@ -102,7 +103,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/network/network.go:1364","func":"github.com/openziti/ziti/controller/network.(*Network).RestoreSnapshot.func2","level":"info","msg":"database restore requires controller restart. exiting...","time":"2026-11-22T19:48:55.814Z"}'
-      other:
+      no-match:
         - '{"level":"info","msg":"restored snapshot to uninitialized system, ok to continue","time":"2026-11-22T19:48:55.814Z"}'
 
 diagnoses:
@@ -115,15 +116,15 @@ diagnoses:
     remedy:
       - do: Check that systemd restarts the controller after exit status 0. The output must be `Restart=always`.
         command: systemctl show -p Restart ziti-controller
-        machine: '{node}'
+        run-on: '{node}'
     confirm:
       - command: ziti agent cluster list
         expect: the leader lists the member as connected
-    rivals:
+    alternatives:
       - cause: The controller crashed.
-        tell: a crash would not directly follow a snapshot install.
+        check: a crash would not directly follow a snapshot install.
     references: ["https://github.com/openziti/ziti/issues/3501"]
-    shows: [raft-snapshot-received, raft-snapshot-installed, db-not-open]
+    evidence: [raft-snapshot-received, raft-snapshot-installed, db-not-open]
     when:
       - {confidence: certain, steps: [{see: snapshot-restart-required, at: node}]}
       - {confidence: likely, steps: [{see: raft-snapshot-received, at: node, as: got}, {see: start-controller, at: node, within: {of: got, from: 0s, to: 5m}}]}
@@ -140,21 +141,21 @@ diagnoses:
     remedy:
       - do: Upgrade to 1.2 or later, which skips a snapshot that the database already contains.
         versions: <1.2
-        danger: upgrade one controller at a time. The cluster is read-only while versions differ.
+        warning: upgrade one controller at a time. The cluster is read-only while versions differ.
       - do: If the loop continues, reset the controller and rejoin it.
       - recipe: recipe-rejoin-node
         with: {node: '{node}', id: '{node.id}', address: '{node.address}'}
     confirm:
       - command: ziti agent cluster list
         expect: the member's Raft index is not advancing
-    rivals:
+    alternatives:
       - cause: The network is failing.
-        tell: in a snapshot loop, the leader logs `EOF` just after sending the complete snapshot.
+        check: in a snapshot loop, the leader logs `EOF` just after sending the complete snapshot.
       - cause: The follower is doing the expected restart after a snapshot.
-        tell: that happens only once.
+        check: that happens only once.
     references: ["https://github.com/openziti/ziti/issues/3501"]
     explains: [restart-loop, snapshot-install-restart, killed-without-trace]
-    shows: [raft-install-snapshot-failed, raft-restore-snapshot-failed, snapshot-restoring, db-not-open]
+    evidence: [raft-install-snapshot-failed, raft-restore-snapshot-failed, snapshot-restoring, db-not-open]
     when:
       - confidence: certain
         steps:
@@ -167,7 +168,7 @@ diagnoses:
         confidence: possible
         blame: [leader]
         steps:
-          - {see: raft-install-snapshot-failed, at: leader, as: got, times: 6, in: 10m, where: {error: "!~dialing peer"}} # who cannot be dialed gets none
+          - {see: raft-install-snapshot-failed, at: leader, as: got, times: 6, in: 10m, where: {error: "!~dialing peer"}} # an unreachable member receives no snapshot
           - {absent: [disk-full, raft-snapshot-received], within: {of: got, from: -10m, to: 10m}}
 
   - id: operator-snapshot-restore
@@ -179,19 +180,19 @@ diagnoses:
     remedy:
       - do: Check that systemd restarts each controller after exit status 0. The output must be `Restart=always`.
         command: systemctl show -p Restart ziti-controller
-        machine: each controller's host
+        run-on: each controller's host
       - recipe: recipe-test-changes
     confirm:
       - command: ziti agent cluster list
         expect: the leader lists every member as connected
-    rivals:
+    alternatives:
       - cause: All controllers crashed.
-        tell: after a restore, each controller logs that the restore requires a restart.
+        check: after a restore, each controller logs that the restore requires a restart.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/upgrading"]
     explains: [snapshot-install-restart]
-    hides: [killed-without-trace, failover, restart-loop]
-    shows: [restoring-from-bolt-db, db-restore-restart, db-not-open]
+    suppresses: [killed-without-trace, failover, restart-loop]
+    evidence: [restoring-from-bolt-db, db-restore-restart, db-not-open]
     when:
       - {confidence: certain, steps: [{see: db-restore-restart, at: node, as: due}, {absent: bootstrap-start, at: node, within: {of: due, from: -1m, to: 0s}}]}
-      # from 2.0.3 on the move to a cluster says this, too, just before it founds one
+      # In 2.0.3 and later, migration to a cluster also logs this just before the bootstrap.
       - {confidence: certain, steps: [{see: restoring-from-bolt-db, at: node, as: restored}, {absent: bootstrap-start, at: node, within: {of: restored, from: -2s, to: 5s}}]}

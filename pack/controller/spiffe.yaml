@@ -1,3 +1,4 @@
+# Missing or mismatched SPIFFE IDs and trust domains.
 version: 1
 
 signatures:
@@ -22,7 +23,7 @@ signatures:
     samples:
       match:
         - '{"error":"invalid controller certificate, no controller SPIFFE ID in cert","file":"github.com/openziti/channel/v4@v4.2.28/accept_dispatcher.go:83","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"error","msg":"error handling incoming connection, closing connection","time":"2026-11-22T19:36:28.437Z"}'
-      other:
+      no-match:
         - '{"error":"invalid controller certificate, no controller SPIFFE ID in cert","file":"github.com/openziti/ziti/controller/raft/raft.go:634","func":"github.com/openziti/ziti/controller/raft.(*Controller).validateCert","level":"fatal","msg":"controller cert must have Subject Alternative Name URI of form spiffe://\u003ctrust domain\u003e/controller/\u003ccontroller id\u003e","time":"2026-11-22T19:50:22.448Z"}'
         - '{"error":"invalid SPIFFE id path: , should have /controller/ prefix","file":"github.com/openziti/ziti/v2/ziti/run/run_controller.go:117","func":"github.com/openziti/ziti/v2/ziti/run.(*ControllerAction).Run","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T20:07:40.388Z"}'
 
@@ -31,7 +32,7 @@ signatures:
     category: certificates
     severity: critical
     program: controller
-    attempt: load certificates
+    operation: load certificates
     when:
       - {msg: controller cert must have Subject Alternative Name URI of form}
     capture: [error]
@@ -46,26 +47,26 @@ signatures:
     steps:
       - do: Look for an earlier, unexpired certificate that has the SPIFFE ID, and restore it.
         command: openssl x509 -noout -enddate -ext subjectAltName -in {.file|the certificate file}
-        machine: the controller's host
+        run-on: the controller's host
       - do: If there is none, look up this controller's ID in the cluster.
         command: ziti agent cluster list
-        machine: another member, as root
+        run-on: another member, as root
       - do: Back up the current certificate.
         command: sudo cp -an {.server-cert|the server certificate} {.server-cert|the server certificate}.old
-        machine: the controller's host
+        run-on: the controller's host
       - do: >-
           Reissue the server certificate with all of its SANs and that ID, make the service user its owner, and start
           the controller.
         command: ziti pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --key-file {.key} --server-file {.name} --dns {.names} --ip {.addresses} --allow-overwrite --spiffe-id controller/{.node-id|the node ID}
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           use the original CA and node ID. Peers and clients trust no other CA, and the cluster rejects a different
           ID.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     samples:
       match:
         - '{"error":"invalid controller certificate, no controller SPIFFE ID in cert","file":"github.com/openziti/ziti/controller/raft/raft.go:634","func":"github.com/openziti/ziti/controller/raft.(*Controller).validateCert","level":"fatal","msg":"controller cert must have Subject Alternative Name URI of form spiffe://\u003ctrust domain\u003e/controller/\u003ccontroller id\u003e","time":"2026-11-22T19:50:22.448Z"}'
-      other:
+      no-match:
         - '{"error":"invalid controller certificate, no controller SPIFFE ID in cert","file":"github.com/openziti/channel/v4@v4.2.28/accept_dispatcher.go:83","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"error","msg":"error handling incoming connection, closing connection","time":"2026-11-22T19:36:28.437Z"}'
 
   - id: spiffe-subject-mismatch
@@ -94,7 +95,7 @@ signatures:
           github.com/openziti/ziti/controller/config.LoadConfig({0x7ffc3edc5d84?, 0x32753a95d860?})
           	github.com/openziti/ziti/controller/config/config.go:420 +0x49e8
         - '{"error":"spiffe id ''ctrl3'', does not match subject identifier ''ctrl2''","file":"github.com/openziti/ziti/v2/ziti/run/run_controller.go:117","func":"github.com/openziti/ziti/v2/ziti/run.(*ControllerAction).Run","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T20:07:40.388Z"}'
-      other:
+      no-match:
         - |-
           panic: invalid SPIFFE id path: , should have /controller/ prefix
 
@@ -126,7 +127,7 @@ signatures:
           github.com/openziti/ziti/controller/config.LoadConfig({0x7ffc3edc5d84?, 0x32753a95d860?})
           	github.com/openziti/ziti/controller/config/config.go:420 +0x49e8
         - '{"error":"invalid SPIFFE id path: /router/r1, should have /controller/ prefix","file":"github.com/openziti/ziti/v2/ziti/run/run_controller.go:117","func":"github.com/openziti/ziti/v2/ziti/run.(*ControllerAction).Run","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T20:07:40.388Z"}'
-      other:
+      no-match:
         - '{"error":"spiffe id ''ctrl3'', does not match subject identifier ''ctrl2''","file":"github.com/openziti/ziti/v2/ziti/run/run_controller.go:117","func":"github.com/openziti/ziti/v2/ziti/run.(*ControllerAction).Run","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T20:07:40.388Z"}'
 
   - id: default-trust-domain
@@ -135,7 +136,7 @@ signatures:
     severity: warning
     when:
       - {msg: this environment is using a default generated trust domain}
-    normal: This is harmless on a standalone controller until you move to a cluster or replace the root CA.
+    harmless-note: This is harmless on a standalone controller until you move to a cluster or replace the root CA.
     meaning: >-
       No trust domain is set in the certificates or config, so the controller derived one from the root CA. This works
       only in standalone mode.
@@ -149,7 +150,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/config/config.go:405","func":"github.com/openziti/ziti/controller/config.LoadConfig","level":"warning","msg":"this environment is using a default generated trust domain [spiffe://d561decf63d227d66b07de627dbbde9e93228925], it is recommended that a trust domain is specified in configuration via URI SANs or the ''trustDomain'' field","time":"2026-11-22T20:04:17.355Z"}'
-      other:
+      no-match:
         - |-
           panic: error determining a trust domain from a SPIFFE id in the root identity for HA configuration, must have a spiffe:// URI SANs in the server certificate or along the signing CAs chain: SPIFFE id not found in identity
 
@@ -188,7 +189,7 @@ signatures:
           goroutine 1 [running]:
           github.com/openziti/ziti/controller/config.LoadConfig({0x7ffc3edc5d84?, 0x32753a95d860?})
         - '{"error":"unable to determine a trust domain from a SPIFFE id in the root identity for HA configuration, must have a spiffe:// URI SANs in the server certificate or along the signing CAs chain","file":"github.com/openziti/ziti/v2/ziti/run/run_controller.go:134","func":"github.com/openziti/ziti/v2/ziti/run.(*ControllerAction).Run","level":"error","msg":"error starting ziti-controller","time":"2026-11-22T20:07:40.388Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/config/config.go:405","func":"github.com/openziti/ziti/controller/config.LoadConfig","level":"warning","msg":"this environment is using a default generated trust domain [spiffe://d561decf63d227d66b07de627dbbde9e93228925], it is recommended that a trust domain is specified in configuration via URI SANs or the ''trustDomain'' field","time":"2026-11-22T20:04:17.355Z"}'
         - |-
           panic: invalid SPIFFE id path: , should have /controller/ prefix
@@ -219,7 +220,7 @@ signatures:
 
           goroutine 1 [running]:
           github.com/openziti/ziti/controller/config.LoadConfig({0x7ffc3edc5d84?, 0x32753a95d860?})
-      other:
+      no-match:
         - '{"error":"invalid controller certificate, no controller SPIFFE ID in cert","file":"github.com/openziti/channel/v4@v4.2.28/accept_dispatcher.go:83","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"error","msg":"error handling incoming connection, closing connection","time":"2026-11-22T19:36:28.437Z"}'
 
 diagnoses:
@@ -234,8 +235,8 @@ diagnoses:
     remedy:
       - do: Look for an earlier, unexpired certificate that has the SPIFFE ID, and restore it.
         command: sudo openssl x509 -noout -enddate -ext subjectAltName -in "${CERT:?a certificate file}"
-        machine: '{node|the rejected controller}'
-        danger: >-
+        run-on: '{node|the rejected controller}'
+        warning: >-
           back up the current certificate first. The restored one must match the private key, or the controller will
           not start.
       - do: If there is none, reissue the certificate with the controller's existing cluster ID.
@@ -244,18 +245,18 @@ diagnoses:
     confirm:
       - command: sudo openssl x509 -noout -ext subjectAltName -in "${CERT:?the identity.server_cert path}"
         expect: no `URI:spiffe://` entry
-    rivals:
+    alternatives:
       - cause: An unrelated bug causes a panic at startup.
-        tell: its stack trace would not begin in config loading.
+        check: its stack trace would not begin in config loading.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
-    hides: [controller-panic, restart-loop, join-unreachable, config-malformed]
-    shows: [no-spiffe-peer, no-spiffe-self, spiffe-bad-path, spiffe-multiple-uris, trust-domain-panic, panic-config, peer-conn-refused]
-    over:
+    suppresses: [controller-panic, restart-loop, join-unreachable, config-malformed]
+    evidence: [no-spiffe-peer, no-spiffe-self, spiffe-bad-path, spiffe-multiple-uris, trust-domain-panic, panic-config, peer-conn-refused]
+    resolved-by:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: [no-spiffe-self, spiffe-bad-path, spiffe-multiple-uris], at: node}]}
       - {confidence: likely, steps: [{see: trust-domain-panic, at: node}]}
-      - {name: seen by the rejecting peer, confidence: likely, summary: '{refusing} rejected a peer whose certificate has no controller SPIFFE ID.', steps: [{see: no-spiffe-peer, at: refusing}]} # no line says whom
+      - {name: seen by the rejecting peer, confidence: likely, summary: '{refusing} rejected a peer whose certificate has no controller SPIFFE ID.', steps: [{see: no-spiffe-peer, at: refusing}]} # the peer is not logged
 
   - id: certificate-id-mismatch
     title: Controller certificate's common name and SPIFFE ID do not match
@@ -266,26 +267,26 @@ diagnoses:
     remedy:
       - do: Check which controller the certificate belongs to. If it is another's, correct the paths in `identity`.
         command: sudo openssl x509 -noout -subject -ext subjectAltName -in "${CERT:?the identity.cert path}"
-        machine: '{node}'
+        run-on: '{node}'
       - do: If the paths are correct, reissue the certificate with the same ID in both fields.
         command: ziti pki create client --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the CA that signed the old certificate}" --key-file "${KEY_NAME:?the name of the controller's key under that CA}" --client-name "${NODE_ID:?the ID}" --client-file "$NODE_ID-reissued" --spiffe-id "controller/$NODE_ID"
-        machine: the host that holds the CA
-        danger: keep the ID shown in `ziti agent cluster list`, or the cluster will reject this member.
+        run-on: the host that holds the CA
+        warning: keep the ID shown in `ziti agent cluster list`, or the cluster will reject this member.
       - do: Back up the old certificate, then replace it with the new one and its full chain.
         command: sudo cp -an "${CERT:?the identity.cert path}" "$CERT.old"
-        machine: '{node}'
+        run-on: '{node}'
       - recipe: recipe-start
         with: {node: '{node}'}
     confirm:
       - command: sudo openssl x509 -noout -subject -ext subjectAltName -in "${CERT:?the identity.cert path}"
         expect: the CN differs from the last segment of the SPIFFE URI
-    rivals:
+    alternatives:
       - cause: The certificate has no SPIFFE ID.
-        tell: the error would mention a `/controller/` path.
+        check: the error would mention a `/controller/` path.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
-    hides: [controller-panic, restart-loop, join-unreachable]
-    shows: [spiffe-multiple-uris, panic-config, join-peer-unreachable, peer-conn-refused]
-    over:
+    suppresses: [controller-panic, restart-loop, join-unreachable]
+    evidence: [spiffe-multiple-uris, panic-config, join-peer-unreachable, peer-conn-refused]
+    resolved-by:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: spiffe-subject-mismatch, at: node}]}

@@ -1,13 +1,14 @@
+# Controller startup failures caused by stored data.
 version: 1
 
 signatures:
   - id: cluster-log-not-opened
-    was: [data-dir-failed, raft-snapshot-store-failed, raft-store-open-failed]
+    aliases: [data-dir-failed, raft-snapshot-store-failed, raft-store-open-failed]
     title: Controller cannot open its Raft storage
     category: controllers
     severity: critical
     program: controller
-    attempt: open or upgrade the database
+    operation: open or upgrade the database
     texts:
       - failed to initialize raft bolt storage # controller/raft/raft.go
       - 'failed to initialize raft snapshot store in: ''%s''' # controller/raft/raft.go
@@ -27,31 +28,31 @@ signatures:
     steps:
       - do: Check file ownership and disk space.
         command: sudo ls -l {.datadir|the cluster.dataDir path}; df -h {.datadir|the cluster.dataDir path}
-        machine: the controller's host
+        run-on: the controller's host
       - do: Restore the service user's ownership or free disk space, then restart the controller.
         command: sudo chown -R --reference={.datadir|the cluster.dataDir path} {.datadir|the cluster.dataDir path} && sudo systemctl restart ziti-controller
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           confirm that the service user owns the directory itself, or the controller stays locked out. Do not delete
           its contents to free space; that loses data.
-        takes: stop
+        impact: stop
       - do: If `raft.db` is corrupt, stop the controller and back up the data directory unchanged.
         command: sudo systemctl stop ziti-controller; sudo cp -a {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           if the other members have no leader, this controller may hold the newest data. Follow
           `recipe-recover-without-quorum` instead of resetting it.
-        takes: stop
+        impact: stop
       - do: If the other members have a leader without this controller, reset it and rejoin it.
       - recipe: recipe-rejoin-node
-    beside: If another controller process holds the files open, startup hangs without a message.
+    see-also: If another controller process holds the files open, startup hangs without a message.
 
   - id: upgrade-backup-failed
     title: Controller could not back up its database before a migration
     category: controllers
     severity: critical
     program: controller
-    attempt: open or upgrade the database
+    operation: open or upgrade the database
     texts:
       - 'failed to create bolt db snapshot: %s' # controller/storage/boltz/migration.go
     meaning: >-
@@ -65,26 +66,26 @@ signatures:
     steps:
       - do: Stop the service so that it creates no more partial copies.
         command: sudo systemctl stop ziti-controller
-        machine: the controller's host
-        takes: stop
+        run-on: the controller's host
+        impact: stop
       - do: Check that the directory is writable and has room for a full copy of the database.
         command: df -h {.dir|the directory}; ls -ld {.dir|the directory}; ls -lh {.dir|the directory}
-        machine: the controller's host
+        run-on: the controller's host
       - do: If you need space, delete the partial `<database>-YYYYMMDD-HHMMSS` copies created since this error began.
-        danger: >-
+        warning: >-
           do not delete older copies, which are valid backups, or the file without a timestamp, which is the live
           database.
       - do: Start the controller to retry the backup and migration.
         command: sudo systemctl start ziti-controller
-        machine: the controller's host
-    beside: The `snapshotting database to file` message shows the backup's path.
+        run-on: the controller's host
+    see-also: The `snapshotting database to file` message shows the backup's path.
 
   - id: snapshot-swap-failed
     title: Controller could not replace its database with a snapshot
     category: controllers
     severity: critical
     program: controller
-    attempt: load a snapshot
+    operation: load a snapshot
     texts:
       - failed to copy existing db to backup path (%s) # controller/raft/fsm.go, from 1.2.0
       - failed to copy snapshot db to primary db location (%s) # controller/raft/fsm.go, from 1.2.0
@@ -110,27 +111,27 @@ signatures:
           Free disk space or fix permissions while the controller keeps running. The leader resends the snapshot
           automatically.
         command: df -h {.datadir|the cluster.dataDir path}; sudo ls -l {.datadir|the cluster.dataDir path}
-        machine: this controller's host
-        danger: >-
+        run-on: this controller's host
+        warning: >-
           do not restart the controller. It would use the old database and permanently miss the intervening changes.
       - do: Wait for `restored snapshot to initialized system`, which confirms success.
         command: journalctl -u ziti-controller -f -o cat | grep 'restored snapshot'
-        machine: this controller's host
+        run-on: this controller's host
       - do: If that message does not appear or the controller has restarted, reset it and rejoin it.
-        danger: do not restore `ctrl-ha.db.backup`; it is missing the later changes.
+        warning: do not restore `ctrl-ha.db.backup`; it is missing the later changes.
       - recipe: recipe-rejoin-node
       - do: Stop the service and back up the old database, because the failed restore made the controller exit.
         command: sudo systemctl stop ziti-controller; sudo cp -a {.datadir|the cluster.dataDir path}/ctrl-ha.db.previous {.safe-dir|a directory on another disk}/
-        machine: this controller's host
-        danger: each further startup can overwrite `ctrl-ha.db.previous`.
-        takes: stop
+        run-on: this controller's host
+        warning: each further startup can overwrite `ctrl-ha.db.previous`.
+        impact: stop
         if: {text: [unable to rename, unable to write snapshot data]}
       - do: >-
           If a restore failed, free disk space, rename `ctrl-ha.db.previous` to `ctrl-ha.db` if that file is missing,
           and start the controller to retry.
         command: sudo mv -n {.datadir|the cluster.dataDir path}/ctrl-ha.db.previous {.datadir|the cluster.dataDir path}/ctrl-ha.db; sudo systemctl start ziti-controller
-        machine: this controller's host
-        danger: back up `ctrl-ha.db.previous` first, or you could lose the old database.
+        run-on: this controller's host
+        warning: back up `ctrl-ha.db.previous` first, or you could lose the old database.
         if: {text: [unable to rename, unable to write snapshot data]}
 
   - id: member-with-new-empty-database
@@ -138,10 +139,10 @@ signatures:
     category: controllers
     severity: info
     program: controller
-    attempt: open or upgrade the database
+    operation: open or upgrade the database
     texts:
       - {text: Migrated edge datastore from 0 to %s, level: info} # controller/storage/boltz/migration.go
-    normal: >-
+    harmless-note: >-
       This is expected on a new installation or a member joining with an empty data directory. A migration from any
       other number is a routine upgrade.
     meaning: >-
@@ -155,35 +156,35 @@ signatures:
     steps:
       - do: Stop this controller immediately.
         command: sudo systemctl stop ziti-controller
-        machine: this controller's host
-        danger: >-
+        run-on: this controller's host
+        warning: >-
           do not delete anything, and do not run `cluster init` even though the log suggests it. Either could lose the
           cluster's data.
-        takes: stop
+        impact: stop
       - do: Back up the entire data directory.
         command: sudo cp -a {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/
-        machine: this controller's host
+        run-on: this controller's host
       - do: >-
           If the other members have a leader, reset this controller and rejoin it. In a two-member cluster, run it
           again until it has been removed.
       - recipe: recipe-rejoin-node
       - do: If this is the only member, move the empty database aside and extract the newest snapshot in its place.
         command: sudo sh -c 'cd {.datadir|the cluster.dataDir path} && mv ctrl-ha.db ctrl-ha.db.empty && gzip -dc snapshots/{.name}/state.bin > ctrl-ha.db && chown --reference=. ctrl-ha.db'
-        machine: this controller's host
-        danger: >-
+        run-on: this controller's host
+        warning: >-
           do this only if no snapshot postdates the loss, because such a snapshot is empty too. Do not substitute an
           older `ctrl-ha.db`; later changes would be lost permanently.
       - do: Start the controller, which replays the changes made since the snapshot.
         command: sudo systemctl start ziti-controller
-        machine: this controller's host
-        danger: >-
+        run-on: this controller's host
+        warning: >-
           if it had peers that are now gone, it cannot elect a leader. Recovering with `recipe-recover-without-quorum`
           loses the changes since the snapshot.
       - do: >-
           If a snapshot postdates the loss, extract the last earlier one elsewhere, start the controller and restore
           that file with `recipe-restore-cluster`.
-        danger: changes made after that snapshot are lost.
-    beside: >-
+        warning: changes made after that snapshot are lost.
+    see-also: >-
       The node previously held data if the same startup logs a Raft `initial configuration` with several servers or an
       `index` well above 0. An affected member also logs `has not yet been initialized, no default admin exists`.
 
@@ -192,7 +193,7 @@ signatures:
     category: controllers
     severity: critical
     program: controller
-    attempt: start a controller
+    operation: start a controller
     texts:
       - could not check if a default admin exists # controller/server/controller.go
       - could not start EventualEventer # controller/server/controller.go
@@ -214,16 +215,16 @@ signatures:
     steps:
       - do: Read `error` or `cause`. If it names a file or setting, correct that and restart the controller.
         command: journalctl -u ziti-controller -n 50 --no-pager -o cat
-        machine: the controller's host
+        run-on: the controller's host
       - do: If it names neither, stop the controller and back up its data unchanged.
         command: sudo systemctl stop ziti-controller; sudo cp -a {.datadir|the cluster.dataDir path} {.safe-dir|a directory on another disk}/
-        machine: the controller's host
-        danger: clients cannot authenticate with this controller while it is stopped.
-        takes: stop
+        run-on: the controller's host
+        warning: clients cannot authenticate with this controller while it is stopped.
+        impact: stop
       - do: Report the message and stack trace at https://github.com/openziti/ziti/issues.
       - do: Check for a `Migrated` message since the upgrade. If there is none, roll back to the last working version.
         command: journalctl -u ziti-controller --no-pager | grep 'Migrated'
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           do not roll back after a migration; the older version rejects the database. See
           `older-program-on-newer-database` first.

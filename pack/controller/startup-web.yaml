@@ -1,13 +1,14 @@
+# Controller startup failures in listeners and web APIs.
 version: 1
 
 signatures:
   - id: controller-did-not-start
-    was: [fabric-create-failed, edge-create-failed, fabric-exited-error]
+    aliases: [fabric-create-failed, edge-create-failed, fabric-exited-error]
     title: Controller failed to start
     category: controllers
     severity: critical
     program: controller
-    attempt: start a controller
+    operation: start a controller
     when:
       - {msg: unable to create fabric controller}
       - {msg: unable to create edge controller}
@@ -37,19 +38,19 @@ signatures:
     steps:
       - do: Find the setting, file or certificate named after the error's last colon.
         command: journalctl -u ziti-controller -n 50 --no-pager -o cat
-        machine: the controller's host
+        run-on: the controller's host
       - do: Correct it and restart the controller.
         command: sudo systemctl restart ziti-controller
-        machine: the controller's host
-        danger: do not delete or replace data to make the controller start. Data is rarely the cause.
-        takes: stop
-    beside: In 1.7 and earlier, a panic repeats the same error.
+        run-on: the controller's host
+        warning: do not delete or replace data to make the controller start. Data is rarely the cause.
+        impact: stop
+    see-also: In 1.7 and earlier, a panic repeats the same error.
     samples:
       match:
         - '{"cause":"could not find [edge.api.address] value [ctrl.example.com:1280] as a bind point any instance of ApiConfig [edge-client]","error":"could not find [edge.api.address] value [ctrl.example.com:1280] as a bind point any instance of ApiConfig [edge-client]","level":"fatal","msg":"unable to create fabric controller","nodeId":"ctrl1","time":"2026-11-22T20:04:17.355Z"}'
         - '{"cause":"invalid edge configuration","error":"could not create edge controller: invalid edge configuration","level":"fatal","msg":"unable to create edge controller","nodeId":"ctrl1","time":"2026-11-22T20:04:17.355Z"}'
         - '{"cause":"listen tcp 127.0.3.1:6262: bind: address already in use","error":"listen tcp 127.0.3.1:6262: bind: address already in use","level":"fatal","msg":"fabric controller exited with error","nodeId":"ctrl1","time":"2026-11-22T20:04:17.355Z"}'
-      other:
+      no-match:
         - '{"level":"info","msg":"starting ziti-controller","time":"2026-11-22T20:04:17.355Z"}'
 
   - id: upgrade-config-type-name-taken
@@ -57,7 +58,7 @@ signatures:
     category: controllers
     severity: critical
     program: controller
-    attempt: open or upgrade the database
+    operation: open or upgrade the database
     texts:
       - config type '%s' already exists with id '%s', but this controller expects id '%s' # controller/db/migration_initialize.go, from 2.0.0
     capture: [cause]
@@ -71,16 +72,16 @@ signatures:
     steps:
       - do: Reinstall the previous version and start the controller.
         command: sudo systemctl start ziti-controller
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           do not roll back if the new version has since started successfully; the old one cannot use a migrated
           database.
       - do: Rename the conflicting config type. Its configs are preserved.
         command: ziti edge update config-type {.type} -n {.type}-old
-        danger: applications that request this type by its old name will no longer receive its configs.
+        warning: applications that request this type by its old name will no longer receive its configs.
       - do: Repeat the upgrade.
-        machine: the controller's host
-    beside: >-
+        run-on: the controller's host
+    see-also: >-
       The error appears after `edge datastore migrations failed` in the `cause` of `unable to create fabric
       controller`. See openziti/ziti#3464.
 
@@ -89,7 +90,7 @@ signatures:
     category: controllers
     severity: critical
     program: controller
-    attempt: open a port
+    operation: listen on a port
     texts:
       - 'error creating listener for server: %s at %s, %s' # xweb/v3 server.go:194, from 2.0.0
       - 'error running server: %s at %s, %s' # xweb/v3 server.go:198, from 2.0.0
@@ -116,21 +117,21 @@ signatures:
     steps:
       - do: Find the process listening on the `interface` port, usually 1280.
         command: sudo ss -ltnp 'sport = :{.port}'
-        machine: the controller's host
+        run-on: the controller's host
       - do: If it is another controller, determine which one has the correct config and data before stopping either.
         command: systemctl status {.pid|the process ID}
-        machine: the controller's host
-        danger: stopping the wrong controller takes down the working network.
+        run-on: the controller's host
+        warning: stopping the wrong controller takes down the working network.
       - do: >-
           If no other controller is involved, correct `web[].bindPoints[].interface` and restart. Any nil pointer
           panic is only a side effect.
         command: sudo systemctl restart ziti-controller
-        machine: the controller's host
-        takes: stop
+        run-on: the controller's host
+        impact: stop
       - do: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]` and restart.
         command: sudo systemctl edit ziti-controller
-        machine: the controller's host
-    beside: >-
+        run-on: the controller's host
+    see-also: >-
       The preceding `failed to register with shared listener` has the same cause. Versions 1.7 and earlier log `error
       starting server NAME: error listening: …` and keep running without that API.
 
@@ -139,7 +140,7 @@ signatures:
     category: controllers
     severity: critical
     program: controller
-    attempt: open a port
+    operation: listen on a port
     texts:
       - 'listen tcp %s: bind: permission denied' # controller/controller.go
     meaning: The service user is not allowed to listen on ports below 1024, such as 443, so the controller panics.
@@ -149,20 +150,20 @@ signatures:
     steps:
       - do: Add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
         command: sudo systemctl edit ziti-controller
-        machine: the controller's host
+        run-on: the controller's host
       - do: Start the controller.
         command: sudo systemctl start ziti-controller
-        machine: the controller's host
+        run-on: the controller's host
       - do: If this is a new installation, consider using port 1024 or higher instead.
-        machine: in the configuration
-        danger: do not change the port on an existing network; routers and clients would keep dialing the old one.
+        run-on: in the configuration
+        warning: do not change the port on an existing network; routers and clients would keep dialing the old one.
 
   - id: web-protocol-twice
     title: Two web listeners use the same port and protocol
     category: controllers
     severity: critical
     program: controller
-    attempt: open a port
+    operation: listen on a port
     texts:
       - handler for protocol[%s] already exists # transport/v2 tls/listener.go:207
     meaning: >-
@@ -174,20 +175,20 @@ signatures:
     steps:
       - do: Find the duplicate `interface` values.
         command: sudo grep -n 'interface:' {.config|the configuration file}
-        machine: the controller's host
+        run-on: the controller's host
       - do: >-
           Merge both sets of APIs into one entry, or move the newer entry to another port, then restart the
           controller.
-        machine: in the configuration
-        danger: do not change a port that routers and clients already use; they would lose connectivity.
-    beside: In 2.0 and later, a nil pointer panic follows (`web-port-not-opened`).
+        run-on: in the configuration
+        warning: do not change a port that routers and clients already use; they would lose connectivity.
+    see-also: In 2.0 and later, a nil pointer panic follows (`web-port-not-opened`).
 
   - id: web-address-not-in-certificate
     title: Controller's API address is not in its certificate's SANs
     category: controllers
     severity: critical
     program: controller
-    attempt: read the configuration
+    operation: load the configuration
     texts:
       - 'could not validate server at %s[%s]: %s' # xweb/v3 instance_config.go:152
       - 'invalid bindPoint at index [%s]: %s' # xweb/v3 server_config.go:170, from 2.0.0
@@ -208,27 +209,27 @@ signatures:
     steps:
       - do: List the certificate's SANs.
         command: openssl x509 -noout -ext subjectAltName -in {.server-cert|the server certificate}
-        machine: the controller's host
+        run-on: the controller's host
       - do: Set `address` to one of those names and start the controller.
-        machine: in the configuration
+        run-on: in the configuration
       - do: If you need the new name instead, back up the current certificate.
         command: sudo cp -an {.server-cert|the server certificate} {.server-cert|the server certificate}.old
-        machine: the controller's host
+        run-on: the controller's host
       - do: >-
           Reissue the server certificate with its existing SANs plus the new name, make the service user its owner,
           and start the controller.
         command: ziti pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --key-file {.key} --server-file {.name} --dns {.names} --ip {.addresses} --allow-overwrite
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           use the original CA, because routers and clients trust no other. In a cluster, add `--spiffe-id
           controller/NODE_ID`, or the controller will not start.
       - do: >-
           If the package renews the certificate monthly, add the new name to the renewal service so that it is not
           dropped.
         command: sudo systemctl edit --full ziti-controller-cert-renewal.service
-        machine: the controller's host
+        run-on: the controller's host
         versions: '>=2.0'
-    beside: >-
+    see-also: >-
       The same check on the control channel address logs `provided value for ctrl/options/advertiseAddress is
       invalid`.
 
@@ -237,7 +238,7 @@ signatures:
     category: controllers
     severity: critical
     program: controller
-    attempt: read the configuration
+    operation: load the configuration
     texts:
       - 'error parsing web configuration [%s] at index [%s]: %s' # xweb/v3 instance_config.go:108
       - 'invalid ApiConfig at index [%s]: invalid binding %s' # xweb/v3 server_config.go:155
@@ -262,15 +263,15 @@ signatures:
     steps:
       - do: Correct the entry at the logged index, then start the controller.
         command: sudo systemctl start ziti-controller
-        machine: the controller's host
+        run-on: the controller's host
 
   - id: config-value-unreadable
-    was: [router-config-value-unusable]
+    aliases: [router-config-value-unusable]
     title: Config file has an invalid value
     category: controllers
     severity: critical
     program: common
-    attempt: read the configuration
+    operation: load the configuration
     texts:
       - failed to parse raft.snapshotInterval value '%s # controller/config/config.go
       - failed to parse raft.electionTimeout value '%s # controller/config/config.go
@@ -336,16 +337,16 @@ signatures:
     steps:
       - do: Correct the value, or remove the setting to use its default, then start the service.
         command: sudo systemctl start {.service}
-        machine: '{.at|the affected host}'
-    beside: This appears in the `error` field of `error starting ziti-controller` or `error loading ziti router config`.
+        run-on: '{.at|the affected host}'
+    see-also: This appears in the `error` field of `error starting ziti-controller` or `error loading ziti router config`.
 
   - id: config-no-version
-    was: [router-config-without-version]
+    aliases: [router-config-without-version]
     title: Config version is missing or unsupported
     category: controllers
     severity: critical
     program: common
-    attempt: read the configuration
+    operation: load the configuration
     texts:
       - 'no config version: see docs for information on config' # controller/config/config.go
       - 'config version mismatch: no configuration version specified' # router/env/config.go
@@ -359,7 +360,7 @@ signatures:
     steps:
       - do: Inspect the start of the file.
         command: head {.file|the configuration file}
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
       - do: If it is the wrong file, pass the correct config path.
       - do: If it is empty or truncated, restore it from a backup.
       - do: 'If only the version is missing, add an unindented `v: 3` at the top.'
@@ -369,7 +370,7 @@ signatures:
     category: controllers
     severity: critical
     program: controller
-    attempt: load certificates
+    operation: load certificates
     texts:
       - unable to read [edge.enrollment.cert] # controller/config/config_edge.go
       - 'error loading [edge.enrollment.signingCert]: %s' # controller/config/config_edge.go
@@ -390,18 +391,18 @@ signatures:
     steps:
       - do: Check that the file exists and is readable.
         command: sudo namei -l {.file|the full path of the file}
-        machine: the controller's host
+        run-on: the controller's host
       - do: Set absolute paths that the service user can read, then restart the controller.
-        machine: in `edge.enrollment.signingCert`
+        run-on: in `edge.enrollment.signingCert`
       - do: If the files are missing, restore them from a backup.
-        danger: do not create a new signing certificate; existing router and client certificates depend on the old one.
+        warning: do not create a new signing certificate; existing router and client certificates depend on the old one.
 
   - id: controller-ca-file-unreadable
     title: Controller cannot read its identity CA file
     category: controllers
     severity: critical
     program: controller
-    attempt: load certificates
+    operation: load certificates
     texts:
       - 'could not read controller identity CA file: %s: %s' # controller/server/controller.go
     meaning: >-
@@ -414,14 +415,14 @@ signatures:
     steps:
       - do: Set `identity.ca` to the absolute path of the CA bundle, then start the controller.
         command: sudo systemctl start ziti-controller
-        machine: the controller's host
+        run-on: the controller's host
 
   - id: api-key-type-unsupported
     title: Controller's server key type cannot sign JWTs
     category: controllers
     severity: critical
     program: controller
-    attempt: load certificates
+    operation: load certificates
     texts:
       - could not set default client api certificate # controller/env/appenv.go, from 1.6.8
       - failed to set root controller identity signer # controller/env/appenv.go, from 1.6.8
@@ -434,17 +435,17 @@ signatures:
     steps:
       - do: Check the key type. RSA, P-256, P-384 and P-521 are supported.
         command: openssl x509 -noout -text -in {.server-cert|the server certificate} | grep -A2 "Public Key Algorithm"
-        machine: the controller's host
+        run-on: the controller's host
       - do: >-
           Issue a server certificate with a new RSA key and the same SANs, using a new file name to preserve the old
           pair.
         command: ziti pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --server-file {.new|a name for the certificate} --dns {.names} --ip {.addresses}
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           use the original CA, because routers and clients trust no other. In a cluster, add `--spiffe-id
           controller/NODE_ID`, or the controller will not start.
       - do: >-
           Point `identity.server_cert` and `identity.server_key` to the new files, make them readable by the service
           user, and start the controller.
         command: sudo systemctl start ziti-controller
-        machine: the controller's host
+        run-on: the controller's host

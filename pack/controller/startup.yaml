@@ -1,3 +1,4 @@
+# Controller and Raft startup.
 version: 1
 
 signatures:
@@ -10,7 +11,7 @@ signatures:
     effect: waiting
     capture:
       address: [{field: msg, regex: "cluster add (tls:[^' ]+)' against"}]
-    normal: This is expected on a new clustered controller until it is initialized or joins a cluster.
+    harmless-note: This is expected on a new clustered controller until it is initialized or joins a cluster.
     meaning: >-
       The database has no default admin because this controller has not bootstrapped or joined a cluster. In 1.x, the
       message repeats about once a minute.
@@ -29,7 +30,7 @@ signatures:
         - '{"file":"github.com/openziti/ziti/controller/server/controller.go:275","func":"github.com/openziti/ziti/controller/server.(*Controller).checkEdgeInitialized","level":"warning","msg":"the Ziti Edge has not been initialized, no default admin exists. Please run ''ziti agent controller init'' to configure the default admin''","time":"2026-11-22T19:44:57.906Z"}'
         - '{"file":"github.com/openziti/ziti/controller/server/controller.go:260","func":"github.com/openziti/ziti/controller/server.(*Controller).checkEdgeInitialized","level":"warning","msg":"the controller has not been initialized, no default admin exists. Add this node to a cluster using ''ziti agent cluster add tls:127.0.2.1:6262'' against an existing cluster member, or if this is the bootstrap node, run ''ziti agent cluster init'' to configure the default admin and bootstrap the cluster","time":"2026-11-22T19:45:32.001Z"}'
         - '{"file":"github.com/openziti/ziti/v2/controller/server/controller.go:271","func":"github.com/openziti/ziti/v2/controller/server.(*Controller).checkEdgeInitialized","level":"warning","msg":"the controller has not yet been initialized, no default admin exists. Add this node to a cluster using ''ziti agent cluster add tls:127.0.2.1:6262'' against an existing cluster member, or if this is the bootstrap node, run ''ziti agent cluster init'' to configure the default admin and bootstrap the cluster","time":"2026-11-22T19:45:32.001Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/server/controller.go:250","func":"github.com/openziti/ziti/controller/server.(*Controller).checkEdgeInitialized","level":"fatal","msg":"the Ziti Edge has not been initialized via ''ziti controller edge init'', no default admin exists","time":"2026-11-22T19:45:32.001Z"}'
         - '{"file":"github.com/openziti/ziti/controller/server/controller.go:283","func":"github.com/openziti/ziti/controller/server.(*Controller).checkEdgeInitialized","level":"info","msg":"edge initialized","time":"2026-11-22T19:44:58.908Z"}'
 
@@ -59,7 +60,7 @@ signatures:
       match:
         - '{"error":"failed to init FSM (unable to open controller database [/var/lib/ziti/ctrl3/ctrl-ha.db] (invalid database))","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T19:59:41.447Z"}'
         - '{"error":"mkdir /etc/ziti/vol/none: read-only file system","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T20:00:13.949Z"}'
-      other:
+      no-match:
         - '{"error":"source db not found at [/var/lib/ziti/ctrl.db], either remove ''db'' config setting or fix path : stat /var/lib/ziti/ctrl.db: no such file or directory","file":"github.com/openziti/ziti/controller/controller.go:314","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error bootstrapping raft","time":"2026-11-22T20:00:03.276Z"}'
 
   - id: raft-bootstrap-panic
@@ -87,7 +88,7 @@ signatures:
     samples:
       match:
         - '{"error":"source db not found at [/var/lib/ziti/ctrl.db], either remove ''db'' config setting or fix path : stat /var/lib/ziti/ctrl.db: no such file or directory","file":"github.com/openziti/ziti/controller/controller.go:314","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error bootstrapping raft","time":"2026-11-22T20:00:03.276Z"}'
-      other:
+      no-match:
         - '{"error":"mkdir /etc/ziti/vol/none: read-only file system","file":"github.com/openziti/ziti/controller/controller.go:283","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error starting raft","time":"2026-11-22T20:00:13.949Z"}'
 
   - id: db-setting-ignored
@@ -97,7 +98,7 @@ signatures:
     versions: ">=2.0.3"
     when:
       - {msg: is set but this clustered controller is already initialized}
-    normal: The controller runs normally, because `db:` applies only to the first startup of a migration.
+    harmless-note: The controller runs normally, because `db:` applies only to the first startup of a migration.
     meaning: >-
       The config still points to a pre-migration database. If the data directory is ever lost, this controller would
       bootstrap a separate cluster from that stale file.
@@ -109,7 +110,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/v2/controller/controller.go:322","func":"github.com/openziti/ziti/v2/controller.NewController","level":"warning","msg":"''db'' is set but this clustered controller is already initialized; the ''db'' setting is ignored and should be removed from the configuration","time":"2026-11-22T20:00:03.276Z"}'
-      other:
+      no-match:
         - '{"error":"source db not found at [/var/lib/ziti/ctrl.db], either remove ''db'' config setting or fix path : stat /var/lib/ziti/ctrl.db: no such file or directory","file":"github.com/openziti/ziti/controller/controller.go:314","func":"github.com/openziti/ziti/controller.NewController","level":"panic","msg":"error bootstrapping raft","time":"2026-11-22T20:00:03.276Z"}'
 
   - id: start-controller
@@ -132,7 +133,7 @@ signatures:
       match:
         - '{"arch":"amd64","build-date":"2020-01-01 01:01:01","file":"github.com/openziti/ziti/ziti/controller/run.go:61","func":"github.com/openziti/ziti/ziti/controller.run","go-version":"go1.26.8","level":"info","msg":"starting ziti-controller","nodeId":"ctrl1","os":"linux","revision":"local","time":"2026-11-22T19:44:53.762Z","version":"v0.0.0"}'
         - 'time="2026-11-22T19:54:49Z" level=info msg="starting ziti-controller" func=github.com/openziti/ziti/ziti/controller.run file="github.com/openziti/ziti/ziti/controller/run.go:61" arch=amd64 build-date="2020-01-01 01:01:01" go-version=go1.26.8 nodeId=ctrl1 os=linux revision=local version=v0.0.0'
-      other:
+      no-match:
         - '{"arch":"amd64","build-date":"2020-01-01 01:01:01","error":"yaml: line 3: did not find expected key","file":"github.com/openziti/ziti/ziti/controller/run.go:56","func":"github.com/openziti/ziti/ziti/controller.run","go-version":"go1.26.8","level":"error","msg":"error starting ziti-controller","os":"linux","revision":"local","time":"2026-11-22T19:32:15.525Z","version":"v0.0.0"}'
 
   - id: start-failed-config
@@ -163,7 +164,7 @@ signatures:
       match:
         - '{"arch":"amd64","build-date":"2020-01-01 01:01:01","error":"yaml: line 3: did not find expected key","file":"github.com/openziti/ziti/ziti/controller/run.go:56","func":"github.com/openziti/ziti/ziti/controller.run","go-version":"go1.26.8","level":"error","msg":"error starting ziti-controller","os":"linux","revision":"local","time":"2026-11-22T19:32:15.525Z","version":"v0.0.0"}'
         - '{"arch":"amd64","build-date":"2020-01-01 01:01:01","error":"open /etc/ziti/ctrl1.yml: no such file or directory","file":"github.com/openziti/ziti/ziti/run/run_controller.go:68","func":"github.com/openziti/ziti/ziti/run.(*ControllerAction).Run","go-version":"go1.26.8","level":"error","msg":"error starting ziti-controller","os":"linux","revision":"local","time":"2026-11-22T20:07:35.837Z","version":"v0.0.0"}'
-      other:
+      no-match:
         - '{"arch":"amd64","build-date":"2020-01-01 01:01:01","file":"github.com/openziti/ziti/ziti/controller/run.go:61","func":"github.com/openziti/ziti/ziti/controller.run","go-version":"go1.26.8","level":"info","msg":"starting ziti-controller","nodeId":"ctrl1","os":"linux","revision":"local","time":"2026-11-22T19:44:53.762Z","version":"v0.0.0"}'
 
   - id: addr-in-use
@@ -196,7 +197,7 @@ signatures:
           goroutine 1 [running]:
           github.com/openziti/ziti/controller.(*Controller).Run(0x15f006b64000)
           	github.com/openziti/ziti/controller/controller.go:380 +0xf58
-      other:
+      no-match:
         - '{"error":"listen unix /run/ziti/gops-agent.sock: bind: address already in use","file":"github.com/openziti/ziti/ziti/run/run_controller.go:99","func":"github.com/openziti/ziti/ziti/run.(*ControllerAction).Run","level":"error","msg":"unable to start CLI agent","time":"2026-11-22T19:32:22.766Z"}'
         - '{"error":"dial tcp 127.0.3.1:6262: connect: connection refused","file":"github.com/openziti/transport/v2@v2.0.146/tls/dialer.go:76","func":"github.com/openziti/transport/v2/tls.Dial","level":"error","msg":"dial failed","time":"2026-11-22T19:32:22.766Z"}'
 
@@ -230,7 +231,7 @@ signatures:
           goroutine 1 [running]:
           github.com/openziti/ziti/controller.(*Controller).Run(0x15f006b64000)
           	github.com/openziti/ziti/controller/controller.go:380 +0xf58
-      other:
+      no-match:
         - '{"error":"listen tcp 127.0.3.1:6262: bind: address already in use","level":"error","msg":"failed to register with shared listener","time":"2026-11-22T19:32:22.766Z"}'
         - '{"error":"dial tcp 192.0.2.9:0->192.0.2.7:6262: bind: cannot assign requested address","level":"error","msg":"dial failed","time":"2026-11-22T19:32:22.766Z"}'
         - '{"level":"error","msg":"dial failed: dial tcp 192.0.2.9:0->192.0.2.7:6262: bind: cannot assign requested address","time":"2026-11-22T19:32:22.766Z"}'
@@ -256,7 +257,7 @@ signatures:
     samples:
       match:
         - '{"_context":"classic/tls:127.0.3.1:6262","error":"listen tcp 127.0.3.1:6262: bind: address already in use","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:76","func":"github.com/openziti/transport/v2/tls.Listen","level":"error","msg":"failed to register with shared listener","time":"2026-11-22T19:32:22.766Z"}'
-      other:
+      no-match:
         - '{"_context":"tls:127.0.1.1:6262","error":"EOF","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:257","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:57840","time":"2026-11-22T19:45:08.694Z"}'
 
   - id: xweb-start-error
@@ -276,7 +277,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/xweb/v2@v2.3.4/instance.go:162","func":"github.com/openziti/xweb/v2.(*InstanceImpl).Run.func1","level":"error","msg":"error starting server client-management: error listening: listen tcp 0.0.0.0:1280: bind: address already in use","time":"2026-11-22T19:32:22.766Z"}'
-      other:
+      no-match:
         - '{"arch":"amd64","build-date":"2020-01-01 01:01:01","error":"yaml: line 3: did not find expected key","file":"github.com/openziti/ziti/ziti/controller/run.go:56","func":"github.com/openziti/ziti/ziti/controller.run","go-version":"go1.26.8","level":"error","msg":"error starting ziti-controller","os":"linux","revision":"local","time":"2026-11-22T19:32:15.525Z","version":"v0.0.0"}'
 
   - id: xweb-binding-unknown
@@ -297,7 +298,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/xweb/v2@v2.3.4/server.go:110","func":"github.com/openziti/xweb/v2.NewServer","level":"fatal","msg":"encountered api binding [edge-oidcc] which has no associated factory registered","time":"2026-11-22T19:32:22.766Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/xweb/v2@v2.3.4/server.go:106","func":"github.com/openziti/xweb/v2.NewServer","level":"fatal","msg":"encountered error building handler for api binding [zac]: location not found","time":"2026-11-22T19:32:22.766Z"}'
 
   - id: edge-address-not-found
@@ -324,5 +325,5 @@ signatures:
 
           goroutine 1 [running]:
           github.com/openziti/ziti/ziti/run.(*ControllerAction).Run(0xfcd39ba80f0)
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/v2/controller/controller.go:494","func":"github.com/openziti/ziti/v2/controller.(*Controller).ensureOidcOnClientApiServer","level":"warning","msg":"edge OIDC API not explicitly configured; no edge-client bind point matched [edge.api.address] value [ctrl.example.com:1280]; automatically added to ''client-management'' web listener","time":"2026-11-22T20:04:17.355Z"}'

@@ -1,3 +1,4 @@
+# TLS handshake failures on the controller.
 version: 1
 
 signatures:
@@ -28,7 +29,7 @@ signatures:
         - '{"address":"tls:10.0.0.3:6262","error":"error dialing peer tls:10.0.0.3:6262: tls: failed to verify certificate: x509: cannot validate certificate for 10.0.0.3 because it doesn''t contain any IP SANs","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:39.501Z"}'
         - '{"address":"tls:ctrl3.example.com:6262","error":"error dialing peer tls:ctrl3.example.com:6262: tls: failed to verify certificate: x509: certificate is not valid for any names, but wanted to match ctrl3.example.com","file":"github.com/openziti/ziti/v2/controller/raft/mesh/mesh.go:460","func":"github.com/openziti/ziti/v2/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:39.501Z"}'
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{wRgZ}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing cluster.add-peer: (unable to dial tls:127.0.3.3:6262: tls: failed to verify certificate: x509: certificate is valid for 192.0.2.10, not 127.0.3.3)","operation":"cluster.add-peer","time":"2026-11-22T20:03:11.901Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/config/config.go:588","func":"github.com/openziti/ziti/controller/config.LoadConfig","level":"fatal","msg":"provided value for ctrl/options/advertiseAddress is invalid (identity is not valid for provided host: [127.0.2.3]. is valid for: [192.0.2.10, ctrl3.example.com])","time":"2026-11-22T20:04:17.355Z"}'
 
   - id: tls-decrypt-error
@@ -53,7 +54,7 @@ signatures:
       match:
         - '{"address":"tls:127.0.2.3:6262","error":"error dialing peer tls:127.0.2.3:6262: remote error: tls: error decrypting message","file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:402","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).Dial","level":"error","msg":"unable to get or connect raft peer channel","time":"2026-11-22T19:46:39.501Z"}'
         - '{"file":"github.com/openziti/xweb/v2@v2.3.4/server.go:180","func":"github.com/openziti/xweb/v2.(*Server).Write","level":"warning","msg":"http: TLS handshake error from 127.0.0.1:58894: remote error: tls: error decrypting message","time":"2026-11-22T19:46:08.011Z"}'
-      other:
+      no-match:
         - '{"_context":"tls:127.0.1.3:6262","error":"remote error: tls: bad certificate","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:257","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:39074","time":"2026-11-22T19:38:01.356Z"}'
 
   - id: tls-invalid-client-signature
@@ -74,7 +75,7 @@ signatures:
       match:
         - '{"_context":"tls:127.0.2.1:6262","error":"tls: invalid signature by the client certificate: ECDSA verification failure","file":"github.com/openziti/transport/v2@v2.0.188/tls/listener.go:260","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:55858","time":"2026-11-22T20:07:17.344Z"}'
         - '{"file":"github.com/openziti/xweb/v2@v2.3.4/server.go:180","func":"github.com/openziti/xweb/v2.(*Server).Write","level":"warning","msg":"http: TLS handshake error from 127.0.0.1:58894: tls: invalid signature by the client certificate: ECDSA verification failure","time":"2026-11-22T19:46:08.011Z"}'
-      other:
+      no-match:
         - '{"_context":"tls:127.0.1.1:6262","error":"tls: client didn''t provide a certificate","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:257","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:57856","time":"2026-11-22T19:45:08.696Z"}'
 
   - id: tls-handshake-failed
@@ -84,7 +85,7 @@ signatures:
     when:
       - msg: {is: handshake failed}
       - {msg: "http: TLS handshake error from"}
-    normal: >-
+    harmless-note: >-
       This is expected from port scans, health checks, clients that time out, and a first login by a client that does
       not have the CA yet.
     meaning: >-
@@ -111,7 +112,7 @@ signatures:
         - '{"_context":"tls:127.0.1.1:6262","error":"EOF","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:257","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:57840","time":"2026-11-22T19:45:08.694Z"}'
         - '[71624.666]   ERROR transport/v2/tls.(*sharedListener).processConn [tls:127.0.3.1:1280]: {remote=[127.0.0.1:33588] error=[remote error: tls: bad certificate]} handshake failed'
         - '{"file":"github.com/openziti/xweb/v2@v2.3.4/server.go:180","func":"github.com/openziti/xweb/v2.(*Server).Write","level":"warning","msg":"http: TLS handshake error from 127.0.0.1:58894: EOF","time":"2026-11-22T19:46:08.011Z"}'
-      other:
+      no-match:
         - '{"error":"websocket handshake failed","file":"github.com/openziti/channel/v4@v4.2.28/impl.go:329","func":"github.com/openziti/channel/v4.(*channelImpl).rxer","level":"error","msg":"unable to upgrade: websocket handshake failed","time":"2026-11-22T19:46:08.011Z"}'
 
   - id: tls-not-tls
@@ -121,7 +122,7 @@ signatures:
     when:
       - {error: first record does not look like a TLS handshake}
       - {msg: first record does not look like a TLS handshake}
-    normal: This is harmless when it comes from a stray client or health check, which is simply rejected.
+    harmless-note: This is harmless when it comes from a stray client or health check, which is simply rejected.
     meaning: >-
       The connection began with something other than a TLS handshake, usually HTTP or a load balancer's PROXY header.
     causes:
@@ -133,7 +134,7 @@ signatures:
       match:
         - '{"_context":"tls:127.0.1.1:1280","error":"tls: first record does not look like a TLS handshake","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:257","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:56638","time":"2026-11-22T19:45:08.693Z"}'
         - '{"file":"github.com/openziti/xweb/v2@v2.3.4/server.go:180","func":"github.com/openziti/xweb/v2.(*Server).Write","level":"warning","msg":"http: TLS handshake error from 127.0.0.1:58894: tls: first record does not look like a TLS handshake","time":"2026-11-22T19:46:08.011Z"}'
-      other:
+      no-match:
         - '{"_context":"tls:127.0.1.1:6262","error":"EOF","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:257","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:57840","time":"2026-11-22T19:45:08.694Z"}'
 
   - id: alpn-no-handler
@@ -161,7 +162,7 @@ signatures:
       match:
         - '{"_context":"tls:127.0.2.1:1280","error":"not handler for requested protocols [ziti-ctrl]","file":"github.com/openziti/transport/v2@v2.0.188/tls/listener.go:260","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:55858","time":"2026-11-22T20:07:17.344Z"}'
         - '{"file":"github.com/openziti/xweb/v2@v2.3.4/server.go:180","func":"github.com/openziti/xweb/v2.(*Server).Write","level":"warning","msg":"http: TLS handshake error from 127.0.0.1:58894: not handler for requested protocols [ziti-ctrl]","time":"2026-11-22T19:46:08.011Z"}'
-      other:
+      no-match:
         - '{"_context":"tls:127.0.1.1:1280","error":"tls: first record does not look like a TLS handshake","file":"github.com/openziti/transport/v2@v2.0.146/tls/listener.go:257","func":"github.com/openziti/transport/v2/tls.(*sharedListener).processConn","level":"error","msg":"handshake failed","remote":"127.0.0.1:56638","time":"2026-11-22T19:45:08.693Z"}'
 
 diagnoses:
@@ -176,22 +177,22 @@ diagnoses:
     remedy:
       - do: Check the certificate's SANs, validity dates and issuer.
         command: openssl s_client -connect "localhost:${PORT:?the port that the clients use}" -showcerts </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates -ext subjectAltName
-        machine: '{node}'
+        run-on: '{node}'
       - do: If it is expired or missing a SAN, reissue it with the same CA and key, then restart the process.
-        machine: '{node}'
-        danger: keep the old files, and do not change the CA; every router and client would need re-enrollment.
+        run-on: '{node}'
+        warning: keep the old files, and do not change the CA; every router and client would need re-enrollment.
       - do: If the certificate is valid, read the log of a client whose address appears in `remote`.
     confirm:
       - command: ziti edge login
         expect: an `x509` error
-    rivals:
+    alternatives:
       - cause: The failures come from first-time logins, browsers or scanners.
-        tell: those produce a few messages an hour, from addresses that do not recur.
+        check: those produce a few messages an hour, from addresses that do not recur.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
-    shows: [cert-bad-remote, tls-handshake-failed, incoming-conn-error]
+    evidence: [cert-bad-remote, tls-handshake-failed, incoming-conn-error]
     when:
       - confidence: likely
         steps:
           - {see: cert-bad-remote, at: node, as: one, times: 20, in: 10m}
-          - {see: cert-bad-remote, at: node, where: {host: "!$one.host"}} # not only one, which may be of another network
+          - {see: cert-bad-remote, at: node, where: {host: "!$one.host"}} # a single peer may belong to another network
           - {absent: [cert-unknown-authority, cert-expired, cert-name-mismatch, peer-cert-unknown-authority, cert-remote-expired]}

@@ -1,3 +1,4 @@
+# Mixed controller versions and read-only mode.
 version: 1
 
 signatures:
@@ -6,14 +7,14 @@ signatures:
     category: membership
     severity: warning
     program: controller
-    attempt: apply a change to the model
+    operation: apply a data model change
     when:
       - {msg: "entering read-only mode"}
     effect: read-only
     capture:
       peer: [{field: msg, regex: 'peer (\S+) has version'}]
       version: [{field: msg, regex: '(v\d+\.\d+\.\d+\S*)'}]
-    normal: >-
+    harmless-note: >-
       This is expected during a rolling upgrade if `cluster back at uniform version, exiting read-only mode` follows
       within an hour.
     meaning: >-
@@ -25,23 +26,23 @@ signatures:
     steps:
       - do: Find the controllers that run an older version.
         command: ziti agent cluster list
-        machine: a controller's host, as root
+        run-on: a controller's host, as root
       - do: Upgrade them one at a time to the newest version in the cluster. Writes resume automatically.
-        machine: the hosts with the older version
-        danger: >-
+        run-on: the hosts with the older version
+        warning: >-
           back up first with `ziti agent controller snapshot-db`. Do not downgrade; an older version may not read the
           newer data.
-    beside: >-
+    see-also: >-
       Rejected writes report `In a readonly state: different versions detected in cluster`. The local version is
       logged as `{}`.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:737","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).updateClusterState","level":"info","msg":"peer ctrl3 has version \u0026{v1.6.7 local 2020-01-01 01:01:01 linux amd64}, not matching local version {}, entering read-only mode","time":"2026-11-22T19:33:52.529Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:750","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).updateClusterState","level":"info","msg":"cluster back at uniform version, exiting read-only mode","time":"2026-11-22T19:33:52.516Z"}'
 
   - id: exiting-readonly
-    was: [cluster-peers-come-and-go]
+    aliases: [cluster-peers-come-and-go]
     title: Controller left read-only mode
     category: membership
     severity: info
@@ -57,7 +58,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:750","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).updateClusterState","level":"info","msg":"cluster back at uniform version, exiting read-only mode","time":"2026-11-22T19:33:52.516Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:737","func":"github.com/openziti/ziti/controller/raft/mesh.(*impl).updateClusterState","level":"info","msg":"peer ctrl3 has version \u0026{v1.6.7 local 2020-01-01 01:01:01 linux amd64}, not matching local version {}, entering read-only mode","time":"2026-11-22T19:33:52.529Z"}'
 
   - id: readonly-write-refused
@@ -81,7 +82,7 @@ signatures:
       match:
         - '{"error":"unable to execute command. In a readonly state: different versions detected in cluster","file":"github.com/openziti/ziti/controller/api/responder.go:133","func":"github.com/openziti/ziti/controller/api.(*ResponderImpl).RespondWithError.func1","level":"error","msg":"unhandled error returned to REST API","time":"2026-11-22T19:33:56.880Z","uri":"/edge/management/v1/identities"}'
         - '{"_context":"ch{agent}-\u003eu{existing}-\u003ei{PKoP}","file":"github.com/openziti/ziti/common/handler_common/common.go:34","func":"github.com/openziti/ziti/common/handler_common.SendOpResult","level":"error","msg":"agent error performing init.edge: (unable to execute command. In a readonly state: different versions detected in cluster)","operation":"init.edge","time":"2026-11-22T19:33:06.328Z"}'
-      other:
+      no-match:
         - '{"error":"unable to execute command, cluster has no leader","file":"github.com/openziti/ziti/controller/model/controller_manager.go:261","func":"github.com/openziti/ziti/controller/model.(*ControllerManager).PeersConnected","level":"error","msg":"could not update controller during peer(s) connection","time":"2026-11-22T20:11:46.179Z"}'
 
   - id: raft-transport-incompatible
@@ -107,7 +108,7 @@ signatures:
       match:
         - '{"error":"connect failed: no conn id in connect request","file":"github.com/hashicorp/raft@v1.7.1/replication.go","func":"github.com/hashicorp/raft.(*Raft).replicateTo","level":"error","msg":"failed to appendEntries to","peer":{"Suffrage":0,"ID":"ctrl3","Address":"tls:127.0.1.3:6262"},"time":"2026-11-22T20:09:47.718Z"}'
         - '{"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:189","func":"github.com/openziti/ziti/controller/raft/mesh.(*Peer).handleReceiveData","level":"error","msg":"no conn id in data request","peerId":"ctrl3","time":"2026-11-22T20:09:47.718Z"}'
-      other:
+      no-match:
         - '{"connId":3,"file":"github.com/openziti/ziti/controller/raft/mesh/mesh.go:182","func":"github.com/openziti/ziti/controller/raft/mesh.(*Peer).handleReceiveData","level":"error","msg":"invalid conn id in data request","peerId":"ctrl2","time":"2026-11-22T19:51:30.832Z"}'
 
 diagnoses:
@@ -123,24 +124,24 @@ diagnoses:
     remedy:
       - do: Find the controllers that run an older version.
         command: ziti agent cluster list
-        machine: any member, as root
+        run-on: any member, as root
       - recipe: recipe-agent
       - do: Upgrade them one at a time to the newest version in the cluster. Writes resume automatically.
-        machine: the controllers with the older version
-        danger: >-
+        run-on: the controllers with the older version
+        warning: >-
           back up first with `ziti agent controller snapshot-db`. Do not downgrade; an older version may not read the
           newer data.
-        takes: stop
+        impact: stop
         member: '{.another}'
     confirm:
       - command: ziti agent cluster list
         expect: different values in the `VERSION` column
-    rivals:
+    alternatives:
       - cause: A rolling upgrade is in progress.
-        tell: read-only mode ends when the last controller is upgraded.
-    shows: [readonly-write-refused, entering-readonly, exiting-readonly]
+        check: read-only mode ends when the last controller is upgraded.
+    evidence: [readonly-write-refused, entering-readonly, exiting-readonly]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/upgrading", "https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
-    over:
+    resolved-by:
       - {see: exiting-readonly, at: node}
     when:
       - name: writes resumed
@@ -153,7 +154,7 @@ diagnoses:
           - {see: entering-readonly, at: node, as: entered}
           - {see: exiting-readonly, at: node, as: left, after: entered}
           - {absent: entering-readonly, after: left}
-          - {absent: [shutdown-begin, start-controller], within: {of: left, from: -5s, to: 5s}} # a peer that is gone for a while ends it, too
+          - {absent: [shutdown-begin, start-controller], within: {of: left, from: -5s, to: 5s}} # it also ends when the peer stays disconnected
           - {absent: fact:versions-differ, where: {over: "no"}}
       - confidence: certain
         blame: [node]
@@ -172,17 +173,17 @@ diagnoses:
     confirm:
       - command: ziti agent cluster list
         expect: the same version on all members
-    rivals:
+    alternatives:
       - cause: The upgrade skipped a controller.
-        tell: its version still differs at the end of the logs.
+        check: its version still differs at the end of the logs.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/upgrading"]
-    hides: [version-mismatch-read-only]
-    shows: [readonly-write-refused, entering-readonly, exiting-readonly]
+    suppresses: [version-mismatch-read-only]
+    evidence: [readonly-write-refused, entering-readonly, exiting-readonly]
     when:
       - name: read-only until the last upgrade
         confidence: certain
         blame: [node]
-        begins: new
+        starts-at: new
         steps:
           - {see: start-controller, at: node, as: old}
           - {see: start-controller, at: node, as: new, after: old, where: {version: "!$old.version"}}
@@ -191,7 +192,7 @@ diagnoses:
       - name: last or disconnected controller
         confidence: certain
         blame: [node]
-        begins: new
+        starts-at: new
         steps:
           - {see: start-controller, at: node, as: old}
           - {see: start-controller, at: node, as: new, after: old, where: {version: "!$old.version"}}
@@ -211,26 +212,26 @@ diagnoses:
     remedy:
       - do: Find the controller whose version differs most from the rest.
         command: ziti agent cluster list
-        machine: any member, as root
+        run-on: any member, as root
       - recipe: recipe-agent
       - do: Install the cluster's version on that controller and restart it. It catches up automatically.
         command: sudo systemctl restart ziti-controller
-        machine: the controller with the different version
-        danger: do not move the other controllers to the mismatched version; they hold the cluster's data.
-        takes: stop
+        run-on: the controller with the different version
+        warning: do not move the other controllers to the mismatched version; they hold the cluster's data.
+        impact: stop
         member: '{.another}'
       - do: If it is still not connected after a few minutes, reset it and rejoin it.
         command: zlog rules show recipe-rejoin-node
     confirm:
       - command: ziti agent cluster list
         expect: widely differing values in the `VERSION` column
-    rivals:
+    alternatives:
       - cause: The controller was never added to the cluster.
-        tell: the leader would not be trying to replicate to it.
+        check: the leader would not be trying to replicate to it.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/upgrading"]
     explains: [not-initialized, quorum-loss, version-mismatch-read-only]
-    shows: [raft-transport-incompatible]
-    over:
+    evidence: [raft-transport-incompatible]
+    resolved-by:
       - {see: raft-pipelining, at: node, where: {peer: $refusal.peer}}
     when:
       - {confidence: certain, steps: [{see: raft-transport-incompatible, at: node, as: refusal}, {absent: fact:versions-differ, where: {over: "yes"}}]}

@@ -1,3 +1,4 @@
+# Known bugs in the ziti CLI. See "Known bugs" in docs/rules.md.
 version: 1
 
 signatures:
@@ -10,7 +11,7 @@ signatures:
       - go-m1cpu._Cfunc_initialize
       - go-m1cpu.init.0
     panic: 'SIGSEGV: segmentation violation'
-    defect: {issue: shoenig/go-m1cpu#25, fixed: [1.5.13, 1.6.15, 2.0.0], sure: false}
+    bug: {issue: shoenig/go-m1cpu#25, fixed: [1.5.13, 1.6.15, 2.0.0], conclusive: false}
     meaning: Every `ziti` command crashes at startup, before doing any work.
     steps:
       - do: Upgrade the `ziti` CLI on the affected Mac.
@@ -22,7 +23,7 @@ signatures:
     program: cli
     texts:
       - authentication request start failed with status 404
-    defect: {issue: openziti/ziti#4185, fixed: [], since: '2.0.0', sure: false}
+    bug: {issue: openziti/ziti#4185, fixed: [], since: '2.0.0', conclusive: false}
     meaning: >-
       The CLI needs `edge-oidc` and `edge-management` at one address, but the controller serves them on different
       listeners.
@@ -30,7 +31,7 @@ signatures:
       - do: >-
           Add the `edge-oidc` binding to the `edge-management` listener, restart the controller, and log in at that
           address.
-        danger: >-
+        warning: >-
           anyone who can reach that listener can then authenticate through OIDC. Do not instead add `edge-management`
           to the client listener, which would expose the management API to every client.
 
@@ -41,7 +42,7 @@ signatures:
     program: cli
     texts:
       - 'x509: certificate signed by unknown authority'
-    defect: {issue: openziti/ziti#4039, fixed: [2.1.0], sure: false}
+    bug: {issue: openziti/ziti#4039, fixed: [2.1.0], conclusive: false}
     meaning: >-
       The controller's CA changed, for example after a reinstall, but the CLI still uses the cached one. In 2.1.0 and
       later, the CLI detects this and offers to fetch the new CA.
@@ -57,7 +58,7 @@ signatures:
     program: cli
     texts:
       - INVALID_ENROLLMENT_TOKEN
-    defect: {issue: openziti/ziti#3059, fixed: [1.6.2], sure: false}
+    bug: {issue: openziti/ziti#3059, fixed: [1.6.2], conclusive: false}
     meaning: A refreshed JWT still contains the old secret. An already used JWT causes the same error.
     steps:
       - do: Create a new enrollment instead of refreshing the existing one.
@@ -70,7 +71,7 @@ signatures:
     frames:
       - ziti/cmd/ops/verify/ext-jwt-signer/oidc.NewOidcVerificationCmd.func1
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#3736, fixed: [2.0.0]}
+    bug: {issue: openziti/ziti#3736, fixed: [2.0.0]}
     meaning: The `oidc` subcommand panics if the signer has no external auth URL or client ID.
     steps:
       - do: Set the signer's external auth URL and client ID, then retry.
@@ -83,7 +84,7 @@ signatures:
     frames:
       - ziti/enroll.enrollUpdb
     panic: 'interface conversion: interface {} is nil, not string'
-    defect: {issue: openziti/ziti#3008, fixed: [1.6.2], since: '1.5.1'}
+    bug: {issue: openziti/ziti#3008, fixed: [1.6.2], since: '1.5.1'}
     meaning: Username and password (UPDB) enrollment with a newer CLI triggers the panic.
     steps:
       - do: Enroll with a `ziti` CLI that matches the controller's version.
@@ -96,7 +97,7 @@ signatures:
     frames:
       - ziti/cmd/edge.outputEnrollments
     panic: 'interface conversion: interface {} is nil, not string'
-    defect: {issue: openziti/ziti#1304, fixed: [0.30.4]}
+    bug: {issue: openziti/ziti#1304, fixed: [0.30.4]}
     meaning: The command cannot display an enrollment that has no identity, such as a router's.
     steps:
       - do: Add `-j` to get JSON output.
@@ -109,7 +110,7 @@ signatures:
     frames:
       - ziti/cmd/database.NewCmdDb.func1
     panic: index out of range [0] with length 0
-    defect: {issue: openziti/ziti#1144, fixed: [0.28.2]}
+    bug: {issue: openziti/ziti#1144, fixed: [0.28.2]}
     meaning: The command does not check for its required argument.
     steps:
       - do: Pass the path to the database file.

@@ -1,3 +1,4 @@
+# Known bugs in the controller, 0.16 to 0.26. See "Known bugs" in docs/rules.md.
 version: 1
 
 signatures:
@@ -9,7 +10,7 @@ signatures:
     frames:
       - edge/controller/model.(*CreateEdgeTerminatorCmd).getTerminatorSession
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/edge#1186, fixed: [0.26.9], since: '0.25.11'}
+    bug: {issue: openziti/edge#1186, fixed: [0.26.9], since: '0.25.11'}
     meaning: A client bound a service with an instance ID that is still held by a terminator whose session has ended.
     steps:
       - do: Restart the controller if systemd has not already done so.
@@ -23,7 +24,7 @@ signatures:
       - edge/controller/handler_edge_ctrl.(*baseSessionRequestContext).getTerminatorSession
       - edge/controller/handler_edge_ctrl.(*baseSessionRequestContext).validateTerminatorIdentity
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/edge#1255, fixed: [0.26.9], since: '0.19.13'}
+    bug: {issue: openziti/edge#1255, fixed: [0.26.9], since: '0.19.13'}
     meaning: A client bound a service with an instance ID that is still held by a terminator whose session has ended.
     steps:
       - do: Restart the controller if systemd has not already done so.
@@ -36,7 +37,7 @@ signatures:
     frames:
       - edge/controller/model.(*ExternalJwtSigner).fillFrom
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/edge#1182, fixed: [0.26.9], since: '0.25.11'}
+    bug: {issue: openziti/edge#1182, fixed: [0.26.9], since: '0.25.11'}
     meaning: The API handler panics while reading certificate dates, which a JWKS-based signer does not have.
     steps:
       - do: Upgrade to 0.26.9 or later.
@@ -50,7 +51,7 @@ signatures:
       - x509claims.(*ProviderBasic).Claims
       - edge/controller/model.(*Ca).GetExternalId
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#853, fixed: [0.26.9], since: '0.25.10'}
+    bug: {issue: openziti/ziti#853, fixed: [0.26.9], since: '0.25.10'}
     meaning: >-
       The CA's external ID claim has no location, so authenticating or enrolling with one of its certificates panics
       the API handler.
@@ -65,7 +66,7 @@ signatures:
     frames:
       - fabric/controller/network.(*Network).selectPath
     panic: index out of range
-    defect: {issue: openziti/fabric#463, fixed: [0.26.4], since: '0.26.0'}
+    bug: {issue: openziti/fabric#463, fixed: [0.26.4], since: '0.26.0'}
     meaning: The dialed service has terminators, but none with the requested instance ID.
     steps:
       - do: >-
@@ -79,7 +80,7 @@ signatures:
     program: controller
     texts:
       - has no online terminators for instanceId
-    defect: {issue: openziti/fabric#463, fixed: [0.26.4], since: '0.26.0', sure: false}
+    bug: {issue: openziti/fabric#463, fixed: [0.26.4], since: '0.26.0', conclusive: false}
     meaning: >-
       The controller rejects every dial when one terminator's router is offline, even though other terminators are
       available. The error is legitimate if all of the service's routers are offline.
@@ -93,7 +94,7 @@ signatures:
     program: controller
     texts:
       - route status success and error code differ
-    defect: {issue: openziti/fabric#446, fixed: [0.26.1], since: '0.25.4', sure: false}
+    bug: {issue: openziti/fabric#446, fixed: [0.26.1], since: '0.25.4', conclusive: false}
     meaning: The message is logged even when routing succeeds.
     steps:
       - do: Ignore this message.
@@ -106,7 +107,7 @@ signatures:
     frames:
       - edge/controller/internal/routes.MapCreateConfigToModel
     panic: not map[string]interface {}
-    defect: {issue: openziti/edge#1020, fixed: [0.25.11]}
+    bug: {issue: openziti/edge#1020, fixed: [0.25.11]}
     meaning: The API handler panics if the config's `data` is not a JSON object.
     steps:
       - do: Send a JSON object in `data`.
@@ -119,7 +120,7 @@ signatures:
     frames:
       - edge/controller/model.(*AuthModuleExtJwt).addSigner
     panic: index out of range [0] with length 0
-    defect: {issue: openziti/edge#1015, fixed: [0.25.10], since: '0.25.4'}
+    bug: {issue: openziti/edge#1015, fixed: [0.25.10], since: '0.25.4'}
     meaning: >-
       A PATCH that omits the signer's certificate causes a panic. The signer may be unusable until the controller
       restarts.
@@ -134,7 +135,7 @@ signatures:
     frames:
       - edge/controller/model.getAuthPolicyByExternalId
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/edge#987, fixed: [0.25.5], since: '0.25.4'}
+    bug: {issue: openziti/edge#987, fixed: [0.25.5], since: '0.25.4'}
     meaning: The API handler panics instead of rejecting a token that matches no identity. Other clients are unaffected.
     steps:
       - do: Create the identity or correct its external ID.
@@ -146,7 +147,7 @@ signatures:
     program: controller
     frames:
       - fabric/controller/handler_ctrl.(*CtrlAccepter).Bind
-    defect: {issue: openziti/fabric#316, fixed: [0.24.8], since: '0.24.5', sure: false}
+    bug: {issue: openziti/fabric#316, fixed: [0.24.8], since: '0.24.5', conclusive: false}
     meaning: >-
       A connecting router is not reading the controller's first message, and other routers must wait for it. A
       goroutine dump shows the accept blocked for minutes.
@@ -160,7 +161,7 @@ signatures:
     program: controller
     frames:
       - edge/controller/model.(*PostureCache).evaluate
-    defect: {issue: openziti/edge#886, fixed: [0.24.7], since: '0.22.1', sure: false}
+    bug: {issue: openziti/edge#886, fixed: [0.24.7], since: '0.22.1', conclusive: false}
     meaning: >-
       The deadlock occurs if the database file grows during evaluation. A goroutine dump shows it waiting for a lock.
     steps:
@@ -174,7 +175,7 @@ signatures:
     frames:
       - fabric/controller/network.(*Network).CreateCircuit
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/fabric#301, fixed: [0.24.4], since: '0.22.0', sure: false}
+    bug: {issue: openziti/fabric#301, fixed: [0.24.4], since: '0.22.0', conclusive: false}
     meaning: A router on the attempted path was deleted while the circuit was being created.
     steps:
       - do: Restart the controller if systemd has not already done so.
@@ -187,7 +188,7 @@ signatures:
     frames:
       - fabric/controller/network.(*Network).CreateSession
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/fabric#301, fixed: [0.24.4], since: '0.19.0', sure: false}
+    bug: {issue: openziti/fabric#301, fixed: [0.24.4], since: '0.19.0', conclusive: false}
     meaning: A router on the attempted path was deleted while the session was being created.
     steps:
       - do: Restart the controller if systemd has not already done so.
@@ -201,7 +202,7 @@ signatures:
       - edge/controller/internal/routes.MapApiSessionToRestModel
       - edge/controller/internal/routes.MapToCurrentApiSessionRestModel
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/edge#837, fixed: [0.23.1]}
+    bug: {issue: openziti/edge#837, fixed: [0.23.1]}
     meaning: The API handler panics if it cannot read back the API session it just created.
     steps:
       - do: Re-authenticate.
@@ -214,7 +215,7 @@ signatures:
     frames:
       - edge/controller/internal/routes.MapSessionToRestModel
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/edge#828, fixed: [0.22.10], since: '0.20.12'}
+    bug: {issue: openziti/edge#828, fixed: [0.22.10], since: '0.20.12'}
     meaning: The API handler panics on a session that was authorized by the deleted policy.
     steps:
       - do: Wait for the affected session to end.
@@ -227,7 +228,7 @@ signatures:
     frames:
       - edge/controller/handler_edge_ctrl.(*baseTunnelRequestContext).ensureSessionForService
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/edge#817, fixed: [0.22.7], since: '0.22.3'}
+    bug: {issue: openziti/edge#817, fixed: [0.22.7], since: '0.22.3'}
     meaning: The tunneler tried to dial or bind a service that does not exist.
     steps:
       - do: >-
@@ -242,7 +243,7 @@ signatures:
     frames:
       - edge/controller/handler_edge_ctrl.(*baseSessionRequestContext).loadServiceForName
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/edge#769, fixed: [0.22.3], since: '0.19.8'}
+    bug: {issue: openziti/edge#769, fixed: [0.22.3], since: '0.19.8'}
     meaning: The tunneler tried to dial or bind a service that does not exist.
     steps:
       - do: >-
@@ -257,7 +258,7 @@ signatures:
     frames:
       - edge/controller/internal/routes.(*PostureResponseRouter).CreateBulk
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/edge#770, fixed: [0.22.3], since: '0.22.1', sure: false}
+    bug: {issue: openziti/edge#770, fixed: [0.22.3], since: '0.22.1', conclusive: false}
     meaning: >-
       The API handler panics when a client reports a wake or unlock before passing MFA in its API session. Other
       clients are unaffected.
@@ -272,7 +273,7 @@ signatures:
     frames:
       - fabric/controller/network.(*circuitController).add
     panic: 'interface conversion: interface {} is nil, not cmap.ConcurrentMap'
-    defect: {issue: openziti/fabric#267, fixed: [0.22.3], since: '0.22.0'}
+    bug: {issue: openziti/fabric#267, fixed: [0.22.3], since: '0.22.0'}
     meaning: A race occurs when circuits for the same service are added and removed at the same time.
     steps:
       - do: Restart the controller if systemd has not already done so.
@@ -285,7 +286,7 @@ signatures:
     frames:
       - fabric/controller/network.(*sessionController).add
     panic: 'interface conversion: interface {} is nil, not cmap.ConcurrentMap'
-    defect: {issue: openziti/fabric#267, fixed: [0.22.3]}
+    bug: {issue: openziti/fabric#267, fixed: [0.22.3]}
     meaning: A race occurs when sessions for the same service are added and removed at the same time.
     steps:
       - do: Restart the controller if systemd has not already done so.
@@ -298,7 +299,7 @@ signatures:
     frames:
       - edge/controller/model.(*PostureResponseHandler).SetMfaPostureForIdentity
     panic: concurrent map iteration and map write
-    defect: {issue: openziti/edge#732, fixed: [0.21.0]}
+    bug: {issue: openziti/edge#732, fixed: [0.21.0]}
     meaning: An identity passed MFA while its sessions were being created or removed.
     steps:
       - do: Restart the controller if systemd has not already done so.
@@ -311,7 +312,7 @@ signatures:
     frames:
       - edge/controller/model.(*PostureCache).ApiSessionDeleted
     panic: concurrent map
-    defect: {issue: openziti/edge#721, fixed: [0.20.14]}
+    bug: {issue: openziti/edge#721, fixed: [0.20.14]}
     meaning: The deletion raced with a posture update or with the deletion of another of the identity's API sessions.
     steps:
       - do: Restart the controller if systemd has not already done so.
@@ -324,7 +325,7 @@ signatures:
     frames:
       - edge/controller/sync_strats.(*RouterSender).Stop
     panic: close of closed channel
-    defect: {issue: openziti/edge#676, fixed: [0.20.5], since: '0.20.4'}
+    bug: {issue: openziti/edge#676, fixed: [0.20.5], since: '0.20.4'}
     meaning: Repeated disconnects and reconnects trigger `close of closed channel`.
     steps:
       - do: Restart the controller if systemd has not already done so.
@@ -337,7 +338,7 @@ signatures:
     frames:
       - edge/controller/sync_strats.(*RouterSender).Send
     panic: chan send
-    defect: {issue: openziti/edge#671, fixed: [0.20.4], since: '0.19.0'}
+    bug: {issue: openziti/edge#671, fixed: [0.20.4], since: '0.19.0'}
     meaning: >-
       The sender blocks indefinitely if an edge router disconnects mid-sync, so other routers receive no new sessions.
       A goroutine dump shows it in `chan send`.
@@ -352,7 +353,7 @@ signatures:
     frames:
       - edge/controller/model.(*ApiSessionHandler).MarkActivity.func1
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/edge#571, fixed: [0.19.4], since: '0.19.0'}
+    bug: {issue: openziti/edge#571, fixed: [0.19.4], since: '0.19.0'}
     meaning: A router reported activity for an API session that had just ended.
     steps:
       - do: Restart the controller if systemd has not already done so.
@@ -365,7 +366,7 @@ signatures:
     frames:
       - channel2.unmarshalHeaders
     panic: slice bounds out of range
-    defect: {issue: openziti/foundation#207, fixed: [0.19.4]}
+    bug: {issue: openziti/foundation#207, fixed: [0.19.4]}
     meaning: A peer sent a message with invalid headers.
     steps:
       - do: >-
@@ -380,7 +381,7 @@ signatures:
     frames:
       - edge/controller/internal/routes.MapEdgeRouterToRestModel
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/edge#544, fixed: [0.19.1]}
+    bug: {issue: openziti/edge#544, fixed: [0.19.1]}
     meaning: The API handler panics if a connected router has not yet sent its hostname.
     steps:
       - do: Retry after the router finishes connecting.
@@ -392,7 +393,7 @@ signatures:
     program: controller
     frames:
       - edge/controller/internal/policy.(*SessionEnforcer).Run
-    defect: {issue: openziti/edge#326, fixed: [0.16.3], sure: false}
+    bug: {issue: openziti/edge#326, fixed: [0.16.3], conclusive: false}
     meaning: >-
       The deadlock occurs if the database file grows during the cleanup. A goroutine dump shows it waiting for a lock.
     steps:
@@ -406,7 +407,7 @@ signatures:
     frames:
       - fabric/controller/network.(*Network).rerouteSession
     panic: index out of range
-    defect: {issue: openziti/fabric#122, fixed: [0.16.2]}
+    bug: {issue: openziti/fabric#122, fixed: [0.16.2]}
     meaning: A second link failed while circuits were being moved to it from a failed link.
     steps:
       - do: Restart the controller if systemd has not already done so.

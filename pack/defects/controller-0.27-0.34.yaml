@@ -1,3 +1,4 @@
+# Known bugs in the controller, 0.27 to 0.34. See "Known bugs" in docs/rules.md.
 version: 1
 
 signatures:
@@ -9,7 +10,7 @@ signatures:
     frames:
       - controller/sync_strats.(*InstantStrategy).ReceiveClientHello
     panic: chan send
-    defect: {issue: openziti/ziti#1849, fixed: [0.34.0], sure: false}
+    bug: {issue: openziti/ziti#1849, fixed: [0.34.0], conclusive: false}
     meaning: >-
       When over a hundred edge routers connect together, usually after a controller restart, their control channels
       block until the first routers finish syncing sessions. A goroutine dump shows them in `chan send`.
@@ -23,7 +24,7 @@ signatures:
     program: controller
     frames:
       - edge/controller/config.CalculateCaPems
-    defect: {issue: openziti/edge#1543, fixed: [0.29.0], since: '0.20.0'}
+    bug: {issue: openziti/edge#1543, fixed: [0.29.0], since: '0.20.0'}
     meaning: >-
       Any content after the last certificate, even a blank line, causes an infinite loop, usually at startup. The loop
       is visible in a goroutine dump.
@@ -37,7 +38,7 @@ signatures:
     program: controller
     texts:
       - ROUTER_ERR_CONN_REFUSED
-    defect: {issue: openziti/fabric#738, fixed: [0.28.1], since: '0.26.0', sure: false}
+    bug: {issue: openziti/fabric#738, fixed: [0.28.1], since: '0.26.0', conclusive: false}
     meaning: >-
       The controller logs `ROUTER_ERR_CONN_REFUSED` when a router times out during circuit creation. A real refusal by
       the destination has the same code.
@@ -56,7 +57,7 @@ signatures:
       - controller/raft/mesh.HeaderProviderFunc.Apply
       - controller/raft/mesh.(*impl).GetPeerInfo
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#1911, fixed: [0.34.3, 1.0.0]}
+    bug: {issue: openziti/ziti#1911, fixed: [0.34.3, 1.0.0]}
     meaning: The panic occurs when a new controller is configured to contact other members.
     steps:
       - do: Restart the controller.
@@ -69,7 +70,7 @@ signatures:
     frames:
       - controller/model.(*ControllerManager).PeersConnected
     panic: assignment to entry in nil map
-    defect: {issue: openziti/ziti#1914, fixed: [0.34.3, 1.0.0]}
+    bug: {issue: openziti/ziti#1914, fixed: [0.34.3, 1.0.0]}
     meaning: A joining controller that advertises API addresses triggers the panic.
     steps:
       - do: Upgrade every controller to 1.0.0 or later.
@@ -81,7 +82,7 @@ signatures:
     program: controller
     texts:
       - token is malformed
-    defect: {issue: openziti/ziti#1916, fixed: [0.34.3, 1.0.0], sure: false}
+    bug: {issue: openziti/ziti#1916, fixed: [0.34.3, 1.0.0], conclusive: false}
     meaning: The router does not forward the SDK client's API session token to the controller.
     steps:
       - do: Upgrade routers and controllers to 0.34.3 or later.
@@ -95,7 +96,7 @@ signatures:
       - controller/network.sendUnroute
       - controller/network.(*Network).CreateCircuit
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#1854, fixed: [0.34.0]}
+    bug: {issue: openziti/ziti#1854, fixed: [0.34.0]}
     meaning: Circuit creation failed after a router on the attempted path had disconnected.
     steps:
       - do: Restart the controller if systemd has not already done so. Investigate why the router disconnected.
@@ -108,7 +109,7 @@ signatures:
     frames:
       - controller/events.ctrlChannelMetricsMapper.mapMetrics
     panic: index out of range [1] with length 1
-    defect: {issue: openziti/ziti#1826, fixed: [0.33.1]}
+    bug: {issue: openziti/ziti#1826, fixed: [0.33.1]}
     meaning: >-
       Controllers older than 0.33 cannot handle metrics from routers running exactly 0.33.0. The fix is in the router.
     steps:
@@ -121,7 +122,7 @@ signatures:
     program: controller
     texts:
       - ROUTER_ERR_GENERIC
-    defect: {issue: openziti/ziti#1791, fixed: [0.33.0], sure: false}
+    bug: {issue: openziti/ziti#1791, fixed: [0.33.0], conclusive: false}
     meaning: >-
       The controller logs a generic error when a router times out dialing the destination. Other dial failures use the
       same code.
@@ -135,7 +136,7 @@ signatures:
     program: controller
     frames:
       - controller/handler_edge_ctrl.(*createCircuitHandler).sendResponse
-    defect: {issue: openziti/ziti#1736, fixed: [0.32.2], sure: false}
+    bug: {issue: openziti/ziti#1736, fixed: [0.32.2], conclusive: false}
     meaning: This may be the same bug as openziti/ziti#4108, which is fixed in 1.6.18.
     steps:
       - do: Restart the controller if systemd has not already done so.
@@ -148,7 +149,7 @@ signatures:
     frames:
       - controller/events.(*entityChangeEventFilter).AcceptEntityChangeEvent
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#1725, fixed: [0.32.2]}
+    bug: {issue: openziti/ziti#1725, fixed: [0.32.2]}
     meaning: A configured `entityChange` subscription received an event with no parent-event flag.
     steps:
       - do: Remove the `entityChange` subscription until you upgrade. Changes will not be recorded in the meantime.
@@ -160,7 +161,7 @@ signatures:
     program: controller
     texts:
       - unable to get id for bootstrap member
-    defect: {issue: openziti/ziti#1523, fixed: [0.31.1], sure: false}
+    bug: {issue: openziti/ziti#1523, fixed: [0.31.1], conclusive: false}
     meaning: >-
       The first controller does not retry a `bootstrapMembers` entry that is down at startup. Fixed versions log the
       same message but retry.
@@ -175,7 +176,7 @@ signatures:
     frames:
       - controller/raft.(*Controller).ApplyWithTimeout.func1
     panic: 'sync/atomic: store of nil value into Value'
-    defect: {issue: openziti/ziti#1494, fixed: [0.31.1], since: '0.31.0'}
+    bug: {issue: openziti/ziti#1494, fixed: [0.31.1], since: '0.31.0'}
     meaning: 'A Raft command that returns nothing triggers `sync/atomic: store of nil value into Value`.'
     steps:
       - do: Upgrade to 0.31.1 or later.
@@ -189,7 +190,7 @@ signatures:
       - controller/sync_strats.(*InstantStrategy).ReceiveClientHello
       - controller/handler_edge_ctrl.(*helloHandler).HandleReceive
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#1423, fixed: [0.30.5], sure: false}
+    bug: {issue: openziti/ziti#1423, fixed: [0.30.5], conclusive: false}
     meaning: The controller still holds a stale record for the router, with no version information.
     steps:
       - do: Restart the controller if systemd has not already done so.
@@ -203,7 +204,7 @@ signatures:
       - edge/controller/sync_strats.(*InstantStrategy).RouterDisconnected
       - edge/controller/env.(*Broker).RouterDisconnected.func1
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/edge#1548, fixed: [0.30.0]}
+    bug: {issue: openziti/edge#1548, fixed: [0.30.0]}
     meaning: The router has no certificate fingerprint on record, for example during re-enrollment.
     steps:
       - do: Restart the controller if systemd has not already done so.
@@ -216,7 +217,7 @@ signatures:
     frames:
       - edge/controller/handler_edge_ctrl.(*baseSessionRequestContext).newChangeContext
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/edge#1512, fixed: [0.28.1], since: '0.28.0'}
+    bug: {issue: openziti/edge#1512, fixed: [0.28.1], since: '0.28.0'}
     meaning: A router's removal request triggers the panic if the terminator's session has already expired.
     steps:
       - do: Upgrade to 0.28.1 or later.
@@ -229,7 +230,7 @@ signatures:
     frames:
       - edge/controller/internal/routes.MapUpdateIdentityToModel
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/edge#1386, fixed: [0.27.8]}
+    bug: {issue: openziti/edge#1386, fixed: [0.27.8]}
     meaning: The API handler panics on a PUT request that omits the auth policy.
     steps:
       - do: Include the auth policy in the request, or use PATCH.
@@ -243,7 +244,7 @@ signatures:
       - logcontext.(*contextImpl).WireEntry
       - fabric/controller/network.(*Network).CreateCircuit
     panic: concurrent map iteration and map write
-    defect: {issue: openziti/fabric#622, fixed: [0.27.6]}
+    bug: {issue: openziti/fabric#622, fixed: [0.27.6]}
     meaning: The retry began while the first attempt was still logging.
     steps:
       - do: Restart the controller if systemd has not already done so.
@@ -256,7 +257,7 @@ signatures:
     frames:
       - edge/controller/model.(*signerRecord).Resolve
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/edge#1310, fixed: [0.27.6]}
+    bug: {issue: openziti/edge#1310, fixed: [0.27.6]}
     meaning: Creating a certificate-based signer without `kid` triggers the panic.
     steps:
       - do: Set `kid` on the signer.
@@ -268,7 +269,7 @@ signatures:
     program: controller
     frames:
       - edge/controller/model.(*HeartbeatCollector).flush
-    defect: {issue: openziti/edge#1303, fixed: [0.27.4], sure: false}
+    bug: {issue: openziti/edge#1303, fixed: [0.27.4], conclusive: false}
     meaning: >-
       Saving heartbeats for many sessions during another database write hangs the controller. The hang is visible in a
       goroutine dump.
@@ -284,7 +285,7 @@ signatures:
       - edge/controller/sync_strats.(*InstantStrategy).ReceiveClientHello
       - edge/controller/handler_edge_ctrl.(*helloHandler).HandleReceive
     panic: index out of range [1] with length 1
-    defect: {issue: openziti/edge#1253, fixed: [0.27.0]}
+    bug: {issue: openziti/edge#1253, fixed: [0.27.0]}
     meaning: The edge router's hello message lists ports without a protocol.
     steps:
       - do: Upgrade the older component so that the router and controller versions match.

@@ -1,3 +1,4 @@
+# Known bugs in the controller, 1.0 to 1.5. See "Known bugs" in docs/rules.md.
 version: 1
 
 signatures:
@@ -8,7 +9,7 @@ signatures:
     program: controller
     texts:
       - matching fingerprint not found for connect
-    defect: {issue: openziti/ziti#2865, fixed: [1.4.3, 1.5.0], sure: false}
+    bug: {issue: openziti/ziti#2865, fixed: [1.4.3, 1.5.0], conclusive: false}
     meaning: >-
       The client's API session certificate is replaced after about half a day, and the controller then rejects every
       dial on the existing connection. Presenting another identity's certificate causes the same error.
@@ -22,7 +23,7 @@ signatures:
     program: controller
     texts:
       - 'could not parse JWKS keys: %v'
-    defect: {issue: openziti/ziti#2455, fixed: [1.1.14], since: '1.1.12', sure: false}
+    bug: {issue: openziti/ziti#2455, fixed: [1.1.14], since: '1.1.12', conclusive: false}
     meaning: The controller decodes `x5c` certificates incorrectly, so no client can authenticate with this signer.
     steps:
       - do: Upgrade to 1.1.14 or later.
@@ -34,7 +35,7 @@ signatures:
     program: controller
     texts:
       - kid [%s] not found for issuer [%s]
-    defect: {issue: openziti/ziti#2397, fixed: [1.1.12], sure: false}
+    bug: {issue: openziti/ziti#2397, fixed: [1.1.12], conclusive: false}
     meaning: >-
       The controller does not always fetch the identity provider's new keys. A token from a different provider causes
       the same error.
@@ -50,7 +51,7 @@ signatures:
       - controller/env.(*AppEnv).InitTimelineId
       - controller.(*Controller).InitializeRaftFromBoltDb
     panic: timelineId initialization attempted after startup
-    defect: {issue: openziti/ziti#2891, fixed: [1.5.0]}
+    bug: {issue: openziti/ziti#2891, fixed: [1.5.0]}
     meaning: The panic occurs before anything is restored from the backup.
     steps:
       - do: Upgrade to 1.5.0 or later, then retry the restore. Do not delete the data directory as a workaround.
@@ -65,7 +66,7 @@ signatures:
     texts:
       - error bootstrapping raft
       - node did not bootstrap in time
-    defect: {issue: openziti/ziti#2682, fixed: [1.3.1], since: '1.3.0', sure: false}
+    bug: {issue: openziti/ziti#2682, fixed: [1.3.1], since: '1.3.0', conclusive: false}
     meaning: The Raft bootstrap fails when `db:` points to an existing database.
     steps:
       - do: Upgrade to 1.3.1 or later.
@@ -77,7 +78,7 @@ signatures:
     program: controller
     texts:
       - failed to store current raft configuration
-    defect: {issue: openziti/ziti#2683, fixed: [1.3.1], since: '1.3.0', sure: false}
+    bug: {issue: openziti/ziti#2683, fixed: [1.3.1], since: '1.3.0', conclusive: false}
     meaning: >-
       The member list is not saved at first startup. In fixed versions, this message indicates a database problem.
     steps:
@@ -92,7 +93,7 @@ signatures:
       - controller/oidc_auth.renderJsonError
       - controller/oidc_auth.(*login).authenticate
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#2659, fixed: [1.3.0]}
+    bug: {issue: openziti/ziti#2659, fixed: [1.3.0]}
     meaning: The request's content type is neither form data nor JSON.
     steps:
       - do: Configure the client to send `application/json`.
@@ -104,7 +105,7 @@ signatures:
     program: controller
     texts:
       - config is in use by identity %s for service %s
-    defect: {issue: openziti/ziti#2506, fixed: [1.2.0], sure: false}
+    bug: {issue: openziti/ziti#2506, fixed: [1.2.0], conclusive: false}
     meaning: >-
       An override still references the config after its identity or service was deleted. The error is legitimate if
       both still exist.
@@ -119,7 +120,7 @@ signatures:
     frames:
       - controller/oidc_auth.(*HybridStorage).TokenRequestByRefreshToken
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#2460, fixed: [1.1.15]}
+    bug: {issue: openziti/ziti#2460, fixed: [1.1.15]}
     meaning: Only the client that sent the refresh token is affected.
     steps:
       - do: Re-authenticate the client.
@@ -131,7 +132,7 @@ signatures:
     program: controller
     texts:
       - no default handlers found
-    defect: {issue: openziti/ziti#2429, fixed: [1.1.13], since: '1.1.12'}
+    bug: {issue: openziti/ziti#2429, fixed: [1.1.13], since: '1.1.12'}
     meaning: Startup fails when a listener serves only other APIs, such as the management API.
     steps:
       - do: Add `edge-client` to that listener, if exposing the client API there is acceptable.
@@ -143,7 +144,7 @@ signatures:
     program: controller
     texts:
       - error transferring leadership
-    defect: {issue: openziti/ziti#2343, fixed: [1.1.9], sure: false}
+    bug: {issue: openziti/ziti#2343, fixed: [1.1.9], conclusive: false}
     meaning: The attempt to move leadership to another controller did not complete.
     steps:
       - do: Retry the transfer.
@@ -157,7 +158,7 @@ signatures:
       - controller/model.(*ControllerManager).PeersConnected
       - controller/env.(*Broker).AcceptClusterEvent
     panic: index out of range [0] with length 0
-    defect: {issue: openziti/ziti#2173, fixed: [1.1.5]}
+    bug: {issue: openziti/ziti#2173, fixed: [1.1.5]}
     meaning: The joining controller's hello message contains no server certificate.
     steps:
       - do: Upgrade every controller to 1.1.5 or later.
@@ -172,7 +173,7 @@ signatures:
       - controller/raft.(*Controller).ListMembers
       - controller.(*Controller).agentOpRaftList
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#2055, fixed: [1.1.3]}
+    bug: {issue: openziti/ziti#2055, fixed: [1.1.3]}
     meaning: Any `ziti agent cluster` subcommand triggers a panic on a controller that is not clustered.
     steps:
       - do: Avoid `ziti agent cluster` commands on standalone controllers.
@@ -186,7 +187,7 @@ signatures:
       - controller/response.EdgeResponseMapper.toRestModel
       - controller/response.EdgeResponseMapper.MapApiError
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#1983, fixed: [1.1.2]}
+    bug: {issue: openziti/ziti#1983, fixed: [1.1.2]}
     meaning: The API handler panics instead of reporting that the entity was not found.
     steps:
       - do: Ignore the error, since there was nothing to delete, or upgrade to fix it.
@@ -198,7 +199,7 @@ signatures:
     program: controller
     texts:
       - source db not found at
-    defect: {issue: openziti/ziti#1973, fixed: [1.1.1], sure: false}
+    bug: {issue: openziti/ziti#1973, fixed: [1.1.1], conclusive: false}
     meaning: >-
       The first startup fails because the `db:` file does not exist; the second ignores `db:` and starts an empty
       cluster. Fixed versions log the same error but do not start until the path is corrected.
@@ -214,7 +215,7 @@ signatures:
     program: controller
     texts:
       - 'invalid kid: '
-    defect: {issue: openziti/ziti#1931, fixed: [1.1.0], sure: false}
+    bug: {issue: openziti/ziti#1931, fixed: [1.1.0], conclusive: false}
     meaning: >-
       The token was signed by a peer that this controller has not connected to yet, so the signing key is unknown.
     steps:

@@ -1,3 +1,4 @@
+# Known bugs in the controller, 1.6. See "Known bugs" in docs/rules.md.
 version: 1
 
 signatures:
@@ -8,7 +9,7 @@ signatures:
     program: controller
     texts:
       - 'invalid kid: '
-    defect: {issue: openziti/ziti#3231, fixed: [1.6.8], sure: false}
+    bug: {issue: openziti/ziti#3231, fixed: [1.6.8], conclusive: false}
     meaning: >-
       Tokens are signed with the web listener's key, which the controller does not use for verification. An occasional
       `invalid kid` is expected for tokens issued before a certificate renewal.
@@ -22,7 +23,7 @@ signatures:
     program: controller
     texts:
       - dropped message. type [%d], sequence [%v], replyFor [%v]
-    defect: {issue: openziti/ziti#3226, fixed: [1.6.8], sure: false}
+    bug: {issue: openziti/ziti#3226, fixed: [1.6.8], conclusive: false}
     meaning: >-
       Routers on 1.6.3 to 1.6.7 report network interfaces without checking for controller support; 1.6.8 checks first.
       Nothing is lost, and other version mismatches log the same message.
@@ -37,7 +38,7 @@ signatures:
     frames:
       - controller/model.(*ConnectionTracker).ScanForDisconnectedRouters
     panic: Mutex.Lock
-    defect: {issue: openziti/ziti#4206, fixed: [1.6.19, 2.0.3, 2.1.0]}
+    bug: {issue: openziti/ziti#4206, fixed: [1.6.19, 2.0.3, 2.1.0]}
     meaning: >-
       The scan for disconnected routers races with an identity connecting or disconnecting, and eventually blocks the
       whole controller. The lock wait is visible only in a goroutine dump.
@@ -54,7 +55,7 @@ signatures:
       - controller/handler_edge_ctrl.(*baseSessionRequestContext).loadSession
       - controller/handler_edge_ctrl.(*createCircuitHandler).HandleReceiveCreateCircuitV1
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#4240, fixed: [1.6.20, 2.0.3, 2.1.0]}
+    bug: {issue: openziti/ziti#4240, fixed: [1.6.20, 2.0.3, 2.1.0]}
     meaning: The router sent a JWT session token in the oldest circuit request format.
     steps:
       - do: Upgrade routers older than 0.32.2, the only ones that use this format.
@@ -67,7 +68,7 @@ signatures:
     frames:
       - channel.EncodeU32ToBytesMap
     panic: unexpected fault address
-    defect: {issue: openziti/ziti#4108, fixed: [1.6.18, 2.0.2, 2.1.0]}
+    bug: {issue: openziti/ziti#4108, fixed: [1.6.18, 2.0.2, 2.1.0]}
     meaning: >-
       The fault occurs if the database file grows during circuit creation while terminators are being added and
       removed.
@@ -84,7 +85,7 @@ signatures:
     frames:
       - controller/model.(*Ca).GetExternalId
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#3952, fixed: [1.6.18, 2.0.1, 2.1.0]}
+    bug: {issue: openziti/ziti#3952, fixed: [1.6.18, 2.0.1, 2.1.0]}
     meaning: >-
       The CA's external ID claim has an incompatible matcher and parser, so authenticating or enrolling with one of
       its certificates panics the API handler.
@@ -98,7 +99,7 @@ signatures:
     program: controller
     texts:
       - hello message too big. header len
-    defect: {issue: openziti/ziti#3658, fixed: [1.6.16, 2.0.0]}
+    bug: {issue: openziti/ziti#3658, fixed: [1.6.16, 2.0.0]}
     meaning: >-
       An existing member rejected the joining controller's hello headers for exceeding 4,096 bytes. Long hostnames or
       a long certificate chain can cause this.
@@ -113,7 +114,7 @@ signatures:
     frames:
       - controller/sync_strats.(*RouterSender).logger
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#3241, fixed: [1.6.8]}
+    bug: {issue: openziti/ziti#3241, fixed: [1.6.8]}
     meaning: A flapping router, or one that fails to authenticate, triggers a nil pointer dereference.
     steps:
       - do: >-
@@ -128,7 +129,7 @@ signatures:
     frames:
       - controller/sync_strats.(*InstantStrategy).RouterConnected
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#3241, fixed: [1.6.8]}
+    bug: {issue: openziti/ziti#3241, fixed: [1.6.8]}
     meaning: A flapping router, or one that fails to authenticate, triggers a nil pointer dereference.
     steps:
       - do: >-
@@ -143,7 +144,7 @@ signatures:
     frames:
       - controller/env.(*AppEnv).ValidateAccessToken
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#3245, fixed: [1.6.8], sure: false}
+    bug: {issue: openziti/ziti#3245, fixed: [1.6.8], conclusive: false}
     meaning: A router forwarded an access token that was revoked by identity rather than individually.
     steps:
       - do: Restart the controller if systemd has not already done so. Then upgrade it.
@@ -156,5 +157,5 @@ signatures:
     frames:
       - boltz.(*TypedBucket).GetList
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/storage#106, fixed: [1.6.3], sure: false}
+    bug: {issue: openziti/storage#106, fixed: [1.6.3], conclusive: false}
     meaning: "`GetList` dereferences a nil pointer when the list's bucket does not exist."

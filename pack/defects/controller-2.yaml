@@ -1,3 +1,4 @@
+# Known bugs in the controller, 2.x. See "Known bugs" in docs/rules.md.
 version: 1
 
 signatures:
@@ -8,7 +9,7 @@ signatures:
     program: controller
     texts:
       - can't route from %v -> %v
-    defect: {issue: openziti/ziti#4198, fixed: [], since: '2.0.0', sure: false}
+    bug: {issue: openziti/ziti#4198, fixed: [], since: '2.0.0', conclusive: false}
     meaning: >-
       The router's links were not reconciled after its control channel reconnected. This is probably
       openziti/ziti#4196, fixed in 2.1.0. The error is legitimate if the routers really have no link.
@@ -22,7 +23,7 @@ signatures:
     program: controller
     texts:
       - 'invalid kid: '
-    defect: {issue: openziti/ziti#4116, fixed: [], sure: false}
+    bug: {issue: openziti/ziti#4116, fixed: [], conclusive: false}
     meaning: >-
       A controller's certificate was renewed at runtime, as the 2.0 Linux packages do monthly. It now signs with a key
       that its peers do not know, so some new sessions fail.
@@ -38,7 +39,7 @@ signatures:
     program: controller
     texts:
       - ignoring links message processed from old router connection
-    defect: {issue: openziti/ziti#4196, fixed: [2.1.0], sure: false}
+    bug: {issue: openziti/ziti#4196, fixed: [2.1.0], conclusive: false}
     meaning: >-
       Late cleanup of the old control channel removed the new connection and its links, so the controller routes
       nothing through a healthy router. One or two of these messages after a reconnect are normal.
@@ -52,7 +53,7 @@ signatures:
     program: controller
     texts:
       - ignoring links message processed after router disconnected
-    defect: {issue: openziti/ziti#4196, fixed: [2.1.0], sure: false}
+    bug: {issue: openziti/ziti#4196, fixed: [2.1.0], conclusive: false}
     meaning: >-
       Late cleanup of the old control channel also removed the new connection's entry. The message is normal during a
       real disconnect.
@@ -66,7 +67,7 @@ signatures:
     program: controller
     texts:
       - invalid session
-    defect: {issue: openziti/ziti#4141, fixed: [2.0.3, 2.1.0], since: '2.0.0', sure: false}
+    bug: {issue: openziti/ziti#4141, fixed: [2.0.3, 2.1.0], since: '2.0.0', conclusive: false}
     meaning: >-
       Sessions of non-admin clients that use legacy authentication are wrongly treated as having no policy. Dials fail
       until the clients create new ones. An occasional `invalid session` is normal.
@@ -85,12 +86,12 @@ signatures:
       match:
         - '{"error":"unable to create gz reader for reading raft snapshot during restore: EOF","index":7,"level":"error","msg":"applying log resulted in error","time":"2026-11-22T19:32:20.163Z"}'
         - '{"error":"restore failed: no space left on device","index":7,"level":"error","msg":"applying log resulted in error","time":"2026-11-22T19:32:20.163Z"}'
-      other:
+      no-match:
         - '{"error":"database not open","index":7,"level":"error","msg":"applying log resulted in error","time":"2026-11-22T19:32:20.163Z"}'
-    defect: {issue: openziti/ziti#4104, fixed: [2.0.3, 2.1.0], sure: false}
+    bug: {issue: openziti/ziti#4104, fixed: [2.0.3, 2.1.0], conclusive: false}
     meaning: >-
-      A cluster member cannot load a restored or migrated database, but notes the step as done, and goes on with
-      incomplete data.
+      A cluster member failed to load a restored or migrated database, but recorded the Raft entry as applied. It keeps
+      running with incomplete data.
     steps:
       - do: >-
           If a restore or migration was in progress, stop writing through this controller and compare its data with
@@ -103,7 +104,7 @@ signatures:
     program: controller
     texts:
       - 'ziti-controller.service: Main process exited, code=exited, status=217/USER'
-    defect: {issue: openziti/ziti#4149, fixed: [2.0.2, 2.1.0], since: '2.0.0'}
+    bug: {issue: openziti/ziti#4149, fixed: [2.0.2, 2.1.0], since: '2.0.0'}
     meaning: >-
       Upgrading the Linux package from 1.x to 2.0 while the controller is running skips creating its system user. The
       service cannot start, but its data is intact.
@@ -118,7 +119,7 @@ signatures:
     frames:
       - controller/config.LoadConfig
     panic: 'interface conversion: interface {} is nil, not string'
-    defect: {issue: openziti/ziti#3759, fixed: [2.0.0], since: '1.4.0', sure: false}
+    bug: {issue: openziti/ziti#3759, fixed: [2.0.0], since: '1.4.0', conclusive: false}
     meaning: >-
       The `ctrl` section has `options` but no `advertiseAddress`. An empty `db` or `dataDir` causes the same stack
       trace.
@@ -132,7 +133,7 @@ signatures:
     program: controller
     texts:
       - 'remote error: tls: expired certificate'
-    defect: {issue: openziti/xweb#32, fixed: [2.0.0], sure: false}
+    bug: {issue: openziti/xweb#32, fixed: [2.0.0], conclusive: false}
     meaning: >-
       A listener with its own `identity` does not reload the certificate, and clients reject it after expiry. The
       error is legitimate if the files were never renewed.
@@ -147,7 +148,7 @@ signatures:
     frames:
       - controller/network.(*Network).calculateCircuitCost
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#3777, fixed: [2.0.0], since: '2.0.0-pre8'}
+    bug: {issue: openziti/ziti#3777, fixed: [2.0.0], since: '2.0.0-pre8'}
     meaning: In 2.0 pre-releases, the controller calculates the cost of a circuit that is still being created.
     steps:
       - do: Upgrade to 2.0.0 or later.
@@ -161,7 +162,7 @@ signatures:
       - controller/handler_edge_ctrl.(*baseTunnelRequestContext).loadServiceForName
       - controller/handler_edge_ctrl.(*createTunnelCircuitV2Handler).CreateCircuit
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#4442, fixed: []}
+    bug: {issue: openziti/ziti#4442, fixed: []}
     meaning: The service name cannot be resolved, for example because it was just deleted or renamed.
     steps:
       - do: >-
@@ -177,7 +178,7 @@ signatures:
       - controller/server.(*Controller).checkEdgeInitialized
     texts:
       - could not check if a default admin exists
-    defect: {issue: openziti/ziti#4442, fixed: []}
+    bug: {issue: openziti/ziti#4442, fixed: []}
     meaning: >-
       The default admin check reads the database after the restore has closed it. The restart is intended, and no data
       is lost.
@@ -194,7 +195,7 @@ signatures:
     frames:
       - controller/model.(*EnrollModuleCa).completeCertAuthenticatorEnrollment
     panic: index out of range [0] with length 0
-    defect: {issue: openziti/ziti#4229, fixed: []}
+    bug: {issue: openziti/ziti#4229, fixed: []}
     meaning: The new identity could not be saved, usually because the CA's identity roles start with `#` or `@`.
     steps:
       - do: >-
@@ -208,7 +209,7 @@ signatures:
     program: controller
     texts:
       - invalid edge router for session
-    defect: {issue: openziti/ziti#4193, fixed: [2.1.0], sure: false}
+    bug: {issue: openziti/ziti#4193, fixed: [2.1.0], conclusive: false}
     meaning: >-
       A hosting router is missing an edge router policy or service edge router policy; no session is involved, and the
       router logs nothing. For a client session, the error correctly means that it cannot use this router for the
@@ -223,7 +224,7 @@ signatures:
     program: controller
     texts:
       - cluster has no leader, unable to handle create terminator request
-    defect: {issue: openziti/ziti#4160, fixed: [2.0.3, 2.1.0], since: '2.0.0', sure: false}
+    bug: {issue: openziti/ziti#4160, fixed: [2.0.3, 2.1.0], since: '2.0.0', conclusive: false}
     meaning: >-
       A terminator request was dropped while a membership change left the cluster briefly leaderless, and the retry
       takes minutes. If the message persists, the cluster still has no leader.
@@ -239,7 +240,7 @@ signatures:
     program: controller
     texts:
       - invalid session
-    defect: {issue: openziti/ziti#4125, fixed: [2.0.3, 2.1.0], since: '1.7.0', sure: false}
+    bug: {issue: openziti/ziti#4125, fixed: [2.0.3, 2.1.0], since: '1.7.0', conclusive: false}
     meaning: >-
       The controller returns an existing session with a token issued for a different one, so the client retries
       indefinitely. This usually follows a migration from standalone to HA. An occasional `invalid session` is normal.
@@ -253,7 +254,7 @@ signatures:
     program: controller
     texts:
       - could not resolve json pointer
-    defect: {issue: openziti/ziti#4063, fixed: [2.0.3, 2.1.0], since: '2.0.0', sure: false}
+    bug: {issue: openziti/ziti#4063, fixed: [2.0.3, 2.1.0], since: '2.0.0', conclusive: false}
     meaning: >-
       The controller wrongly requires the role attribute claim. The same error is legitimate for a missing name or ID
       claim.
@@ -270,7 +271,7 @@ signatures:
     panic: invalid memory address or nil pointer dereference
     texts:
       - 'error creating listener for server: %s at %s, %v'
-    defect: {issue: openziti/ziti#3992, fixed: [2.1.0], since: '2.0.0'}
+    bug: {issue: openziti/ziti#3992, fixed: [2.1.0], since: '2.0.0'}
     meaning: >-
       The address is in use, or an overlay bind point failed to authenticate because its redirect URI is not in
       `redirectURIs`.
@@ -284,7 +285,7 @@ signatures:
     program: controller
     texts:
       - 'token is malformed: token contains an invalid number of segments'
-    defect: {issue: openziti/ziti#4145, fixed: [2.0.3, 2.1.0], since: '1.7.0', sure: false}
+    bug: {issue: openziti/ziti#4145, fixed: [2.0.3, 2.1.0], since: '1.7.0', conclusive: false}
     meaning: >-
       After an upgrade to 1.7 or 2.0, the controller rejects older service sessions without telling clients to replace
       them. Any other malformed token causes the same error.
@@ -298,7 +299,7 @@ signatures:
     program: controller
     texts:
       - no existing channel found for underlay, but isFirstGroupConnection not set, closing connection
-    defect: {issue: openziti/ziti#4247, fixed: [2.1.0], since: '2.0.0', sure: false}
+    bug: {issue: openziti/ziti#4247, fixed: [2.1.0], since: '2.0.0', conclusive: false}
     meaning: >-
       After a controller goes down without closing the channel, the router holds it for up to 15 minutes and its new
       underlays are rejected. The fix is in the router. One or two of these messages after a restart are normal.
@@ -316,7 +317,7 @@ signatures:
       - controller/raft.(*InitClusterIdCmd).Apply
       - controller/raft.(*BoltDbFsm).Apply
     panic: timelineId initialization attempted after startup
-    defect: {issue: openziti/ziti#3613, fixed: [2.0.0], since: '2.0.0-pre1'}
+    bug: {issue: openziti/ziti#3613, fixed: [2.0.0], since: '2.0.0-pre1'}
     meaning: In 2.0 pre-releases, bootstrapping a cluster from the database in `db:` triggers the panic.
     steps:
       - do: Upgrade to 2.0.0 or later.
@@ -329,7 +330,7 @@ signatures:
     frames:
       - controller/env.(*AppEnv).JwtSignerKeyFunc
     panic: 'interface conversion: interface {} is nil, not string'
-    defect: {issue: openziti/ziti#3575, fixed: [2.0.0]}
+    bug: {issue: openziti/ziti#3575, fixed: [2.0.0]}
     meaning: Only the request that carries the token is affected.
     steps:
       - do: Identify the client that sends the token.
@@ -341,7 +342,7 @@ signatures:
     program: controller
     frames:
       - controller/handler_edge_ctrl.(*connectEventsHandler).processEvents
-    defect: {issue: openziti/ziti#3746, fixed: [2.0.0], since: '1.8.0-pre1', sure: false}
+    bug: {issue: openziti/ziti#3746, fixed: [2.0.0], since: '1.8.0-pre1', conclusive: false}
     meaning: >-
       In 2.0 pre-releases, memory use grows when routers reconnect often. A healthy goroutine dump has one
       `processEvents` per connected router.
@@ -355,7 +356,7 @@ signatures:
     program: controller
     texts:
       - updb auth failed, max attempts exceeded
-    defect: {issue: openziti/ziti#3333, fixed: [2.0.0], sure: false}
+    bug: {issue: openziti/ziti#3333, fixed: [2.0.0], conclusive: false}
     meaning: >-
       The controller counts valid UPDB authentications toward the attempt limit. Incorrect passwords cause the same
       message.

@@ -1,3 +1,4 @@
+# Known bugs in ziti-edge-tunnel and the C SDK, 0.x. See "Known bugs" in docs/rules.md.
 version: 1
 
 signatures:
@@ -9,7 +10,7 @@ signatures:
     frames:
       - ctrl_body_cb
     panic: Segmentation fault
-    defect: {issue: openziti/ziti-sdk-c#647, fixed: [0.22.31], sure: false}
+    bug: {issue: openziti/ziti-sdk-c#647, fixed: [0.22.31], conclusive: false}
     meaning: The controller, or a proxy in front of it, omitted the response length.
     steps:
       - do: Restart the tunneler if it has not restarted automatically.
@@ -21,7 +22,7 @@ signatures:
     program: edge-tunnel
     texts:
       - 'connect timeout: no suitable edge router'
-    defect: {issue: openziti/ziti-sdk-c#614, fixed: [0.22.21], sure: false}
+    bug: {issue: openziti/ziti-sdk-c#614, fixed: [0.22.21], conclusive: false}
     meaning: >-
       The client keeps a stale router list for services it has already dialed. `no suitable edge router` is legitimate
       if no router is reachable.
@@ -36,7 +37,7 @@ signatures:
     panic: Segmentation fault
     texts:
       - failed to establish proxy resolve connection for domain
-    defect: {issue: openziti/ziti-tunnel-sdk-c#773, fixed: [0.22.20], sure: false}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#773, fixed: [0.22.20], conclusive: false}
     meaning: The query is for a wildcard domain whose hosting tunneler is unreachable.
     steps:
       - do: Restart the tunneler if it has not restarted automatically.
@@ -49,7 +50,7 @@ signatures:
     frames:
       - do_bind
     panic: Segmentation fault
-    defect: {issue: openziti/ziti-tunnel-sdk-c#770, fixed: [0.22.19], since: '0.22.13'}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#770, fixed: [0.22.19], since: '0.22.13'}
     meaning: The crash occurs when the intercept config asks the hosting tunneler to use a specific source address.
     steps:
       - do: Remove `sourceIp` from the intercept config until you upgrade, if the server does not need it.
@@ -62,7 +63,7 @@ signatures:
     frames:
       - compute_dst_protocol
     panic: Segmentation fault
-    defect: {issue: openziti/ziti-tunnel-sdk-c#761, fixed: [0.22.15], since: '0.22.13'}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#761, fixed: [0.22.15], since: '0.22.13'}
     meaning: Any dial that does not come from another tunneler triggers the crash.
     steps:
       - do: Upgrade to 0.22.15 or later.
@@ -75,7 +76,7 @@ signatures:
     frames:
       - process_bindings
     panic: 'Assertion failed: (ch == b->ch)'
-    defect: {issue: openziti/ziti-sdk-c#570, fixed: [0.22.13], since: '0.22.8'}
+    bug: {issue: openziti/ziti-sdk-c#570, fixed: [0.22.13], since: '0.22.8'}
     meaning: >-
       An assertion fails while the tunneler rebinds its services. Packaged builds do not log the assertion, but may
       crash or leave services without terminators.
@@ -90,7 +91,7 @@ signatures:
     frames:
       - process_tunnel_commands
     panic: Segmentation fault
-    defect: {issue: openziti/ziti-tunnel-sdk-c#734, fixed: [0.22.9]}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#734, fixed: [0.22.9]}
     meaning: The running tunneler segfaults when `ziti-edge-tunnel set_log_level` has no argument.
     steps:
       - do: 'Specify the level: `ziti-edge-tunnel set_log_level -l LEVEL`.'
@@ -103,7 +104,7 @@ signatures:
     frames:
       - dns_update_etc_resolv
     panic: double free detected
-    defect: {issue: openziti/ziti-tunnel-sdk-c#717, fixed: [0.22.6], since: '0.22.0', sure: false}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#717, fixed: [0.22.6], since: '0.22.0', conclusive: false}
     meaning: >-
       The crash occurs at startup, just after the tunneler adds its nameserver. The next startup finds the entry and
       succeeds.
@@ -118,7 +119,7 @@ signatures:
     texts:
       - could not find a way to configure systemd-resolved
       - Could not find a way to configure systemd-resolved
-    defect: {issue: openziti/ziti-tunnel-sdk-c#698, fixed: [0.22.1], sure: false}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#698, fixed: [0.22.1], conclusive: false}
     meaning: >-
       systemd-resolved is running without `resolvectl` or `systemd-resolve`, so the tunneler exits with status 1.
       Fixed versions log a warning and continue.
@@ -132,7 +133,7 @@ signatures:
     program: edge-tunnel
     texts:
       - pbuf_alloc failed
-    defect: {issue: openziti/ziti-tunnel-sdk-c#611, fixed: [0.20.23], sure: false}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#611, fixed: [0.20.23], conclusive: false}
     meaning: >-
       Each failed network write or unparsable DNS query leaks a buffer, until the tunneler stops accepting traffic.
       Occasional failures under heavy load are normal.
@@ -147,7 +148,7 @@ signatures:
     panic: Segmentation fault
     texts:
       - no read traffic on channel since before latency probe was sent, closing channel
-    defect: {issue: openziti/ziti-tunnel-sdk-c#601, fixed: [0.20.21], since: '0.20.18'}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#601, fixed: [0.20.21], since: '0.20.18'}
     meaning: The latency probe timed out, for example after sleep or on an idle connection.
     steps:
       - do: Restart the tunneler if it has not restarted automatically.
@@ -159,7 +160,7 @@ signatures:
     program: edge-tunnel
     texts:
       - Unknown method 'SetLink
-    defect: {issue: openziti/ziti-tunnel-sdk-c#561, fixed: [0.20.10]}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#561, fixed: [0.20.10]}
     meaning: >-
       The tunneler aborts DNS setup when systemd-resolved does not support one of its settings, so its nameserver is
       never registered.
@@ -173,7 +174,7 @@ signatures:
     program: edge-tunnel
     frames:
       - model_cmp
-    defect: {issue: openziti/ziti-sdk-c#475, fixed: [0.20.9], since: '0.20.0'}
+    bug: {issue: openziti/ziti-sdk-c#475, fixed: [0.20.9], since: '0.20.0'}
     meaning: Comparing the old and new configs loops indefinitely, and all traffic stops.
     steps:
       - do: Restart the tunneler. Until you upgrade, change service configs only in a maintenance window.
@@ -185,7 +186,7 @@ signatures:
     program: edge-tunnel
     texts:
       - could not find a way to configure system resolver. Ziti DNS functionality will be impaired
-    defect: {issue: openziti/ziti-tunnel-sdk-c#519, fixed: [0.20.4], sure: false}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#519, fixed: [0.20.4], conclusive: false}
     meaning: >-
       The tunneler does not detect the host's systemd-resolved, so service names do not resolve. The error is
       legitimate on systems with no supported resolver.
@@ -199,7 +200,7 @@ signatures:
     program: edge-tunnel
     texts:
       - failed to get session for service
-    defect: {issue: openziti/ziti-sdk-c#456, fixed: [0.20.1], sure: false}
+    bug: {issue: openziti/ziti-sdk-c#456, fixed: [0.20.1], conclusive: false}
     meaning: >-
       The tunneler fails to get a session for the service and never retries. Fixed versions log the same message but
       retry.
@@ -213,7 +214,7 @@ signatures:
     program: edge-tunnel
     texts:
       - unable to allocate UDP pcb - UDP connection limit is
-    defect: {issue: openziti/ziti-tunnel-sdk-c#504, fixed: [0.20.0], sure: false}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#504, fixed: [0.20.0], conclusive: false}
     meaning: >-
       Each query holds a connection for five seconds, so a high query rate blocks new DNS and UDP service traffic.
     steps:
@@ -226,7 +227,7 @@ signatures:
     program: edge-tunnel
     texts:
       - Invalid prefix for given prefix length
-    defect: {issue: openziti/ziti-tunnel-sdk-c#374, fixed: [0.19.11]}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#374, fixed: [0.19.11]}
     meaning: >-
       On Linux, `ip route add` rejects a range with host bits set, such as 100.64.0.1/10, so intercepted traffic never
       reaches the tunneler.
@@ -241,7 +242,7 @@ signatures:
     panic: Segmentation fault
     texts:
       - failed to parse DNS message
-    defect: {issue: openziti/ziti-tunnel-sdk-c#472, fixed: [0.19.9]}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#472, fixed: [0.19.9]}
     meaning: An application sent non-DNS data to the tunneler's nameserver.
     steps:
       - do: Restart the tunneler if it has not restarted automatically.
@@ -253,7 +254,7 @@ signatures:
     program: edge-tunnel
     texts:
       - due to semaphore lock not initialized error
-    defect: {issue: openziti/ziti-tunnel-sdk-c#469, fixed: [0.19.8], since: '0.18.0'}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#469, fixed: [0.19.8], since: '0.18.0'}
     meaning: An uninitialized lock prevents the save, so identity settings and state are lost on restart.
     steps:
       - do: Upgrade to 0.19.8 or later.
@@ -266,7 +267,7 @@ signatures:
     frames:
       - get_log_level
     panic: Segmentation fault
-    defect: {issue: openziti/ziti-tunnel-sdk-c#454, fixed: [0.19.3], since: '0.19.2'}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#454, fixed: [0.19.3], since: '0.19.2'}
     meaning: '`ziti-edge-tunnel run-host -i` segfaults before logging anything.'
     steps:
       - do: "Pass the identity's directory instead: `--identity-dir DIR`."
@@ -279,7 +280,7 @@ signatures:
     frames:
       - process_tunnel_commands
     panic: Segmentation fault
-    defect: {issue: openziti/ziti-tunnel-sdk-c#821, fixed: [0.22.25]}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#821, fixed: [0.22.25]}
     meaning: An add request with no name or token causes the same crash.
     steps:
       - do: Start the tunneler with `--identity-dir`.
@@ -292,7 +293,7 @@ signatures:
     frames:
       - parse_dns_q
     panic: Segmentation fault
-    defect: {issue: openziti/ziti-tunnel-sdk-c#757, fixed: [0.22.13], sure: false}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#757, fixed: [0.22.13], conclusive: false}
     meaning: The tunneler's nameserver segfaults while parsing the query.
     steps:
       - do: Restart the tunneler if it has not restarted automatically.

@@ -1,3 +1,4 @@
+# Known bugs in ziti-edge-tunnel and the C SDK, 1.0 to 1.5. See "Known bugs" in docs/rules.md.
 version: 1
 
 signatures:
@@ -8,7 +9,7 @@ signatures:
     program: edge-tunnel
     texts:
       - 'OIDC token refresh failed: '
-    defect: {issue: openziti/ziti-sdk-c#843, fixed: [1.5.5], since: '1.2.0', sure: false}
+    bug: {issue: openziti/ziti-sdk-c#843, fixed: [1.5.5], since: '1.2.0', conclusive: false}
     meaning: >-
       In an HA network, the OIDC token refresh fails on wake and the tunneler abandons the API session without
       creating a new one.
@@ -22,7 +23,7 @@ signatures:
     program: edge-tunnel
     texts:
       - received message without conn_id or for unknown connection
-    defect: {issue: openziti/ziti-sdk-c#840, fixed: [1.5.5], sure: false}
+    bug: {issue: openziti/ziti-sdk-c#840, fixed: [1.5.5], conclusive: false}
     meaning: >-
       The router was not told that the client closed the connection and keeps sending data for that `conn_id`. A few
       messages as a connection closes are normal.
@@ -36,7 +37,7 @@ signatures:
     program: edge-tunnel
     texts:
       - pbuf_alloc failed
-    defect: {issue: openziti/ziti-tunnel-sdk-c#1110, fixed: [1.5.3], sure: false}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#1110, fixed: [1.5.3], conclusive: false}
     meaning: Every dropped packet is logged. The buffer shortage is real, caused by slow readers or heavy UDP traffic.
     steps:
       - do: Restart the tunneler if the messages continue.
@@ -49,7 +50,7 @@ signatures:
     frames:
       - get_service_cb
     panic: Segmentation fault
-    defect: {issue: openziti/ziti-sdk-c#819, fixed: [1.4.5]}
+    bug: {issue: openziti/ziti-sdk-c#819, fixed: [1.4.5]}
     meaning: Deleting a hosted service or revoking its Bind permission triggers the crash.
     steps:
       - do: Restart the tunneler if it has not restarted automatically.
@@ -62,7 +63,7 @@ signatures:
     panic: Segmentation fault
     texts:
       - url[<unset>]
-    defect: {issue: openziti/ziti-sdk-c#816, fixed: [1.4.2], since: '1.3.0'}
+    bug: {issue: openziti/ziti-sdk-c#816, fixed: [1.4.2], since: '1.3.0'}
     meaning: The controller list includes a member with no client API URL.
     steps:
       - do: Enable `edge-client` on that controller, or upgrade the tunneler to 1.4.2 or later.
@@ -75,7 +76,7 @@ signatures:
     frames:
       - ziti_channel_update_token
     panic: Segmentation fault
-    defect: {issue: openziti/ziti-sdk-c#814, fixed: [1.4.1], since: '1.2.0'}
+    bug: {issue: openziti/ziti-sdk-c#814, fixed: [1.4.1], since: '1.2.0'}
     meaning: The token update arrives after the previous API session has ended.
     steps:
       - do: Restart the tunneler if it has not restarted automatically.
@@ -87,7 +88,7 @@ signatures:
     program: edge-tunnel
     texts:
       - misaligned message headers
-    defect: {issue: openziti/ziti-sdk-c#810, fixed: [1.3.9], since: '1.3.0', sure: false}
+    bug: {issue: openziti/ziti-sdk-c#810, fixed: [1.3.9], since: '1.3.0', conclusive: false}
     meaning: >-
       The client wrongly rejects a message whose last header is empty, losing a dial or its data. If the error
       includes lengths, as in fixed versions, the message really is malformed.
@@ -101,7 +102,7 @@ signatures:
     program: edge-tunnel
     texts:
       - failed to verify JWT signature
-    defect: {issue: openziti/ziti-sdk-c#804, fixed: [1.3.6], since: '1.2.7', sure: false}
+    bug: {issue: openziti/ziti-sdk-c#804, fixed: [1.3.6], since: '1.2.7', conclusive: false}
     meaning: >-
       The client verifies the token against a controller that did not sign it. An expired token, or one from a
       different network, causes the same error.
@@ -115,7 +116,7 @@ signatures:
     program: edge-tunnel
     texts:
       - 'failed to establish encryption: crypto error'
-    defect: {issue: openziti/ziti-sdk-c#644, fixed: [1.3.6], sure: false}
+    bug: {issue: openziti/ziti-sdk-c#644, fixed: [1.3.6], conclusive: false}
     meaning: >-
       The hosting tunneler switched keys on reconnecting, but the router still has the old one, so every dial through
       it fails. Mismatched encryption settings cause the same error.
@@ -129,7 +130,7 @@ signatures:
     program: edge-tunnel
     texts:
       - 'Failed to find matching adapter name: Element not found'
-    defect: {issue: openziti/ziti-tunnel-sdk-c#1068, fixed: [1.3.4]}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#1068, fixed: [1.3.4]}
     meaning: The tunneler looks for a leftover network adapter and logs an error when, as expected, there is none.
     steps:
       - do: Ignore this message.
@@ -141,7 +142,7 @@ signatures:
     program: edge-tunnel
     texts:
       - controller supplied new address
-    defect: {issue: openziti/ziti-tunnel-sdk-c#1073, fixed: [1.3.3], since: '0.22.11', sure: false}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#1073, fixed: [1.3.3], since: '0.22.11', conclusive: false}
     meaning: >-
       Address and CA bundle updates are not written to the identity file, so the tunneler may fail to connect after a
       restart. Versions 1.1.4.1 and 1.1.4.2 also include the fix.
@@ -156,7 +157,7 @@ signatures:
     frames:
       - ziti_stop_internal
     panic: Segmentation fault
-    defect: {issue: openziti/ziti-sdk-c#762, fixed: [1.2.7], since: '1.2.0'}
+    bug: {issue: openziti/ziti-sdk-c#762, fixed: [1.2.7], since: '1.2.0'}
     meaning: Disabling or removing an identity while its controller is unreachable triggers the crash.
     steps:
       - do: Leave the identity enabled until the controller is reachable.
@@ -169,7 +170,7 @@ signatures:
     panic: Segmentation fault
     texts:
       - 'endpoint state change reported: woken['
-    defect: {issue: openziti/ziti-sdk-c#761, fixed: [1.2.5], sure: false}
+    bug: {issue: openziti/ziti-sdk-c#761, fixed: [1.2.5], conclusive: false}
     meaning: The crash has been seen on macOS, where the log ends at the state change message.
     steps:
       - do: Restart the tunneler, or reconnect in the app.
@@ -181,7 +182,7 @@ signatures:
     program: edge-tunnel
     frames:
       - process_bindings
-    defect: {issue: openziti/ziti-tunnel-sdk-c#1023, fixed: [1.2.4], since: '1.2.3', sure: false}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#1023, fixed: [1.2.4], since: '1.2.3', conclusive: false}
     meaning: The tunneler retries in a tight loop before the service's session has arrived, and all traffic stops.
     steps:
       - do: Upgrade to 1.2.4 or later.
@@ -193,7 +194,7 @@ signatures:
     program: edge-tunnel
     frames:
       - tcp_slowtmr
-    defect: {issue: openziti/ziti-tunnel-sdk-c#961, fixed: [1.1.4, 1.2.0], sure: false}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#961, fixed: [1.1.4, 1.2.0], conclusive: false}
     meaning: Closing a connection mid-dial creates a cycle in the TCP connection list, which stalls all connections.
     steps:
       - do: Restart the tunneler.
@@ -206,7 +207,7 @@ signatures:
     frames:
       - on_enable_mfa
     panic: Segmentation fault
-    defect: {issue: openziti/ziti-tunnel-sdk-c#883, fixed: [1.0.4]}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#883, fixed: [1.0.4]}
     meaning: The controller's response contained no recovery codes.
     steps:
       - do: Restart the tunneler if it has not restarted automatically.
@@ -219,7 +220,7 @@ signatures:
     frames:
       - internal_ctrl_list_cb
     panic: Segmentation fault
-    defect: {issue: openziti/ziti-sdk-c#850, fixed: [1.5.8]}
+    bug: {issue: openziti/ziti-sdk-c#850, fixed: [1.5.8]}
     meaning: The controller list includes a member whose API entry has no version.
     steps:
       - do: Restart the tunneler if it has not restarted automatically.
@@ -234,7 +235,7 @@ signatures:
       - ztx_init_external_auth
       - ziti_use_ext_jwt_signer
     panic: Segmentation fault
-    defect: {issue: openziti/ziti-sdk-c#781, fixed: [1.3.0]}
+    bug: {issue: openziti/ziti-sdk-c#781, fixed: [1.3.0]}
     meaning: Authenticating through the signer triggers the crash.
     steps:
       - do: Set the signer's external auth URL.
@@ -247,7 +248,7 @@ signatures:
     frames:
       - on_ziti_event
     panic: Segmentation fault
-    defect: {issue: openziti/ziti-tunnel-sdk-c#900, fixed: [1.2.0]}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#900, fixed: [1.2.0]}
     meaning: An edge router connected before the identity's details had loaded.
     steps:
       - do: Restart the tunneler if it has not restarted automatically.
@@ -260,7 +261,7 @@ signatures:
     frames:
       - enroll_cb
     panic: Segmentation fault
-    defect: {issue: openziti/ziti-sdk-c#680, fixed: [1.0.5]}
+    bug: {issue: openziti/ziti-sdk-c#680, fixed: [1.0.5]}
     meaning: Enrolling with a certificate from your own CA causes a segmentation fault.
     steps:
       - do: 'Enroll with the ziti CLI instead: `ziti edge enroll FILE.jwt --cert CERT --key KEY`.'

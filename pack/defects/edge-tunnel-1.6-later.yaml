@@ -1,3 +1,4 @@
+# Known bugs in ziti-edge-tunnel and the C SDK, 1.6 and later. See "Known bugs" in docs/rules.md.
 version: 1
 
 signatures:
@@ -8,7 +9,7 @@ signatures:
     program: edge-tunnel
     texts:
       - bytes of undelivered data
-    defect: {issue: openziti/ziti-tunnel-sdk-c#1378, fixed: [], sure: false}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#1378, fixed: [], conclusive: false}
     meaning: >-
       Data for a slow receiver is buffered without limit, pinning a CPU core until the OS kills the tunneler. Hundreds
       of megabytes of undelivered data indicate this bug; a small amount only means that the receiver closed the
@@ -24,7 +25,7 @@ signatures:
     panic: Segmentation fault
     texts:
       - no controllers are online
-    defect: {issue: openziti/ziti-sdk-c#1120, fixed: [1.18.7], since: '1.18.6', sure: false}
+    bug: {issue: openziti/ziti-sdk-c#1120, fixed: [1.18.7], since: '1.18.6', conclusive: false}
     meaning: The crash occurs only while system uptime is under one minute.
     steps:
       - do: Restart the tunneler once the host has been up for a minute.
@@ -37,7 +38,7 @@ signatures:
     texts:
       - op[open new config] failed
       - op[write new config] failed
-    defect: {issue: openziti/ziti-tunnel-sdk-c#1403, fixed: [1.18.7], since: '0.17.24'}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#1403, fixed: [1.18.7], since: '0.17.24'}
     meaning: >-
       The old file was renamed before the write failed, for example on a full disk. The new file is missing or
       incomplete, so the identity will not load after a restart.
@@ -52,7 +53,7 @@ signatures:
     texts:
       - failed to get api session
       - failed to get CA bundle from controller
-    defect: {issue: openziti/ziti-sdk-c#1114, fixed: [1.18.6], since: '1.11.2', sure: false}
+    bug: {issue: openziti/ziti-sdk-c#1114, fixed: [1.18.6], since: '1.11.2', conclusive: false}
     meaning: >-
       The controller receives no posture data, and an identity without its own certificate cannot reach routers. This
       is harmless if the identity later re-authenticates.
@@ -68,7 +69,7 @@ signatures:
     texts:
       - successfully generated extended cert
       - successfully verified extended cert
-    defect: {issue: openziti/ziti-sdk-c#1111, fixed: [1.18.5], since: '1.11.2', sure: false}
+    bug: {issue: openziti/ziti-sdk-c#1111, fixed: [1.18.5], since: '1.11.2', conclusive: false}
     meaning: The renewal causes a use-after-free, which strikes no later than the identity's next authentication.
     steps:
       - do: Restart the tunneler if it has not restarted automatically.
@@ -80,7 +81,7 @@ signatures:
     program: edge-tunnel
     texts:
       - controller reported OIDC_AUTH capability without OIDC API version
-    defect: {issue: openziti/ziti-sdk-c#1106, fixed: [1.18.5], since: '1.9.7', sure: false}
+    bug: {issue: openziti/ziti-sdk-c#1106, fixed: [1.18.5], since: '1.9.7', conclusive: false}
     meaning: >-
       Controllers before 1.4.0 advertise OIDC without an API address, so the client switches methods indefinitely at
       100% CPU. A single message is harmless.
@@ -94,7 +95,7 @@ signatures:
     program: edge-tunnel
     texts:
       - BUS_ADRALN
-    defect: {issue: openziti/ziti-tunnel-android#484, fixed: [1.17.1]}
+    bug: {issue: openziti/ziti-tunnel-android#484, fixed: [1.17.1]}
     meaning: >-
       The crash occurs when the tunnel starts or an identity is added. The fixed version refers to ziti-tunnel, whose
       version the app shows next to its own.
@@ -108,7 +109,7 @@ signatures:
     program: edge-tunnel
     texts:
       - failed to update token
-    defect: {issue: openziti/ziti-sdk-c#1024, fixed: [1.14.4], since: '1.2.0', sure: false}
+    bug: {issue: openziti/ziti-sdk-c#1024, fixed: [1.14.4], since: '1.2.0', conclusive: false}
     meaning: The client keeps using the old token, and its connections fail when that token expires.
     steps:
       - do: Restart the tunneler.
@@ -120,7 +121,7 @@ signatures:
     program: edge-tunnel
     texts:
       - double free detected
-    defect: {issue: openziti/ziti-sdk-c#1005, fixed: [1.11.1], since: '1.11.0', sure: false}
+    bug: {issue: openziti/ziti-sdk-c#1005, fixed: [1.11.1], since: '1.11.0', conclusive: false}
     meaning: >-
       Disabling or removing an identity that uses legacy authentication, or stopping the tunneler, triggers the crash.
     steps:
@@ -133,7 +134,7 @@ signatures:
     program: edge-tunnel
     texts:
       - invalid JWT provided
-    defect: {issue: openziti/ziti-sdk-c#986, fixed: [1.10.7], since: '1.9.8'}
+    bug: {issue: openziti/ziti-sdk-c#986, fixed: [1.10.7], since: '1.9.8'}
     meaning: At DEBUG level or during a state dump, the tunneler tries to parse a valid legacy token as a JWT.
     steps:
       - do: Ignore this message.
@@ -145,7 +146,7 @@ signatures:
     program: edge-tunnel
     texts:
       - failed to bind on router
-    defect: {issue: openziti/ziti-sdk-c#980, fixed: [1.10.5], sure: false}
+    bug: {issue: openziti/ziti-sdk-c#980, fixed: [1.10.5], conclusive: false}
     meaning: >-
       The router rejects every attempt, so the service has no terminator there. The message is logged at debug level.
     steps:
@@ -159,7 +160,7 @@ signatures:
     panic: UNAUTHORIZED
     texts:
       - controller reported OIDC_AUTH capability without OIDC API version
-    defect: {issue: openziti/ziti-sdk-c#972, fixed: [1.10.1], since: '1.9.7', sure: false}
+    bug: {issue: openziti/ziti-sdk-c#972, fixed: [1.10.1], since: '1.9.7', conclusive: false}
     meaning: With OIDC enabled on a controller before 1.4.0, authentication succeeds but all later requests fail.
     steps:
       - do: Upgrade the tunneler, or upgrade the controller to 1.4.0 or later.
@@ -171,7 +172,7 @@ signatures:
     program: edge-tunnel
     texts:
       - is not in allowedAddresses
-    defect: {issue: openziti/ziti-tunnel-sdk-c#1253, fixed: [1.10.0], sure: false}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#1253, fixed: [1.10.0], conclusive: false}
     meaning: >-
       The connection is rejected when the requested hostname differs from the allowed one only in case. The error is
       legitimate if the name is not listed at all.
@@ -186,7 +187,7 @@ signatures:
     panic: Segmentation fault
     texts:
       - 'incoming connection failed: service not available'
-    defect: {issue: openziti/ziti-tunnel-sdk-c#1244, fixed: [1.9.9], since: '1.4.5', sure: false}
+    bug: {issue: openziti/ziti-tunnel-sdk-c#1244, fixed: [1.9.9], since: '1.4.5', conclusive: false}
     meaning: Deleting a hosted service or revoking its Bind permission triggers the crash.
     steps:
       - do: Restart the tunneler if it has not restarted automatically.
@@ -199,7 +200,7 @@ signatures:
     panic: Segmentation fault
     texts:
       - using OIDC authentication method
-    defect: {issue: openziti/ziti-sdk-c#961, fixed: [1.9.7], since: '1.7.15', sure: false}
+    bug: {issue: openziti/ziti-sdk-c#961, fixed: [1.9.7], since: '1.7.15', conclusive: false}
     meaning: Every startup fails against a controller before 1.4.0 that has OIDC enabled, as seen with 1.1.15.
     steps:
       - do: Upgrade the tunneler to 1.10.1 or later, or the controller to 1.4.0 or later.
@@ -212,7 +213,7 @@ signatures:
     frames:
       - on_ziti_event
       - free_ztx
-    defect: {issue: openziti/ziti-sdk-c#939, fixed: [1.7.19], sure: false}
+    bug: {issue: openziti/ziti-sdk-c#939, fixed: [1.7.19], conclusive: false}
     meaning: Logging the identity's name during removal or shutdown causes a use-after-free.
     steps:
       - do: Restart the tunneler if it has not restarted automatically.
@@ -224,7 +225,7 @@ signatures:
     program: edge-tunnel
     texts:
       - failed to connect, reason=invalid session
-    defect: {issue: openziti/ziti-sdk-c#905, fixed: [1.7.11], sure: false}
+    bug: {issue: openziti/ziti-sdk-c#905, fixed: [1.7.11], conclusive: false}
     meaning: >-
       The client keeps the session from before its access was revoked, so every dial fails. A single message after a
       policy change is normal.
@@ -239,7 +240,7 @@ signatures:
     texts:
       - failed to bind on router
       - failed to bind over ch
-    defect: {issue: openziti/ziti-sdk-c#861, fixed: [1.6.0], sure: false}
+    bug: {issue: openziti/ziti-sdk-c#861, fixed: [1.6.0], conclusive: false}
     meaning: The tunneler does not retry a bind that failed during the restarts. The message is logged at debug level.
     steps:
       - do: Restart the hosting tunneler. In the future, wait a few minutes between controller restarts.
@@ -252,7 +253,7 @@ signatures:
     frames:
       - load_key_internal
     panic: Segmentation fault
-    defect: {issue: openziti/ziti-sdk-c#872, fixed: [1.6.0], since: '1.2.0'}
+    bug: {issue: openziti/ziti-sdk-c#872, fixed: [1.6.0], since: '1.2.0'}
     meaning: The identity file references a key in the original Windows or macOS host's key store.
     steps:
       - do: Enroll this host with its own JWT instead of copying an identity.
@@ -264,7 +265,7 @@ signatures:
     program: edge-tunnel
     texts:
       - ']: Object already exists'
-    defect: {issue: openziti/desktop-edge-win#824, fixed: [1.6.0], sure: false}
+    bug: {issue: openziti/desktop-edge-win#824, fixed: [1.6.0], conclusive: false}
     meaning: The key store still holds the key of a forgotten identity with the same name.
     steps:
       - do: Enroll under a different file name, or without the key store.
@@ -278,7 +279,7 @@ signatures:
       - link_close_cb
       - enroll
     panic: Segmentation fault
-    defect: {issue: openziti/ziti-sdk-c#920, fixed: []}
+    bug: {issue: openziti/ziti-sdk-c#920, fixed: []}
     meaning: The controller's certificate no longer matches the JWT used for URL or network JWT enrollment.
     steps:
       - do: Download a new network JWT from the controller.
@@ -290,7 +291,7 @@ signatures:
     program: edge-tunnel
     texts:
       - refresh is already in progress
-    defect: {issue: openziti/ziti-sdk-c#1117, fixed: [1.18.6], sure: false}
+    bug: {issue: openziti/ziti-sdk-c#1117, fixed: [1.18.6], conclusive: false}
     meaning: >-
       A refresh request was lost when its connection dropped. All later refreshes are skipped, so the identity loses
       access. An occasional message at debug level is normal.
@@ -305,7 +306,7 @@ signatures:
     frames:
       - read_int32
     panic: Bus error
-    defect: {issue: openziti/ziti-sdk-c#1065, fixed: [1.17.1]}
+    bug: {issue: openziti/ziti-sdk-c#1065, fixed: [1.17.1]}
     meaning: The crash occurs while reading an incoming message.
     steps:
       - do: Upgrade the tunneler, or move to a 64-bit OS.
@@ -318,7 +319,7 @@ signatures:
     frames:
       - new_ziti_channel
     panic: Segmentation fault
-    defect: {issue: openziti/ziti-sdk-c#1025, fixed: [1.15.0]}
+    bug: {issue: openziti/ziti-sdk-c#1025, fixed: [1.15.0]}
     meaning: The request for the identity's details timed out, and an edge router was discovered first.
     steps:
       - do: Restart the tunneler if it has not restarted automatically.
@@ -330,7 +331,7 @@ signatures:
     program: edge-tunnel
     texts:
       - OIDC token refresh failed (trying again)
-    defect: {issue: openziti/ziti-sdk-c#1025, fixed: [1.15.0], sure: false}
+    bug: {issue: openziti/ziti-sdk-c#1025, fixed: [1.15.0], conclusive: false}
     meaning: >-
       A brief outage permanently breaks the connection to the identity provider, so the identity loses access when its
       token expires. A few failures during the outage itself are normal.
@@ -345,7 +346,7 @@ signatures:
     frames:
       - ziti_force_api_session_refresh
     panic: Segmentation fault
-    defect: {issue: openziti/ziti-sdk-c#977, fixed: [1.10.3]}
+    bug: {issue: openziti/ziti-sdk-c#977, fixed: [1.10.3]}
     meaning: The forced refresh segfaults if the identity has not yet reached its controller.
     steps:
       - do: Wait until the controller is reachable before refreshing the identity.
@@ -357,7 +358,7 @@ signatures:
     program: edge-tunnel
     frames:
       - ztx_process_deadlines
-    defect: {issue: openziti/ziti-sdk-c#928, fixed: [1.7.15], sure: false}
+    bug: {issue: openziti/ziti-sdk-c#928, fixed: [1.7.15], conclusive: false}
     meaning: >-
       A timer keeps rescheduling itself with no delay, and all traffic stops. A healthy tunneler is in
       `ztx_process_deadlines` only briefly.

@@ -1,3 +1,4 @@
+# Known bugs in the router, 0.16 to 0.26. See "Known bugs" in docs/rules.md.
 version: 1
 
 signatures:
@@ -10,7 +11,7 @@ signatures:
       - edge/router/xgress_edge_tunnel.(*servicePoller).requestServiceListUpdate
       - edge/router/xgress_edge_tunnel.(*servicePoller).pollServices
     panic: index out of range
-    defect: {issue: openziti/edge#1209, fixed: [0.26.10], since: '0.26.9'}
+    bug: {issue: openziti/edge#1209, fixed: [0.26.10], since: '0.26.9'}
     meaning: The first service list request triggers `index out of range`.
     steps:
       - do: Upgrade to 0.26.10 or later.
@@ -23,7 +24,7 @@ signatures:
     frames:
       - edge/router/xgress_common.(*XgressConn).LogContext
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/edge#1164, fixed: [0.26.6]}
+    bug: {issue: openziti/edge#1164, fixed: [0.26.6]}
     meaning: The panic occurs while logging the start of the connection.
     steps:
       - do: Restart the router if systemd has not already done so.
@@ -36,7 +37,7 @@ signatures:
     frames:
       - edge/router/xgress_edge_tunnel.(*tunneler).Dial
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#895, fixed: [0.26.1], since: '0.24.11', sure: false}
+    bug: {issue: openziti/ziti#895, fixed: [0.26.1], since: '0.24.11', conclusive: false}
     meaning: >-
       The query is for a wildcard service that the router hosts. Versions 0.25.3 and earlier crash; later ones only
       log `panic during xgress dial`.
@@ -52,7 +53,7 @@ signatures:
       - edge/router/fabric.(*MapWithMutex).Put
       - edge/router/fabric.(*StateManagerImpl).AddConnectedApiSessionWithChannel
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/edge#1055, fixed: [0.25.13], since: '0.25.11'}
+    bug: {issue: openziti/edge#1055, fixed: [0.25.13], since: '0.25.11'}
     meaning: The panic occurs when both connections use the same API session.
     steps:
       - do: Upgrade to 0.25.13 or later.
@@ -65,7 +66,7 @@ signatures:
     frames:
       - edge/router/xgress_edge_tunnel.(*tunnelTerminator).Close
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/edge#1025, fixed: [0.25.11], since: '0.22.2'}
+    bug: {issue: openziti/edge#1025, fixed: [0.25.11], since: '0.22.2'}
     meaning: >-
       The router lost a hosted service during terminator setup, for example because of a missing edge router policy.
     steps:
@@ -79,7 +80,7 @@ signatures:
     frames:
       - fabric/router/xgress_proxy.(*proxyXgressConnection).Write
     panic: stack overflow
-    defect: {issue: openziti/fabric#402, fixed: [0.25.8], since: '0.25.7'}
+    bug: {issue: openziti/fabric#402, fixed: [0.25.8], since: '0.25.7'}
     meaning: The first data on a listener with the `proxy` binding triggers the crash.
     steps:
       - do: Upgrade to 0.25.8 or later.
@@ -93,7 +94,7 @@ signatures:
       - edge/tunnel/intercept.(*ServiceListener).NotifyOfReconnect
       - edge/router/xgress_edge_tunnel.(*Factory).NotifyOfReconnect
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/edge#1002, fixed: [0.25.7], since: '0.25.5'}
+    bug: {issue: openziti/edge#1002, fixed: [0.25.7], since: '0.25.5'}
     meaning: The panic occurs if the tunnel listener is absent or has not started yet.
     steps:
       - do: Restart the router if systemd has not already done so.
@@ -109,7 +110,7 @@ signatures:
     panic: invalid memory address or nil pointer dereference
     texts:
       - erroring binding link channel
-    defect: {issue: openziti/fabric#338, fixed: [0.25.4], since: '0.24.5'}
+    bug: {issue: openziti/fabric#338, fixed: [0.25.4], since: '0.24.5'}
     meaning: A peer opened a second channel of the same type for an existing link.
     steps:
       - do: Restart the router if systemd has not already done so.
@@ -122,7 +123,7 @@ signatures:
     frames:
       - fabric/router.(*Router).Shutdown
     panic: close of nil channel
-    defect: {issue: openziti/fabric#340, fixed: [0.25.4]}
+    bug: {issue: openziti/fabric#340, fixed: [0.25.4]}
     meaning: Shutdown closes a channel that has not been initialized yet.
     steps:
       - do: Ignore the panic; no data is lost.
@@ -135,7 +136,7 @@ signatures:
     frames:
       - fabric/router.(*linkRegistryImpl).applyLink
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/fabric#329, fixed: [0.25.1], since: '0.25.0'}
+    bug: {issue: openziti/fabric#329, fixed: [0.25.1], since: '0.25.0'}
     meaning: A peer that already has a link dialed another before the control channel was up.
     steps:
       - do: Restart the router if systemd has not already done so.
@@ -147,7 +148,7 @@ signatures:
     program: router
     frames:
       - channel.(*channelImpl).txer
-    defect: {issue: openziti/channel#15, fixed: [0.24.10], since: '0.24.5', sure: false}
+    bug: {issue: openziti/channel#15, fixed: [0.24.10], since: '0.24.5', conclusive: false}
     meaning: Memory use grows steadily. A healthy goroutine dump has one `txer` per open connection.
     steps:
       - do: Restart the process before it runs out of memory.
@@ -160,7 +161,7 @@ signatures:
     frames:
       - fabric/router/handler_link.(*channelAccepter).verifyLink
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/fabric#297, fixed: [0.24.2], since: '0.23.0'}
+    bug: {issue: openziti/fabric#297, fixed: [0.24.2], since: '0.23.0'}
     meaning: A peer dialed a link before the control channel was up.
     steps:
       - do: Restart the router if systemd has not already done so.
@@ -173,7 +174,7 @@ signatures:
     frames:
       - edge/tunnel/intercept/tproxy.(*tProxy).port
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/edge#843, fixed: [0.24.0]}
+    bug: {issue: openziti/edge#843, fixed: [0.24.0]}
     meaning: The panic occurs in tproxy mode when the service has no TCP intercept.
     steps:
       - do: Add `tcp` to `protocols` in the service's intercept config.
@@ -186,7 +187,7 @@ signatures:
     frames:
       - fabric/router.(*Router).Shutdown
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/fabric#282, fixed: [0.23.0], sure: false}
+    bug: {issue: openziti/fabric#282, fixed: [0.23.0], conclusive: false}
     meaning: The panic occurs during shutdown, and no data is lost.
     steps:
       - do: Investigate why the router could not reach the controller.
@@ -198,7 +199,7 @@ signatures:
     program: router
     texts:
       - received %v bytes for conn %v -> %v
-    defect: {issue: openziti/edge#822, fixed: [0.22.8], sure: false}
+    bug: {issue: openziti/edge#822, fixed: [0.22.8], conclusive: false}
     meaning: The messages are harmless. The fix covers tproxy mode only, so proxy mode still logs them.
     steps:
       - do: Ignore the messages, or set the log level to warning.
@@ -211,7 +212,7 @@ signatures:
     frames:
       - channel2.(*classicListener).Close
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/foundation#266, fixed: [0.22.3]}
+    bug: {issue: openziti/foundation#266, fixed: [0.22.3]}
     meaning: The router was stopped, or aborted startup, before the listener had bound its port.
     steps:
       - do: Find the error just before the panic, usually `address already in use`.
@@ -224,7 +225,7 @@ signatures:
     frames:
       - fabric/router/xgress.GetCircuit
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/fabric#264, fixed: [0.22.1], since: '0.22.0'}
+    bug: {issue: openziti/fabric#264, fixed: [0.22.1], since: '0.22.0'}
     meaning: A client dialed a service before the router had connected to a controller.
     steps:
       - do: Restart the router if systemd has not already done so.
@@ -237,7 +238,7 @@ signatures:
     frames:
       - fabric/router/xgress.GetSession
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/fabric#264, fixed: [0.22.1]}
+    bug: {issue: openziti/fabric#264, fixed: [0.22.1]}
     meaning: >-
       A client dialed a service before the router had connected to a controller, which can happen after any restart.
       The function is `GetSession` in 0.21 and earlier, and `GetCircuit` afterward.
@@ -253,7 +254,7 @@ signatures:
       - edge/router/handler_edge_ctrl.(*apiSessionAddedHandler).instantSync
     texts:
       - syncState id is empty, cannot continue
-    defect: {issue: openziti/edge#696, fixed: [0.20.10], since: '0.20.9'}
+    bug: {issue: openziti/edge#696, fixed: [0.20.10], since: '0.20.9'}
     meaning: The controller announced an API session before sending the full list, usually just after router startup.
     steps:
       - do: Restart the router if systemd has not already done so.
@@ -265,7 +266,7 @@ signatures:
     program: router
     frames:
       - channel2.(*reconnectingDialer).sendHello
-    defect: {issue: openziti/foundation#237, fixed: [0.20.1], sure: false}
+    bug: {issue: openziti/foundation#237, fixed: [0.20.1], conclusive: false}
     meaning: >-
       A second network failure during the reconnect leaves the router offline. A goroutine dump shows it waiting for a
       lock.
@@ -279,7 +280,7 @@ signatures:
     program: router
     frames:
       - edge/router/fabric.(*StateManagerImpl).flushRecentlyRemoved
-    defect: {issue: openziti/edge#623, fixed: [0.19.9], since: '0.19.8'}
+    bug: {issue: openziti/edge#623, fixed: [0.19.9], since: '0.19.8'}
     meaning: The router stops accepting connections. A goroutine dump shows it waiting for a lock.
     steps:
       - do: Restart the router.
@@ -292,7 +293,7 @@ signatures:
     frames:
       - util/cowslice.Delete
     panic: 'reflect.MakeSlice: negative cap'
-    defect: {issue: openziti/fabric#223, fixed: [0.19.8]}
+    bug: {issue: openziti/fabric#223, fixed: [0.19.8]}
     meaning: 'Stopping the router triggers `reflect.MakeSlice: negative cap`.'
     steps:
       - do: Ignore the panic; no data is lost.
@@ -305,7 +306,7 @@ signatures:
     frames:
       - channel2.unmarshalHeaders
     panic: slice bounds out of range
-    defect: {issue: openziti/foundation#207, fixed: [0.19.4]}
+    bug: {issue: openziti/foundation#207, fixed: [0.19.4]}
     meaning: A peer sent a message with invalid headers.
     steps:
       - do: >-
@@ -320,7 +321,7 @@ signatures:
     frames:
       - edge/router/internal/fabric.(*StateManagerImpl).AddConnectedApiSession
     panic: concurrent map
-    defect: {issue: openziti/edge#509, fixed: [0.18.8]}
+    bug: {issue: openziti/edge#509, fixed: [0.18.8]}
     meaning: Several connections for one API session opened or closed at the same time.
     steps:
       - do: Restart the router if systemd has not already done so.
@@ -333,7 +334,7 @@ signatures:
     frames:
       - edge/router/internal/fabric.(*StateManagerImpl).RemoveConnectedApiSession
     panic: concurrent map
-    defect: {issue: openziti/edge#509, fixed: [0.18.8]}
+    bug: {issue: openziti/edge#509, fixed: [0.18.8]}
     meaning: Several connections for one API session opened or closed at the same time.
     steps:
       - do: Restart the router if systemd has not already done so.
@@ -345,7 +346,7 @@ signatures:
     program: router
     frames:
       - edge/router/xgress_edge.(*localMessageSink).close
-    defect: {issue: openziti/edge#492, fixed: [0.18.5], sure: false}
+    bug: {issue: openziti/edge#492, fixed: [0.18.5], conclusive: false}
     meaning: >-
       Closing a connection with a full receive queue blocks the client's whole channel. The hang is visible in a
       goroutine dump.

@@ -1,3 +1,4 @@
+# Known bugs in the router, 0.27 to 0.34. See "Known bugs" in docs/rules.md.
 version: 1
 
 signatures:
@@ -8,7 +9,7 @@ signatures:
     program: router
     texts:
       - terminator state is established, stopping terminator creation for terminator
-    defect: {issue: openziti/ziti#1726, fixed: [0.32.2], since: '0.31.1'}
+    bug: {issue: openziti/ziti#1726, fixed: [0.32.2], since: '0.31.1'}
     meaning: The router stops retrying because the terminator already exists. Hosting is unaffected.
     steps:
       - do: Ignore this message.
@@ -21,7 +22,7 @@ signatures:
     frames:
       - channel.(*classicDialer).sendHello
     panic: IO wait
-    defect: {issue: openziti/channel#123, fixed: [0.32.0], sure: false}
+    bug: {issue: openziti/channel#123, fixed: [0.32.0], conclusive: false}
     meaning: >-
       The peer accepted the connection but never responded, and the router neither times out nor redials. A goroutine
       dump shows minutes in `IO wait`.
@@ -35,7 +36,7 @@ signatures:
     program: router
     frames:
       - router/xgress_edge_tunnel.(*authResults).GetResults
-    defect: {issue: openziti/ziti#1414, fixed: [0.30.5], sure: false}
+    bug: {issue: openziti/ziti#1414, fixed: [0.30.5], conclusive: false}
     meaning: >-
       The tunneler silently intercepts and hosts nothing. A goroutine dump shows it in `GetResults` for more than 30
       seconds.
@@ -49,7 +50,7 @@ signatures:
     program: router
     texts:
       - received new apiSession
-    defect: {issue: openziti/edge#1597, fixed: [0.30.2], sure: false}
+    bug: {issue: openziti/edge#1597, fixed: [0.30.2], conclusive: false}
     meaning: The API session has not changed. The message is accurate only once after startup or a long outage.
     steps:
       - do: Ignore this message.
@@ -61,7 +62,7 @@ signatures:
     program: router
     texts:
       - failed to remove terminator for session on channel close
-    defect: {issue: openziti/edge#1509, fixed: [0.28.1], since: '0.25.11', sure: false}
+    bug: {issue: openziti/edge#1509, fixed: [0.28.1], since: '0.25.11', conclusive: false}
     meaning: When a hosting client disconnects, the router removes its terminators twice and the second attempt fails.
     steps:
       - do: Ignore this message if the client's terminators are no longer in `ziti edge list terminators`.
@@ -75,7 +76,7 @@ signatures:
       - router/handler_edge_ctrl.(*apiSessionAddedHandler).syncFailed
       - router/handler_edge_ctrl.(*apiSessionSyncTracker).StartDeadline
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#1815, fixed: [0.33.0]}
+    bug: {issue: openziti/ziti#1815, fixed: [0.33.0]}
     meaning: The controller's API session list arrived late and incomplete.
     steps:
       - do: Restart the router if systemd has not already done so.
@@ -87,7 +88,7 @@ signatures:
     program: router
     texts:
       - duplicate link detected. closing other link (current link id is < than new link id)
-    defect: {issue: openziti/ziti#1741, fixed: [0.32.2], sure: false}
+    bug: {issue: openziti/ziti#1741, fixed: [0.32.2], conclusive: false}
     meaning: Each router keeps a different link and closes the one its peer kept.
     steps:
       - do: Restart either router.
@@ -99,7 +100,7 @@ signatures:
     program: router
     texts:
       - duplicate link detected. closing
-    defect: {issue: openziti/ziti#1645, fixed: [0.31.4], sure: false}
+    bug: {issue: openziti/ziti#1645, fixed: [0.31.4], conclusive: false}
     meaning: Both routers use the same link ID and cannot agree on which duplicate to close.
     steps:
       - do: Restart either router.
@@ -112,7 +113,7 @@ signatures:
     texts:
       - dns server failed to start
       - system resolver test failed
-    defect: {issue: openziti/ziti#1513, fixed: [0.31.1], sure: false}
+    bug: {issue: openziti/ziti#1513, fixed: [0.31.1], conclusive: false}
     meaning: >-
       The DNS server cannot bind its port, or the system resolver does not use it. Fixed versions log the same error
       and keep running.
@@ -126,7 +127,7 @@ signatures:
     program: router
     texts:
       - unable to register link %v as it is already registered
-    defect: {issue: openziti/ziti#1471, fixed: [0.31.0], sure: false}
+    bug: {issue: openziti/ziti#1471, fixed: [0.31.0], conclusive: false}
     meaning: After the controller crashes or restarts, routers redial existing links, which fail as already registered.
     steps:
       - do: Restart the routers that are missing links.
@@ -139,7 +140,7 @@ signatures:
     frames:
       - fabric/router/xlink_transport.(*splitImpl).Close
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/fabric#706, fixed: [0.28.0]}
+    bug: {issue: openziti/fabric#706, fixed: [0.28.0]}
     meaning: The link was closed before its setup had finished.
     steps:
       - do: Restart the router if systemd has not already done so.
@@ -151,7 +152,7 @@ signatures:
     program: router
     frames:
       - edge/router/fabric.(*StateManagerImpl).AddEdgeSessionRemovedListener
-    defect: {issue: openziti/edge#1350, fixed: [0.27.6], sure: false}
+    bug: {issue: openziti/edge#1350, fixed: [0.27.6], conclusive: false}
     meaning: The router stops processing session messages. The hang is visible in a goroutine dump.
     steps:
       - do: Restart the router.
@@ -163,7 +164,7 @@ signatures:
     program: router
     texts:
       - invalid api session
-    defect: {issue: openziti/edge#1366, fixed: [0.27.6], sure: false}
+    bug: {issue: openziti/edge#1366, fixed: [0.27.6], conclusive: false}
     meaning: The API session is valid; only the service session is unknown or expired.
     steps:
       - do: Treat the error as `invalid session`. The client requests a new one automatically.
@@ -175,7 +176,7 @@ signatures:
     program: router
     texts:
       - unaligned 64-bit atomic operation
-    defect: {issue: openziti/fabric#638, fixed: [0.27.6], sure: false}
+    bug: {issue: openziti/fabric#638, fixed: [0.27.6], conclusive: false}
     meaning: The process fails with `unaligned 64-bit atomic operation`.
     steps:
       - do: >-

@@ -1,3 +1,4 @@
+# Known bugs in the router, 1.0 to 1.5. See "Known bugs" in docs/rules.md.
 version: 1
 
 signatures:
@@ -9,7 +10,7 @@ signatures:
     frames:
       - goroutines.(*pool).queueImpl
       - router/state.(*dataStateChangeSetHandler).HandleReceive
-    defect: {issue: openziti/foundation#452, fixed: [1.5.7, 1.6.9, 1.7.0], since: '1.3.0', sure: false}
+    bug: {issue: openziti/foundation#452, fixed: [1.5.7, 1.6.9, 1.7.0], since: '1.3.0', conclusive: false}
     meaning: >-
       The router lost its only update worker and enforces stale policies. After 1,000 queued changes, its control
       channel hangs too, as a goroutine dump shows.
@@ -23,7 +24,7 @@ signatures:
     program: router
     texts:
       - removing old ctrl endpoint
-    defect: {issue: openziti/ziti#2692, fixed: [1.3.2], since: '1.3.0', sure: false}
+    bug: {issue: openziti/ziti#2692, fixed: [1.3.2], since: '1.3.0', conclusive: false}
     meaning: >-
       The controller sends an empty list, which the router saves before disconnecting, so a restart does not help. The
       message is legitimate if a controller really was removed.
@@ -41,7 +42,7 @@ signatures:
       - common.(*RouterDataModel).GetTerminatorIdCache
       - router/xgress_edge_tunnel_v2.(*hostedServiceRegistry).pruneTerminatorIdCache
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#2947, fixed: [1.5.4], since: '1.4.0'}
+    bug: {issue: openziti/ziti#2947, fixed: [1.5.4], since: '1.4.0'}
     meaning: A router that has neither listener hits a nil pointer dereference in `GetTerminatorIdCache`.
     steps:
       - do: Add a `tunnel` binding, or upgrade to 1.5.4 or later.
@@ -53,7 +54,7 @@ signatures:
     program: router
     texts:
       - invalid client certificate for api session
-    defect: {issue: openziti/ziti#2934, fixed: [1.5.1], sure: false}
+    bug: {issue: openziti/ziti#2934, fixed: [1.5.1], conclusive: false}
     meaning: >-
       In an HA network, clients that authenticate with a password or external JWT cannot connect; certificate-enrolled
       clients are unaffected. A certificate from a different API session causes the same error.
@@ -67,7 +68,7 @@ signatures:
     program: router
     texts:
       - unable to validate XWeb configuration. Router may be unstable
-    defect: {issue: openziti/ziti#2860, fixed: [1.4.2], since: '1.4.1', sure: false}
+    bug: {issue: openziti/ziti#2860, fixed: [1.4.2], since: '1.4.1', conclusive: false}
     meaning: >-
       The health check listener's address is not in the router's certificate. Fixed versions log the same message but
       run the checks.
@@ -82,7 +83,7 @@ signatures:
     panic: error starting
     texts:
       - identity is not valid for provided host
-    defect: {issue: openziti/ziti#2845, fixed: [1.4.1], since: '1.4.0', sure: false}
+    bug: {issue: openziti/ziti#2845, fixed: [1.4.1], since: '1.4.0', conclusive: false}
     meaning: >-
       The router's certificate is not valid for the health check listener. Fixed versions log the same error but still
       start.
@@ -96,7 +97,7 @@ signatures:
     program: router
     texts:
       - invalid client certificate for api session
-    defect: {issue: openziti/ziti#2774, fixed: [1.4.0], sure: false}
+    bug: {issue: openziti/ziti#2774, fixed: [1.4.0], conclusive: false}
     meaning: >-
       In an HA network, clients that authenticate with a password or external JWT cannot connect; certificate-enrolled
       clients are unaffected. A certificate from a different API session causes the same error.
@@ -110,7 +111,7 @@ signatures:
     program: router
     texts:
       - failed to start DNS resolver. using dummy resolver
-    defect: {issue: openziti/ziti#2482, fixed: [1.2.0], sure: false}
+    bug: {issue: openziti/ziti#2482, fixed: [1.2.0], conclusive: false}
     meaning: >-
       Port 53 is in use, but these modes do not need it. In tproxy mode, the same error means that service names will
       not resolve.
@@ -124,7 +125,7 @@ signatures:
     program: router
     texts:
       - invalid [healthChecks] stanza
-    defect: {issue: openziti/ziti#2424, fixed: [1.1.14], sure: false}
+    bug: {issue: openziti/ziti#2424, fixed: [1.1.14], conclusive: false}
     meaning: >-
       Any configured health check triggers the message at startup. In fixed versions, it indicates a real config
       error.
@@ -138,7 +139,7 @@ signatures:
     program: router
     texts:
       - 'provided a token with invalid audience ''%s'', expected: %s'
-    defect: {issue: openziti/ziti#2374, fixed: [1.1.10]}
+    bug: {issue: openziti/ziti#2374, fixed: [1.1.10]}
     meaning: The router requires both accepted audiences instead of either one.
     steps:
       - do: Upgrade to 1.1.10 or later.
@@ -153,7 +154,7 @@ signatures:
       - router/xlink_transport.(*splitImpl).Close
       - router/handler_link.(*closeHandler).HandleClose.func1.1
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#2064, fixed: [1.1.3]}
+    bug: {issue: openziti/ziti#2064, fixed: [1.1.3]}
     meaning: >-
       The link's second channel was still being established. Faulty 1.5 development builds produced a very similar
       stack trace.

@@ -1,3 +1,4 @@
+# Known bugs in the router, 1.6. See "Known bugs" in docs/rules.md.
 version: 1
 
 signatures:
@@ -8,7 +9,7 @@ signatures:
     program: router
     texts:
       - hostname %s already assigned (%s)
-    defect: {issue: openziti/ziti#3867, fixed: [1.6.18, 2.0.1, 2.1.0], sure: false}
+    bug: {issue: openziti/ziti#3867, fixed: [1.6.18, 2.0.1, 2.1.0], conclusive: false}
     meaning: >-
       Only the first service gets an iptables rule, so connections to the second time out. In fixed versions, the
       message is harmless.
@@ -22,7 +23,7 @@ signatures:
     program: router
     texts:
       - no controller available, cannot create circuit
-    defect: {issue: openziti/ziti#3769, fixed: [1.6.16, 2.0.0], sure: false}
+    bug: {issue: openziti/ziti#3769, fixed: [1.6.16, 2.0.0], conclusive: false}
     meaning: >-
       The controller restarted with a different ID in its certificate, and the connected router still looks for the
       old one. The error is legitimate if no controller is connected.
@@ -36,7 +37,7 @@ signatures:
     program: router
     texts:
       - failed to set write deadline, connection is fully closed
-    defect: {issue: openziti/ziti#3526, fixed: [1.6.16, 2.0.0], since: '1.6.9', sure: false}
+    bug: {issue: openziti/ziti#3526, fixed: [1.6.16, 2.0.0], since: '1.6.9', conclusive: false}
     meaning: >-
       The router treats the connection as fully closed when an application finishes sending, so the response may never
       arrive.
@@ -48,7 +49,7 @@ signatures:
     program: router
     texts:
       - error dialing link
-    defect: {issue: openziti/ziti#3199, fixed: [1.6.7], sure: false}
+    bug: {issue: openziti/ziti#3199, fixed: [1.6.7], conclusive: false}
     meaning: >-
       The dialed address differs from the new one in `link already known` for that peer. Usually, however, `error
       dialing link` just means that the peer is unreachable.
@@ -62,7 +63,7 @@ signatures:
     program: router
     texts:
       - can not intercept services in host mode
-    defect: {issue: openziti/ziti#3154, fixed: [1.6.5], sure: false}
+    bug: {issue: openziti/ziti#3154, fixed: [1.6.5], conclusive: false}
     meaning: >-
       The message is logged for every service, although host mode never intercepts. Fixed versions log it only for
       services with an intercept config.
@@ -77,7 +78,7 @@ signatures:
     frames:
       - channel.(*heartbeater).Tx
     panic: concurrent map
-    defect: {issue: openziti/ziti#3119, fixed: [1.6.3], sure: false}
+    bug: {issue: openziti/ziti#3119, fixed: [1.6.3], conclusive: false}
     meaning: The router sends one shared message about its clients' sessions to several controllers concurrently.
     steps:
       - do: Restart the router if systemd has not already done so.
@@ -89,7 +90,7 @@ signatures:
     program: router
     texts:
       - could not find api session for channel, unable to process bind message
-    defect: {issue: openziti/ziti#3072, fixed: [1.6.2], since: '1.1.1', sure: false}
+    bug: {issue: openziti/ziti#3072, fixed: [1.6.2], since: '1.1.1', conclusive: false}
     meaning: >-
       Two connections shared one client ID, usually during a reconnect. Closing one removed the other's API session.
     steps:
@@ -103,7 +104,7 @@ signatures:
     frames:
       - router/xgress_edge.(*edgeClientConn).processUpdateBind
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#3072, fixed: [1.6.2], since: '1.1.1', sure: false}
+    bug: {issue: openziti/ziti#3072, fixed: [1.6.2], since: '1.1.1', conclusive: false}
     meaning: >-
       Two connections shared one client ID. After one closed, the other updated a hosted service's cost or precedence.
     steps:
@@ -117,7 +118,7 @@ signatures:
     frames:
       - router/xgress_edge.(*edgeClientConn).processHealthEvent
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#3072, fixed: [1.6.2], since: '1.1.1', sure: false}
+    bug: {issue: openziti/ziti#3072, fixed: [1.6.2], since: '1.1.1', conclusive: false}
     meaning: Two connections shared one client ID. After one closed, the other reported a health check result.
     steps:
       - do: Restart the router if systemd has not already done so.
@@ -130,7 +131,7 @@ signatures:
     frames:
       - router/xgress_edge.(*edgeClientConn).processBindV2
     panic: index out of range
-    defect: {issue: openziti/ziti#4296, fixed: [1.6.21, 2.0.4, 2.1.0]}
+    bug: {issue: openziti/ziti#4296, fixed: [1.6.21, 2.0.4, 2.1.0]}
     meaning: >-
       An authenticated client with Bind permission sent a cost header shorter than two bytes. The Go and C SDKs never
       do this.
@@ -145,7 +146,7 @@ signatures:
     frames:
       - router/xgress_edge.(*edgeClientConn).processBindV1
     panic: index out of range
-    defect: {issue: openziti/ziti#4296, fixed: [1.6.21, 2.0.0]}
+    bug: {issue: openziti/ziti#4296, fixed: [1.6.21, 2.0.0]}
     meaning: >-
       An authenticated client with Bind permission sent a cost header shorter than two bytes. The Go and C SDKs never
       do this.
@@ -159,7 +160,7 @@ signatures:
     program: router
     frames:
       - xgress.(*LinkSendBuffer).drainDeadlines
-    defect: {issue: openziti/ziti#4184, fixed: [1.6.20, 2.0.3, 2.1.0], sure: false}
+    bug: {issue: openziti/ziti#4184, fixed: [1.6.20, 2.0.3, 2.1.0], conclusive: false}
     meaning: >-
       Circuits without half-close support are never cleaned up, so the router grows until the OS kills it. On 2.0, a
       goroutine dump shows thousands of `drainDeadlines` goroutines rather than a few.
@@ -174,7 +175,7 @@ signatures:
     frames:
       - router/posture.(*ProcessCheck).requireOne
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#3961, fixed: [1.6.18, 2.0.1, 2.1.0]}
+    bug: {issue: openziti/ziti#3961, fixed: [1.6.18, 2.0.1, 2.1.0]}
     meaning: A client that had reported no processes or OS tried to dial or bind a service that requires the check.
     steps:
       - do: >-
@@ -189,7 +190,7 @@ signatures:
     frames:
       - router/posture.(*ProcessCheck).requireAll
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#3961, fixed: [1.6.18, 2.0.1, 2.1.0]}
+    bug: {issue: openziti/ziti#3961, fixed: [1.6.18, 2.0.1, 2.1.0]}
     meaning: A client that had reported no processes or OS tried to dial or bind a service that requires the check.
     steps:
       - do: >-
@@ -205,7 +206,7 @@ signatures:
       - router/posture.(*MfaCheck).Evaluate
       - router/posture.EvaluatePostureCheck
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti GHSA-354c-gpg9-j988, fixed: [1.6.20, 2.0.3, 2.1.0]}
+    bug: {issue: openziti/ziti GHSA-354c-gpg9-j988, fixed: [1.6.20, 2.0.3, 2.1.0]}
     meaning: The check prompts on wake or unlock, but the client has never reported either event.
     steps:
       - do: Restart the router if systemd has not already done so. Upgrade it rather than weakening the posture check.
@@ -218,7 +219,7 @@ signatures:
     frames:
       - router/xgress_edge.(*baseMsgQ).Push
       - router/xgress_edge.(*edgeXgressConn).close
-    defect: {issue: openziti/ziti#3277, fixed: [1.6.10, 1.7.0], sure: false}
+    bug: {issue: openziti/ziti#3277, fixed: [1.6.10, 1.7.0], conclusive: false}
     meaning: >-
       Closing a connection with a full receive queue blocks the client's whole channel. A goroutine dump shows it in
       `baseMsgQ.Push`.
@@ -233,7 +234,7 @@ signatures:
     texts:
       - unable to forward payload
       - unable to forward control
-    defect: {issue: openziti/ziti#3265, fixed: [1.7.0], sure: false}
+    bug: {issue: openziti/ziti#3265, fixed: [1.7.0], conclusive: false}
     meaning: >-
       Data arrived for a circuit that was being removed; fixed versions log this at debug level. A large burst can
       also indicate a failed link.
@@ -250,7 +251,7 @@ signatures:
       - router/xgress_edge_tunnel_v2.(*HostedServiceRegistry).Inspect
       - router/xgress_edge_tunnel_v2.(*tunneler).Inspect
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#4114, fixed: [1.6.20, 2.0.0]}
+    bug: {issue: openziti/ziti#4114, fixed: [1.6.20, 2.0.0]}
     meaning: >-
       `ziti fabric validate router-ert-terminators` and `ziti fabric inspect ert-terminators` both trigger the panic.
     steps:
@@ -263,7 +264,7 @@ signatures:
     program: router
     texts:
       - multi-underlay channel closed, abandoning dial
-    defect: {issue: openziti/channel#197, fixed: [1.6.6], since: '1.6.0', sure: false}
+    bug: {issue: openziti/channel#197, fixed: [1.6.6], since: '1.6.0', conclusive: false}
     meaning: >-
       The channel closed while dialing an underlay, and the dialer loops indefinitely. A single message is normal.
     steps:
@@ -278,7 +279,7 @@ signatures:
       - router/xgress.(*Xgress).SendPayload
       - router/forwarder.(*Forwarder).forwardPayload
     panic: unaligned 64-bit atomic operation
-    defect: {issue: openziti/sdk-golang#754, fixed: [1.6.6], since: '1.1.13'}
+    bug: {issue: openziti/sdk-golang#754, fixed: [1.6.6], since: '1.1.13'}
     meaning: The first payload through a router or tunneler triggers `unaligned 64-bit atomic operation`.
     steps:
       - do: Move to a 64-bit OS. The fix was not backported to 1.5 or earlier.
@@ -291,7 +292,7 @@ signatures:
     frames:
       - xgress.(*Xgress).SendPayload
     panic: unaligned 64-bit atomic operation
-    defect: {issue: openziti/sdk-golang#754, fixed: [1.6.6], since: '1.6.0'}
+    bug: {issue: openziti/sdk-golang#754, fixed: [1.6.6], since: '1.6.0'}
     meaning: The first payload through a router or tunneler triggers `unaligned 64-bit atomic operation`.
     steps:
       - do: Upgrade to 1.6.6 or later, or move to a 64-bit OS.

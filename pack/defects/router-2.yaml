@@ -1,3 +1,4 @@
+# Known bugs in the router, 2.x. See "Known bugs" in docs/rules.md.
 version: 1
 
 signatures:
@@ -8,7 +9,7 @@ signatures:
     program: router
     texts:
       - public key not found
-    defect: {issue: openziti/ziti#4116, fixed: [], sure: false}
+    bug: {issue: openziti/ziti#4116, fixed: [], conclusive: false}
     meaning: >-
       A controller's certificate was renewed at runtime, as the 2.0 Linux packages do monthly. Routers and peers do
       not learn its new signing key, so new sessions fail until it restarts. A few `public key not found` errors are
@@ -25,7 +26,7 @@ signatures:
     program: router
     texts:
       - 'valid signer not found, given: %v, expected one of: %v'
-    defect: {issue: openziti/ziti#4348, fixed: [2.1.0], sure: false}
+    bug: {issue: openziti/ziti#4348, fixed: [2.1.0], conclusive: false}
     meaning: >-
       The router requires an empty signer when a single-process check specifies none. If the check does list signers,
       the denial may be correct, although the error shows hashes instead of signers.
@@ -41,7 +42,7 @@ signatures:
     program: router
     texts:
       - 'none of the given values were in the valid values, given: %v, valid: []'
-    defect: {issue: openziti/ziti#4319, fixed: [2.0.5, 2.1.0]}
+    bug: {issue: openziti/ziti#4319, fixed: [2.0.5, 2.1.0]}
     meaning: The router treats an empty version list as allowing no versions.
     steps:
       - do: Add a catch-all version range, such as `>=0.0.0`, to the check.
@@ -53,7 +54,7 @@ signatures:
     program: router
     texts:
       - 'none of the given values were in the valid values, given: %v, valid: %v'
-    defect: {issue: openziti/ziti#4320, fixed: [2.0.5, 2.1.0], sure: false}
+    bug: {issue: openziti/ziti#4320, fixed: [2.0.5, 2.1.0], conclusive: false}
     meaning: >-
       The router compares `aa:bb:cc` with `aabbcc`, so `ziti-edge-tunnel` and the desktop clients never match. If the
       logged values are not MAC addresses, this is an ordinary denial.
@@ -66,7 +67,7 @@ signatures:
     frames:
       - router/posture.MacCheck.Evaluate
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#4260, fixed: [2.0.3, 2.1.0], since: '1.7.0'}
+    bug: {issue: openziti/ziti#4260, fixed: [2.0.3, 2.1.0], since: '1.7.0'}
     meaning: A client that had reported no MAC addresses tried to dial or bind a service that requires the check.
     steps:
       - do: Restart the router if systemd has not already done so. Upgrade it rather than weakening the posture check.
@@ -79,7 +80,7 @@ signatures:
     frames:
       - router/posture.(*DomainCheck).Evaluate
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#4260, fixed: [2.0.3, 2.1.0], since: '1.7.0'}
+    bug: {issue: openziti/ziti#4260, fixed: [2.0.3, 2.1.0], since: '1.7.0'}
     meaning: A client that had reported no domain tried to dial or bind a service that requires the check.
     steps:
       - do: Restart the router if systemd has not already done so. Upgrade it rather than weakening the posture check.
@@ -91,7 +92,7 @@ signatures:
     program: router
     texts:
       - posture check evaluation panicked, treating as failed
-    defect: {issue: openziti/ziti#4318, fixed: [2.0.5, 2.1.0], since: '2.0.3', sure: false}
+    bug: {issue: openziti/ziti#4318, fixed: [2.0.5, 2.1.0], since: '2.0.3', conclusive: false}
     meaning: >-
       The client reported no value for a MAC or domain posture check. The denial is correct; only the stack trace is
       spurious.
@@ -105,7 +106,7 @@ signatures:
     program: router
     texts:
       - invalid client certificate for api session
-    defect: {issue: openziti/ziti#4094, fixed: [2.0.4, 2.1.0], since: '2.0.0', sure: false}
+    bug: {issue: openziti/ziti#4094, fixed: [2.0.4, 2.1.0], since: '2.0.0', conclusive: false}
     meaning: >-
       The enrollment signing CA has a different root from the controllers' own certificates, and the router does not
       recognize the clients it issued.
@@ -117,7 +118,7 @@ signatures:
     program: router
     texts:
       - 'ziti-router.service: Main process exited, code=exited, status=217/USER'
-    defect: {issue: openziti/ziti#4149, fixed: [2.0.2, 2.1.0], since: '2.0.0'}
+    bug: {issue: openziti/ziti#4149, fixed: [2.0.2, 2.1.0], since: '2.0.0'}
     meaning: >-
       Upgrading the Linux package from 1.x to 2.0 while the router is running skips creating its system user. The
       service cannot start, but its identity is intact.
@@ -133,7 +134,7 @@ signatures:
       - common.(*RouterDataModel).Diff
       - router/state.(*ValidateDataStateRequestHandler).HandleReceive
     panic: cannot handle unexported field at
-    defect: {issue: openziti/ziti#4058, fixed: [2.0.1, 2.1.0], since: '1.3.0'}
+    bug: {issue: openziti/ziti#4058, fixed: [2.0.1, 2.1.0], since: '1.3.0'}
     meaning: >-
       `ziti fabric validate router-data-model` panics every router it queries if a session is revoked or an identity
       has a service config override.
@@ -147,7 +148,7 @@ signatures:
     program: router
     texts:
       - invalid client certificate for api session
-    defect: {issue: openziti/ziti#3857, fixed: [2.0.0], since: '2.0.0-pre12', sure: false}
+    bug: {issue: openziti/ziti#3857, fixed: [2.0.0], since: '2.0.0-pre12', conclusive: false}
     meaning: This affects 2.0 pre-release clusters in which each controller has its own signing certificate.
     steps:
       - do: Upgrade to 2.0.0 or later.
@@ -159,7 +160,7 @@ signatures:
     program: router
     texts:
       - invalid link destination %v
-    defect: {issue: openziti/ziti#3493, fixed: [2.0.0], sure: false}
+    bug: {issue: openziti/ziti#3493, fixed: [2.0.0], conclusive: false}
     meaning: >-
       Links closed while a router was disconnected for a long time, but the controller still uses them. `invalid link
       destination` is normal just after a link closes.
@@ -174,7 +175,7 @@ signatures:
     frames:
       - router/state.(*ManagerImpl).RouterDataModel
       - router/state.(*ManagerImpl).SetRouterDataModel
-    defect: {issue: openziti/ziti#3778, fixed: [2.0.0], since: '2.0.0-pre5'}
+    bug: {issue: openziti/ziti#3778, fixed: [2.0.0], since: '2.0.0-pre5'}
     meaning: >-
       In 2.0 pre-releases, the router stops hosting or intercepting new services. A goroutine dump shows it sleeping
       indefinitely.
@@ -188,7 +189,7 @@ signatures:
     program: router
     texts:
       - unable to connect to any controllers before timeout
-    defect: {issue: openziti/ziti#4248, fixed: [2.1.0], sure: false}
+    bug: {issue: openziti/ziti#4248, fixed: [2.1.0], conclusive: false}
     meaning: >-
       The startup check can run between a disconnect and a reconnect, and wrongly time out. Usually, however, this
       message means that no controller was reachable.
@@ -202,7 +203,7 @@ signatures:
     program: router
     texts:
       - 'post-create inspect: timed out waiting for response, closing terminator'
-    defect: {issue: openziti/ziti#4011, fixed: [2.0.1, 2.1.0], since: '2.0.0', sure: false}
+    bug: {issue: openziti/ziti#4011, fixed: [2.0.1, 2.1.0], since: '2.0.0', conclusive: false}
     meaning: >-
       The router does not recognize inspect responses from sdk-golang 1.1.0 to 1.5.3, and closes the terminator after
       about 12 minutes. The service is unreachable until it is rebound. An unresponsive hosting application causes the
@@ -217,7 +218,7 @@ signatures:
     program: router
     texts:
       - no client certificate presented
-    defect: {issue: openziti/ziti#4202, fixed: [2.1.0], since: '2.0.0'}
+    bug: {issue: openziti/ziti#4202, fixed: [2.1.0], since: '2.0.0'}
     meaning: Every connection fails with `no client certificate presented` after the outer handshake.
     steps:
       - do: >-
@@ -231,7 +232,7 @@ signatures:
     program: router
     texts:
       - too many open files
-    defect: {issue: openziti/channel#246, fixed: [2.1.0], sure: false}
+    bug: {issue: openziti/channel#246, fixed: [2.1.0], conclusive: false}
     meaning: >-
       Each dial to a controller or router that fails during the hello leaves a socket open. More often, `too many open
       files` means that the limit is too low for the number of clients.
@@ -247,7 +248,7 @@ signatures:
       - router/state.(*ManagerImpl).HandleClientApiSessionTokenUpdate
       - router/xgress_edge.(*edgeClientConn).processTokenUpdate
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#3444, fixed: [2.0.0], since: '1.7.0'}
+    bug: {issue: openziti/ziti#3444, fixed: [2.0.0], since: '1.7.0'}
     meaning: The panic occurs when the OIDC client refreshes its token while both are connected.
     steps:
       - do: Give each client its own identity.
@@ -259,7 +260,7 @@ signatures:
     program: router
     texts:
       - unable to resolve binding '0.0.0.0' on service
-    defect: {issue: openziti/ziti#3511, fixed: [2.0.0], since: '1.7.0'}
+    bug: {issue: openziti/ziti#3511, fixed: [2.0.0], since: '1.7.0'}
     meaning: The router cannot resolve `0.0.0.0` as the binding in a `proxy.v1` config.
     steps:
       - do: Set `binding` to a specific interface name or address.
@@ -271,7 +272,7 @@ signatures:
     program: router
     texts:
       - no xgress edge forwarder for circuit
-    defect: {issue: openziti/ziti#3337, fixed: [2.0.0], since: '1.6.6'}
+    bug: {issue: openziti/ziti#3337, fixed: [2.0.0], since: '1.6.6'}
     meaning: Data arrived just after its circuit closed, which is routine. Fixed versions log this at debug level.
     steps:
       - do: Ignore this message.

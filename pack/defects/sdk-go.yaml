@@ -1,3 +1,4 @@
+# Known bugs in the Go SDK. See "Known bugs" in docs/rules.md.
 version: 1
 
 signatures:
@@ -9,7 +10,7 @@ signatures:
     frames:
       - ziti.(*ContextImpl).runSessionRefresh
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/sdk-golang#431, fixed: [0.30.4]}
+    bug: {issue: openziti/sdk-golang#431, fixed: [0.30.4]}
     meaning: The refresh ran while authentication had failed or was being repeated.
     steps:
       - do: Restart the application, and rebuild it with sdk-golang 0.20.116 or later.
@@ -22,7 +23,7 @@ signatures:
     frames:
       - edge-apis.(*ApiSession).GetAccessHeader
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/sdk-golang#486, fixed: [0.34.0]}
+    bug: {issue: openziti/sdk-golang#486, fixed: [0.34.0]}
     meaning: The application requested its services while unauthenticated.
     steps:
       - do: Restart the application. If you maintain it, rebuild it with sdk-golang 0.23.0 or later.
@@ -34,7 +35,7 @@ signatures:
     program: sdk
     texts:
       - public key not found
-    defect: {issue: openziti/ziti#4116, fixed: [], sure: false}
+    bug: {issue: openziti/ziti#4116, fixed: [], conclusive: false}
     meaning: >-
       Routers do not learn the signing key of a certificate renewed at runtime, so they reject all new sessions.
       Hosting applications retry without backoff until memory or disk runs out.
@@ -48,7 +49,7 @@ signatures:
     program: sdk
     texts:
       - timed out trying to create session to bind service
-    defect: {issue: openziti/sdk-golang#887, fixed: [2.0.0], since: '1.7.0'}
+    bug: {issue: openziti/sdk-golang#887, fixed: [2.0.0], since: '1.7.0'}
     meaning: >-
       In sdk-golang 1.2.8 to 1.5.1, hosting fails permanently if the controller is unreachable for too long during the
       bind.
@@ -62,7 +63,7 @@ signatures:
     program: sdk
     texts:
       - unable to dispatch msg received for unknown edge conn id
-    defect: {issue: openziti/sdk-golang#999, fixed: [2.1.0], sure: false}
+    bug: {issue: openziti/sdk-golang#999, fixed: [2.1.0], conclusive: false}
     meaning: >-
       The hosting application drops the dial instead of rejecting it. With sdk-golang 2.0, it is rejected immediately.
     steps:
@@ -76,7 +77,7 @@ signatures:
     frames:
       - ziti.(*ContextImpl).getEdgeRouterConn
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/sdk-golang#906, fixed: [2.0.0], sure: false}
+    bug: {issue: openziti/sdk-golang#906, fixed: [2.0.0], conclusive: false}
     meaning: The controller did not find the session, and the SDK's record of it has no service.
     steps:
       - do: Restart the application, and rebuild it with sdk-golang 1.7.0 or later.
@@ -89,7 +90,7 @@ signatures:
     frames:
       - edge-apis.(*ClientTransportPoolRandom).TryTransportForF
     panic: chan receive
-    defect: {issue: openziti/sdk-golang#817, fixed: [1.6.16, 1.7.0]}
+    bug: {issue: openziti/sdk-golang#817, fixed: [1.6.16, 1.7.0]}
     meaning: >-
       A request made while all controllers are briefly unreachable blocks indefinitely, along with its callers. The
       hang is visible in a goroutine dump.
@@ -103,7 +104,7 @@ signatures:
     program: sdk
     texts:
       - payload dropped
-    defect: {issue: openziti/sdk-golang#784, fixed: [1.6.7], since: '1.6.6'}
+    bug: {issue: openziti/sdk-golang#784, fixed: [1.6.7], since: '1.6.6'}
     meaning: The channel was busy during a retransmission, and the payload is resent later.
     steps:
       - do: Ignore this message.
@@ -115,7 +116,7 @@ signatures:
     program: sdk
     texts:
       - {text: 'unable to refresh apiSession, error type *oidc.Error, will retry', level: info}
-    defect: {issue: openziti/sdk-golang#777, fixed: [1.6.6]}
+    bug: {issue: openziti/sdk-golang#777, fixed: [1.6.6]}
     meaning: >-
       After sleep or a long outage, sdk-golang 1.2.0 retries the refresh indefinitely instead of authenticating again.
     steps:
@@ -130,7 +131,7 @@ signatures:
     program: sdk
     texts:
       - crypto failed on msg of size=
-    defect: {issue: openziti/sdk-golang#659, fixed: [1.4.0], sure: false}
+    bug: {issue: openziti/sdk-golang#659, fixed: [1.4.0], conclusive: false}
     meaning: When several threads write to one connection, the peer cannot decrypt the data and the connection closes.
     steps:
       - do: Serialize writes to each connection, or rebuild the sending application with sdk-golang 0.23.45 or later.

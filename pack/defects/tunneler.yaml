@@ -1,3 +1,4 @@
+# Known bugs in the Go tunneler. See "Known bugs" in docs/rules.md.
 version: 1
 
 signatures:
@@ -9,7 +10,7 @@ signatures:
     frames:
       - ziti.(*ContextImpl).runSessionRefresh
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/sdk-golang#431, fixed: [0.30.4]}
+    bug: {issue: openziti/sdk-golang#431, fixed: [0.30.4]}
     meaning: The refresh ran while authentication had failed or was being repeated.
     steps:
       - do: Restart the tunneler if it has not restarted automatically.
@@ -21,7 +22,7 @@ signatures:
     program: tunnel
     texts:
       - failed to parse url[ws://%s]
-    defect: {issue: openziti/sdk-golang#409, fixed: [0.28.1], since: '0.28.0'}
+    bug: {issue: openziti/sdk-golang#409, fixed: [0.28.1], since: '0.28.0'}
     meaning: The message repeats, but connections over the router's other address still work.
     steps:
       - do: Change the router's listener from `ws` to `wss`, or ignore the message.
@@ -33,7 +34,7 @@ signatures:
     program: tunnel
     frames:
       - ziti.(*contextImpl).OnClose
-    defect: {issue: openziti/sdk-golang#393, fixed: [0.28.0], since: '0.17.6'}
+    bug: {issue: openziti/sdk-golang#393, fixed: [0.28.0], since: '0.17.6'}
     meaning: >-
       The API session ended while a router connection was still open, and no new connections are served. A goroutine
       dump shows it waiting for a lock.
@@ -47,7 +48,7 @@ signatures:
     program: tunnel
     texts:
       - connection is not end-to-end-encrypted
-    defect: {issue: openziti/fabric#350, fixed: [0.25.5], since: '0.25.4', sure: false}
+    bug: {issue: openziti/fabric#350, fixed: [0.25.5], since: '0.25.4', conclusive: false}
     meaning: >-
       On multi-router paths, a 0.25.4 controller loses the hosting application's key unless the terminating router
       responds last. Hosting without encryption causes the same error.
@@ -62,7 +63,7 @@ signatures:
     frames:
       - edge/tunnel/intercept/tproxy.(*tProxy).port
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/edge#843, fixed: [0.24.0]}
+    bug: {issue: openziti/edge#843, fixed: [0.24.0]}
     meaning: The panic occurs in tproxy mode when the service has no TCP intercept.
     steps:
       - do: Add `tcp` to `protocols` in the service's intercept config.
@@ -74,7 +75,7 @@ signatures:
     program: tunnel
     texts:
       - received %v bytes for conn %v -> %v
-    defect: {issue: openziti/edge#822, fixed: [0.22.8], sure: false}
+    bug: {issue: openziti/edge#822, fixed: [0.22.8], conclusive: false}
     meaning: The messages are harmless. The fix covers tproxy mode only, so proxy mode still logs them.
     steps:
       - do: Ignore the messages, or set the log level to warning.
@@ -88,7 +89,7 @@ signatures:
       - edge/tunnel.Run
       - edge/tunnel.(*contextProvider).TunnelService
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/sdk-golang#155, fixed: [0.20.1]}
+    bug: {issue: openziti/sdk-golang#155, fixed: [0.20.1]}
     meaning: Both attempts failed despite each having a new session.
     steps:
       - do: Restart the tunneler if it has not restarted automatically.
@@ -100,7 +101,7 @@ signatures:
     program: tunnel
     texts:
       - too many open files
-    defect: {issue: openziti/edge#534, fixed: [0.19.0], sure: false}
+    bug: {issue: openziti/edge#534, fixed: [0.19.0], conclusive: false}
     meaning: >-
       In tproxy mode, every UDP flow leaves a socket open. Without UDP intercepts, `too many open files` means that
       the limit is too low.
@@ -116,7 +117,7 @@ signatures:
       - edge/tunnel/intercept.(*ServiceListener).removeService
       - edge/tunnel/intercept.(*ServiceListener).HandleServicesChange
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/edge#517, fixed: [0.18.9]}
+    bug: {issue: openziti/edge#517, fixed: [0.18.9]}
     meaning: Updating the service triggers the same panic.
     steps:
       - do: Restart the tunneler if it has not restarted automatically.
@@ -128,7 +129,7 @@ signatures:
     program: tunnel
     texts:
       - 'failed key exchange: bad point length: 0, expected 32'
-    defect: {issue: openziti/edge#349, fixed: [0.17.0]}
+    bug: {issue: openziti/edge#349, fixed: [0.17.0]}
     meaning: >-
       Key exchange fails on every dial when a service without end-to-end encryption has an `edge_transport`
       terminator.
@@ -143,7 +144,7 @@ signatures:
     frames:
       - ziti.(*contextImpl).connectEdgeRouter
     panic: chan send (nil chan)
-    defect: {issue: openziti/sdk-golang#84, fixed: [0.16.2]}
+    bug: {issue: openziti/sdk-golang#84, fixed: [0.16.2]}
     meaning: Memory use grows steadily, and the blocked goroutines are visible in a dump.
     steps:
       - do: Restart the tunneler before it runs out of memory.
@@ -155,7 +156,7 @@ signatures:
     program: tunnel
     texts:
       - public key not found
-    defect: {issue: openziti/ziti#4116, fixed: [], sure: false}
+    bug: {issue: openziti/ziti#4116, fixed: [], conclusive: false}
     meaning: >-
       Routers do not learn the signing key of a certificate renewed at runtime, so they reject all new sessions.
       Hosting tunnelers retry without backoff.
@@ -169,7 +170,7 @@ signatures:
     program: tunnel
     texts:
       - hostname %s already assigned (%s)
-    defect: {issue: openziti/ziti#3867, fixed: [1.6.18, 2.0.1, 2.1.0], sure: false}
+    bug: {issue: openziti/ziti#3867, fixed: [1.6.18, 2.0.1, 2.1.0], conclusive: false}
     meaning: >-
       Only the first service gets an iptables rule, so connections to the second time out. In fixed versions, the
       message is harmless.
@@ -183,7 +184,7 @@ signatures:
     program: tunnel
     texts:
       - timed out trying to create session to bind service
-    defect: {issue: openziti/sdk-golang#887, fixed: [2.0.0], since: '1.7.0'}
+    bug: {issue: openziti/sdk-golang#887, fixed: [2.0.0], since: '1.7.0'}
     meaning: >-
       If the controller is unreachable for too long during the bind, the tunneler does not host that service until it
       restarts.
@@ -197,7 +198,7 @@ signatures:
     program: tunnel
     texts:
       - can not intercept services in host mode
-    defect: {issue: openziti/ziti#3154, fixed: [1.6.5], sure: false}
+    bug: {issue: openziti/ziti#3154, fixed: [1.6.5], conclusive: false}
     meaning: >-
       The message is logged for every service, although host mode never intercepts. Fixed versions log it only for
       services with an intercept config.
@@ -211,7 +212,7 @@ signatures:
     program: tunnel
     texts:
       - stopping pipe
-    defect: {issue: openziti/ziti#3648, fixed: [2.0.0], since: '1.6.6', sure: false}
+    bug: {issue: openziti/ziti#3648, fixed: [2.0.0], since: '1.6.6', conclusive: false}
     meaning: >-
       `stopping pipe` is logged twice per connection. The message with `zitiConn` in `dst-local` has the router's ID
       in `circuitId`, which looks like one endless circuit.
@@ -225,7 +226,7 @@ signatures:
     program: tunnel
     texts:
       - {text: 'unable to refresh apiSession, will retry', level: info}
-    defect: {issue: openziti/sdk-golang#777, fixed: [1.6.6], sure: false}
+    bug: {issue: openziti/sdk-golang#777, fixed: [1.6.6], conclusive: false}
     meaning: >-
       After sleep or a long outage, the tunneler retries the refresh indefinitely instead of authenticating again. The
       message is normal while the controller is unreachable.
@@ -240,7 +241,7 @@ signatures:
     frames:
       - ziti.(*ContextImpl).getEdgeRouterConn
     panic: concurrent map iteration and map write
-    defect: {issue: openziti/sdk-golang#689, fixed: [1.6.0]}
+    bug: {issue: openziti/sdk-golang#689, fixed: [1.6.0]}
     meaning: Simultaneous dials or binds trigger `concurrent map iteration and map write`.
     steps:
       - do: Restart the tunneler, and start services one at a time.
@@ -252,7 +253,7 @@ signatures:
     program: tunnel
     texts:
       - could not refresh api session, current api session is nil
-    defect: {issue: openziti/sdk-golang#573, fixed: [1.1.4], sure: false}
+    bug: {issue: openziti/sdk-golang#573, fixed: [1.1.4], conclusive: false}
     meaning: >-
       The tunneler keeps trying to refresh a nil API session. Fixed versions append `authenticating` to the message
       and re-authenticate.
@@ -266,7 +267,7 @@ signatures:
     program: tunnel
     texts:
       - unable to decode service config structure
-    defect: {issue: openziti/ziti#1873, fixed: [0.34.2], sure: false}
+    bug: {issue: openziti/ziti#1873, fixed: [0.34.2], conclusive: false}
     meaning: >-
       An interval or timeout written as a string, such as `5s`, fails to parse. Any other invalid service config value
       causes the same error.
@@ -280,7 +281,7 @@ signatures:
     program: tunnel
     frames:
       - tunnel/intercept.(*ServiceListenerGroup).WaitForShutdown
-    defect: {issue: openziti/ziti#1505, fixed: [0.31.1], sure: false}
+    bug: {issue: openziti/ziti#1505, fixed: [0.31.1], conclusive: false}
     meaning: >-
       The process deadlocks until it is killed at the stop timeout. In a goroutine dump, waiting for a lock indicates
       this bug; waiting for a signal is normal.
@@ -295,7 +296,7 @@ signatures:
     frames:
       - ziti/tunnel.runHost
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#972, fixed: [0.27.3]}
+    bug: {issue: openziti/ziti#972, fixed: [0.27.3]}
     meaning: The nil pointer dereference also affects `ziti tunnel proxy`.
     steps:
       - do: Upgrade to 0.27.3 or later.
@@ -308,7 +309,7 @@ signatures:
     frames:
       - ziti/tunnel.runProxy
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/ziti#972, fixed: [0.27.3]}
+    bug: {issue: openziti/ziti#972, fixed: [0.27.3]}
     meaning: The nil pointer dereference also affects `ziti tunnel host`.
     steps:
       - do: Upgrade to 0.27.3 or later.

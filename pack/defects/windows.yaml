@@ -1,3 +1,4 @@
+# Known bugs in Ziti Desktop Edge for Windows. See "Known bugs" in docs/rules.md.
 version: 1
 
 signatures:
@@ -8,7 +9,7 @@ signatures:
     program: desktop-win
     frames:
       - ZitiDesktopEdge.MainMenu.OpenLogFile
-    defect: {issue: openziti/desktop-edge-win#1029, fixed: [2.11.2.6], sure: false}
+    bug: {issue: openziti/desktop-edge-win#1029, fixed: [2.11.2.6], conclusive: false}
     meaning: The UI's log directory is missing. The tunnel keeps running.
     steps:
       - do: Restart the `ziti-monitor` service to create the directory.
@@ -21,7 +22,7 @@ signatures:
     frames:
       - Lada.Windows.Input.MouseWheelController.MouseHorizontalWheelHook
     panic: System.OverflowException
-    defect: {issue: openziti/desktop-edge-win#823, fixed: [2.10.6.0]}
+    bug: {issue: openziti/desktop-edge-win#823, fixed: [2.10.6.0]}
     meaning: Scrolling through a long service list throws `System.OverflowException`. The tunnel keeps running.
     steps:
       - do: Reopen the UI.
@@ -35,7 +36,7 @@ signatures:
       - unsupported EC key size[2048]
       - ']: The parameter is incorrect'
       - ']: Keyset does not exist'
-    defect: {issue: openziti/desktop-edge-win#852, fixed: [2.7.1.7], sure: false}
+    bug: {issue: openziti/desktop-edge-win#852, fixed: [2.7.1.7], conclusive: false}
     meaning: Some Windows hosts cannot hold the identity's key in the key store, so the identity cannot be added.
     steps:
       - do: Add the identity without the key store, an option in UI versions 2.6.0 and later.
@@ -47,7 +48,7 @@ signatures:
     program: desktop-win
     texts:
       - 'TPM 2.0: Structure is wrong size'
-    defect: {issue: openziti/desktop-edge-win#821, fixed: [2.7.1.7], sure: false}
+    bug: {issue: openziti/desktop-edge-win#821, fixed: [2.7.1.7], conclusive: false}
     meaning: >-
       The TPM fails to sign with the key, so every controller connection fails. Fixed versions no longer store keys
       there, but existing identities stay broken.
@@ -62,7 +63,7 @@ signatures:
     frames:
       - ZitiDesktopEdge.MainWindow.BlurbAction
     panic: System.ComponentModel.Win32Exception
-    defect: {issue: openziti/desktop-edge-win#846, fixed: [2.7.1.6]}
+    bug: {issue: openziti/desktop-edge-win#846, fixed: [2.7.1.6]}
     meaning: Dismissing the error dialog triggers the crash. The tunnel keeps running.
     steps:
       - do: Reopen the UI, and find the enrollment error in the service log.

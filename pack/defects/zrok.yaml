@@ -1,3 +1,4 @@
+# Known bugs in zrok. See "Known bugs" in docs/rules.md.
 version: 1
 
 signatures:
@@ -9,7 +10,7 @@ signatures:
     frames:
       - main.mustGetEnvironmentAuth
     panic: environment is not enabled; run 'zrok2 enable' first
-    defect: {issue: openziti/zrok#1180, fixed: []}
+    bug: {issue: openziti/zrok#1180, fixed: []}
     meaning: The command needs an enabled environment, and zrok reports this usage error as a panic.
     steps:
       - do: Run `zrok2 enable TOKEN`.
@@ -23,7 +24,7 @@ signatures:
       - go-m1cpu._Cfunc_initialize
       - go-m1cpu.init.0
     panic: 'SIGSEGV: segmentation violation'
-    defect: {issue: openziti/zrok#1229, fixed: [2.0.3]}
+    bug: {issue: openziti/zrok#1229, fixed: [2.0.3]}
     meaning: Every `zrok` command crashes at startup, before doing any work.
     steps:
       - do: Upgrade to 2.0.3 or later.
@@ -37,7 +38,7 @@ signatures:
       - endpoints/publicProxy.NewHTTP
       - main.(*accessPublicCommand).run
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/zrok#1032, fixed: [1.1.2], since: '1.1.0'}
+    bug: {issue: openziti/zrok#1032, fixed: [1.1.2], since: '1.1.0'}
     meaning: The frontend dereferences a nil pointer when its config omits `oauth`.
     steps:
       - do: Upgrade to 1.1.2 or later, or add an `oauth` section.
@@ -50,7 +51,7 @@ signatures:
     frames:
       - main.(*shareReservedCommand).run
     panic: index out of range [0] with length 0
-    defect: {issue: openziti/zrok#740, fixed: [0.4.41]}
+    bug: {issue: openziti/zrok#740, fixed: [0.4.41]}
     meaning: The command does not check for its required argument.
     steps:
       - do: 'Pass the token: `zrok share reserved TOKEN`.'
@@ -63,7 +64,7 @@ signatures:
     frames:
       - main.(*statusCommand).run
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/zrok#383, fixed: [0.4.4]}
+    bug: {issue: openziti/zrok#383, fixed: [0.4.4]}
     meaning: '`zrok status` and other commands fail on a host where zrok has never been used.'
     steps:
       - do: Upgrade to 0.4.4 or later.
@@ -77,7 +78,7 @@ signatures:
       - bubbletea.(*Program).Send
       - main.(*enableCommand).run
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/zrok#244, fixed: [0.3.2]}
+    bug: {issue: openziti/zrok#244, fixed: [0.3.2]}
     meaning: >-
       The response arrived before the terminal UI was ready. The environment exists on the server but was not saved
       locally.
@@ -93,7 +94,7 @@ signatures:
       - bubbletea.(*Program).Send
       - main.(*shareModel).Write
     panic: invalid memory address or nil pointer dereference
-    defect: {issue: openziti/zrok#174, fixed: [0.3.0], since: '0.3.0-rc1'}
+    bug: {issue: openziti/zrok#174, fixed: [0.3.0], since: '0.3.0-rc1'}
     meaning: Running `zrok share` or `zrok access` with `-v` in a terminal triggers the panic.
     steps:
       - do: Omit `-v`, or add `--headless`.

@@ -1,3 +1,4 @@
+# ziti-edge-tunnel connection errors.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: clients
     severity: error
     program: sdk-c
-    attempt: dial a service
+    operation: dial a service
     texts:
       - 'failed to establish encryption: crypto method mismatch: peer[%s] != local[%s]' # ziti-sdk-c/library/connect.c, from 1.17.0
       - 'failed to establish crypto: crypto method mismatch: peer[%s] != local[%s]' # ziti-sdk-c/library/bind.c, from 1.17.0
@@ -50,7 +51,7 @@ signatures:
       - 'message/state corruption hash[%s' # ziti-sdk-c/library/connect.c
       - 'crypto failed: %s' # sdk-golang/ziti/edge/impl, until 0.13
     capture: [ctx, connId, marker, service]
-    normal: One failure is expected after changing the service's encryption setting.
+    harmless-note: One failure is expected after changing the service's encryption setting.
     retried: {subject: [service]}
     meaning: The client and the hosting application could not negotiate encryption, so the connection was closed.
     causes:
@@ -70,17 +71,17 @@ signatures:
       - do: Check the service's terminators for the `transport` binding, which does not support end-to-end encryption.
         command: ziti edge list terminators 'service.name="{service}"'
       - do: If there is one, host the service with a tunneler or a router's built-in tunneler instead.
-        danger: do not disable encryption as a workaround; routers on the path could then read the traffic.
+        warning: do not disable encryption as a workaround; routers on the path could then read the traffic.
       - do: If the encryption setting has just changed, restart the hosting tunneler.
         command: sudo systemctl restart ziti-edge-tunnel
-        machine: the hosting tunneler's host
-        danger: this drops all connections through the tunneler, for every identity.
+        run-on: the hosting tunneler's host
+        warning: this drops all connections through the tunneler, for every identity.
       - do: If any routers run 2.1.0-pre1 or 2.1.0-pre2, move them to a different version.
-        danger: restarting a router drops the connections through it.
+        warning: restarting a router drops the connections through it.
         versions: '>=2.1.0-pre1 <=2.1.0-pre2'
       - do: If the error persists, run the same version and encryption method on both ends.
-        danger: upgrading restarts the tunneler and drops its connections.
-    beside: >-
+        warning: upgrading restarts the tunneler and drops its connections.
+    see-also: >-
       The peer logs the same marker. Related bugs: openziti/ziti-sdk-c#644 (2024) caused `crypto error` until the
       hosting tunneler reconnected, and openziti/ziti#4287 affects routers 2.1.0-pre1 and 2.1.0-pre2 but not 2.0.3 or
       earlier.
@@ -90,7 +91,7 @@ signatures:
     category: clients
     severity: error
     program: sdk-c
-    attempt: carry data
+    operation: forward data
     texts:
       - message/state corruption hash[%s] # ziti-sdk-c/library/connect.c, from 0.36.4
       - 'decryption failed: %s' # ziti-sdk-c/library/connect.c, from 1.17.0
@@ -104,7 +105,7 @@ signatures:
     steps:
       - do: Reconnect. No config change is needed.
       - do: If the error recurs, report it at github.com/openziti/ziti-sdk-c with logs from both ends and the routers.
-    beside: The peer logs the same marker, and routers log the circuit under `connId`.
+    see-also: The peer logs the same marker, and routers log the circuit under `connId`.
 
   - id: connection-leftovers
     title: Connection closed with data still in flight
@@ -138,14 +139,14 @@ signatures:
     category: clients
     severity: info
     program: sdk-c
-    attempt: dial a service
+    operation: dial a service
     texts:
       - could not find waiter for reply_to = %s ct[%s] # ziti-sdk-c/library/channel.c, from 1.5.0
     capture: [channel, replyTo]
     meaning: >-
       The request was usually a dial that hit its 10-second timeout. `StateClosedType` means that the dial failed;
       `StateConnectedType` means that it succeeded too late.
-    beside: >-
+    see-also: >-
       `reply_to` matches `chSeq` in the router's log, where `failed to dial fabric` gives the reason. The client first
       logs `failed to establish connection to service[…]` with the same `ch[N]`.
 
@@ -154,20 +155,20 @@ signatures:
     category: clients
     severity: info
     program: edge-tunnel
-    attempt: carry data
+    operation: forward data
     texts:
       - 'ziti_write failed: service=%s, client=%s, ret=%s' # ziti-tunnel-sdk-c/lib/ziti-tunnel/tunnel_tcp.c
       - 'ziti_write(ziti_conn[%s]) failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c
     capture: [service, client]
     meaning: The connection lost its path through the overlay, so the application sees a reset.
-    beside: A burst of these means that the edge router connection or API session was lost.
+    see-also: A burst of these means that the edge router connection or API session was lost.
 
   - id: tunneler-connection-limit
     title: Tunneler reached its connection limit
     category: clients
     severity: error
     program: edge-tunnel
-    attempt: dial a service
+    operation: dial a service
     texts:
       - failed to allocate tcp pcb - TCP connection limit is %s # ziti-tunnel-sdk-c/lib/ziti-tunnel/tunnel_tcp.c
       - unable to allocate UDP pcb - UDP connection limit is %s # ziti-tunnel-sdk-c/lib/ziti-tunnel/tunnel_udp.c
@@ -180,27 +181,27 @@ signatures:
     steps:
       - do: Find the service with the most open connections.
         command: ziti-edge-tunnel ip_dump
-        machine: the tunneler's host (with sudo on Linux)
+        run-on: the tunneler's host (with sudo on Linux)
         versions: '>=1.1.4'
       - do: Stop the application that is holding them open.
-        machine: the tunneler's host
-        danger: this drops the application's connections.
+        run-on: the tunneler's host
+        warning: this drops the application's connections.
       - do: If the load is legitimate, spread it over more tunnelers or use a router's built-in tunneler.
-    beside: Applications see only a connection timeout.
+    see-also: Applications see only a connection timeout.
 
   - id: tunneler-buffers-exhausted
     title: 'Tunneler is dropping packets: buffers exhausted'
     category: clients
     severity: warning
     program: edge-tunnel
-    attempt: carry data
+    operation: forward data
     texts:
       - pbuf_alloc failed. dropping packets until pbufs become available # ziti-tunnel-sdk-c/lib/ziti-tunnel/lwip/netif_shim.c, from 1.5.3
       - 'ziti_write stalled: dropping UDP packets until buffers are released service=%s, client=%s, ret=%s' # ziti-tunnel-sdk-c/lib/ziti-tunnel/ziti_tunnel.c, from 1.5.3
       - 'ziti_write stalled: dropping UDP packet service=%s, client=%s, ret=%s' # ziti-tunnel-sdk-c/lib/ziti-tunnel/tunnel_udp.c, until 1.5.2
       - sndqueuelen limit reached (%s > %s) # ziti-tunnel-sdk-c/lib/ziti-tunnel/tunnel_tcp.c
     capture: [service, client]
-    normal: Short bursts that end with `pbufs are now available` or `ziti_write un-stalled` are harmless.
+    harmless-note: Short bursts that end with `pbufs are now available` or `ziti_write un-stalled` are harmless.
     harmless:
       - {then: [client-buffers-free], within: 1m}
     meaning: Packets are arriving faster than the tunneler can forward them.
@@ -213,7 +214,7 @@ signatures:
     steps:
       - do: Search the log for `write delay`, which indicates a slow path to the edge router.
         command: journalctl -u ziti-edge-tunnel -o cat | grep 'write delay'
-        machine: the tunneler's host (Linux package)
+        run-on: the tunneler's host (Linux package)
       - do: Reduce traffic or host load. TCP recovers automatically, but dropped UDP packets are not resent.
 
   - id: host-connection-trouble
@@ -221,7 +222,7 @@ signatures:
     category: clients
     severity: warning
     program: edge-tunnel
-    attempt: connect to the server behind a service
+    operation: connect to a backend server
     texts:
       - 'closing server fd[%s]: failed to accept client [%s/%s]' # ziti-sdk-c/library/zitilib.c
       - 'failed to bridge ziti connection: %s' # ziti-sdk-c/library/conn_bridge.c
@@ -251,7 +252,7 @@ signatures:
       - 'ziti_accept failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - 'ziti_write failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
       - 'ziti_write to %s failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, older releases
-    normal: Isolated messages are expected when a client or server closes its connection.
+    harmless-note: Isolated messages are expected when a client or server closes its connection.
     retried: {noise: 10}
     meaning: >-
       One inbound connection could not be bridged to the backend server, or broke mid-transfer. The service is still
@@ -266,7 +267,7 @@ signatures:
     steps:
       - do: Test the connection to the backend server.
         command: nc -vz {.host} {.port}
-        machine: the hosting tunneler's host
+        run-on: the hosting tunneler's host
         stage: connect
       - do: If the server is reachable and the errors persist, read its log for the same time.
 
@@ -275,7 +276,7 @@ signatures:
     category: clients
     severity: error
     program: sdk-c
-    attempt: dial a service
+    operation: dial a service
     texts:
       - no service for target address[%s:%s] # ziti-sdk-c/library/zitilib/zl_connect.c
       - no service for target address[%s:%s:%s] # ziti-sdk-c/library/zitilib.c

@@ -1,3 +1,4 @@
+# ziti-edge-tunnel DNS, route and network interface errors.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: clients
     severity: critical
     program: edge-tunnel
-    attempt: set up interception
+    operation: set up interception
     texts:
       - 'failed to open network interface: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - 'tun initialization failed: %s' # edge/tunnel/intercept/tun/tun.go, until 0.17
@@ -27,28 +28,28 @@ signatures:
     steps:
       - do: Check that the TUN device exists.
         command: ls -l /dev/net/tun
-        machine: the client (Linux)
+        run-on: the client (Linux)
       - do: If it is missing, load the `tun` kernel module.
         command: sudo modprobe tun
-        machine: the client (Linux, not in a container)
+        run-on: the client (Linux, not in a container)
       - do: Start the tunneler as a service or as root.
         command: sudo systemctl start ziti-edge-tunnel
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
       - do: If the tunneler runs in a container, add the TUN device and `NET_ADMIN`.
         command: docker run --device /dev/net/tun --cap-add NET_ADMIN -v {.volume}:/ziti-edge-tunnel openziti/ziti-edge-tunnel
-        machine: the container host
-        danger: >-
+        run-on: the container host
+        warning: >-
           if the old container has no volume, copy /ziti-edge-tunnel out of it first, or its identity will be lost.
       - do: If you only host services, use `run-host`, which needs no TUN device or privileges.
         command: ziti-edge-tunnel run-host -I {.directory}
-        machine: the client
+        run-on: the client
 
   - id: tunneler-dns-refused-by-system
     title: Tunneler cannot register its nameserver with systemd-resolved
     category: clients
     severity: error
     program: edge-tunnel
-    attempt: resolve names
+    operation: resolve DNS names
     texts:
       - 'Failure calling method: %s for link: (%s): (%s, %s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, from 0.20.10
       - 'cmd{/usr/bin/resolvectl dns %s} failed: %s/%s/%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/tun.c
@@ -74,24 +75,24 @@ signatures:
     steps:
       - do: Check for the package's polkit rule, `ziti-edge-tunnel.rules` or `.pkla`.
         command: sudo ls /usr/share/polkit-1/rules.d /var/lib/polkit-1/localauthority/10-vendor.d
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
       - do: Check the systemd version. The rule needs 243 or later.
         command: systemctl --version
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
       - do: >-
           If the rule is missing, restore it. Polkit before 0.106 needs the `.pkla` file in the `10-vendor.d`
           directory instead.
         command: sudo cp /opt/openziti/share/ziti-edge-tunnel.rules.sample /usr/share/polkit-1/rules.d/ziti-edge-tunnel.rules
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
       - do: If systemd is older than 243, add `User=root` under `[Service]`.
         command: sudo systemctl edit ziti-edge-tunnel
-        machine: the client (Linux package)
-        danger: this gives the tunneler full root privileges on the host.
+        run-on: the client (Linux package)
+        warning: this gives the tunneler full root privileges on the host.
       - do: Restart the tunneler.
         command: sudo systemctl restart ziti-edge-tunnel
-        machine: the client (Linux package)
-        danger: this drops all connections through the tunneler, for every identity.
-    beside: >-
+        run-on: the client (Linux package)
+        warning: this drops all connections through the tunneler, for every identity.
+    see-also: >-
       `resolvectl status` shows no DNS server on the TUN interface. `Attempted to call unknown method` only reports an
       unsupported option. See openziti/ziti-tunnel-sdk-c#752 for distributions where the rule fails.
 
@@ -100,7 +101,7 @@ signatures:
     category: clients
     severity: critical
     program: edge-tunnel
-    attempt: resolve names
+    operation: resolve DNS names
     texts:
       - Refusing to alter DNS configuration. /etc/resolv.conf is a symlink to systemd-resolved, but no systemd resolver succeeded # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/tun.c, from 0.20.4
     meaning: The tunneler could not register as a resolver, so this host is not intercepting or hosting any services.
@@ -112,25 +113,25 @@ signatures:
     steps:
       - do: Check that systemd-resolved is running.
         command: systemctl status systemd-resolved
-        machine: the client
+        run-on: the client
       - do: If it is stopped, enable it. The tunneler service then starts automatically.
         command: sudo systemctl enable --now systemd-resolved
-        machine: the client
+        run-on: the client
       - do: If the tunneler runs in a container, mount the host's `/var/run/dbus/system_bus_socket`.
         command: docker run --network host --device /dev/net/tun --cap-add NET_ADMIN -v /var/run/dbus/system_bus_socket:/var/run/dbus/system_bus_socket -v {.volume}:/ziti-edge-tunnel openziti/ziti-edge-tunnel
-        machine: the container host
-        danger: >-
+        run-on: the container host
+        warning: >-
           if the old container has no volume, copy /ziti-edge-tunnel out of it first, or its identity will be lost.
       - do: If you only host services, use `run-host`, which does not configure DNS.
         command: ziti-edge-tunnel run-host -I {.directory}
-        machine: the client
+        run-on: the client
 
   - id: tunneler-dns-not-set
     title: Tunneler cannot update /etc/resolv.conf
     category: clients
     severity: error
     program: edge-tunnel
-    attempt: resolve names
+    operation: resolve DNS names
     texts:
       - {text: 'cannot open %s: %s', file: ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c} # from 0.22.0
       - 'run as ''root'' or manually update your resolver configuration. Ziti DNS must be the first resolver: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, from 0.22.0
@@ -155,23 +156,23 @@ signatures:
     steps:
       - do: Inspect /etc/resolv.conf.
         command: ls -l /etc/resolv.conf; cat /etc/resolv.conf
-        machine: the client
+        run-on: the client
       - do: Back up the file and add the logged address as the first `nameserver`, keeping the others.
         command: sudo cp -n /etc/resolv.conf /etc/resolv.conf.old && sudo sed -i --follow-symlinks '1i nameserver {address}' /etc/resolv.conf
-        machine: the client
-        danger: >-
+        run-on: the client
+        warning: >-
           all DNS lookups stall for seconds while the tunneler is stopped, so remove the entry if you uninstall it.
           DHCP or NetworkManager may overwrite the file.
       - do: If you want DNS configured automatically, use systemd-resolved or run the tunneler as root.
-        machine: the client
-        danger: running as root gives the tunneler full privileges on the host.
+        run-on: the client
+        warning: running as root gives the tunneler full privileges on the host.
 
   - id: tunneler-dns-fallback
     title: Tunneler fell back to editing /etc/resolv.conf
     category: clients
     severity: info
     program: edge-tunnel
-    attempt: resolve names
+    operation: resolve DNS names
     texts:
       - Adding ziti resolver to /etc/resolv.conf. Ziti DNS functionality may be impaired # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/tun.c, from 0.20.4
       - libsystemd resolver unsuccessful. Falling back to legacy resolvers # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, from 0.20.11
@@ -183,7 +184,7 @@ signatures:
     category: clients
     severity: error
     program: edge-tunnel
-    attempt: resolve names
+    operation: resolve DNS names
     texts:
       - DNS ip pool exhausted (%s IPs). Try rerunning with larger DNS range. # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c, from 0.19.10
       - no IPs available after scanning entire pool # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c, from 0.19.10
@@ -195,15 +196,15 @@ signatures:
     steps:
       - do: Check the configured range. The default, 100.64.0.1/10, has millions of addresses.
         command: grep ZITI_DNS_IP_RANGE /opt/openziti/etc/ziti-edge-tunnel.env
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
       - do: Set a larger range in the env file or with `--dns-ip-range`.
         command: sudo sed -i 's|^ZITI_DNS_IP_RANGE=.*|ZITI_DNS_IP_RANGE=100.64.0.1/10|' /opt/openziti/etc/ziti-edge-tunnel.env
-        machine: the client (Linux package)
-        danger: do not overlap a network that this host uses; that network would become unreachable.
+        run-on: the client (Linux package)
+        warning: do not overlap a network that this host uses; that network would become unreachable.
       - do: Restart the tunneler.
         command: sudo systemctl restart ziti-edge-tunnel
-        machine: the client (Linux package)
-        danger: >-
+        run-on: the client (Linux package)
+        warning: >-
           this drops all connections through the tunneler, for every identity. Intercepted names get new addresses, so
           restart applications that cache them.
 
@@ -212,7 +213,7 @@ signatures:
     category: clients
     severity: warning
     program: edge-tunnel
-    attempt: resolve names
+    operation: resolve DNS names
     texts:
       - failed to query[%s] upstream DNS server # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c, from 0.17.24
       - 'DNS resolve error: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel/ziti_tunnel.c, older releases
@@ -225,7 +226,7 @@ signatures:
       - 'unexpected DNS response: too large' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c
       - upstream address[%s] is not IP format # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c
     capture: [server]
-    normal: This is expected during a network change.
+    harmless-note: This is expected during a network change.
     retried: {limit: 10m, success: [client-reached-controller, client-reached-router]}
     meaning: Queries for non-Ziti names are forwarded upstream, so ordinary DNS resolution may fail on this host.
     causes:
@@ -234,17 +235,17 @@ signatures:
     steps:
       - do: Check that the host has a network route.
         command: ip route
-        machine: the client
+        run-on: the client
       - do: If `--dns-upstream` is set, correct or remove it.
-        machine: the client
-        danger: this requires a tunneler restart, which drops its connections.
+        run-on: the client
+        warning: this requires a tunneler restart, which drops its connections.
 
   - id: tunneler-dns-proxy-failed
     title: Tunneler cannot proxy DNS queries for a wildcard domain
     category: clients
     severity: warning
     program: edge-tunnel
-    attempt: resolve names
+    operation: resolve DNS names
     texts:
       - failed to establish proxy resolve connection for domain[%s] # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c, from 0.17.25
       - 'proxy resolve connection failed: %s(%s)' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c, from 0.17.25
@@ -269,12 +270,12 @@ signatures:
     title: Tunneler failed to update a route
     category: clients
     severity: warning
-    vague: true
+    symptom: true
     program: edge-tunnel
-    attempt: set up interception
+    operation: set up interception
     texts:
       - 'cmd{%s} failed: %s/%s/%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/utils.c
-      - 'cmd{%s} failed: %s/%s/File exists' # the same: the number is left over from an earlier call, and no reason
+      - 'cmd{%s} failed: %s/%s/File exists' # the error number is stale and does not give the cause
       - 'cmd{ip route add %s dev %s} failed: %s/%s/%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/tun.c
       - route updates failed %s/%s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/tun.c, from 0.22.0
       - failed to retrieve destination route # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/tun.c, from 0.22.0
@@ -299,7 +300,7 @@ signatures:
       - 'tap: failed to add route ''%s'': %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tap.c
       - 'tap: failed to delete route ''%s'': %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tap.c
     capture: [route]
-    normal: >-
+    harmless-note: >-
       On Windows, a steadily repeating exclusion route failure is harmless unless an intercepted range contains a
       controller or router. Disregard `completed successfully` in the error.
     harmless:
@@ -324,21 +325,21 @@ signatures:
       - do: If all services work, ignore this message.
       - do: If a service fails, check that its address routes to the tunneler's interface. Use `route print` on Windows.
         command: ip route get {.address}
-        machine: the client
+        run-on: the client
       - do: If another VPN client owns the route, stop that client and retry.
-        machine: the client
-        danger: this drops connections through that VPN.
+        run-on: the client
+        warning: this drops connections through that VPN.
 
   - id: tunneler-packets-with-wrong-length
     title: Tunneler is dropping IP packets with an invalid length
     category: clients
     severity: error
     program: edge-tunnel
-    attempt: intercept a service
+    operation: intercept a service
     texts:
       - IP (len %s) is longer than pbuf (len %s), IP packet dropped # ziti-tunnel-sdk-c/lib/ziti-tunnel/lwip/lwiphooks_ip4.c
     capture: {len1: {field: msg, regex: 'IP \(len (\d+)\)'}, len2: {field: msg, regex: 'pbuf \(len (\d+)\)'}}
-    normal: An occasional dropped packet is harmless.
+    harmless-note: An occasional dropped packet is harmless.
     harmless:
       - {times: 5, in: 1h}
     meaning: >-
@@ -356,15 +357,15 @@ signatures:
           Install or build a tunneler that matches this CPU's byte order. Source versions 0.20.7 and later detect it
           from the compiler.
         command: lscpu | grep -i endian
-        machine: the client
-    beside: The message has no timestamp or level and appears among `netif_shim_input` messages.
+        run-on: the client
+    see-also: The message has no timestamp or level and appears among `netif_shim_input` messages.
 
   - id: tunneler-nrpt-not-effective
     title: Tunneler's NRPT rules are ineffective on Windows
     category: clients
     severity: info
     program: edge-tunnel
-    attempt: resolve names
+    operation: resolve DNS names
     texts:
       - NRPT policies are ineffective in this system # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c, from 0.18.0
       - 'Add domains NRPT script: %s(err=%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c, from 1.3.2
@@ -377,7 +378,7 @@ signatures:
     category: clients
     severity: error
     program: edge-tunnel
-    attempt: run a tunneler
+    operation: run a tunneler
     texts:
       - 'failed to get ReadWaitEvent from(%s) err=%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows
       - 'failed waiting for wintun read event(%s) from(%s) %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows
@@ -387,5 +388,5 @@ signatures:
     steps:
       - do: Restart the tunneler.
         command: sudo systemctl restart ziti-edge-tunnel
-        machine: the client (Linux package)
-        danger: this drops connections through the tunneler.
+        run-on: the client (Linux package)
+        warning: this drops connections through the tunneler.

@@ -1,3 +1,4 @@
+# ziti-edge-tunnel errors when hosting a service.
 version: 1
 
 signatures:
@@ -6,14 +7,14 @@ signatures:
     category: clients
     severity: error
     program: edge-tunnel
-    attempt: host a service
+    operation: host a service
     texts:
       - 'unable to host service %s: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - not authorized to Bind service[%s] # ziti-sdk-c/library/bind.c, from 0.33.0
       - service[%s] is not available # ziti-sdk-c/library/bind.c, from 1.4.4
       - 'hosted_service[%s] incoming connection failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.22.13
     capture: [service, reason]
-    normal: This is expected after intentionally revoking Bind access or disabling the identity.
+    harmless-note: This is expected after intentionally revoking Bind access or disabling the identity.
     retried: {success: [client-reached-controller], once: true}
     meaning: Clients cannot reach the service through this tunneler.
     causes:
@@ -30,14 +31,14 @@ signatures:
         command: ziti edge policy-advisor services {service} -q
       - do: If Bind access is missing, create a policy. The tunneler starts hosting automatically.
         command: ziti edge create service-policy {.policy} Bind --identity-roles '@{.host}' --service-roles '@{service}'
-        danger: >-
+        warning: >-
           anyone holding this identity can then receive the service's traffic, so grant Bind only to the intended
           identity.
       - do: Re-enable the identity.
         command: ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o t
-        machine: the hosting tunneler's host (with sudo on Linux)
+        run-on: the hosting tunneler's host (with sudo on Linux)
         if: {text: [ziti context is disabled]}
-    beside: >-
+    see-also: >-
       Clients see `service … has no terminators`. Despite its wording, `incoming connection failed` means that hosting
       has stopped for all clients.
 
@@ -45,15 +46,15 @@ signatures:
     title: Hosting application cannot get a Bind session
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
-    attempt: host a service
+    operation: host a service
     texts:
       - 'failed to get session for service[%s]: %s/%s' # ziti-sdk-c/library/bind.c, from 0.33.0
       - failed to get service[%s] details, scheduling re-try # ziti-sdk-c/library/bind.c, from 0.33.0
       - 'failed to list routers: %s' # ziti-sdk-c/library/bind.c, from 1.1.3
     capture: [ctx, connId, service, code]
-    normal: >-
+    harmless-note: >-
       One failure is expected around re-authentication or a controller restart. A lone `failed to list routers` with a
       not-found error only means that the controller is older than the client.
     retried: {subject: [service], success: [client-reached-controller]}
@@ -82,13 +83,13 @@ signatures:
     category: clients
     severity: warning
     program: sdk-c
-    attempt: host a service
+    operation: host a service
     texts:
       - 'bind request rejected on router[%s]: ct[%s] %s' # ziti-sdk-c/library/bind.c, from 1.10.6
       - 'bind request failed on router[%s]: %s/%s' # ziti-sdk-c/library/bind.c, from 1.10.6
       - 'binding failed: %s/%s' # ziti-sdk-c/library/bind.c, from 0.33.0
     capture: [ctx, connId, service, router]
-    normal: This is expected around router and controller restarts.
+    harmless-note: This is expected around router and controller restarts.
     retried: {limit: 10m, subject: [service], success: [client-reached-router]}
     meaning: The service stays reachable through its other routers (three by default), unless they all reject the bind.
     causes:
@@ -104,10 +105,10 @@ signatures:
       - do: Wait 30 seconds for the automatic retry.
       - do: If one router keeps rejecting the bind, check its connection to the controllers.
         command: journalctl -u ziti-router --since '1 hour ago'
-        machine: that router's host
+        run-on: that router's host
       - do: If every router rejects it, check that the identity still has Bind access.
         command: ziti edge policy-advisor services {service} -q
-    beside: >-
+    see-also: >-
       Successful binds are not logged at INFO; confirm with `ziti edge list terminators`. The router logs the same
       `connId` and, in 2.0 and later, the `identityId`.
 
@@ -116,7 +117,7 @@ signatures:
     category: clients
     severity: error
     program: edge-tunnel
-    attempt: connect to the server behind a service
+    operation: connect to a backend server
     texts:
       - 'hosted_service[%s] client[%s]: connect to %s:%s failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 1.14.7
       - 'hosted_service[%s], client[%s]: connect to %s failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 1.14.6
@@ -148,17 +149,17 @@ signatures:
     steps:
       - do: Test connectivity to the logged address and port.
         command: nc -vz {.address} {.port}
-        machine: the hosting tunneler's host
+        run-on: the hosting tunneler's host
         stage: connect
       - do: Check that the server is listening there.
         command: ss -ltn
-        machine: the server's host
+        run-on: the server's host
         stage: connect
       - do: Check the address in the service's host config.
         command: ziti edge list service configs {service} -j
       - do: Start the server, open the firewall or correct the host config.
-        danger: a host config change affects every tunneler that hosts the service.
-    beside: >-
+        warning: a host config change affects every tunneler that hosts the service.
+    see-also: >-
       `client[…]` is the dialing identity, and `client_src_addr[…]` is its application's address when a tunneler
       dialed. The client sees `exceeded maximum … retries creating circuit … rejected by application`.
 
@@ -167,7 +168,7 @@ signatures:
     category: clients
     severity: error
     program: edge-tunnel
-    attempt: connect to the server behind a service
+    operation: connect to a backend server
     texts:
       - 'hosted_service[%s] client[%s]: getaddrinfo(%s:%s:%s) failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.22.13
       - 'hosted_service[%s] client[%s] getaddrinfo(%s:%s:%s) failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.22.13
@@ -192,18 +193,18 @@ signatures:
     steps:
       - do: Resolve the server's hostname.
         command: getent hosts {.name}
-        machine: the hosting tunneler's host
+        run-on: the hosting tunneler's host
         stage: dns
       - do: Add a DNS record for the name, or use an IP address in the host config.
-        danger: a host config change affects every tunneler that hosts the service.
-    beside: The client sees `rejected by application`.
+        warning: a host config change affects every tunneler that hosts the service.
+    see-also: The client sees `rejected by application`.
 
   - id: host-address-not-allowed
     title: Service's host config does not allow the requested address
     category: clients
     severity: error
     program: edge-tunnel
-    attempt: connect to the server behind a service
+    operation: connect to a backend server
     texts:
       - 'hosted_service[%s] client[%s] failed to compute destination protocol: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.22.13
       - 'hosted_service[%s] client[%s] failed to compute destination address: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.22.13
@@ -226,15 +227,15 @@ signatures:
       - do: >-
           Narrow the intercept config, or widen `allowedAddresses`, `allowedPortRanges`, `allowedProtocols` or
           `allowedSourceAddresses`.
-        danger: every client of the service can reach whatever you allow here, so keep the ranges narrow.
-    beside: The client sees `rejected by application`.
+        warning: every client of the service can reach whatever you allow here, so keep the ranges narrow.
+    see-also: The client sees `rejected by application`.
 
   - id: host-source-address-failed
     title: Hosting tunneler cannot bind the requested source address
     category: clients
     severity: error
     program: edge-tunnel
-    attempt: connect to the server behind a service
+    operation: connect to a backend server
     texts:
       - 'hosted_service[%s] client[%s]: bind failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.22.13
       - 'hosted_service[%s], client[%s]: uv_tcp_bind failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, until 0.22.12
@@ -247,17 +248,17 @@ signatures:
     steps:
       - do: List the host's addresses.
         command: ip addr
-        machine: the hosting tunneler's host
+        run-on: the hosting tunneler's host
       - do: Assign the address to the host, or remove `sourceIp` from the intercept config.
-        danger: removing `sourceIp` locks clients out if the server accepts only that source address.
-    beside: The client sees `rejected by application`.
+        warning: removing `sourceIp` locks clients out if the server accepts only that source address.
+    see-also: The client sees `rejected by application`.
 
   - id: host-config-invalid
     title: Service's host config is invalid
     category: clients
     severity: error
     program: edge-tunnel
-    attempt: host a service
+    operation: host a service
     texts:
       - hosted_service[%s] specifies 'forwardAddress' with zero-length 'allowedAddresses' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.15.3
       - hosted_service[%s] specifies 'forwardProtocol' with zero-length 'allowedProtocols' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.15.3
@@ -293,11 +294,11 @@ signatures:
         command: ziti edge list service configs {service} -j
       - do: Update the config on the controller. The tunneler picks up the change automatically.
         command: ziti edge update config {.config|the config name} -f new.json
-        danger: the file replaces the whole config for every service that uses it, so save the old one first.
+        warning: the file replaces the whole config for every service that uses it, so save the old one first.
       - do: Restart the tunneler after correcting `forwardPort`.
         command: sudo systemctl restart ziti-edge-tunnel
-        machine: the hosting tunneler's host
-        danger: this drops all connections through the tunneler, for every identity.
+        run-on: the hosting tunneler's host
+        warning: this drops all connections through the tunneler, for every identity.
         if: {text: [forwardPort]}
 
   - id: host-client-gave-up
@@ -305,7 +306,7 @@ signatures:
     category: clients
     severity: info
     program: edge-tunnel
-    attempt: connect to the server behind a service
+    operation: connect to a backend server
     texts:
       - client closed before server connection was established # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c
       - 'hosted_service[%s] client[%s] failed to connect: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c

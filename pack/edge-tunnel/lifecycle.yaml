@@ -1,3 +1,4 @@
+# ziti-edge-tunnel startup, shutdown and service changes.
 version: 1
 
 signatures:
@@ -6,11 +7,11 @@ signatures:
     category: clients
     severity: warning
     program: edge-tunnel
-    attempt: follow the list of services
+    operation: refresh the service list
     texts:
       - {text: 'service unavailable: %s', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c
     capture: [service]
-    normal: This is expected when the identity is disabled or the tunneler stops.
+    harmless-note: This is expected when the identity is disabled or the tunneler stops.
     harmless:
       - {stop: 1m}
     retried: {subject: [service], success: [story-service-hosted, story-service-intercepted], once: true}
@@ -26,14 +27,14 @@ signatures:
         command: ziti edge policy-advisor identities {.identity} {service} -q
       - do: Check that the service still exists.
         command: ziti edge list services 'name="{service}"'
-    beside: '`service event (removed)` follows, but is also logged when a service is merely updated.'
+    see-also: '`service event (removed)` follows, but is also logged when a service is merely updated.'
 
   - id: story-tunneler-started
     title: Tunneler started
     category: clients
     severity: info
     program: edge-tunnel
-    attempt: start a tunneler
+    operation: start a tunneler
     texts:
       - Ziti C SDK version %s @%s(%s) starting at (%s.%s) # ziti-sdk-c/library/utils.c
       - 'loading identity file: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.19.2
@@ -42,12 +43,12 @@ signatures:
     meaning: The tunneler is loading an identity. In the middle of a log, this indicates a restart.
 
   - id: story-service-intercepted
-    was: [client-service-offered]
+    aliases: [client-service-offered]
     title: Tunneler is intercepting a service
     category: clients
     severity: info
     program: edge-tunnel
-    attempt: intercept a service
+    operation: intercept a service
     texts:
       - {text: 'starting intercepting for service[%s]', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
       - '%s intercept for service[%s] with %s = %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c, from 0.17.15
@@ -60,12 +61,12 @@ signatures:
       unavailable`.
 
   - id: story-service-hosted
-    was: [client-service-offered]
+    aliases: [client-service-offered]
     title: Tunneler started hosting a service
     category: clients
     severity: info
     program: edge-tunnel
-    attempt: host a service
+    operation: host a service
     texts:
       - {text: 'hosting server_address[%s] service[%s]', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
       - '%s host for service[%s] with %s = %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c, from 1.9.8
@@ -77,7 +78,7 @@ signatures:
     category: clients
     severity: info
     program: edge-tunnel
-    attempt: carry data
+    operation: forward data
     texts:
       - 'dst_addr[%s:%s:%s]: incoming connection' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_hosting.c, from 0.15.0
     capture: [service, client]
@@ -89,7 +90,7 @@ signatures:
     category: clients
     severity: info
     program: edge-tunnel
-    attempt: resolve names
+    operation: resolve DNS names
     texts:
       - registered DNS entry %s -> %s # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c, from 0.17.17
       - found record[%s] for query[%s:%s] # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c, from 0.17.25
@@ -103,7 +104,7 @@ signatures:
     category: clients
     severity: info
     program: sdk-c
-    attempt: renew a certificate
+    operation: renew a certificate
     texts:
       - successfully verified extended cert. good until %s-%s-%s %s:%s # ziti-sdk-c/library/ziti.c, from 1.5.0
       - renewing identity certificate exp[%s-%s-%s %s:%s] # ziti-sdk-c/library/ziti.c, from 1.5.0
@@ -115,7 +116,7 @@ signatures:
     category: clients
     severity: info
     program: edge-tunnel
-    attempt: run a tunneler
+    operation: run a tunneler
     texts:
       - Received power resume event # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.18.0
     meaning: Router disconnects, expired API sessions and failed requests are expected for the next minute or two.
@@ -125,7 +126,7 @@ signatures:
     category: clients
     severity: info
     program: edge-tunnel
-    attempt: resolve names
+    operation: resolve DNS names
     texts:
       - systemd-resolved selected as DNS resolver manager # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/resolvers.c, from 0.22.0
       - NRPT policies are effective in this system # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c, from 0.18.0
@@ -136,7 +137,7 @@ signatures:
     category: clients
     severity: info
     program: edge-tunnel
-    attempt: run a tunneler
+    operation: run a tunneler
     texts:
       - Could not open config file %s to store the tunnel status data # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/instance-config.c, from 0.18.0
       - Could not copy config file [%s] to backup config file, the config might not exists at the moment # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/instance-config.c, from 0.18.0
@@ -161,7 +162,7 @@ signatures:
     category: clients
     severity: info
     program: sdk-c
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - connected to controller %s version %s(%s %s) # ziti-sdk-c/library/ziti.c
       - connected to %s controller %s version %s(%s %s) # ziti-sdk-c/library/ziti.c, from 1.1.0, until 1.9.4

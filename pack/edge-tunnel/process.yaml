@@ -1,3 +1,4 @@
+# ziti-edge-tunnel crashes and control socket errors.
 version: 1
 
 signatures:
@@ -6,14 +7,14 @@ signatures:
     category: clients
     severity: warning
     program: edge-tunnel
-    texts: # no attempt: why this user lacks the right to do it says nothing
+    texts: # no operation: the inner error adds nothing
       - 'failed to set ownership of %s to %s:%s: %s (errno=%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.21.0
       - 'failed to set permissions of %s to %s: %s (%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.21.0
       - IPC socket path '%s' is not a directory # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.21.0
     capture:
       folder: {field: msg, regex: "(?:ownership of|permissions of|socket path) '?(/[^ ']+)"}
       owner: {field: msg, regex: 'ownership of \S+ to (\d+:\d+)'}
-    normal: This is harmless in a container that does not use IPC commands.
+    harmless-note: This is harmless in a container that does not use IPC commands.
     meaning: >-
       Services still work, but the desktop UI and commands such as `ziti-edge-tunnel tunnel_status` cannot connect to
       the tunneler.
@@ -23,25 +24,25 @@ signatures:
     steps:
       - do: Check the directory's owner.
         command: ls -ld {folder}
-        machine: the client
+        run-on: the client
       - do: Make the tunneler's user the owner.
         command: sudo chown -R {owner} {folder}
-        machine: the client
-        danger: >-
+        run-on: the client
+        warning: >-
           change only this directory, which holds just the sockets; a recursive `chown` elsewhere can break other
           services.
       - do: Restart the tunneler as a service, not manually as root.
         command: sudo systemctl restart ziti-edge-tunnel
-        machine: the client (Linux package)
-        danger: this drops all connections through the tunneler, for every identity.
+        run-on: the client (Linux package)
+        warning: this drops all connections through the tunneler, for every identity.
 
   - id: tunneler-no-control-socket
     title: Tunneler cannot open its IPC socket
     category: clients
     severity: warning
-    vague: true
+    symptom: true
     program: edge-tunnel
-    attempt: start a tunneler
+    operation: start a tunneler
     texts:
       - local '%s' group not found. # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.21.0
       - One or more socket servers did not properly start. # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.21.0
@@ -54,7 +55,7 @@ signatures:
       - sudo groupadd --system %s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - sudo usermod --append --groups %s <USER> # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - 'users can then be added to the ''%s'' group with:' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
-    normal: This is harmless in a container that does not use IPC commands.
+    harmless-note: This is harmless in a container that does not use IPC commands.
     meaning: >-
       Services still work, but the desktop UI and commands such as `ziti-edge-tunnel tunnel_status` cannot connect to
       the tunneler.
@@ -68,27 +69,27 @@ signatures:
     steps:
       - do: Check that the `ziti` group exists.
         command: getent group ziti
-        machine: the client
+        run-on: the client
       - do: Check for a second tunneler process.
         command: pgrep -af ziti-edge-tunnel
-        machine: the client
+        run-on: the client
       - do: If the group is missing, create it.
         command: sudo groupadd --system ziti
-        machine: the client (Linux)
+        run-on: the client (Linux)
       - do: Restart the tunneler service.
         command: sudo systemctl restart ziti-edge-tunnel
-        machine: the client (Linux package)
-        danger: this drops all connections through the tunneler, for every identity.
+        run-on: the client (Linux package)
+        warning: this drops all connections through the tunneler, for every identity.
 
   - id: tunneler-crashed
     title: Tunneler crashed
     category: clients
     severity: critical
     program: edge-tunnel
-    attempt: run a tunneler
+    operation: run a tunneler
     texts:
       - {text: 'received signal: %s', file: ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, level: error} # from 1.5.9
-      - '/opt/openziti/bin/ziti-edge-tunnel(+0x%s) [0x%s]' # a call stack that glibc writes
+      - '/opt/openziti/bin/ziti-edge-tunnel(+0x%s) [0x%s]' # a glibc backtrace
       - '/usr/bin/ziti-edge-tunnel(+0x%s) [0x%s]'
       - '/usr/local/bin/ziti-edge-tunnel(+0x%s) [0x%s]'
       - Process terminating with default action of signal 11 # valgrind
@@ -104,19 +105,19 @@ signatures:
     steps:
       - do: Check whether the tunneler has restarted.
         command: systemctl status ziti-edge-tunnel
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
       - do: If it has not, start it.
         command: sudo systemctl start ziti-edge-tunnel
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
       - do: Save the log and stack trace before they are rotated.
         command: journalctl -u ziti-edge-tunnel -o cat --since '1 hour ago' > crash.log
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
       - do: If the crash recurs, upgrade the tunneler, or roll back if it began after an upgrade.
-        machine: the client
-        danger: changing versions requires a restart, which drops all connections.
+        run-on: the client
+        warning: changing versions requires a restart, which drops all connections.
       - do: Report the crash with the saved log at github.com/openziti/ziti-tunnel-sdk-c.
-        danger: the log contains service and user names, so review it before publishing.
-    beside: >-
+        warning: the log contains service and user names, so review it before publishing.
+    see-also: >-
       At WARN level, `received signal` (`Interrupt`, `Terminated`) is a normal shutdown. In 1.18.7 and later, a
       crashing command such as `enroll` logs the same message without affecting the running tunneler.
 
@@ -134,7 +135,7 @@ signatures:
     category: clients
     severity: critical
     program: edge-tunnel
-    attempt: read the configuration
+    operation: load the configuration
     texts:
       - failed to parse '%s' as 'type://[username[:password]@]hostname:port' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.22.31
       - proxy type '%s' is not supported. 'http' is currently the only supported type # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.22.31
@@ -147,32 +148,32 @@ signatures:
     steps:
       - do: Check the service's environment.
         command: systemctl show ziti-edge-tunnel -p Environment -p EnvironmentFiles
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
       - do: >-
           If you need a proxy, set the variable or `--proxy` to `http://HOST:PORT`. The proxy must allow CONNECT to
           the controller and router ports.
-        machine: the client
+        run-on: the client
       - do: >-
           If you need no proxy, add `UnsetEnvironment=HTTP_PROXY http_proxy` under `[Service]`. An empty value still
           counts as a proxy.
         command: sudo systemctl edit ziti-edge-tunnel
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
       - do: Start the tunneler.
         command: sudo systemctl start ziti-edge-tunnel
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
 
   - id: tunneler-settings-restored-after-update
     title: Windows upgrade moved the tunneler's identity files
     category: clients
     severity: warning
     program: edge-tunnel
-    attempt: start a tunneler
+    operation: start a tunneler
     texts:
       - {text: Restored old identity from the backup path - %s to new path - %s, level: info} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.18.0
       - keeping existing file %s, backup file left at %s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 1.18.6
       - 'failed to copy backup identity file[%s]: %s/%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.18.0
     capture: [file]
-    normal: The `Restored` and `keeping existing file` messages are harmless.
+    harmless-note: The `Restored` and `keeping existing file` messages are harmless.
     harmless:
       - {when: {msg: Restored old identity}}
       - {when: {msg: keeping existing file}}
@@ -184,18 +185,18 @@ signatures:
     steps:
       - do: If every message is `Restored` or `keeping existing file`, ignore them.
       - do: If a copy failed, back up the named file immediately, for example to C:\ziti-saved.
-        machine: the client, as administrator
-        danger: Windows deletes Windows.old after a few days, and it holds the only copy of the key.
+        run-on: the client, as administrator
+        warning: Windows deletes Windows.old after a few days, and it holds the only copy of the key.
       - do: >-
           Copy the file, with its original name, to
           C:\Windows\System32\config\systemprofile\AppData\Roaming\NetFoundry.
-        machine: the client, as administrator
-        danger: do not overwrite an existing file there; it is newer.
+        run-on: the client, as administrator
+        warning: do not overwrite an existing file there; it is newer.
       - do: Restart the tunneler.
         command: Restart-Service ziti
-        machine: the client (PowerShell as administrator)
-        danger: this drops all connections through the tunneler, for every identity.
-    beside: >-
+        run-on: the client (PowerShell as administrator)
+        warning: this drops all connections through the tunneler, for every identity.
+    see-also: >-
       The related bug openziti/ziti-tunnel-sdk-c#1392, which lost settings after such an update, is fixed in 1.18.7.
 
   - id: tunneler-first-start
@@ -217,7 +218,7 @@ signatures:
     category: clients
     severity: warning
     program: sdk-c
-    attempt: check the state of a device
+    operation: complete a posture check
     texts:
       - error during bulk posture response submission (%s) %s # ziti-sdk-c/library/posture.c
       - 'error during endpoint state posture response submission: %s - %s' # ziti-sdk-c/library/posture.c, from 0.25.0
@@ -231,7 +232,7 @@ signatures:
       - 'failed to update posture: %s' # ziti-sdk-c/library/channel.c, until 1.9
       - 'error during individual posture response submission (%s) %s' # ziti-sdk-c/library/posture.c, until 1.3
     capture: [ctx, code]
-    normal: This is expected around sleep and re-authentication.
+    harmless-note: This is expected around sleep and re-authentication.
     retried: {limit: 10m, success: [client-reached-controller]}
     meaning: >-
       The controller has no current process, domain, MAC address or wake data for the device. Services with posture
@@ -242,15 +243,15 @@ signatures:
       - do: Wait for the client to authenticate and resubmit.
       - do: If the error persists, check that the controller responds.
         command: curl -k https://{.host}:{.port}/edge/client/v1/version
-        machine: the client
-    beside: Affected dials report `failed posture check`.
+        run-on: the client
+    see-also: Affected dials report `failed posture check`.
 
   - id: tunneler-start-blocked-by-token
     title: Failed enrollment is blocking tunneler startup
     category: clients
     severity: critical
     program: edge-tunnel
-    attempt: load an identity
+    operation: load an identity
     texts:
       - 'ERROR: failed to enroll %s in %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in
     capture: [file]
@@ -267,36 +268,36 @@ signatures:
     steps:
       - do: Move the JWT out of the directory. The tunneler then starts with its existing identities.
         command: sudo mv /opt/openziti/etc/identities/{file} /root/
-        machine: the client (Linux package)
-        danger: >-
+        run-on: the client (Linux package)
+        warning: >-
           do not remove the `.json` files, which hold the private keys. The only exception is a 0-byte file named
           after the JWT.
       - do: Find the enrollment error in the log.
         command: journalctl -u ziti-edge-tunnel -o cat --since '10 minutes ago'
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
       - do: If the controller was only unreachable, enroll with the same JWT once it is back.
         command: sudo ziti-edge-tunnel add --jwt "$(sudo cat /root/{file})" --identity {.newname|a new name}
-        machine: the client (Linux package), while the tunneler is running
+        run-on: the client (Linux package), while the tunneler is running
       - do: If the JWT is invalid, create a new one, which is valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: >-
           If that returns `ENROLLMENT_EXISTS`, find the unused enrollment with `ziti edge list enrollments`, delete it
           and retry.
         command: ziti edge delete enrollment {.id|the enrollment ID}
-        danger: >-
+        warning: >-
           deleting an enrollment invalidates its JWT. Confirm that it belongs to this identity and is not about to be
           used.
       - do: Enroll with the new JWT.
         command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
-        machine: the client, while the tunneler is running (with sudo on Linux)
-    beside: The preceding `enroll` output gives the reason.
+        run-on: the client, while the tunneler is running (with sudo on Linux)
+    see-also: The preceding `enroll` output gives the reason.
 
   - id: tunneler-container-without-identity
     title: Tunneler exited because it has no usable identity
     category: clients
     severity: critical
     program: edge-tunnel
-    attempt: load an identity
+    operation: load an identity
     texts:
       - 'ERROR: ZITI_IDENTITY_BASENAME not set and zero identities found in %s' # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh
       - 'ERROR: failed to enroll with token from %s (%sB)' # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh
@@ -318,22 +319,22 @@ signatures:
     steps:
       - do: Check the container's volume mounts.
         command: docker inspect {.container}
-        machine: the container host
+        run-on: the container host
       - do: If the old container still exists, copy its identity out.
         command: docker cp {.oldcontainer|the old container}:/ziti-edge-tunnel .
-        machine: the container host
-        danger: do not remove the old container first; it may hold the only copy of the identity.
+        run-on: the container host
+        warning: do not remove the old container first; it may hold the only copy of the identity.
       - do: Mount a volume containing the identity at /ziti-edge-tunnel, and start the container.
       - do: If the directory is unreadable, fix its ownership and permissions.
         command: sudo sh -c 'cd /opt/openziti/etc/identities && chown root:ziti . && chmod 0770 . && chown ziti:ziti *.json && chmod 0660 *.json'
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
       - do: If the identity is lost, create a new enrollment JWT, which is valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Start the container with a volume and the JWT, in addition to its usual options.
         command: docker run -v {.volume}:/ziti-edge-tunnel -e ZITI_ENROLL_TOKEN="$(cat new.jwt)" {.image}
-        machine: the container host
-        danger: without a volume, the new identity is lost when the container is removed.
-    beside: >-
+        run-on: the container host
+        warning: without a volume, the new identity is lost when the container is removed.
+    see-also: >-
       A container with no volume warns on its first run: `is not a mounted volume; identity renewals and updates will
       NOT be preserved`.
 
@@ -342,7 +343,7 @@ signatures:
     category: clients
     severity: error
     program: edge-tunnel
-    attempt: start a tunneler
+    operation: start a tunneler
     texts:
       - 'Invalid IP range specification: n.n.n.n/m format is expected' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - JWT file option(-j|--jwt) is required # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, older releases
@@ -355,4 +356,4 @@ signatures:
     steps:
       - do: Review the usage help and correct the option named in the error.
         command: ziti-edge-tunnel help
-        machine: the client
+        run-on: the client

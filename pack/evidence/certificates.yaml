@@ -15,19 +15,19 @@ diagnoses:
     remedy:
       - do: "List the members to see which address currently holds the ID."
         command: ziti agent cluster list
-        machine: the leader, as root
+        run-on: the leader, as root
       - do: >-
           Issue new client and server certificates for the other controller, with a unique common name and a matching
           SPIFFE ID.
         command: zlog rules show recipe-controller-certificate
-        danger: Use the same root CA, or the other controllers will reject the certificates.
+        warning: Use the same root CA, or the other controllers will reject the certificates.
       - do: "Reset that controller and add it to the cluster under its new ID."
         command: zlog rules show recipe-fresh-data
-        danger: Do not remove the shared ID from the cluster; that would remove the working member.
+        warning: Do not remove the shared ID from the cluster; that would remove the working member.
     confirm:
       - command: 'sudo openssl x509 -noout -subject -in "${CERT:?the identity.cert path}"'
         expect: the same common name on both controllers
-    rivals: [{cause: The two configurations belong to different networks, tell: their member lists have no address in common}]
+    alternatives: [{cause: The two configurations belong to different networks, check: their member lists have no address in common}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     explains: [duplicate-controller-id, duplicate-controller-name, advertise-address-changed, removed-member-still-running, not-initialized]
     when: [{confidence: certain, steps: [{see: "fact:controllers-share-id", as: f}]}]
@@ -45,21 +45,21 @@ diagnoses:
     remedy:
       - do: "Reissue the certificate and replace {f.file}."
         command: zlog rules show recipe-controller-certificate
-        danger: Keep the same root CA, SANs and SPIFFE ID, or peers will reject the new certificate.
+        warning: Keep the same root CA, SANs and SPIFFE ID, or peers will reject the new certificate.
         if: {not-text: [kind=router]}
       - do: "Re-enroll the router to get new certificates."
         command: zlog rules show recipe-enrol-router
-        danger: Re-enrolling invalidates the current certificates, and the router is offline until it completes.
+        warning: Re-enrolling invalidates the current certificates, and the router is offline until it completes.
         if: {not-text: [kind=controller]}
       - do: "Restart {f.node} to load the new certificate."
-        danger: Restart one controller at a time, to preserve quorum.
+        warning: Restart one controller at a time, to preserve quorum.
     confirm:
       - command: "sudo openssl x509 -noout -dates -in {f.path|the path of the certificate}"
         expect: notAfter is in the past
-    rivals: [{cause: The file is an old copy, tell: the file on the host has a later notAfter}]
+    alternatives: [{cause: The file is an old copy, check: the file on the host has a later notAfter}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     explains: [certificate-expired, router-certificate-expired, start-certificate-not-valid, certificate-refused-by-many, join-unreachable, voter-not-connected, member-list-has-no-leader, terminators-on-offline-routers]
-    shows: [cert-bad-remote, cert-remote-expired, cert-expired, peer-cert-expired]
+    evidence: [cert-bad-remote, cert-remote-expired, cert-expired, peer-cert-expired]
     when:
       - confidence: certain
         steps: [{see: "fact:certificate-file-expired", as: f, where: {role: "!CA"}}]
@@ -84,17 +84,17 @@ diagnoses:
     remedy:
       - do: "Check the clock on {f.node} and on the host that issued the certificate."
         command: timedatectl
-        machine: both hosts
+        run-on: both hosts
       - do: "If the issuing host's clock was ahead, correct it and reissue the certificate."
         command: zlog rules show recipe-controller-certificate
-        danger: Keep the same root CA, SANs and SPIFFE ID, or peers will reject the new certificate.
+        warning: Keep the same root CA, SANs and SPIFFE ID, or peers will reject the new certificate.
     confirm:
       - command: "sudo openssl x509 -noout -dates -in {f.path|the path of the certificate}"
         expect: notBefore is in the future
-    rivals: [{cause: The certificate was replaced after the logs ended, tell: notBefore is now in the past}]
+    alternatives: [{cause: The certificate was replaced after the logs ended, check: notBefore is now in the past}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     explains: [certificate-not-yet-valid, start-certificate-not-valid, certificate-refused-by-many, join-unreachable, voter-not-connected]
-    shows: [cert-bad-remote]
+    evidence: [cert-bad-remote]
     when: [{confidence: certain, steps: [{see: "fact:certificate-file-not-yet-valid", as: f}]}]
 
   - id: certificate-file-spiffe-id-invalid
@@ -108,14 +108,14 @@ diagnoses:
     remedy:
       - do: "Reissue the {f.role} certificate with --spiffe-id controller/{f.id|ID} and replace {f.file}."
         command: zlog rules show recipe-controller-certificate
-        danger: Keep the same root CA and SANs. An existing member must also keep the ID that the member list shows.
+        warning: Keep the same root CA and SANs. An existing member must also keep the ID that the member list shows.
     confirm:
       - command: 'sudo openssl x509 -noout -subject -ext subjectAltName -in "${CERT:?the path of the certificate}"'
         expect: no URI of the form spiffe://DOMAIN/controller/ID that matches the common name
-    rivals: [{cause: The file is an old copy, tell: the file on the host has the SPIFFE ID}]
+    alternatives: [{cause: The file is an old copy, check: the file on the host has the SPIFFE ID}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     explains: [certificate-no-spiffe-id, certificate-id-mismatch, controller-panic, restart-loop, join-unreachable, voter-not-connected]
-    shows: [no-spiffe-peer, no-spiffe-self, spiffe-bad-path, spiffe-subject-mismatch]
+    evidence: [no-spiffe-peer, no-spiffe-self, spiffe-bad-path, spiffe-subject-mismatch]
     when:
       - confidence: certain
         headline: "{f.node}'s {f.role} certificate is missing its SPIFFE ID"
@@ -144,18 +144,18 @@ diagnoses:
     remedy:
       - do: "Set CERT to a copy of {f.file} and CA to the identity.ca path, and check which issuer is missing."
         command: 'openssl verify -partial_chain -CAfile "${CA:?}" -untrusted "${CERT:?}" "$CERT"'
-        machine: "{f.verifier}"
+        run-on: "{f.verifier}"
       - do: "If it is an intermediate CA, append that certificate to {f.file} and restart {f.node}."
       - do: "If it is a different root, reissue the certificates under the network's root CA."
         command: zlog rules show recipe-controller-certificate
-        danger: Do not replace the root CA of a working network. Every router and identity would have to re-enroll.
+        warning: Do not replace the root CA of a working network. Every router and identity would have to re-enroll.
     confirm:
       - command: 'openssl verify -partial_chain -CAfile "${CA:?the CA bundle}" -untrusted "${CERT:?the chain file}" "$CERT"'
         expect: unable to get local issuer certificate
-    rivals: [{cause: The two nodes belong to different networks, tell: they are not meant to connect}]
+    alternatives: [{cause: The two nodes belong to different networks, check: they are not meant to connect}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     explains: [certificate-wrong-ca, start-certificate-not-valid, certificate-refused-by-many, join-unreachable, not-initialized, voter-not-connected, trust-domains-differ]
-    shows: [cert-bad-remote, cert-unknown-authority, peer-cert-unknown-authority]
+    evidence: [cert-bad-remote, cert-unknown-authority, peer-cert-unknown-authority]
     when:
       - confidence: certain
         steps: [{see: "fact:certificate-chain-untrusted", as: f, where: {domain: ""}}]
@@ -176,24 +176,24 @@ diagnoses:
       refuses to start.
     remedy:
       - do: "If the advertised address is a mistake, change it in {f.config} to a name that the certificate covers."
-        machine: "{f.node}"
+        run-on: "{f.node}"
       - do: "Otherwise, reissue the server certificate with {f.host} added to its SANs."
         command: zlog rules show recipe-controller-certificate
-        danger: Keep the existing SANs, or nodes and clients that still use them will be unable to connect.
+        warning: Keep the existing SANs, or nodes and clients that still use them will be unable to connect.
         if: {not-text: [kind=router]}
       - do: "Otherwise, add {f.host} under edge.csr.sans and re-enroll the router."
         command: zlog rules show recipe-enrol-router
-        danger: Re-enrolling invalidates the current certificates, and the router is offline until it completes.
+        warning: Re-enrolling invalidates the current certificates, and the router is offline until it completes.
         if: {not-text: [kind=controller]}
       - do: "Restart {f.node} to apply the change."
-        danger: Its existing connections will be dropped.
+        warning: Its existing connections will be dropped.
     confirm:
       - command: "sudo openssl x509 -noout -ext subjectAltName -in {f.path|the identity.server_cert path}"
         expect: "{f.host} is not listed"
-    rivals: [{cause: A proxy terminates TLS for this name, tell: the name resolves to a proxy with its own certificate}]
+    alternatives: [{cause: A proxy terminates TLS for this name, check: the name resolves to a proxy with its own certificate}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     explains: [certificate-hostname-mismatch, start-certificate-not-valid, certificate-refused-by-many, join-unreachable, restart-loop, voter-not-connected]
-    shows: [cert-bad-remote, cert-name-mismatch, peer-cert-wrong-name, web-address-not-in-certificate, router-address-not-in-certificate]
+    evidence: [cert-bad-remote, cert-name-mismatch, peer-cert-wrong-name, web-address-not-in-certificate, router-address-not-in-certificate]
     when: [{confidence: certain, steps: [{see: "fact:advertised-host-not-in-sans", as: f}]}]
 
   - id: trust-domains-differ
@@ -206,6 +206,6 @@ diagnoses:
     confirm:
       - command: 'sudo openssl x509 -noout -ext subjectAltName -in "${CERT:?the identity.server_cert path}"'
         expect: different domains after spiffe:// on the two controllers
-    rivals: [{cause: A migration to a new trust domain is in progress, tell: additionalTrustDomains is set}]
+    alternatives: [{cause: A migration to a new trust domain is in progress, check: additionalTrustDomains is set}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
     when: [{confidence: certain, steps: [{see: "fact:trust-domains-differ", as: f}]}]

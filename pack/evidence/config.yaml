@@ -14,22 +14,22 @@ diagnoses:
       does not help until the setting is changed.
     remedy:
       - do: "Remove the db setting from {f.config}."
-        machine: "{f.node}"
+        run-on: "{f.node}"
         if: {text: [setting=db]}
       - do: "Set raft.minClusterSize to 2 or more in {f.config}."
-        machine: "{f.node}"
+        run-on: "{f.node}"
         if: {text: [setting=minClusterSize]}
       - do: "Back up the database."
         command: ziti agent controller snapshot-db
-        machine: "{f.node}, as root"
+        run-on: "{f.node}, as root"
       - do: "Reset the data directory of the controller that is to join, then add it from the leader."
         command: zlog rules show recipe-rejoin-node
-        danger: >-
+        warning: >-
           Anything that exists only on that controller will be lost. Do not initialize it after the reset; that would
           bootstrap a second cluster again.
     prevention: Run zlog preflight on the configurations before adding a controller.
     confirm: [{command: ziti agent cluster list, expect: "on {f.node}, it is the only voter and the leader"}]
-    rivals: [{cause: The controller was also initialized manually, tell: its shell history has an init command}]
+    alternatives: [{cause: The controller was also initialized manually, check: its shell history has an init command}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     explains: [cluster-id-mismatch, two-bootstrapped-clusters-joined, clusters-never-joined, member-lists-show-separate-clusters]
     when:
@@ -59,21 +59,21 @@ diagnoses:
     cause: The raft section was renamed to cluster in 1.4.0. The other name is ignored without a warning.
     remedy:
       - do: "Rename the {f.section} section to {f.expected} in {f.config}."
-        machine: "{f.node}"
-        danger: >-
+        run-on: "{f.node}"
+        warning: >-
           Changes made while the controller ran standalone exist only in the db file. If the data directory is empty
           and db is set, the controller bootstraps its own cluster; remove db first if it is to join an existing one.
       - do: Restart the controller.
         command: sudo systemctl restart ziti-controller
-        machine: "{f.node}"
-        danger: Its routers and clients must reconnect.
-        takes: stop
+        run-on: "{f.node}"
+        warning: Its routers and clients must reconnect.
+        impact: stop
         member: "{f.node}"
     confirm: [{command: ziti agent cluster list, expect: an error instead of a member list}]
-    rivals: [{cause: The controller uses a different configuration file, tell: "`systemctl cat ziti-controller` names it"}]
+    alternatives: [{cause: The controller uses a different configuration file, check: "`systemctl cat ziti-controller` names it"}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     explains: [config-wrong-section, restart-loop, voter-not-connected]
-    shows: [no-db-section, cli-not-clustered]
+    evidence: [no-db-section, cli-not-clustered]
     when:
       - confidence: certain
         headline: "{f.node} cannot start: {f.version} ignores the {f.section} section"
@@ -94,18 +94,18 @@ diagnoses:
     cause: A clustered controller needs a directory for its Raft data and an address at which its peers can reach it.
     remedy:
       - do: "Set {f.settings} in {f.config}."
-        machine: "{f.node}"
-        danger: >-
+        run-on: "{f.node}"
+        warning: >-
           If the controller has been a member before, use its previous data directory and address, or the cluster will
           not recognize it.
       - do: Start the controller.
         command: sudo systemctl start ziti-controller
-        machine: "{f.node}"
+        run-on: "{f.node}"
     confirm: [{command: systemctl status ziti-controller, expect: the service exits at startup}]
-    rivals: [{cause: The file is an excerpt, tell: the file on the host has the setting}]
+    alternatives: [{cause: The file is an excerpt, check: the file on the host has the setting}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/configuration"]
     explains: [config-wrong-section, config-missing-advertise-address, config-malformed, controller-panic, restart-loop, voter-not-connected]
-    shows: [no-datadir, no-advertise-config]
+    evidence: [no-datadir, no-advertise-config]
     when: [{confidence: certain, steps: [{see: "fact:cluster-setting-missing", as: f}]}]
 
   - id: edge-api-address-not-bound
@@ -121,15 +121,15 @@ diagnoses:
       - do: >-
           Set edge.api.address and the address of an edge-client bind point under web to the same value: the host and
           port that clients use.
-        machine: "{f.node}"
+        run-on: "{f.node}"
       - do: Start the controller.
         command: sudo systemctl start ziti-controller
-        machine: "{f.node}"
+        run-on: "{f.node}"
     confirm: [{command: systemctl status ziti-controller, expect: the service exits at startup}]
-    rivals: [{cause: The controller uses a different configuration file, tell: "`systemctl cat ziti-controller` names it"}]
+    alternatives: [{cause: The controller uses a different configuration file, check: "`systemctl cat ziti-controller` names it"}]
     references: ["https://netfoundry.io/docs/openziti/reference/configuration/controller"]
     explains: [config-malformed, controller-panic, restart-loop, voter-not-connected]
-    shows: [edge-address-not-found]
+    evidence: [edge-address-not-found]
     when:
       - confidence: certain
         steps: [{see: "fact:edge-api-address-not-bound", as: f, where: {bound: "!"}}]

@@ -1,5 +1,5 @@
 # Findings from cluster member lists. Each diagnosis describes the check of the same name in internal/evidence, which
-# supplies the values. A log finding under "explains" or "shows" becomes its consequence. A step's "if" sees
+# supplies the values. A log finding under "explains" or "evidence" becomes its consequence. A step's "if" sees
 # the values as name=value. See docs/evidence.md.
 version: 1
 
@@ -18,20 +18,20 @@ diagnoses:
     remedy:
       - do: "Back up the database."
         command: ziti agent controller snapshot-db
-        machine: "{f.leader} and {f.other}, as root"
+        run-on: "{f.leader} and {f.other}, as root"
       - do: "Choose which cluster's data to keep. Log in to each leader and compare the identities."
         command: ziti edge list identities
-        machine: a host with the ziti CLI
+        run-on: a host with the ziti CLI
       - do: "Reset each controller of the other cluster, then add it to the cluster that you keep."
         command: zlog rules show recipe-fresh-data
-        danger: >-
+        warning: >-
           Anything that exists only in the other cluster will be lost. Do not initialize a controller after the reset;
           that would bootstrap a second cluster again.
     prevention: Initialize exactly one controller. Start the others uninitialized and add them from the leader.
     confirm: [{command: ziti agent cluster list, expect: the two controllers still report different leaders}]
-    rivals:
+    alternatives:
       - cause: The lists were saved before and after a membership change
-        tell: lists saved at the same time agree
+        check: lists saved at the same time agree
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     explains: [cluster-id-mismatch, clusters-never-joined]
     when: [{confidence: certain, steps: [{see: "fact:member-lists-show-separate-clusters", as: f}]}]
@@ -47,15 +47,15 @@ diagnoses:
     remedy:
       - do: "Check that the controller is running."
         command: systemctl status ziti-controller
-        machine: "{f.disconnected|each voter}"
+        run-on: "{f.disconnected|each voter}"
       - do: "List the members again. An election normally takes a few seconds."
         command: ziti agent cluster list
-        machine: any controller, as root
+        run-on: any controller, as root
       - do: "If there is still no leader, collect and analyze the logs from all controllers."
         command: 'zlog collect --sudo --ssh "${HOSTS:?the controller hosts, separated by commas}"'
-        machine: a host with SSH access to the controllers
+        run-on: a host with SSH access to the controllers
     confirm: [{command: ziti agent cluster list, expect: LEADER is false in every row}]
-    rivals: [{cause: The list was saved during an election, tell: a list saved a minute later has a leader}]
+    alternatives: [{cause: The list was saved during an election, check: a list saved a minute later has a leader}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     when:
       - confidence: certain
@@ -74,15 +74,15 @@ diagnoses:
       rolling upgrade.
     remedy:
       - do: "Upgrade the controllers that run the older version, one at a time and the leader last."
-        danger: Do not downgrade a controller. An older version cannot open a database that has been migrated.
+        warning: Do not downgrade a controller. An older version cannot open a database that has been migrated.
       - do: "Confirm that all members report the same version."
         command: ziti agent cluster list
-        machine: the leader, as root
+        run-on: the leader, as root
     confirm: [{command: ziti agent cluster list, expect: different values under VERSION}]
-    rivals: [{cause: The list was saved during an upgrade that has finished, tell: a new list shows one version}]
+    alternatives: [{cause: The list was saved during an upgrade that has finished, check: a new list shows one version}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/upgrading"]
     explains: [version-mismatch-read-only]
-    shows: [readonly-write-refused, entering-readonly]
+    evidence: [readonly-write-refused, entering-readonly]
     when: [{confidence: certain, steps: [{see: "fact:member-list-has-mixed-versions", as: f}]}]
 
   - id: voter-not-connected
@@ -97,12 +97,12 @@ diagnoses:
     remedy:
       - do: "Check that the controller is running."
         command: systemctl status ziti-controller
-        machine: "{f.node}"
+        run-on: "{f.node}"
       - do: "If it is running, check that the leader can reach it."
         command: "nc -vz {f.address.host|its host} {f.address.port|its port}"
-        machine: "{f.leader}"
-        danger: Do not restart another voter until this one is back, or the cluster may lose quorum.
+        run-on: "{f.leader}"
+        warning: Do not restart another voter until this one is back, or the cluster may lose quorum.
     confirm: [{command: ziti agent cluster list, expect: "on the leader, CONNECTED is false for {f.node}"}]
-    rivals: [{cause: The list was saved while the voter was restarting, tell: a new list shows it as connected}]
+    alternatives: [{cause: The list was saved while the voter was restarting, check: a new list shows it as connected}]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     when: [{confidence: certain, steps: [{see: "fact:voter-not-connected", as: f}]}]

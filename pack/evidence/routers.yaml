@@ -17,14 +17,14 @@ diagnoses:
       - do: "If another host holds a newer certificate and key for this router, use those files."
       - do: "Otherwise, re-enroll {f.router}."
         command: zlog rules show recipe-enrol-router
-        danger: Re-enrolling invalidates the enrolled certificate, and locks out any host that is using it.
+        warning: Re-enrolling invalidates the enrolled certificate, and locks out any host that is using it.
     confirm:
       - command: 'sudo openssl x509 -noout -fingerprint -sha1 -in "${CERT:?the identity.cert path}"'
         expect: a different fingerprint from the one in the edge router list
-    rivals: [{cause: The router renewed its certificate after one of the files was saved, tell: the router is online}]
+    alternatives: [{cause: The router renewed its certificate after one of the files was saved, check: the router is online}]
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/enrollment"]
     explains: [router-unknown, router-connection-unsteady, terminators-on-offline-routers]
-    shows: [router-fp-mismatch]
+    evidence: [router-fp-mismatch]
     when: [{confidence: certain, steps: [{see: "fact:router-fingerprint-differs", as: f}]}]
 
   - id: terminators-on-offline-routers
@@ -37,16 +37,16 @@ diagnoses:
     remedy:
       - do: "Check that the router is running."
         command: systemctl status ziti-router
-        machine: "{f.routers}"
+        run-on: "{f.routers}"
       - do: "If it is running, check its log for control channel errors."
         command: sudo journalctl -u ziti-router -n 200
-        machine: "{f.routers}"
+        run-on: "{f.routers}"
       - do: "Confirm that the router is online again."
         command: ziti edge list edge-routers
-        machine: a host with the ziti CLI
+        run-on: a host with the ziti CLI
     prevention: Host each service through at least two routers.
     confirm: [{command: ziti edge list edge-routers, expect: "ONLINE is false for {f.routers}"}]
-    rivals: [{cause: The router is connected only to other controllers, tell: a list from another controller shows it as online}]
+    alternatives: [{cause: The router is connected only to other controllers, check: a list from another controller shows it as online}]
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
     explains: [dial-egress-offline, dial-nobody-hosts]
     when:

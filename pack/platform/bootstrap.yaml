@@ -1,3 +1,4 @@
+# Errors from the bootstrap scripts of the packages and container images.
 version: 1
 
 signatures:
@@ -21,26 +22,26 @@ signatures:
     steps:
       - do: Find the ERROR message in the script's output file.
         command: less {.output-file}
-        machine: the host
+        run-on: the host
       - do: >-
           Fix the error and rerun the script with the saved answers. For a controller, replace `router` with
           `controller`.
         command: sudo DEBUG=1 /opt/openziti/etc/router/bootstrap.bash {.answers|the answers file}
-        machine: the host
+        run-on: the host
       - do: Delete the answers file once the bootstrap succeeds.
         command: sudo rm {.answers|the answers file}
-        machine: the host
-        danger: >-
+        run-on: the host
+        warning: >-
           the answers file and `DEBUG=1` output can contain the admin password or the router's JWT, so do not share
           them.
-    beside: The script also prints `Something went wrong.` when interrupted with Ctrl-C.
+    see-also: The script also prints `Something went wrong.` when interrupted with Ctrl-C.
 
   - id: router-setup-lacks-answer
     title: Router bootstrap is missing a required variable
     category: deployment
     severity: error
     program: deployment
-    attempt: enrol a router
+    operation: enroll a router
     texts:
       - 'ERROR: ZITI_ENROLL_TOKEN is required to bootstrap the router' # dist/dist-packages/linux/openziti-router/bootstrap.bash
       - 'ERROR: ZITI_ROUTER_ADVERTISED_ADDRESS is required' # dist/dist-packages/linux/openziti-router/bootstrap.bash
@@ -57,18 +58,18 @@ signatures:
       - do: >-
           Set `ZITI_ROUTER_ADVERTISED_ADDRESS` and `ZITI_ENROLL_TOKEN` in an answers file. The token can be a path to
           the `.jwt` file.
-        machine: the host
-        danger: choose a stable address that clients and other routers can reach, or they will be unable to connect.
+        run-on: the host
+        warning: choose a stable address that clients and other routers can reach, or they will be unable to connect.
       - do: Run the bootstrap script with that file.
         command: sudo /opt/openziti/etc/router/bootstrap.bash {.answers|the answers file}
-        machine: the host
+        run-on: the host
 
   - id: router-start-without-identity
     title: Router has no identity or enrollment token
     category: deployment
     severity: critical
     program: deployment
-    attempt: enrol a router
+    operation: enroll a router
     texts:
       - 'ERROR: set ZITI_ENROLL_TOKEN to enrollment token' # dist/dist-packages/linux/openziti-router/bootstrap.bash
     meaning: >-
@@ -83,16 +84,16 @@ signatures:
         check: see `ZITI_ENROLL_TOKEN`, or `enrollmentJwt` in the chart.
     steps:
       - do: If the router has worked before, restore its volume or previous name and start it. No JWT is needed.
-        machine: the container host or in Kubernetes
-        danger: do not re-enroll as a shortcut; that invalidates the certificate that may still be in the old volume.
+        run-on: the container host or in Kubernetes
+        warning: do not re-enroll as a shortcut; that invalidates the certificate that may still be in the old volume.
       - do: If the router is new, create it to get a JWT.
         command: ziti edge create edge-router {.name|a name for the router} -t -o {.name|a name for the router}.jwt
       - do: If the router exists but its certificate is lost, create a re-enrollment JWT.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
-        danger: this invalidates all of the router's certificates, so never run it on a working router.
+        warning: this invalidates all of the router's certificates, so never run it on a working router.
       - do: Start the container with the JWT.
         command: ZITI_ENROLL_TOKEN="$(cat {.file|the token file without .jwt}.jwt)" docker compose up -d
-        machine: the container host, in the Compose file's directory
+        run-on: the container host, in the Compose file's directory
       - do: If the router runs in Kubernetes, pass the JWT to its Helm release.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-router --version {.chart-version|the chart version} --reuse-values --set-file enrollmentJwt={.file|the token file without .jwt}.jwt
 
@@ -114,12 +115,12 @@ signatures:
     steps:
       - do: Check where the config is mounted.
         command: docker inspect {.container} | grep -E '"(Source|Destination)"'
-        machine: the container host
+        run-on: the container host
       - do: Mount the correct volume and start the container.
         command: docker compose up -d
-        machine: the container host
+        run-on: the container host
       - do: If this is a new installation, set `ZITI_BOOTSTRAP_CONFIG=true`.
-        danger: >-
+        warning: >-
           do not do this if the volume is empty by mistake; a controller would generate new certificates that no
           router or client trusts.
 
@@ -128,7 +129,7 @@ signatures:
     category: deployment
     severity: critical
     program: deployment
-    attempt: set up a new controller
+    operation: initialize a controller
     texts:
       - must both exist or neither exist as non-empty files # dist/dist-packages/linux/openziti-controller/bootstrap.bash
     meaning: The bootstrap script found only one of the two files and stopped without changing anything.
@@ -140,16 +141,16 @@ signatures:
     steps:
       - do: Find out which file is missing or empty.
         command: sudo ls -l /var/lib/ziti-controller/pki/intermediate/certs /var/lib/ziti-controller/pki/intermediate/keys
-        machine: the controller's host
+        run-on: the controller's host
       - do: If the controller has been in use, restore that file from a backup.
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           do not generate a replacement. It would not match, and routers and clients cannot enroll or renew without
           the original pair.
       - do: If no router or client has ever enrolled, move the `pki` directory aside and rerun the bootstrap.
         command: sudo mv -T /var/lib/ziti-controller/pki /var/lib/ziti-controller/pki.old && sudo /opt/openziti/etc/controller/bootstrap.bash
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           this permanently locks out anything enrolled with the old CA. Keep `pki.old`, and choose another name if it
           already exists.
 
@@ -158,10 +159,10 @@ signatures:
     category: deployment
     severity: error
     program: deployment
-    attempt: enrol a router
+    operation: enroll a router
     texts:
       - 'WARN: ZITI_BOOTSTRAP_ENROLLMENT is not true in %s, not enrolling' # dist/dist-packages/linux/openziti-router/bootstrap.bash
-    normal: This is expected if the router already has an identity, for example after moving hosts.
+    harmless-note: This is expected if the router already has an identity, for example after moving hosts.
     meaning: >-
       Enrollment is disabled, so the script created only the config file. The router cannot connect until it is
       enrolled.
@@ -171,18 +172,18 @@ signatures:
     steps:
       - do: Enroll the router manually.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
-        machine: the router's host
-        danger: this overwrites the router's certificate files, so never run it on a working router.
+        run-on: the router's host
+        warning: this overwrites the router's certificate files, so never run it on a working router.
       - do: Make the service user the owner of the new files, and start the router.
         command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl start ziti-router
-        machine: the router's host
+        run-on: the router's host
 
   - id: console-files-missing
     title: Ziti Admin Console is not installed
     category: deployment
     severity: info
     program: deployment
-    attempt: set up a new controller
+    operation: initialize a controller
     texts:
       - is missing; install 'openziti-console' to enable the console # dist/dist-packages/linux/openziti-controller/bootstrap.bash
       - 'WARN: install ''openziti-console'' package to provide console assets' # dist/dist-packages/linux/openziti-controller/bootstrap.bash
@@ -192,17 +193,17 @@ signatures:
     steps:
       - do: If you want the console, install its package. With dnf, run `sudo dnf install openziti-console`.
         command: sudo apt install openziti-console
-        machine: the controller's host
+        run-on: the controller's host
 
   - id: certificate-renewal-not-enabled
     title: Controller's certificate renewal timer is not enabled
     category: deployment
     severity: info
     program: deployment
-    attempt: renew a certificate
+    operation: renew a certificate
     texts:
       - {text: 'INFO: cert renewal timer installed but not enabled', level: info} # dist/dist-packages/linux/openziti-controller/bootstrap.bash
-    normal: This is harmless if you renew the certificates another way.
+    harmless-note: This is harmless if you renew the certificates another way.
     meaning: >-
       Without the monthly renewal, the certificates expire a year after they were issued, and routers and clients can
       no longer connect.
@@ -212,17 +213,17 @@ signatures:
     steps:
       - do: Enable the renewal timer.
         command: sudo systemctl enable --now ziti-controller-cert-renewal.timer
-        machine: the controller's host
+        run-on: the controller's host
       - do: Check when the current certificate expires.
         command: sudo openssl x509 -noout -enddate -in /var/lib/ziti-controller/pki/intermediate/certs/server.chain.pem
-        machine: the controller's host
+        run-on: the controller's host
 
   - id: certificate-renewal-failed
     title: Controller's monthly certificate renewal failed
     category: deployment
     severity: error
     program: deployment
-    attempt: renew a certificate
+    operation: renew a certificate
     texts:
       - 'ziti-controller-cert-renewal.service: Failed with result' # systemd
       - Failed to start ziti-controller-cert-renewal.service # systemd
@@ -240,13 +241,13 @@ signatures:
     steps:
       - do: Read the renewal service's log.
         command: sudo journalctl -u ziti-controller-cert-renewal -n 50 --no-pager
-        machine: the controller's host
+        run-on: the controller's host
       - do: Check when the current certificate expires.
         command: sudo openssl x509 -noout -enddate -in /var/lib/ziti-controller/pki/intermediate/certs/server.chain.pem
-        machine: the controller's host
+        run-on: the controller's host
       - do: If another user owns the PKI files, return them to the service user.
         command: sudo chown -R ziti-controller:ziti-controller /var/lib/ziti-controller/pki
-        machine: the controller's host
+        run-on: the controller's host
       - do: Rerun the renewal.
         command: sudo systemctl start ziti-controller-cert-renewal.service
-        machine: the controller's host
+        run-on: the controller's host

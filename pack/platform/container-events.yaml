@@ -1,3 +1,4 @@
+# Container starts, stops and kills in the Docker daemon's log.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: deployment
     severity: critical
     program: deployment
-    attempt: keep a program running
+    operation: stay running
     texts:
       - 'container oom %sopenziti/%s' # moby 27 daemon/monitor.go
     meaning: >-
@@ -20,18 +21,18 @@ signatures:
     steps:
       - do: Check that the container has restarted and how much memory it uses.
         command: docker ps; docker stats --no-stream
-        machine: the host
+        run-on: the host
       - do: Raise or remove the service's `mem_limit`, then recreate the container.
         command: docker compose up -d
-        machine: the host, in the Compose file's directory
-        danger: recreating the container drops its connections.
+        run-on: the host, in the Compose file's directory
+        warning: recreating the container drops its connections.
 
   - id: container-killed
     title: Container was killed with SIGKILL (exit code 137)
     category: deployment
     severity: error
     program: deployment
-    attempt: keep a program running
+    operation: stay running
     texts:
       - 'container die %sexitCode=137, %sopenziti/%s' # moby 27 daemon/monitor.go
     harmless:
@@ -46,17 +47,17 @@ signatures:
     steps:
       - do: Read the end of the container's log.
         command: docker logs --tail 50 {.container}
-        machine: the host
+        run-on: the host
       - do: Check whether the container has restarted.
         command: docker ps -a
-        machine: the host
+        run-on: the host
 
   - id: container-started
     title: Container started
     category: deployment
     severity: info
     program: deployment
-    attempt: keep a program running
+    operation: stay running
     texts:
       - 'container start %sopenziti/%s' # moby 27 daemon/start.go
     meaning: Docker started or restarted the container.
@@ -87,4 +88,4 @@ signatures:
     steps:
       - do: Read the end of the container's log.
         command: docker logs --tail 50 {.container}
-        machine: the host
+        run-on: the host

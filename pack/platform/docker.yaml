@@ -1,3 +1,4 @@
+# Docker and Docker Compose errors.
 version: 1
 
 signatures:
@@ -6,10 +7,10 @@ signatures:
     category: deployment
     severity: info
     program: deployment
-    attempt: load an identity
+    operation: load an identity
     texts:
       - 'WARN: clobbering non-empty Ziti identity file %s with contents of env var ZITI_IDENTITY_JSON' # dist/docker-images/ziti-tunnel/entrypoint.sh
-    normal: This is harmless while the variable and the file are identical.
+    harmless-note: This is harmless while the variable and the file are identical.
     meaning: >-
       The `openziti/ziti-tunnel` image rewrites the file at every startup, so any renewed certificate or replacement
       in the volume is lost.
@@ -21,18 +22,18 @@ signatures:
           If a volume is mounted at /netfoundry, remove `ZITI_IDENTITY_JSON`, keep `ZITI_IDENTITY_BASENAME`, and
           recreate the container.
         command: docker compose up -d
-        machine: the container host
-        danger: do not remove the variable if there is no volume; it is then the only copy of the identity.
+        run-on: the container host
+        warning: do not remove the variable if there is no volume; it is then the only copy of the identity.
 
   - id: container-keeps-its-identity
     title: Container ignored ZITI_IDENTITY_JSON
     category: deployment
     severity: info
     program: deployment
-    attempt: load an identity
+    operation: load an identity
     texts:
       - 'WARN: not clobbering existing identity file %s with contents of env var ZITI_IDENTITY_JSON' # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh
-    normal: This is expected on every startup after the first.
+    harmless-note: This is expected on every startup after the first.
     meaning: The existing identity file in the volume takes precedence, which preserves any renewed certificate.
     causes:
       - cause: The variable was changed to switch the container to a different identity.
@@ -40,14 +41,14 @@ signatures:
     steps:
       - do: If you want to switch identities, set a new `ZITI_IDENTITY_BASENAME` and recreate the container.
         command: docker compose up -d
-        machine: the container host
+        run-on: the container host
 
   - id: container-old-variable-names
     title: Container uses deprecated NF_REG environment variables
     category: deployment
     severity: info
     program: deployment
-    attempt: start a tunneler
+    operation: start a tunneler
     texts:
       - 'WARN: replacing deprecated %s with ZITI_' # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh
       - 'WARN: replacing deprecated var %s with ZITI_' # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh
@@ -60,7 +61,7 @@ signatures:
     category: deployment
     severity: critical
     program: deployment
-    attempt: open a port
+    operation: listen on a port
     texts:
       - 'Bind for %s failed: port is already allocated' # dockerd 27
       - failed to bind host port for %s # dockerd 28
@@ -77,17 +78,17 @@ signatures:
     steps:
       - do: Find the container or process using the port.
         command: docker ps; sudo ss -ltnp 'sport = :{.port}'
-        machine: the container host
+        run-on: the container host
       - do: If it is a leftover container, stop it.
         command: docker stop {.container}
-        machine: the container host
-        danger: confirm that it is unused; stopping a working controller or router causes an outage.
+        run-on: the container host
+        warning: confirm that it is unused; stopping a working controller or router causes an outage.
       - do: >-
           If the port is legitimately in use, choose another with `ZITI_CTRL_ADVERTISED_PORT` or `ZITI_ROUTER_PORT`
           and start the container.
         command: docker compose up -d
-        machine: the container host
-        danger: >-
+        run-on: the container host
+        warning: >-
           change the port only before the first startup; existing routers and clients would keep dialing the old one.
 
   - id: container-volume-not-writable
@@ -118,22 +119,22 @@ signatures:
     steps:
       - do: Find the container's user and volume.
         command: docker inspect {.container} | grep -E '"(User|Source|Destination)"'
-        machine: the container host
+        run-on: the container host
       - do: >-
           Stop the container and make that user the owner of the volume shown as `Source`. For ziti-host, use 65534
           instead of 2171.
         command: docker compose stop && docker run --rm -v {.volume}:/data busybox chown -R 2171:2171 /data
-        machine: the container host
-        danger: >-
+        run-on: the container host
+        warning: >-
           this changes the owner of everything in the volume, so use it only on a directory dedicated to this
           container.
       - do: Start the container.
         command: docker compose up -d
-        machine: the container host
+        run-on: the container host
       - do: If SELinux is denying access, add `:Z` to the volume in the Compose file and recreate the container.
         command: docker compose up -d
-        machine: the container host
-        danger: never use `:Z` on a home or system directory; it relabels the whole directory for this one container.
+        run-on: the container host
+        warning: never use `:Z` on a home or system directory; it relabels the whole directory for this one container.
 
   - id: container-mounts-folder-for-file
     title: Docker cannot mount a directory onto a file
@@ -149,18 +150,18 @@ signatures:
     steps:
       - do: Stop the container and remove the empty directory.
         command: docker compose down; sudo rmdir {.path|the path in the message}
-        machine: the container host
-        danger: do not add `-v`, which would delete the data volumes.
+        run-on: the container host
+        warning: do not add `-v`, which would delete the data volumes.
       - do: Put the correct file at that path and start the container.
         command: docker compose up -d
-        machine: the container host
+        run-on: the container host
 
   - id: container-without-tun-device
     title: Tunneler container cannot start without /dev/net/tun
     category: deployment
     severity: critical
     program: deployment
-    attempt: start a tunneler
+    operation: start a tunneler
     texts:
       - error gathering device information while adding custom device "/dev/net/tun" # dockerd 27
     meaning: Docker could not find the TUN device on the host.
@@ -172,12 +173,12 @@ signatures:
     steps:
       - do: Load the `tun` module and start the container.
         command: sudo modprobe tun && docker compose up -d
-        machine: the container host
+        run-on: the container host
       - do: Configure the module to load at boot.
         command: echo tun | sudo tee /etc/modules-load.d/tun.conf
-        machine: the container host
+        run-on: the container host
       - do: If the container only hosts services, use the `openziti/ziti-host` image, which needs no TUN device.
-        machine: the container host
+        run-on: the container host
 
   - id: container-unhealthy-blocks-others
     title: Docker Compose dependency is unhealthy
@@ -197,17 +198,17 @@ signatures:
     steps:
       - do: Check the unhealthy container's status and log.
         command: docker compose ps; docker logs --tail 50 {.container}
-        machine: the container host
+        run-on: the container host
       - do: Rerun Compose once the container is healthy, fixing any logged errors first.
         command: docker compose up -d
-        machine: the container host
-        danger: do not run `docker compose down -v`; it deletes all data and certificates.
+        run-on: the container host
+        warning: do not run `docker compose down -v`; it deletes all data and certificates.
 
   - id: container-preparation-failed
     title: Docker Compose init container failed
     category: deployment
     severity: critical
-    vague: true
+    symptom: true
     program: deployment
     texts:
       - 'service "%s" didn''t complete successfully: exit %s' # docker compose 2.32
@@ -219,10 +220,10 @@ signatures:
     steps:
       - do: Read the failed service's log.
         command: docker compose logs {.service}
-        machine: the container host
+        run-on: the container host
       - do: Fix the error and rerun Compose.
         command: docker compose up -d
-        machine: the container host
+        run-on: the container host
 
   - id: docker-not-reachable
     title: Cannot connect to the Docker daemon
@@ -244,10 +245,10 @@ signatures:
     steps:
       - do: Retry with `sudo`.
         command: sudo docker ps
-        machine: the container host
+        run-on: the container host
       - do: If the daemon is not running, start it.
         command: sudo systemctl start docker
-        machine: the container host
+        run-on: the container host
 
   - id: container-name-taken
     title: Container name is already in use
@@ -263,18 +264,18 @@ signatures:
     steps:
       - do: Check the existing container's status.
         command: docker ps -a --filter name={.name}
-        machine: the container host
+        run-on: the container host
       - do: If it is stopped and you want to keep it, start it.
         command: docker start {.name}
-        machine: the container host
+        run-on: the container host
       - do: If you want to replace it, first confirm that its data is in a volume.
         command: docker inspect {.name} | grep -E '"(Source|Destination)"'
-        machine: the container host
-        danger: >-
+        run-on: the container host
+        warning: >-
           empty output means that the data is inside the container. Save it with `docker cp` before removing anything.
       - do: Remove the old container, then start the new one with the same volume.
         command: docker rm {.name}
-        machine: the container host
+        run-on: the container host
 
   - id: image-source-limits-downloads
     title: Docker Hub pull rate limit reached
@@ -292,11 +293,11 @@ signatures:
     steps:
       - do: Log in to Docker Hub for a higher limit, then retry.
         command: docker login
-        machine: the container host
+        run-on: the container host
       - do: >-
           If you use Kubernetes, set a pull secret: `image.pullSecrets` in the controller and router charts, or
           `imagePullSecrets` in ziti-edge-tunnel, ziti-host and zrok. Pin `image.tag` to an image already on the nodes.
-        machine: in the chart's values
+        run-on: in the chart's values
 
   - id: image-not-found
     title: Container image not found or pull access denied
@@ -315,13 +316,13 @@ signatures:
     steps:
       - do: List the images that the Compose file uses.
         command: docker compose config --images
-        machine: the container host
+        run-on: the container host
       - do: >-
           Correct the tag and name (`openziti/ziti-controller`, `openziti/ziti-router`, `openziti/ziti-edge-tunnel` or
           `openziti/ziti-host`), then start the container.
         command: docker compose up -d
-        machine: the container host
-        danger: do not downgrade a controller; an older version cannot open the newer database.
+        run-on: the container host
+        warning: do not downgrade a controller; an older version cannot open the newer database.
 
   - id: docker-networks-used-up
     title: Docker has run out of network address pools
@@ -342,22 +343,22 @@ signatures:
     steps:
       - do: List Docker networks and host routes.
         command: docker network ls; ip route
-        machine: the container host
+        run-on: the container host
       - do: Remove unused networks.
         command: docker network prune
-        machine: the container host
-        danger: >-
+        run-on: the container host
+        warning: >-
           stopped containers lose their networks too. Start them with `docker compose up -d --force-recreate`, which
           keeps their volumes.
       - do: If a VPN claims the ranges, start the containers before it, or set a free `subnet` in the Compose file.
-        machine: the container host
+        run-on: the container host
 
   - id: quickstart-containers-failed
     title: Docker quickstart setup failed
     category: deployment
     severity: error
     program: deployment
-    attempt: run a quickstart
+    operation: run a quickstart
     texts:
       - '--- There was an error while initializing the controller' # quickstart/docker/image/run-controller.sh
       - 'ERROR: failed to create edge-router %s after retries' # quickstart/docker/image/run-router.sh
@@ -374,21 +375,21 @@ signatures:
     steps:
       - do: Read the preceding messages and the controller's log.
         command: docker compose logs --tail 100
-        machine: the container host
+        run-on: the container host
       - do: Rerun Compose. Completed steps are skipped.
         command: docker compose up -d
-        machine: the container host
+        run-on: the container host
       - do: If setup fails again and the network is disposable, delete it and start over.
         command: docker compose down -v && docker compose up -d
-        machine: the container host
-        danger: '`-v` deletes the entire network, including its certificates, identities and services.'
+        run-on: the container host
+        warning: '`-v` deletes the entire network, including its certificates, identities and services.'
 
   - id: quickstart-already-set-up
     title: Docker quickstart is already initialized
     category: deployment
     severity: info
     program: deployment
-    attempt: run a quickstart
+    operation: run a quickstart
     texts:
       - docker-compose init file has been detected, the initialization # quickstart/docker/image/run-with-ziti-cli.sh
     meaning: >-

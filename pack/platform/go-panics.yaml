@@ -1,3 +1,4 @@
+# Go panics.
 version: 1
 
 signatures:
@@ -5,7 +6,7 @@ signatures:
     title: Process panicked
     category: process
     severity: critical
-    vague: true
+    symptom: true
     when:
       - {msg: {prefix: 'panic: '}}
     unless:
@@ -41,7 +42,7 @@ signatures:
           goroutine 77 [running]:
           github.com/openziti/ziti/v2/controller/network.(*Network).CreateCircuit(0xc7ef94c9900)
           	github.com/openziti/ziti/v2/controller/network/network.go:439 +0xf58
-      other:
+      no-match:
         - |-
           panic: controllerConfig must provide [db] or [raft]
 
@@ -97,7 +98,7 @@ signatures:
           	github.com/openziti/ziti/controller/config/config.go:420 +0x49e8
           github.com/openziti/ziti/ziti/run.(*ControllerAction).Run(0x32753a06caf0, 0x32753a95db78?, {0x32753a0aa230, 0x1, 0x0?})
           	github.com/openziti/ziti/ziti/run/run_controller.go:66 +0x56a
-      other:
+      no-match:
         - |-
           panic: listen tcp 127.0.3.1:6262: bind: address already in use
 
@@ -157,7 +158,7 @@ signatures:
           goroutine 1 [running]:
           github.com/openziti/ziti/ziti/run.(*ControllerAction).Run(0x2c95b2b2e0f0, 0x2c95b3407b78?, {0x2c95b2b2e410, 0x1, 0x0?})
           	github.com/openziti/ziti/ziti/run/run_controller.go:69 +0xd73
-      other:
+      no-match:
         - |-
           panic: assertion failed: Page expected to be: 13, but self identifies as 6250083533901971102
 
@@ -178,7 +179,7 @@ signatures:
     title: Process exited after logging a panic-level error
     category: process
     severity: critical
-    vague: true
+    symptom: true
     when:
       - {msg: {prefix: 'panic: (*logrus.Entry) 0x'}}
     effect: panicked
@@ -198,7 +199,7 @@ signatures:
           	github.com/sirupsen/logrus@v1.9.3/entry.go:260 +0x439
           github.com/openziti/ziti/controller.NewController(0x242938084a20, {0x43ee3a0, 0x6444d80})
           	github.com/openziti/ziti/controller/controller.go:283 +0x9c9
-      other:
+      no-match:
         - |-
           panic: listen tcp 127.0.3.1:6262: bind: address already in use
 
@@ -211,7 +212,7 @@ signatures:
     title: Process crashed on a corrupt bbolt database
     category: process
     severity: critical
-    when: # a panic in the library itself: what changes the model is called by it, too, and stands above it then. A page that cannot be read is met by both
+    when: # only if bbolt is the innermost frame, since it also calls data model code; either can hit a corrupt page
       - {msg: {prefix: 'panic: '}, frames: {regex: '(?:^|\n(?:panic|runtime\.[^\n]*)\n)go\.etcd\.io/bbolt'}}
       - {msg: {prefix: 'unexpected fault address'}, frames: go.etcd.io/bbolt}
       - {msg: {prefix: 'fatal error: fault'}, frames: go.etcd.io/bbolt}
@@ -259,7 +260,7 @@ signatures:
           goroutine 33 [running]:
           go.etcd.io/bbolt.(*page).fastCheck(0x7f48f020d000, 0xd)
           	go.etcd.io/bbolt@v1.3.11/page.go:57 +0x1c6
-      other:
+      no-match:
         - |-
           panic: runtime error: index out of range [3] with length 3
 
@@ -309,7 +310,7 @@ signatures:
           	github.com/openziti/ziti/controller/raft/fsm.go:269 +0xf58
           github.com/hashicorp/raft.(*Raft).runFSM.func1(0xc7ef94c9900)
           	github.com/hashicorp/raft@v1.7.3/fsm.go:125 +0xf58
-      other:
+      no-match:
         - '{"error":"controller with id ctrl1 not found","file":"github.com/openziti/ziti/controller/raft/fsm.go:160","func":"github.com/openziti/ziti/controller/raft.(*BoltDbFsm).Apply","index":66,"level":"error","msg":"applying log resulted in error","time":"2026-11-22T19:34:21.834Z"}'
         - |-
           panic: log not found
@@ -344,7 +345,7 @@ signatures:
           	github.com/hashicorp/raft@v1.7.3/raft.go:1300 +0xf58
           github.com/hashicorp/raft.(*Raft).runFollower(0xc7ef94c9900)
           	github.com/hashicorp/raft@v1.7.3/raft.go:200 +0xf58
-      other:
+      no-match:
         - '{"error":"log not found","file":"github.com/hashicorp/raft@v1.7.1/raft.go","func":"github.com/hashicorp/raft.(*Raft).appendEntries","last-index":0,"level":"warning","msg":"failed to get previous log","previous-index":5,"time":"2026-11-22T19:54:44.632Z"}'
         - |-
           panic: runtime error: index out of range [3] with length 3

@@ -1,3 +1,4 @@
+# Go runtime failures and goroutine dumps.
 version: 1
 
 signatures:
@@ -5,7 +6,7 @@ signatures:
     title: 'Process panicked: nil pointer dereference'
     category: process
     severity: critical
-    finding: false # the diagnosis of a crash tells of it
+    finding: false # reported by the crash diagnoses
     when:
       - {msg: {prefix: 'panic: runtime error: invalid memory address or nil pointer dereference'}}
     meaning: This is a bug, most likely in the first OpenZiti function of the stack trace.
@@ -24,14 +25,14 @@ signatures:
           goroutine 77 [running]:
           github.com/openziti/ziti/controller/network.(*Network).CreateCircuit(0xc7ef94c9900)
           	github.com/openziti/ziti/controller/network/network.go:439 +0xf58
-      other:
+      no-match:
         - '{"backtrace":"goroutine 77 [running]:\n","error":"runtime error: invalid memory address or nil pointer dereference","file":"github.com/openziti/ziti/controller/network/network.go:211","func":"github.com/openziti/ziti/controller/network.NewNetwork.func1","level":"error","msg":"panic during message send to router","time":"2026-11-22T20:02:53.029Z"}'
 
   - id: go-fatal
     title: Process crashed with a fatal Go runtime error
     category: process
     severity: critical
-    vague: true
+    symptom: true
     when:
       - {msg: {prefix: 'fatal error: '}}
       - {msg: {prefix: 'unexpected fault address'}}
@@ -66,7 +67,7 @@ signatures:
           goroutine 33 [running]:
           go.etcd.io/bbolt.(*page).fastCheck(0x7f48f020d000, 0xd)
           	go.etcd.io/bbolt@v1.3.11/page.go:57 +0x1c6
-      other:
+      no-match:
         - |-
           runtime: out of memory: cannot allocate 4194304-byte block (1073741824 in use)
           fatal error: out of memory
@@ -108,7 +109,7 @@ signatures:
           runtime.throw({0x3bd4c06?, 0x10?})
           	runtime/panic.go:1224 +0x1c6
         - "runtime: out of memory: cannot allocate 4194304-byte block (1073741824 in use)"
-      other:
+      no-match:
         - |-
           fatal error: concurrent map writes
 
@@ -192,7 +193,7 @@ signatures:
 
           goroutine 1 [running]:
           main.main()
-      other:
+      no-match:
         - |-
           fatal error: concurrent map writes
 
@@ -205,7 +206,7 @@ signatures:
     title: Goroutine is blocked, indicating a possible deadlock
     category: process
     severity: error
-    when: # other functions wait for hours for their next task, as they should
+    when: # other goroutines normally idle for hours
       - msg: {regex: '^goroutine \d+ .*\[(?:select|chan send|semacquire|sync\.[\w.]+), \d{2,} minutes'}
         frames: {regex: '^(?:[^\n]*\n){0,4}?github\.com/openziti/[^\n]*\.(?:[cC]lose|[pP]ush|Send|Lock|Shutdown)(?:\n|$)'}
         hint: ' minutes'
@@ -218,7 +219,7 @@ signatures:
       - The process hit a deadlock bug, which may be fixed in a later version.
     steps:
       - do: Restart the process to clear the deadlock.
-        danger: this drops its connections until clients reconnect.
+        warning: this drops its connections until clients reconnect.
       - do: If the hang recurs, upgrade to the latest version.
       - do: >-
           Search the OpenZiti issues for `{crash.called|the first function in the stack trace}`. If there is no match,
@@ -231,7 +232,7 @@ signatures:
           	github.com/openziti/ziti/router/xgress_edge/outbox.go:37 +0x59
           github.com/openziti/ziti/router/xgress_edge.(*outlet).Close(0xc0027c2e00?)
           	github.com/openziti/ziti/router/xgress_edge/outlet.go:387 +0x25
-      other:
+      no-match:
         - |-
           goroutine 33 [select, 95 minutes]:
           github.com/openziti/ziti/router/forwarder.(*Scanner).run(0xc0027c2e00)
@@ -242,7 +243,7 @@ signatures:
     category: process
     severity: error
     program: controller
-    attempt: call the controller's API
+    operation: call the controller's API
     when:
       - {msg: panic caught by server handler}
       - {msg: panic caught by timeout next}
@@ -255,13 +256,13 @@ signatures:
         check: read the stack trace in the message.
     steps:
       - do: Save the stack trace, and check for a newer version.
-        machine: the controller's host
+        run-on: the controller's host
       - do: If no version fixes the panic, report it with the stack trace.
     samples:
       match:
         - '{"file":"github.com/openziti/xweb/v2@v2.3.4/server.go:170","func":"github.com/openziti/xweb/v2.(*Server).wrapPanicRecovery.func1.1","level":"error","msg":"panic caught by server handler: runtime error: index out of range\ngoroutine 77 [running]:","time":"2026-11-22T19:43:15.356Z"}'
         - '{"file":"github.com/openziti/ziti/controller/api/timeouts.go:92","func":"github.com/openziti/ziti/controller/api.(*timeoutHandler).ServeHTTP.func1.1","level":"error","msg":"panic caught by timeout next: runtime error: index out of range\ngoroutine 77 [running]:","time":"2026-11-22T19:43:15.356Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/api/timeouts.go:127","func":"github.com/openziti/ziti/controller/api.(*timeoutHandler).ServeHTTP","level":"error","method":"GET","msg":"timeout for request hit, returning Service Unavailable 503","time":"2026-11-22T19:43:15.356Z","url":"/edge/management/v1/identities"}'
 
   - id: handler-panic-stack
@@ -287,7 +288,7 @@ signatures:
     category: process
     severity: error
     program: controller
-    attempt: apply a change to the model
+    operation: apply a data model change
     when:
       - {msg: panic during background command processing}
       - {msg: panic during command processing}
@@ -301,7 +302,7 @@ signatures:
       match:
         - '{"error":"runtime error: index out of range","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/command.go:40","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.newCommandHandler.func1","level":"error","msg":"panic during command processing","time":"2026-11-22T19:34:21.834Z"}'
         - '{"backtrace":"goroutine 77 [running]:\n","error":"runtime error: index out of range","level":"error","msg":"panic during background command processing","time":"2026-11-22T19:34:21.834Z"}'
-      other:
+      no-match:
         - '{"error":"timeout","file":"github.com/openziti/ziti/controller/handler_peer_ctrl/command.go:80","func":"github.com/openziti/ziti/controller/handler_peer_ctrl.(*commandHandler).HandleReceive","level":"error","msg":"unable to queue command for processing","time":"2026-11-22T19:43:15.356Z"}'
 
   - id: channel-accept-panic
@@ -317,5 +318,5 @@ signatures:
     samples:
       match:
         - '{"error":"runtime error: index out of range","file":"github.com/openziti/channel/v4@v4.2.28/classic_listener.go:79","func":"github.com/openziti/channel/v4.NewClassicListener.func1","level":"error","msg":"panic during channel accept","time":"2026-11-22T19:34:21.834Z"}'
-      other:
+      no-match:
         - '{"error":"closed","file":"github.com/openziti/channel/v4@v4.2.28/accept_dispatcher.go:63","func":"github.com/openziti/channel/v4.(*UnderlayDispatcher).Run","level":"error","msg":"error accepting connection","time":"2026-11-22T20:08:22.783Z"}'

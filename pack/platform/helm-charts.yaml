@@ -1,3 +1,4 @@
+# Errors from the OpenZiti Helm charts.
 version: 1
 
 signatures:
@@ -21,29 +22,29 @@ signatures:
     steps:
       - do: Save the release's current values.
         command: helm -n {.namespace} get values {.release|the Helm release} -o yaml > values.yaml
-        danger: the file can contain passwords and tokens.
+        warning: the file can contain passwords and tokens.
       - do: Back up the database before the upgrade migrates it.
         command: kubectl -n {.namespace} exec deploy/ziti-controller -c ziti-controller -- ziti agent controller snapshot-db
-        danger: >-
+        warning: >-
           the backup is on the same volume and would be lost with it. Copy it off with `kubectl -n NAMESPACE exec
           deploy/ziti-controller -c ziti-controller -- cat FILE > copy.db`.
       - do: >-
           Add `cluster.mode: standalone` for an existing standalone controller, and upgrade with the values file
           instead of `--reuse-values`.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
-        danger: >-
+        warning: >-
           do not use `cluster-init` on a controller with data; it would start with an empty database. The upgrade
           restarts the controller, briefly interrupting authentication.
       - do: Restart the routers, as the chart's upgrade instructions require.
         command: kubectl -n {.namespace} rollout restart deployment ziti-router
-        danger: this drops connections through the router until clients reconnect.
+        warning: this drops connections through the router until clients reconnect.
 
   - id: chart-cluster-values-missing
     title: Controller Helm chart is missing a required cluster value
     category: deployment
     severity: warning
     program: deployment
-    attempt: set up a new controller
+    operation: initialize a controller
     texts:
       - cluster-init requires .Values.cluster.trustDomain and # helm-charts ziti-controller/templates/_helpers.tpl:178
       - cluster-migrate requires .Values.cluster.trustDomain and # helm-charts ziti-controller/templates/_helpers.tpl:183
@@ -63,7 +64,7 @@ signatures:
     steps:
       - do: Add the value to your values file and rerun the command.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
-        danger: use the first member's trust domain and never change it; a member with a different one cannot join.
+        warning: use the first member's trust domain and never change it; a member with a different one cannot join.
 
   - id: chart-address-missing
     title: Controller Helm chart requires clientApi.advertisedHost
@@ -80,10 +81,10 @@ signatures:
     steps:
       - do: Save the release's current values.
         command: helm -n {.namespace} get values {.release|the Helm release} -o yaml > values.yaml
-        danger: the file can contain passwords and tokens.
+        warning: the file can contain passwords and tokens.
       - do: Rerun the command with that file.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
-        danger: >-
+        warning: >-
           do not just set an arbitrary address. It would not match the certificates, and all your other values would
           be lost.
 
@@ -92,7 +93,7 @@ signatures:
     category: deployment
     severity: warning
     program: deployment
-    attempt: enrol a device
+    operation: enroll an identity
     texts:
       - For new installations without an existing secret, you must supply either 'zitiIdentity' # helm-charts ziti-edge-tunnel/templates/validation.yaml:7
       - You must set an enrollmentJwtSecretName, when using enrollmentJwtFromSecret # helm-charts ziti-router/templates/deployment.yaml:67
@@ -130,7 +131,7 @@ signatures:
     category: deployment
     severity: error
     program: deployment
-    attempt: set up a new controller
+    operation: initialize a controller
     texts:
       - no matches for kind "Certificate" in version "cert-manager.io/v1" # helm 3
       - no matches for kind "Issuer" in version "cert-manager.io/v1" # helm 3
@@ -146,14 +147,14 @@ signatures:
     steps:
       - do: If a controller is already installed, back up its certificates and keys.
         command: kubectl -n {.namespace} get secret -o yaml > secrets-copy.yaml
-        danger: protect this file; anyone who has it can issue valid identities.
+        warning: protect this file; anyone who has it can issue valid identities.
       - do: Add the Jetstack Helm repository.
         command: helm repo add jetstack https://charts.jetstack.io
       - do: Install cert-manager.
         command: helm upgrade --install cert-manager jetstack/cert-manager --namespace cert-manager --create-namespace --set crds.enabled=true --wait
       - do: Install trust-manager, pointing it to the controller's existing namespace.
         command: helm upgrade --install trust-manager jetstack/trust-manager --namespace cert-manager --set app.trust.namespace={.namespace} --wait
-        danger: >-
+        warning: >-
           trust-manager is cluster-wide and reads from only one namespace. If it is already installed, changing that
           can break its other users.
       - do: Rerun the Helm command for the controller.
@@ -174,7 +175,7 @@ signatures:
     steps:
       - do: Back up all certificates and keys.
         command: kubectl -n {.namespace} get secret -o yaml > secrets-copy.yaml
-        danger: >-
+        warning: >-
           do not delete the CRDs; that deletes every Certificate in the cluster. Protect the backup, which contains
           private keys.
       - do: Download the chart to get its ownership migration script.
@@ -191,7 +192,7 @@ signatures:
     texts:
       - failed calling webhook "webhook.cert-manager.io" # kube-apiserver 1.31
       - failed calling webhook "trust.cert-manager.io" # kube-apiserver 1.31
-    normal: This is expected for the first minute after installing cert-manager.
+    harmless-note: This is expected for the first minute after installing cert-manager.
     retried: {}
     meaning: Kubernetes could not validate a resource, so Helm stopped. The release may be incomplete.
     causes:
@@ -211,10 +212,10 @@ signatures:
     category: deployment
     severity: critical
     program: deployment
-    attempt: set up a new controller
+    operation: initialize a controller
     texts:
       - configmap "%s-ctrl-plane-cas" not found # helm-charts ziti-controller/templates/ca-bundle.yaml
-    normal: This is expected for a minute or two during the first installation.
+    harmless-note: This is expected for a minute or two during the first installation.
     retried: {}
     meaning: >-
       trust-manager publishes this CA bundle once all certificates are issued. The controller and zrok cannot start
@@ -235,7 +236,7 @@ signatures:
         command: kubectl describe bundles.trust.cert-manager.io ziti-controller-ctrl-plane-cas
       - do: If the trust namespace is wrong, correct it, keeping the chart version shown by `helm -n cert-manager list`.
         command: helm -n cert-manager upgrade trust-manager jetstack/trust-manager --version {.chart-version|the chart version} --reuse-values --set app.trust.namespace={.namespace}
-        danger: >-
+        warning: >-
           trust-manager reads from only one namespace, so other bundles with sources in the old one will stop
           updating.
       - do: If the namespace label is missing, add it.
@@ -248,11 +249,11 @@ signatures:
     category: deployment
     severity: error
     program: deployment
-    attempt: set up a new controller
+    operation: initialize a controller
     texts:
       - 'Bundle source was not found: %s' # trust-manager 0.14 pkg/bundle/bundle.go:155
       - bundle source was not found # trust-manager 0.14 pkg/bundle/bundle.go:142
-    normal: This is expected for a minute during the first installation.
+    harmless-note: This is expected for a minute during the first installation.
     retried: {}
     meaning: >-
       The controller's certificate is not in the trust namespace, so the CA bundle is neither created nor updated.
@@ -274,11 +275,11 @@ signatures:
     category: deployment
     severity: critical
     program: deployment
-    attempt: set up a new controller
+    operation: initialize a controller
     texts:
       - secret "%s-identity-secret" not found # helm-charts ziti-controller/templates/deployment.yaml
       - secret "%s-edge-signer-secret" not found # helm-charts ziti-controller/templates/deployment.yaml
-    normal: This is expected for a minute during the first installation.
+    harmless-note: This is expected for a minute during the first installation.
     retried: {}
     meaning: cert-manager has not issued the certificate. The pod starts automatically once all of its secrets exist.
     causes:
@@ -293,7 +294,7 @@ signatures:
         command: kubectl -n {.namespace} get certificate,issuer; kubectl -n {.namespace} describe certificate {.name}
       - do: Check the cert-manager pods, and fix any that are not running.
         command: kubectl -n cert-manager get pods
-        danger: >-
+        warning: >-
           do not delete secrets to start over. Without `edge-root-secret` or `edge-signer-secret`, enrolled routers
           and clients may stop trusting the controller.
 
@@ -302,13 +303,13 @@ signatures:
     category: deployment
     severity: error
     program: deployment
-    attempt: load certificates
+    operation: load certificates
     texts:
       - Referenced issuer does not have a Ready status condition # cert-manager 1.16 certificaterequests/sync.go:127
       - Referenced "Issuer" not found # cert-manager 1.16 certificaterequests/sync.go:94
       - Referenced "ClusterIssuer" not found # cert-manager 1.16 certificaterequests/sync.go:94
       - 'Error getting keypair for CA issuer: %s' # cert-manager 1.16 issuer/ca/setup.go:37
-    normal: This is expected for a minute during the first installation.
+    harmless-note: This is expected for a minute during the first installation.
     retried: {}
     meaning: No certificates can be issued or renewed. Existing ones work until they expire.
     causes:
@@ -325,7 +326,7 @@ signatures:
           If a secret was deleted, extract only that secret from your backup, remove `uid` and `resourceVersion`, and
           apply it.
         command: kubectl -n {.namespace} apply -f {.one-secret|one of the secrets}.yaml
-        danger: >-
+        warning: >-
           never apply the whole backup; it would restore old passwords and Helm state. If cert-manager generates a new
           root or signer instead, enrolled routers and clients may stop trusting the controller.
 
@@ -334,7 +335,7 @@ signatures:
     category: deployment
     severity: info
     program: deployment
-    attempt: renew a certificate
+    operation: renew a certificate
     texts:
       - Issuing certificate as Secret does not exist # cert-manager 1.16 policies/checks.go:45
     meaning: Issuance normally takes seconds. If the message persists for minutes, the issuer is not ready.
@@ -344,7 +345,7 @@ signatures:
     category: deployment
     severity: info
     program: deployment
-    attempt: load certificates
+    operation: load certificates
     texts:
       - PKI DEPRECATION NOTICE # helm-charts ziti-controller/templates/NOTES.txt:10
     meaning: >-
@@ -355,7 +356,7 @@ signatures:
         command: kubectl -n {.namespace} wait certificate.cert-manager.io ziti-controller-web-identity-cert --for condition=Ready=True --timeout 120s
       - do: Restart the controller and routers.
         command: kubectl -n {.namespace} rollout restart deployment ziti-controller ziti-router
-        danger: this drops connections through the routers until clients reconnect.
-        takes: stop
+        warning: this drops connections through the routers until clients reconnect.
+        impact: stop
       - do: Keep the old PKI resources at least until every router and client has reconnected.
-        danger: deleting their secrets prevents a rollback to chart version 2.
+        warning: deleting their secrets prevents a rollback to chart version 2.

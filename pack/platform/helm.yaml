@@ -1,3 +1,4 @@
+# Helm errors.
 version: 1
 
 signatures:
@@ -21,11 +22,11 @@ signatures:
         command: helm -n {.namespace} history {.release|the Helm release}
       - do: If the revision is stuck, delete its release secret, replacing N with the revision number.
         command: kubectl -n {.namespace} delete secret sh.helm.release.v1.{.release|the Helm release}.vN
-        danger: >-
+        warning: >-
           delete only the last revision, and only if it is pending. Never run `helm uninstall`; it also deletes the
           volume with the database and all identities.
       - do: Rerun the Helm command with the same values.
-        danger: avoid `helm rollback`; an older controller cannot open a database that the newer one has migrated.
+        warning: avoid `helm rollback`; an older controller cannot open a database that the newer one has migrated.
 
   - id: helm-gave-up-waiting
     title: Helm timed out waiting for pods to become ready
@@ -49,14 +50,14 @@ signatures:
       - do: Find the pod that is not ready and read its events.
         command: kubectl -n {.namespace} get pods; kubectl -n {.namespace} describe pod {.pod} | tail -20
       - do: Rerun the Helm command once all pods are ready, so that the release is marked as deployed.
-        danger: never run `helm uninstall` to fix this; it also deletes the volume with the database and all identities.
+        warning: never run `helm uninstall` to fix this; it also deletes the volume with the database and all identities.
 
   - id: helm-rolled-back-by-itself
     title: Helm rolled back or uninstalled the release because of --atomic
     category: deployment
     severity: critical
     program: deployment
-    attempt: open or upgrade the database
+    operation: open or upgrade the database
     texts:
       - failed, and has been rolled back due to atomic being set # helm 3.17 pkg/action/upgrade.go:538
       - failed, and has been uninstalled due to atomic being set # helm 3.17 pkg/action/install.go:512
@@ -73,7 +74,7 @@ signatures:
           If the controller logs `Unsupported edge datastore version`, upgrade again without `--atomic` and fix the
           readiness failure.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
-        danger: do not delete the volume or the database. See `older-program-on-newer-database`.
+        warning: do not delete the volume or the database. See `older-program-on-newer-database`.
 
   - id: helm-name-in-use
     title: Helm release name is already in use
@@ -86,7 +87,7 @@ signatures:
     steps:
       - do: Run `helm upgrade --install` with the same values.
         command: helm -n {.namespace} upgrade --install {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
-        danger: never run `helm uninstall` to fix this; it also deletes the volume with the database and all identities.
+        warning: never run `helm uninstall` to fix this; it also deletes the volume with the database and all identities.
 
   - id: kubernetes-not-reachable
     title: Kubernetes API or controller is unreachable
@@ -110,11 +111,11 @@ signatures:
     steps:
       - do: Set `KUBECONFIG` to your kubeconfig file. The path shown is for k3s.
         command: export KUBECONFIG=/etc/rancher/k3s/k3s.yaml
-        machine: the k3s host, as root
+        run-on: the k3s host, as root
         if: {text: ['localhost:8080']}
       - do: Check that the controller is listening, and on which address.
         command: sudo ss -ltnp 'sport = :1280'
-        machine: the controller's host
+        run-on: the controller's host
         if: {text: [':1280']}
       - do: If the command was `kubectl` or `helm`, check its current context.
         command: kubectl config current-context; kubectl get nodes
@@ -138,7 +139,7 @@ signatures:
     steps:
       - do: Back up the secrets, which may still hold the identity.
         command: kubectl -n {.namespace} get secret -o yaml > secrets-copy.yaml
-        danger: protect this file; it contains private keys.
+        warning: protect this file; it contains private keys.
       - do: Read the hook job's log.
         command: kubectl -n {.namespace} get jobs,pods; kubectl -n {.namespace} logs job/{.job} --all-containers
       - do: Fix the error and rerun the upgrade.

@@ -1,3 +1,4 @@
+# Kubernetes pod, volume and probe errors.
 version: 1
 
 signatures:
@@ -18,13 +19,13 @@ signatures:
         command: kubectl -n {.namespace} get pvc -o wide
       - do: Set `persistence` to match them, and rerun the upgrade.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-controller --version {.chart-version|the chart version} -f values.yaml
-        danger: do not delete the PVC; you would lose the database and all identities.
+        warning: do not delete the PVC; you would lose the database and all identities.
 
   - id: pod-crashes-again-and-again
     title: Pod is in CrashLoopBackOff
     category: deployment
     severity: critical
-    vague: true
+    symptom: true
     program: deployment
     texts:
       - Back-off restarting failed container # kubernetes 1.31
@@ -43,7 +44,7 @@ signatures:
         command: kubectl -n {.namespace} describe pod {.pod}
       - do: Restart the deployment once the cause is fixed, to skip the backoff.
         command: kubectl -n {.namespace} rollout restart deployment {.name}
-        danger: do not delete the pod's PVC; its data would be lost.
+        warning: do not delete the pod's PVC; its data would be lost.
 
   - id: pod-image-cannot-be-loaded
     title: Pod cannot pull its image (ImagePullBackOff)
@@ -70,10 +71,10 @@ signatures:
         command: kubectl -n {.namespace} describe pod {.pod} | tail -20
       - do: If `image.tag` is wrong, correct or remove it and upgrade.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
-        danger: do not downgrade a controller; an older version cannot open the newer database.
+        warning: do not downgrade a controller; an older version cannot open the newer database.
       - do: If the registry is reachable only through the tunneler, load the image onto the node manually or roll back.
         command: helm -n {.namespace} rollback {.release|the Helm release}
-        danger: roll back only the tunneler's release; a rolled-back controller may not open its database.
+        warning: roll back only the tunneler's release; a rolled-back controller may not open its database.
 
   - id: pod-killed-for-memory
     title: Pod was OOMKilled
@@ -96,14 +97,14 @@ signatures:
         command: kubectl -n {.namespace} describe pod {.pod} | grep -A4 -i limits; kubectl -n {.namespace} top pod {.pod}
       - do: Raise or remove `resources.limits.memory`, then upgrade the release.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
-        danger: replacing the pod drops its connections.
+        warning: replacing the pod drops its connections.
 
   - id: pod-waits-for-volume
     title: Pod is pending on an unbound PersistentVolumeClaim
     category: deployment
     severity: critical
     program: deployment
-    attempt: set up a new controller
+    operation: initialize a controller
     texts:
       - pod has unbound immediate PersistentVolumeClaims # kubernetes 1.31
       - no persistent volumes available for this claim and no storage class is set # kubernetes 1.31
@@ -124,7 +125,7 @@ signatures:
           If this is a new installation, set `persistence.storageClass` (`pvc.storageClass` for the tunneler), delete
           the unbound PVC and upgrade.
         command: kubectl -n {.namespace} delete pvc {.name}
-        danger: delete the PVC only if it is Pending and was never Bound; otherwise it holds the database or identity.
+        warning: delete the PVC only if it is Pending and was never Bound; otherwise it holds the database or identity.
       - do: >-
           If a multi-node tunneler has no `ReadWriteMany` storage, supply an enrolled identity with
           `secret.existingSecretName`.
@@ -147,7 +148,7 @@ signatures:
     program: deployment
     texts:
       - Multi-Attach error for volume "%s # kubernetes 1.31
-    normal: This is expected for a few minutes after a pod moves between nodes.
+    harmless-note: This is expected for a few minutes after a pod moves between nodes.
     retried: {limit: 10m}
     meaning: The volume supports only one node at a time, so the new pod waits for the old one to release it.
     causes:
@@ -162,13 +163,13 @@ signatures:
         command: kubectl -n {.namespace} get pods -o wide; kubectl get nodes
       - do: If the old pod is still running, delete it.
         command: kubectl -n {.namespace} delete pod {.old-pod}
-        danger: this drops connections through that pod.
+        warning: this drops connections through that pod.
       - do: If its node is down, confirm that the node is powered off, then force-delete the pod.
         command: kubectl -n {.namespace} delete pod {.old-pod} --force --grace-period=0
-        danger: >-
+        warning: >-
           do not force-delete if the node may only be partitioned; two controllers could write to the same database
           and corrupt it.
-    beside: See the known bug openziti/helm-charts#357.
+    see-also: See the known bug openziti/helm-charts#357.
 
   - id: pod-finds-no-node
     title: Pod cannot be scheduled on any node
@@ -198,7 +199,7 @@ signatures:
       - do: Read the pod's scheduling events.
         command: kubectl -n {.namespace} describe pod {.pod} | tail -10
       - do: Free capacity, restore the missing node, or adjust `resources`, `nodeSelector` or `tolerations`.
-        danger: do not delete a PVC that is bound to a missing node. Restore the node or its data first.
+        warning: do not delete a PVC that is bound to a missing node. Restore the node or its data first.
 
   - id: secret-lacks-a-key
     title: Kubernetes secret is missing a required key
@@ -219,7 +220,7 @@ signatures:
         command: kubectl -n {.namespace} describe secret {.name}
       - do: Recreate the secret with the correct keys. The pod then starts automatically.
         command: kubectl -n {.namespace} create secret generic {.name} --from-literal=admin-user=admin --from-literal=admin-password={.password} --dry-run=client -o yaml | kubectl apply -f -
-        danger: >-
+        warning: >-
           use the controller's current password, because changing the secret does not change it. The command leaves
           the password in your shell history.
 
@@ -231,7 +232,7 @@ signatures:
     texts:
       - violates PodSecurity "%s # pod-security-admission 0.31
       - would violate PodSecurity "%s # pod-security-admission 0.31
-    normal: A `would violate` message is only a warning, and the pod still starts.
+    harmless-note: A `would violate` message is only a warning, and the pod still starts.
     harmless:
       - {when: {text: would violate PodSecurity}}
     meaning: >-
@@ -243,7 +244,7 @@ signatures:
     steps:
       - do: Put the tunneler in a dedicated namespace and label it `privileged`.
         command: kubectl label namespace {.namespace} pod-security.kubernetes.io/enforce=privileged --overwrite
-        danger: any pod in this namespace can then take over its node, so run nothing else there.
+        warning: any pod in this namespace can then take over its node, so run nothing else there.
       - do: If you only host services, use the `ziti-host` chart, which needs no network privileges.
 
   - id: node-port-taken
@@ -251,7 +252,7 @@ signatures:
     category: deployment
     severity: warning
     program: deployment
-    attempt: open a port
+    operation: listen on a port
     texts:
       - provided port is already allocated # kubernetes 1.31 portallocator/allocator.go:43
     meaning: Another Service uses the port, so the Helm command failed.
@@ -262,7 +263,7 @@ signatures:
       - do: Find the Service that uses the port.
         command: kubectl get svc -A | grep {.port}
       - do: Choose a different port in the new release's values.
-        danger: do not change the Service that clients and routers already use; they would lose connectivity.
+        warning: do not change the Service that clients and routers already use; they would lose connectivity.
 
   - id: node-out-of-resources
     title: Pod was evicted because its node is low on resources
@@ -289,7 +290,7 @@ signatures:
     category: deployment
     severity: error
     program: deployment
-    attempt: run a router
+    operation: run a router
     texts:
       - Container ziti-%s failed liveness probe, will be restarted # kubernetes 1.31 kuberuntime_manager.go:992
       - 'Liveness probe failed: %sno processes found matching filter' # ziti/cmd/agentcli/agent.go
@@ -312,18 +313,18 @@ signatures:
           If the process was only slow, raise `livenessProbe.timeoutSeconds` and `failureThreshold`, or
           `resources.limits.cpu`.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/{.chart} --version {.chart-version|the chart version} -f values.yaml
-        danger: replacing the pod drops its connections.
+        warning: replacing the pod drops its connections.
 
   - id: controller-pod-not-ready-cluster
     title: 'Controller pod is not ready: cluster initialization is incomplete'
     category: deployment
     severity: error
     program: deployment
-    attempt: set up a new controller
+    operation: initialize a controller
     texts:
       - 'not ready: cluster marker missing: %s' # helm-charts ziti-controller/templates/configmap.yaml:141
       - 'ERROR: ziti admin login failed after timeout' # helm-charts ziti-controller/templates/configmap.yaml:65
-    normal: This is expected for a few minutes on first startup.
+    harmless-note: This is expected for a few minutes on first startup.
     retried: {limit: 10m}
     meaning: >-
       The `cluster-init` container has not finished creating the admin user, so the pod receives no traffic. It runs
@@ -340,8 +341,8 @@ signatures:
         command: kubectl -n {.namespace} logs deploy/ziti-controller -c cluster-init
       - do: If it failed, restart the pod to rerun the remaining steps.
         command: kubectl -n {.namespace} rollout restart deployment ziti-controller
-        danger: clients cannot authenticate with this controller while it restarts.
-        takes: stop
+        warning: clients cannot authenticate with this controller while it restarts.
+        impact: stop
       - do: >-
           If the password is wrong, restore it in the secret, base64-encoded (`printf %s PASSWORD | base64`), and
           restart the pod.
@@ -352,13 +353,13 @@ signatures:
     category: deployment
     severity: error
     program: deployment
-    attempt: start a controller
+    operation: start a controller
     texts:
       - 'not ready: CLI agent not responsive at %s' # helm-charts ziti-controller/templates/configmap.yaml:150
       - 'not ready: client API TLS handshake failed on %s' # helm-charts ziti-controller/templates/configmap.yaml:166
       - 'not ready: ctrl plane TLS handshake failed on %s' # helm-charts ziti-controller/templates/configmap.yaml:175
       - 'not ready: mgmt API TLS handshake failed on %s' # helm-charts ziti-controller/templates/configmap.yaml:185
-    normal: This is expected for the first minute after startup.
+    harmless-note: This is expected for the first minute after startup.
     retried: {}
     meaning: The controller is still starting or failed to start, so Kubernetes sends it no traffic.
     causes:
@@ -375,11 +376,11 @@ signatures:
     category: deployment
     severity: info
     program: deployment
-    attempt: set up a new controller
+    operation: initialize a controller
     texts:
       - {text: 'INFO: initializing Ziti Controller', level: info} # helm-charts ziti-controller/templates/configmap.yaml:19
       - {text: 'INFO: initializing Ziti Cluster', level: info} # helm-charts ziti-controller/templates/configmap.yaml:36
-    normal: This is expected on a first installation.
+    harmless-note: This is expected on a first installation.
     meaning: >-
       The pod found no database in its volume and created one with only an admin user. Any previous network's data is
       not being used.
@@ -395,17 +396,17 @@ signatures:
     steps:
       - do: If a network existed before, stop the controller to prevent writes to the empty database.
         command: kubectl -n {.namespace} scale deployment ziti-controller --replicas=0
-        takes: stop
+        impact: stop
       - do: If switching to `cluster-init` caused this, find the last revision before the switch.
         command: helm -n {.namespace} history {.release|the Helm release}
       - do: Roll back to that revision to use the old database.
         command: helm -n {.namespace} rollback {.release|the Helm release} {.revision}
-        danger: >-
+        warning: >-
           anything created in the new database is not carried over. To migrate later, move /persistent/raft aside and
           use `cluster.mode: cluster-migrate`, or the old data will not be imported.
       - do: If the mode did not change, look for the old volume. A Released volume still has its data.
         command: kubectl get pv; kubectl get pvc -A
-        danger: do not delete any PV or PVC; it may hold the only copy of the data.
+        warning: do not delete any PV or PVC; it may hold the only copy of the data.
       - do: >-
           Set `persistence.existingClaim` to the PVC with the data, and upgrade. For a Released volume, first remove
           its `claimRef` and create a PVC that names it in `volumeName`.
@@ -416,7 +417,7 @@ signatures:
     category: deployment
     severity: info
     program: deployment
-    attempt: set up a new controller
+    operation: initialize a controller
     texts:
       - 'INFO: noop because BoltDB exists in %s' # helm-charts ziti-controller/templates/configmap.yaml:16
       - 'INFO: cluster already initialized - marker file %s' # helm-charts ziti-controller/templates/configmap.yaml:33
@@ -428,7 +429,7 @@ signatures:
     category: deployment
     severity: critical
     program: deployment
-    attempt: set up a new controller
+    operation: initialize a controller
     texts:
       - Job has reached the specified backoff limit # kubernetes 1.31 job_controller.go:860
       - Job was active longer than specified deadline # kubernetes 1.31 job_controller.go:862
@@ -445,22 +446,22 @@ signatures:
         command: helm -n {.namespace} history {.release|the Helm release}
       - do: Roll back to that revision.
         command: helm -n {.namespace} rollback {.release|the Helm release} {.revision}
-        danger: >-
+        warning: >-
           roll back only to the same chart version, because an older controller may not open the database. Do not roll
           back after running as `cluster-init`; later changes would be lost.
       - do: If you want to retry, move the failed attempt's data directory aside, or the old data will not be imported.
         command: kubectl -n {.namespace} exec deploy/ziti-controller-migrate-inspector -c wait-for-migration -- mv /persistent/raft /persistent/raft.failed
-        danger: do not do this if the controller has ever run as `cluster-init`; the directory then holds live data.
+        warning: do not do this if the controller has ever run as `cluster-init`; the directory then holds live data.
       - do: Delete the job and rerun the upgrade with `cluster-migrate`.
         command: kubectl -n {.namespace} delete job ziti-controller-migrate
-        danger: delete only the job, not the PVC, which holds the database.
+        warning: delete only the job, not the PVC, which holds the database.
 
   - id: tunneler-pod-without-dbus
     title: Tunneler pod cannot mount the node's D-Bus socket
     category: deployment
     severity: critical
     program: deployment
-    attempt: start a tunneler
+    operation: start a tunneler
     texts:
       - 'hostPath type check failed: %s is not a socket file' # kubernetes 1.31 volume/hostpath/host_path.go:484
     meaning: >-
@@ -473,14 +474,14 @@ signatures:
       - do: Set the correct socket path, often /run/dbus/system_bus_socket.
         command: helm -n {.namespace} upgrade {.release|the Helm release} openziti/ziti-edge-tunnel --version {.chart-version|the chart version} --reuse-values --set systemDBus.systemDBusSocketMnt=/run/dbus/system_bus_socket
       - do: If the node has no D-Bus, set `systemDBus.enabled=false`.
-        danger: service names will not resolve until you make the tunneler the node's first nameserver.
+        warning: service names will not resolve until you make the tunneler the node's first nameserver.
 
   - id: miniziti-name-not-found
     title: miniziti hostnames do not resolve
     category: deployment
     severity: warning
     program: deployment
-    attempt: run a quickstart
+    operation: run a quickstart
     texts:
       - does not resolve to '%s'. Did you add the record in /etc/hosts? # quickstart/kubernetes/miniziti.bash
       - OS requires a running minikube tunnel for ingresses # quickstart/kubernetes/miniziti.bash
@@ -493,6 +494,6 @@ signatures:
     steps:
       - do: Start `minikube tunnel` in another terminal and leave it running, if you use macOS or Windows.
         command: minikube --profile miniziti tunnel
-        machine: this host
+        run-on: this host
       - do: Rerun the script, which prints the entry to add to the hosts file.
-        machine: this host
+        run-on: this host

@@ -40,7 +40,7 @@ signatures:
     category: deployment
     severity: error
     program: deployment
-    vague: true
+    symptom: true
     texts:
       - 'Error: INSTALLATION FAILED: %s' # helm 3
       - 'Error: UPGRADE FAILED: %s' # helm 3

@@ -1,3 +1,4 @@
+# Debian and RPM package installation errors.
 version: 1
 
 signatures:
@@ -6,30 +7,30 @@ signatures:
     category: deployment
     severity: info
     program: deployment
-    attempt: open or upgrade the database
+    operation: open or upgrade the database
     texts:
       - 'INFO: detected DynamicUser state layout for %s; migrating...' # dist/dist-packages/linux/openziti-controller/postinstall.bash
       - 'INFO: DynamicUser migration complete for %s' # dist/dist-packages/linux/openziti-controller/postinstall.bash
       - Migrated state from DynamicUser layout to static user %s # dist/dist-packages/linux/openziti-controller/postinstall.bash
       - 'INFO: updated %s paths from /var/lib/private/%s' # dist/dist-packages/linux/openziti-controller/postinstall.bash
       - OpenZiti State Directory Migration # dist/dist-packages/linux/openziti-controller/postinstall.bash
-    normal: This is expected once, provided the service starts afterward.
+    harmless-note: This is expected once, provided the service starts afterward.
     meaning: >-
       The first 2.x upgrade moves /var/lib/private/ziti-controller (or ziti-router) to /var/lib, assigns it to a
       static user and updates config.yml. Your own scripts and backups are not updated.
     steps:
       - do: Search for remaining references to the old directory.
         command: sudo grep -rIl /var/lib/private/ziti /etc /opt/openziti /usr/local 2>/dev/null
-        machine: the host
+        run-on: the host
       - do: Leave the directory containing MIGRATED.txt in place unless you downgrade to a 1.x package.
-        machine: the host
+        run-on: the host
 
   - id: package-data-owner-not-changed
     title: Package upgrade could not change the data directory's owner
     category: deployment
     severity: critical
     program: deployment
-    attempt: open or upgrade the database
+    operation: open or upgrade the database
     texts:
       - 'WARN: failed to chown %s to %s' # dist/dist-packages/linux/openziti-controller/postinstall.bash
     meaning: The data was moved, but the service user will not be able to read it.
@@ -41,16 +42,16 @@ signatures:
     steps:
       - do: Reinstall the package to create the user if it is missing. For a router, replace `controller` with `router`.
         command: getent passwd ziti-controller || sudo apt install --reinstall openziti-controller
-        machine: the host
-        danger: >-
+        run-on: the host
+        warning: >-
           decline if prompted to configure the service, and locate the existing data first; setup would create a new
           network.
       - do: >-
           Make the service user the owner of the data, then start the service. For a router, replace `controller` with
           `router`.
         command: sudo chown -R ziti-controller:ziti-controller /var/lib/ziti-controller && sudo systemctl start ziti-controller
-        machine: the host
-    beside: A missing user also causes `status=217/USER` at startup (openziti/ziti#4149, fixed in 2.0.2).
+        run-on: the host
+    see-also: A missing user also causes `status=217/USER` at startup (openziti/ziti#4149, fixed in 2.0.2).
 
   - id: package-question-without-answer
     title: Package upgrade stopped at a dpkg conffile prompt
@@ -70,20 +71,20 @@ signatures:
     steps:
       - do: Finish the upgrade, keeping your versions of the files.
         command: sudo dpkg --force-confdef --force-confold --configure -a
-        machine: the host
+        run-on: the host
       - do: Check that the service is running.
         command: systemctl status ziti-controller ziti-router
-        machine: the host
+        run-on: the host
       - do: Compare each modified file with its `.dpkg-dist` counterpart.
         command: ls -l /opt/openziti/etc/*/*.dpkg-dist /etc/systemd/system/ziti-*.service.d/*.dpkg-dist
-        machine: the host
-    beside: In scripts, use `apt-get -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold install …`.
+        run-on: the host
+    see-also: In scripts, use `apt-get -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold install …`.
 
   - id: package-not-configured-by-system
     title: Package post-installation script failed
     category: deployment
     severity: error
-    vague: true
+    symptom: true
     program: deployment
     texts:
       - installed openziti-%s package post-installation script subprocess returned error exit status # dpkg 1.21
@@ -99,17 +100,17 @@ signatures:
           If the output shows that the service could not be stopped, stop it manually. For a router, replace
           `controller` with `router`.
         command: sudo systemctl stop ziti-controller
-        machine: the host
-        danger: clients cannot authenticate with this controller while it is stopped.
-        takes: stop
+        run-on: the host
+        warning: clients cannot authenticate with this controller while it is stopped.
+        impact: stop
         member: '{.another}'
       - do: Rerun the package configuration.
         command: sudo dpkg --configure -a
-        machine: the host
+        run-on: the host
       - do: Start the service and check its status. For a router, replace `controller` with `router`.
         command: sudo systemctl start ziti-controller; systemctl status ziti-controller
-        machine: the host
-    beside: The same failure causes `Failed to determine user credentials` at the next startup.
+        run-on: the host
+    see-also: The same failure causes `Failed to determine user credentials` at the next startup.
 
   - id: package-source-not-trusted
     title: 'apt cannot verify the OpenZiti repository: GPG error'
@@ -126,11 +127,11 @@ signatures:
     steps:
       - do: Download the current signing key.
         command: curl -sSLf https://get.openziti.io/tun/package-repos.gpg | sudo gpg --batch --yes --dearmor --output /usr/share/keyrings/openziti.gpg && sudo chmod a+r /usr/share/keyrings/openziti.gpg
-        machine: the host
+        run-on: the host
       - do: Update the package lists.
         command: sudo apt-get update
-        machine: the host
-        danger: do not bypass verification with `trusted=yes`; anyone on the network path could then supply packages.
+        run-on: the host
+        warning: do not bypass verification with `trusted=yes`; anyone on the network path could then supply packages.
 
   - id: package-source-entered-twice
     title: OpenZiti apt repository has conflicting Signed-By entries
@@ -147,14 +148,14 @@ signatures:
     steps:
       - do: Find both entries.
         command: grep -rn packages.openziti.org /etc/apt/sources.list.d /etc/apt/sources.list
-        machine: the host
+        run-on: the host
       - do: Move the file that does not use /usr/share/keyrings/openziti.gpg out of the directory.
         command: sudo mv /etc/apt/sources.list.d/{.file|the file with the entry} /root/
-        machine: the host
-        danger: do not move a file that lists other repositories; they would stop receiving updates.
+        run-on: the host
+        warning: do not move a file that lists other repositories; they would stop receiving updates.
       - do: Update the package lists.
         command: sudo apt-get update
-        machine: the host
+        run-on: the host
 
   - id: package-not-found
     title: apt cannot locate the OpenZiti package
@@ -173,7 +174,7 @@ signatures:
     steps:
       - do: Run the install script to add the repository and install the package.
         command: curl -sS https://get.openziti.io/install.bash | sudo bash -s openziti-router
-        machine: the host
+        run-on: the host
 
   - id: install-script-refuses
     title: OpenZiti install script failed its prerequisite checks
@@ -198,14 +199,14 @@ signatures:
     steps:
       - do: Install the missing tools and rerun the script.
         command: sudo apt-get install -y gnupg curl
-        machine: the host
+        run-on: the host
         if: {text: [No GnuPG CLI found, No http client found]}
       - do: Pass the package name as an argument.
         command: curl -sS https://get.openziti.io/install.bash | sudo bash -s openziti
-        machine: the host
+        run-on: the host
         if: {text: [No arguments provided]}
       - do: Use the container images or release binaries on this distribution.
-        machine: the host
+        run-on: the host
         if: {text: [Unsupported Linux distribution family, No package manager found]}
 
   - id: tunneler-package-needs-restart
@@ -213,31 +214,31 @@ signatures:
     category: deployment
     severity: info
     program: deployment
-    attempt: run a tunneler
+    operation: run a tunneler
     texts:
       - Completed configuration of ziti-edge-tunnel # package/deb/postinst.in
     meaning: On Debian and Ubuntu, the package leaves the old version running to avoid dropping connections.
     steps:
       - do: Restart the tunneler at a quiet time.
         command: sudo systemctl restart ziti-edge-tunnel
-        machine: the client
-        danger: >-
+        run-on: the client
+        warning: >-
           this drops all OpenZiti connections on the host. If your own session uses OpenZiti, you are locked out
           unless the new version starts.
       - do: Check the tunneler's status and version.
         command: systemctl status ziti-edge-tunnel; ziti-edge-tunnel version
-        machine: the client
-    beside: On Red Hat and Fedora, the upgrade restarts the service.
+        run-on: the client
+    see-also: On Red Hat and Fedora, the upgrade restarts the service.
 
   - id: tunneler-runs-as-root
     title: Tunneler will run as root because polkit is too old
     category: deployment
     severity: info
     program: deployment
-    attempt: run a tunneler
+    operation: run a tunneler
     texts:
       - will run as root, since policykit cannot be configured to authorize set-llmnr # package/deb/postinst.in
-    normal: This is expected on older distributions.
+    harmless-note: This is expected on older distributions.
     meaning: >-
       This OS cannot authorize an unprivileged user to configure DNS. The tunneler works, but without privilege
       separation until the OS is upgraded.
@@ -247,7 +248,7 @@ signatures:
     category: deployment
     severity: warning
     program: deployment
-    attempt: enrol a device
+    operation: enroll an identity
     texts:
       - 'WARN: skipping unreadable JWT file in %s' # package/systemd/ziti-edge-tunnel.sh.in
       - 'WARN: skipping empty JWT file in %s' # package/systemd/ziti-edge-tunnel.sh.in
@@ -261,12 +262,12 @@ signatures:
     steps:
       - do: Make `ziti` the owner of the JWT file, and restart the tunneler.
         command: sudo chown ziti:ziti /opt/openziti/etc/identities/{.file|the token file without .jwt}.jwt && sudo systemctl restart ziti-edge-tunnel
-        machine: the client
-        danger: >-
+        run-on: the client
+        warning: >-
           the restart drops all OpenZiti connections on the host. To avoid it, run `ziti-edge-tunnel add --jwt "$(sudo
           cat FILE.jwt)" --identity NAME`.
         if: {text: [unreadable]}
       - do: Download the identity's JWT again and add it to the running tunneler.
         command: sudo ziti-edge-tunnel add --jwt "${JWT:?the contents of the JWT file}" --identity {.name|a name for the identity}
-        machine: the client
+        run-on: the client
         if: {text: [skipping empty]}

@@ -1,3 +1,4 @@
+# Process crashes, shutdowns and restart loops.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: process
     severity: critical
     program: common
-    vague: true
+    symptom: true
     texts:
       - Main process exited, code=dumped, status=11/SEGV # systemd 252
       - Main process exited, code=killed, status=11/SEGV # systemd 252
@@ -15,7 +16,7 @@ signatures:
       - received signal SIGSEGV, Segmentation fault # gdb
       - received signal SIGABRT, Aborted # gdb
       - Segmentation fault (core dumped) # a shell
-      - 'ERROR: AddressSanitizer: %s' # a build for those who look for defects
+      - 'ERROR: AddressSanitizer: %s' # a sanitizer build
       - "ziti-%s: %s: %s: Assertion `%s' failed." # glibc
       - segfault at %s ip %s sp %s error %s in ziti-%s # Linux
       - Process %s (ziti-%s) of user %s dumped core # systemd-coredump
@@ -28,11 +29,11 @@ signatures:
     steps:
       - do: Check whether the process has restarted, and start it if not.
         command: systemctl status 'ziti*'
-        machine: the affected host
+        run-on: the affected host
       - do: If the crash recurs, upgrade to the latest version.
       - do: If the latest version also crashes, save the stack trace for a bug report.
         command: coredumpctl info -1
-        machine: the affected host
+        run-on: the affected host
 
   - id: native-crash-stack
     title: Process crashed in native code
@@ -52,7 +53,7 @@ signatures:
         - |-
           #0  0x00007f3c1a2b4000 in __strlen_avx2 () from /lib/libc.so.6
           #1  0x000055d0c3c1a2b4 in ziti_sort_routers (ztx=0x55d0c5) at library/routers.c:310
-      other:
+      no-match:
         - |-
           #0  0x00007f3c1a2b4000 in __strlen_avx2 () from /lib/libc.so.6
           #1  0x000055d0c3c1a2b4 in cups_print (job=0x55d0c5) at print.c:310
@@ -70,7 +71,7 @@ signatures:
       match:
         - '(77)[        0.000]    INFO ziti-sdk:utils.c:169 ziti_log_init() Ziti C SDK version 1.18.7 @abc(HEAD) starting at (2026-04-02T08:00:00.000)'
         - '{"level":"info","msg":"loading identity: /ids/anna.json","time":"2026-04-02T08:00:00.000Z"}'
-      other:
+      no-match:
         - '(77)[        0.000]    INFO ziti-sdk:ziti_enroll.c:122 ziti_enroll() Ziti C SDK version 1.18.7 @abc(HEAD) starting enrollment at (2026-04-02T08:00:00.000)'
 
   - id: shutdown-begin
@@ -79,7 +80,7 @@ signatures:
     severity: info
     when:
       - {msg: shutting down ziti-controller}
-      - {msg: 'received signal: ', level: [info, warning]} # at level error a tunneler says so that it crashed
+      - {msg: 'received signal: ', level: [info, warning]} # at level error, this message reports a tunneler crash
       - {msg: 'edge controller: shutting down...'}
       - {msg: {prefix: 'caught signal '}} # the Go tunneler, with --verbose
       - {msg: {is: stopping proxy interceptor}}
@@ -96,7 +97,7 @@ signatures:
         - '[  21.732]   DEBUG ziti/tunnel/intercept.(*ServiceListener).WaitForShutdown: caught signal terminated'
         - '[  21.733]    INFO ziti/tunnel/intercept/proxy.(*interceptor).Stop: stopping proxy interceptor'
         - '[  21.733]    INFO ziti/tunnel/intercept/host.(*interceptor).Stop: stopping host interceptor'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/server/controller.go:304","func":"github.com/openziti/ziti/controller/server.(*Controller).Shutdown","level":"info","msg":"shutdown complete","time":"2026-11-22T19:55:58.566Z"}'
         - '(9)[      900.100]   ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:1173 on_crash_signal() received signal: Segmentation fault'
 
@@ -114,7 +115,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/controller/server/controller.go:304","func":"github.com/openziti/ziti/controller/server.(*Controller).Shutdown","level":"info","msg":"shutdown complete","time":"2026-11-22T19:55:58.566Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/server/controller.go:290","func":"github.com/openziti/ziti/controller/server.(*Controller).Shutdown","level":"info","msg":"edge controller: shutting down...","time":"2026-11-22T19:55:58.565Z"}'
 
   - id: accept-closed
@@ -123,7 +124,7 @@ signatures:
     severity: error
     when:
       - {msg: {is: error accepting connection}, error: closed}
-    normal: Every clean shutdown logs this at error level.
+    harmless-note: Every clean shutdown logs this at error level.
     meaning: The accept loop ended because its listener was closed.
     causes:
       - The process was shutting down, and `shutdown complete` appears nearby.
@@ -132,7 +133,7 @@ signatures:
       match:
         - '{"error":"closed","file":"github.com/openziti/channel/v3@v3.0.5/accept_dispatcher.go:63","func":"github.com/openziti/channel/v3.(*UnderlayDispatcher).Run","level":"error","msg":"error accepting connection","time":"2026-11-22T19:55:58.566Z"}'
         - 'time="2026-11-22T19:53:28Z" level=error msg="error accepting connection" func="github.com/openziti/channel/v3.(*UnderlayDispatcher).Run" file="github.com/openziti/channel/v3@v3.0.5/accept_dispatcher.go:63" error=closed'
-      other:
+      no-match:
         - '{"error":"accept tcp 127.0.2.1:6262: accept4: too many open files","level":"error","msg":"error accepting connection","time":"2026-11-22T19:55:58.566Z"}'
 
   - id: delay-start
@@ -148,7 +149,7 @@ signatures:
     samples:
       match:
         - '{"level":"info","msg":"delaying start-up for 10 seconds","time":"2026-11-22T19:55:58.566Z"}'
-      other:
+      no-match:
         - '{"error":"strconv.Atoi: parsing \"x\": invalid syntax","level":"error","msg":"could not parse DELAY_START_SECONDS, using default value of 10s","time":"2026-11-22T19:55:58.566Z"}'
 
   - id: fd-exhausted
@@ -169,7 +170,7 @@ signatures:
       match:
         - '{"error":"accept tcp 127.0.2.1:6262: accept4: too many open files","level":"error","msg":"error accepting connection","time":"2026-11-22T19:55:58.566Z"}'
         - '{"level":"error","msg":"reconnection attempt [#1] failed (dial tcp 127.0.3.3:6262: socket: too many open files)","time":"2026-11-22T19:55:58.566Z"}'
-      other:
+      no-match:
         - '{"error":"accept tcp 127.0.2.1:6262: use of closed network connection","level":"info","msg":"listener closed, exiting","time":"2026-11-22T19:49:19.934Z"}'
 
   - id: accept-failed-exit
@@ -189,7 +190,7 @@ signatures:
     samples:
       match:
         - '{"_context":"tls:127.0.2.1:6262","error":"accept tcp 127.0.2.1:6262: accept4: too many open files","file":"github.com/openziti/transport/v2@v2.0.188/tls/listener.go:289","func":"github.com/openziti/transport/v2/tls.(*sharedListener).runAccept","level":"error","msg":"accept failed, exiting","time":"2026-11-22T19:49:19.934Z"}'
-      other:
+      no-match:
         - '{"_context":"tls:127.0.2.1:6262","error":"accept tcp 127.0.2.1:6262: use of closed network connection","file":"github.com/openziti/transport/v2@v2.0.188/tls/listener.go:286","func":"github.com/openziti/transport/v2/tls.(*sharedListener).runAccept","level":"info","msg":"listener closed, exiting","time":"2026-11-22T19:49:19.934Z"}'
 
   - id: xweb-panic-fatal
@@ -205,7 +206,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/xweb/v2@v2.3.4/instance.go:149","func":"github.com/openziti/xweb/v2.(*InstanceImpl).Run","level":"fatal","msg":"error starting xweb server for client-management: could not listen","time":"2026-11-22T19:49:19.934Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/xweb/v2@v2.3.4/server.go:250","func":"github.com/openziti/xweb/v2.(*Server).Start.func1","level":"error","msg":"error starting server: listen tcp 127.0.2.1:1280: bind: address already in use","time":"2026-11-22T19:49:19.934Z"}'
 
   - id: network-watchdog
@@ -213,12 +214,12 @@ signatures:
     category: process
     severity: warning
     program: controller
-    attempt: keep the network in order
+    operation: synchronize network state
     finding: true
     when:
       - {msg: network.Run did not finish within watchdog interval}
     capture: [watchdogInterval, consecutiveFails]
-    normal: One occurrence is expected after the host resumes from sleep.
+    harmless-note: One occurrence is expected after the host resumes from sleep.
     harmless:
       - {times: 2, in: 1h}
     meaning: >-
@@ -232,29 +233,29 @@ signatures:
     steps:
       - do: Check whether `consecutiveFails` is increasing.
         command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep 'watchdog interval'
-        machine: the controller's host
+        run-on: the controller's host
       - do: Check for high load, a full disk or a recent suspend.
         command: uptime; df -h
-        machine: the controller's host
+        run-on: the controller's host
       - do: If the count keeps increasing, save a goroutine dump for a bug report.
         command: ziti agent stack -t controller > /var/tmp/stack.txt
-        machine: the controller's host
+        run-on: the controller's host
       - do: Restart the controller after saving the dump.
         command: sudo systemctl restart ziti-controller
-        machine: the controller's host
-        danger: authentication and new connections fail during the restart; established connections stay up.
-        takes: stop
-    beside: New dials may hang or time out.
+        run-on: the controller's host
+        warning: authentication and new connections fail during the restart; established connections stay up.
+        impact: stop
+    see-also: New dials may hang or time out.
     samples:
       match:
         - '{"consecutiveFails":1,"file":"github.com/openziti/ziti/controller/network/network.go:1000","func":"github.com/openziti/ziti/controller/network.(*Network).watchdog","level":"warning","msg":"network.Run did not finish within watchdog interval","time":"2026-11-22T19:49:19.934Z","watchdogInterval":"10s"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/controller/network/network.go:990","func":"github.com/openziti/ziti/controller/network.(*Network).Run","level":"info","msg":"exited","time":"2026-11-22T19:49:19.934Z"}'
 
 diagnoses:
   - id: controller-panic
     title: Process panicked
-    vague: true
+    symptom: true
     kind: fault
     severity: critical
     summary: >-
@@ -263,24 +264,24 @@ diagnoses:
     remedy:
       - do: Check whether the process has restarted.
         command: systemctl status 'ziti*'
-        machine: '{node}'
+        run-on: '{node}'
       - do: If the panic recurs, upgrade to the latest version.
-        danger: do not delete or replace data to make it start. Data is rarely the cause.
+        warning: do not delete or replace data to make it start. Data is rarely the cause.
       - do: >-
           Search the OpenZiti issues for `{end.crash.called|the first OpenZiti function in the stack trace}`. If there
           is no match, open one with the full stack trace and version.
     confirm:
       - command: journalctl -u 'ziti*'
         expect: '`status=2/INVALIDARGUMENT` at the time of the panic'
-    rivals:
+    alternatives:
       - cause: The config file is invalid.
-        tell: the first OpenZiti function in the stack trace would be the config loader.
+        check: the first OpenZiti function in the stack trace would be the config loader.
       - cause: The process received SIGQUIT.
-        tell: the dump's first line would name the signal.
+        check: the dump's first line would name the signal.
     references: ["https://github.com/openziti/ziti/issues"]
-    hides: [killed-without-trace]
-    shows: [go-panic, go-fatal, go-oom, segv, panic-at-start, panic-logged, panic-apply, panic-raft, start-failed-config, controller-did-not-start, peer-conn-refused]
-    over:
+    suppresses: [killed-without-trace]
+    evidence: [go-panic, go-fatal, go-oom, segv, panic-at-start, panic-logged, panic-apply, panic-raft, start-failed-config, controller-did-not-start, peer-conn-refused]
+    resolved-by:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: [go-panic, go-fatal, go-oom, segv, panic-at-start, critical-command-failed], at: node, as: end}]}
@@ -297,22 +298,22 @@ diagnoses:
     remedy:
       - do: Check whether the controller has restarted.
         command: systemctl status ziti-controller
-        machine: '{node}'
+        run-on: '{node}'
       - do: Find out who sent the signal. The dump shows what the controller was doing.
       - do: Use the agent for future dumps, which leaves the process running.
         command: ziti agent stack
-        machine: '{node}, as root'
+        run-on: '{node}, as root'
       - recipe: recipe-agent
     confirm:
       - command: journalctl -u ziti-controller
         expect: '`status=2` and a SIGQUIT message'
-    rivals:
+    alternatives:
       - cause: The controller crashed.
-        tell: the dump would begin with `panic:` or `fatal error:`.
-    hides: [controller-panic, killed-without-trace]
-    shows: [sigquit-dump, peer-conn-refused]
+        check: the dump would begin with `panic:` or `fatal error:`.
+    suppresses: [controller-panic, killed-without-trace]
+    evidence: [sigquit-dump, peer-conn-refused]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/operations"]
-    over:
+    resolved-by:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: certain, steps: [{see: sigquit-dump, at: node, as: dump}]}
@@ -328,26 +329,26 @@ diagnoses:
     remedy:
       - do: Read the last messages before each startup. If none explains the exit, check for OOM kills.
         command: sudo journalctl -k --grep oom
-        machine: '{node}'
+        run-on: '{node}'
       - do: If the disk is filling up, stop the controller. Each attempted database migration leaves another copy.
         command: sudo systemctl stop ziti-controller
-        machine: '{node}'
-        danger: do not delete anything in the data directory; you could lose data.
-        takes: stop
+        run-on: '{node}'
+        warning: do not delete anything in the data directory; you could lose data.
+        impact: stop
         member: '{node}'
       - do: Start the controller once the cause is fixed.
         command: sudo systemctl start ziti-controller
-        machine: '{node}'
+        run-on: '{node}'
     confirm:
       - command: systemctl show ziti-controller -p NRestarts
         expect: an increasing restart count
-    rivals:
+    alternatives:
       - cause: The restarts were planned.
-        tell: each would be preceded by shutdown messages.
+        check: each would be preceded by shutdown messages.
     explains: [killed-without-trace]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
-    shows: [peer-conn-refused, service-restarts-endlessly, service-start-limit, service-ended-with-error, service-ended-with-panic, service-not-running]
-    over:
+    evidence: [peer-conn-refused, service-restarts-endlessly, service-start-limit, service-ended-with-error, service-ended-with-panic, service-not-running]
+    resolved-by:
       - {see: fact:came-up, at: node, where: {for: ">=10m"}}
     when:
       - {confidence: certain, blame: [node], steps: [{see: fact:restart-loop, at: node, as: loop}]}
@@ -363,11 +364,11 @@ diagnoses:
     remedy:
       - do: Check for an OOM kill or a reboot at that time.
         command: sudo journalctl -k --grep oom; last -x reboot
-        machine: '{node}'
+        run-on: '{node}'
       - do: If the controller is still down, start it.
         command: sudo systemctl start ziti-controller
-        machine: '{node}'
-        danger: >-
+        run-on: '{node}'
+        warning: >-
           confirm first that it was not stopped on purpose. A controller removed from its cluster must stay stopped.
     after-recovery:
       - do: Check the system journal for an OOM kill or a reboot.
@@ -376,14 +377,14 @@ diagnoses:
     confirm:
       - command: last -x reboot
         expect: whether the host rebooted at that time
-    rivals:
+    alternatives:
       - cause: The log is truncated or incomplete.
-        tell: peers would still have been able to reach the controller.
+        check: peers would still have been able to reach the controller.
       - cause: A rotated log file is missing.
-        tell: messages would also be missing before the next startup.
+        check: messages would also be missing before the next startup.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
-    shows: [index-wait-timeout, cluster-peer-not-connected, peer-conn-refused]
-    over:
+    evidence: [index-wait-timeout, cluster-peer-not-connected, peer-conn-refused]
+    resolved-by:
       - {see: fact:came-up, at: node}
     when:
       - {confidence: likely, blame: [node], steps: [{see: fact:killed, at: node}]}

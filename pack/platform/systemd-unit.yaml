@@ -1,3 +1,4 @@
+# systemd units that cannot start their process.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: deployment
     severity: critical
     program: deployment
-    attempt: keep a program running
+    operation: stay running
     texts:
       - status=203/EXEC # systemd 252
       - Failed at step EXEC spawning %s # systemd 252
@@ -27,16 +28,16 @@ signatures:
     steps:
       - do: Check that the `ExecStart` path exists.
         command: systemctl cat {.service} | grep ExecStart
-        machine: the host
+        run-on: the host
       - do: If /usr/bin/ziti is missing, reinstall the `openziti` package. With dnf, run `sudo dnf reinstall openziti`.
         command: sudo apt install --reinstall openziti
-        machine: the host
+        run-on: the host
       - do: If the path is outdated, correct the unit file and start the service.
         command: sudo systemctl daemon-reload && sudo systemctl start {.service}
-        machine: the host
+        run-on: the host
       - do: If SELinux blocks the binary, move it to /usr/bin or /opt.
-        machine: the host
-        danger: do not disable SELinux; that weakens the whole host.
+        run-on: the host
+        warning: do not disable SELinux; that weakens the whole host.
 
   - id: program-for-another-processor
     title: Binary or image does not match the host's CPU architecture
@@ -48,7 +49,7 @@ signatures:
       - Exec format error # libc
       - The requested image's platform (%s) does not match the detected host platform (%s) # dockerd 27
       - no matching manifest for %s in the manifest list entries # dockerd 27
-    normal: >-
+    harmless-note: >-
       A platform mismatch is only a warning on hosts with emulation, such as Docker Desktop, where the image runs
       slowly.
     harmless:
@@ -64,13 +65,13 @@ signatures:
     steps:
       - do: "Check the host's architecture: `x86_64` is amd64, and `aarch64` is arm64."
         command: uname -m
-        machine: the host
+        run-on: the host
       - do: Pull the image for that platform and recreate the container. Use `linux/amd64` on an x86_64 host.
         command: docker pull --platform linux/arm64 {.image} && docker compose up -d
-        machine: the container host
-        danger: any data that is not in a volume is lost when the container is recreated.
+        run-on: the container host
+        warning: any data that is not in a volume is lost when the container is recreated.
       - do: If the host is 32-bit ARM, install the package or binary instead.
-        machine: the host
+        run-on: the host
 
   - id: service-folder-missing
     title: Service's working directory is inaccessible (200/CHDIR)
@@ -89,13 +90,13 @@ signatures:
     steps:
       - do: Look up the working directory and check that it exists.
         command: systemctl show {.service} -p WorkingDirectory -p User
-        machine: the host
+        run-on: the host
       - do: Mount its volume or move it back.
-        machine: the host
-        danger: do not replace it with an empty directory; a controller's database and certificates were stored there.
+        run-on: the host
+        warning: do not replace it with an empty directory; a controller's database and certificates were stored there.
       - do: Start the service.
         command: sudo systemctl start {.service}
-        machine: the host
+        run-on: the host
 
   - id: service-data-folder-in-the-way
     title: systemd cannot set up the state directory (238/STATE_DIRECTORY)
@@ -121,24 +122,24 @@ signatures:
     steps:
       - do: Find out which directory holds the data. For a router, replace `controller` with `router`.
         command: sudo ls -la /var/lib/ziti-controller/ /var/lib/private/ziti-controller/
-        machine: the host
+        run-on: the host
       - do: >-
           If the directory in /var/lib/private contains only MIGRATED.txt, remove it. The next startup moves the data
           automatically. For a router, replace `controller` with `router`.
         command: sudo rm /var/lib/private/ziti-controller/MIGRATED.txt && sudo rmdir /var/lib/private/ziti-controller
-        machine: the host
-        danger: if it contains other files, both directories hold data. Back up both before removing anything.
+        run-on: the host
+        warning: if it contains other files, both directories hold data. Back up both before removing anything.
       - do: >-
           If the data is on its own volume, mount it at /var/lib/private/ziti-controller instead and remove the empty
           mount point. For a router, replace `controller` with `router`.
         command: sudo rmdir /var/lib/ziti-controller
-        machine: the host
-        danger: update /etc/fstab too, or the service will fail again after a reboot.
+        run-on: the host
+        warning: update /etc/fstab too, or the service will fail again after a reboot.
         versions: <2.0
       - do: Start the service.
         command: sudo systemctl start ziti-controller
-        machine: the host
-        danger: >-
+        run-on: the host
+        warning: >-
           an older controller cannot open a database that 2.x has migrated (`older-program-on-newer-database`). In
           that case, reinstall the 2.x package.
 
@@ -160,15 +161,15 @@ signatures:
     steps:
       - do: Identify the missing file.
         command: systemctl show {.service} -p EnvironmentFiles
-        machine: the host
+        run-on: the host
       - do: >-
           Reinstall the package to restore missing files. Existing files are kept. The router package is
           openziti-router. With dnf, use `dnf reinstall`.
         command: sudo apt install --reinstall -o Dpkg::Options::=--force-confmiss openziti-controller
-        machine: the host
+        run-on: the host
       - do: Start the service.
         command: sudo systemctl start {.service}
-        machine: the host
+        run-on: the host
 
   - id: service-in-restricted-container
     title: systemd cannot set up the service's namespace (226/NAMESPACE)
@@ -188,20 +189,20 @@ signatures:
     steps:
       - do: Check whether the host is a container.
         command: systemd-detect-virt
-        machine: the host
+        run-on: the host
       - do: If it is a Proxmox LXC container, list its features. CTID is the container ID.
         command: pct config {.ctid|the container ID} | grep features
-        machine: the Proxmox host
+        run-on: the Proxmox host
       - do: Enable nesting and restart the container.
         command: pct set {.ctid|the container ID} -features nesting=1
-        machine: the Proxmox host
-        danger: >-
+        run-on: the Proxmox host
+        warning: >-
           this replaces all features, so repeat the existing ones (`nesting=1,keyctl=1`). Nesting exposes more of the
           host, and the restart stops everything in the container.
       - do: If the error names a path, create it or remove it from the unit.
         command: systemctl cat {.service}
-        machine: the host
-    beside: If `ExecDirectories symlinks` comes just before, see `service-data-folder-in-the-way`.
+        run-on: the host
+    see-also: If `ExecDirectories symlinks` comes just before, see `service-data-folder-in-the-way`.
 
   - id: service-may-not-get-privilege
     title: systemd cannot grant the service's capabilities (218/CAPABILITIES)
@@ -220,12 +221,12 @@ signatures:
     steps:
       - do: Check which capabilities the unit needs and whether the host is a container.
         command: systemctl show {.service} -p AmbientCapabilities; systemd-detect-virt
-        machine: the host
+        run-on: the host
       - do: Grant the capability to the container, or move the service to a VM or physical host.
-        machine: the container host
-        danger: '`NET_ADMIN` lets a container reconfigure its network, so grant it only to this one.'
+        run-on: the container host
+        warning: '`NET_ADMIN` lets a container reconfigure its network, so grant it only to this one.'
       - do: If the tunneler only hosts services, use `ziti-edge-tunnel run-host`, which needs no capabilities.
-        machine: the host
+        run-on: the host
 
   - id: service-with-two-start-commands
     title: systemd unit has more than one ExecStart
@@ -244,13 +245,13 @@ signatures:
     steps:
       - do: Review the unit and its overrides.
         command: systemctl cat {.service}
-        machine: the host
+        run-on: the host
       - do: Add an empty `ExecStart=` line above yours, under `[Service]`.
         command: sudo systemctl edit {.service}
-        machine: the host
+        run-on: the host
       - do: Start the service.
         command: sudo systemctl start {.service}
-        machine: the host
+        run-on: the host
 
   - id: service-file-not-reloaded
     title: systemd unit changed on disk and needs a daemon-reload
@@ -260,7 +261,7 @@ signatures:
     texts:
       - changed on disk. Run 'systemctl daemon-reload' to reload units # systemd
       - changed on disk, the version systemd has loaded is outdated # systemd 252
-    normal: This is expected during a package upgrade, which reloads systemd when it finishes.
+    harmless-note: This is expected during a package upgrade, which reloads systemd when it finishes.
     retried: {}
     meaning: systemd is still using the previously loaded version of the unit.
     causes:
@@ -269,17 +270,17 @@ signatures:
     steps:
       - do: Reload the systemd configuration.
         command: sudo systemctl daemon-reload
-        machine: the host
+        run-on: the host
       - do: Restart the service at a quiet time to apply the change.
         command: sudo systemctl restart {.service}
-        machine: the host
-        danger: this drops the service's connections.
+        run-on: the host
+        warning: this drops the service's connections.
 
   - id: service-preparation-failed
     title: Service's pre-start script failed
     category: deployment
     severity: critical
-    vague: true
+    symptom: true
     program: deployment
     texts:
       - Control process exited, code=exited, status=%s # systemd 252
@@ -295,11 +296,11 @@ signatures:
     steps:
       - do: Read the preceding ERROR and WARN messages.
         command: sudo journalctl -u {.service} -n 50 --no-pager
-        machine: the host
+        run-on: the host
       - do: If they do not explain the failure, temporarily add `DEBUG=1` to service.env and start the service.
         command: sudo systemctl start {.service}
-        machine: the host (1.x controller and router packages)
-        danger: debug output can contain passwords and tokens.
+        run-on: the host (1.x controller and router packages)
+        warning: debug output can contain passwords and tokens.
 
   - id: service-does-not-exist
     title: systemd unit not found
@@ -321,13 +322,13 @@ signatures:
     steps:
       - do: List the OpenZiti units and containers.
         command: systemctl list-unit-files '*ziti*'; docker ps
-        machine: the host
+        run-on: the host
       - do: >-
           If the package is missing, install `openziti-controller`, `openziti-router` or `ziti-edge-tunnel`. With dnf,
           run `sudo dnf install openziti-router`.
         command: sudo apt install openziti-router
-        machine: the host
-        danger: >-
+        run-on: the host
+        warning: >-
           if this host has run a controller before, find its data first; the package's bootstrap creates a new
           network.
 
@@ -345,21 +346,21 @@ signatures:
       - cause: An administrator masked the unit to keep it stopped.
     steps:
       - do: Confirm that the unit was not masked deliberately, for example because its data is stale.
-        machine: the host
+        run-on: the host
       - do: Unmask and start the service.
         command: sudo systemctl unmask {.service} && sudo systemctl enable --now {.service}
-        machine: the host
-        danger: do not start an old cluster member that has been restored elsewhere; it could form a second cluster.
+        run-on: the host
+        warning: do not start an old cluster member that has been restored elsewhere; it could form a second cluster.
 
   - id: service-did-not-stop-in-time
     title: systemd killed the service after its stop timeout
     category: deployment
     severity: warning
     program: deployment
-    attempt: stop a program
+    operation: shut down
     texts:
       - State 'stop-sigterm' timed out. Killing. # systemd 252
-    normal: One occurrence is harmless, and a controller's database survives it.
+    harmless-note: One occurrence is harmless, and a controller's database survives it.
     retried: {}
     meaning: The process was still running when the timeout, usually 90 seconds, expired.
     causes:
@@ -368,8 +369,8 @@ signatures:
     steps:
       - do: Check that the service has restarted, if it should have.
         command: systemctl status {.service}
-        machine: the host
+        run-on: the host
       - do: If every stop times out, save the log for a bug report.
         command: sudo journalctl -u {.service} --since '1 hour ago' -o cat > stop.log
-        machine: the host
-        danger: the log contains service names, user names and addresses, so review it before publishing.
+        run-on: the host
+        warning: the log contains service names, user names and addresses, so review it before publishing.

@@ -1,3 +1,4 @@
+# systemd service state, and kernel and audit messages.
 version: 1
 
 signatures:
@@ -5,9 +6,9 @@ signatures:
     title: Service hit systemd's start limit
     category: deployment
     severity: critical
-    vague: true
+    symptom: true
     program: deployment
-    attempt: keep a program running
+    operation: stay running
     texts:
       - Start request repeated too quickly. # systemd 252
       - Failed with result 'start-limit-hit' # systemd 252
@@ -22,23 +23,23 @@ signatures:
     steps:
       - do: Find the process's last error before the systemd messages.
         command: sudo journalctl -u {.service} -n 50 --no-pager
-        machine: the host
+        run-on: the host
       - do: Fix that error.
-        machine: the host
+        run-on: the host
       - do: Clear the failed state and start the service. Raising the limit would not help.
         command: sudo systemctl reset-failed {.service} && sudo systemctl start {.service}
-        machine: the host
+        run-on: the host
 
   - id: service-restarts-endlessly
     title: Service keeps exiting and restarting
     category: deployment
     severity: error
-    vague: true
+    symptom: true
     program: deployment
-    attempt: keep a program running
+    operation: stay running
     texts:
       - Scheduled restart job, restart counter is at %s # systemd 252
-    normal: One restart is expected after a cluster member installs a snapshot.
+    harmless-note: One restart is expected after a cluster member installs a snapshot.
     harmless:
       - {when: {text: {regex: 'restart counter is at [12]\b'}}}
     meaning: >-
@@ -52,14 +53,14 @@ signatures:
     steps:
       - do: Check the restart counter twice, a few seconds apart.
         command: systemctl show {.service} -p NRestarts -p SubState
-        machine: the host
+        run-on: the host
       - do: If it is increasing, read the messages before each exit.
         command: sudo journalctl -u {.service} -n 50 --no-pager
-        machine: the host
+        run-on: the host
       - do: If the cause is unclear and you have just changed this controller's version, stop it while you investigate.
         command: sudo systemctl stop {.service}
-        machine: the host
-        danger: >-
+        run-on: the host
+        warning: >-
           clients cannot authenticate while it is stopped. Left looping, an older controller copies a newer database
           at every startup until the disk is full.
 
@@ -67,12 +68,12 @@ signatures:
     title: Service exited with status 1
     category: deployment
     severity: error
-    vague: true
+    symptom: true
     program: deployment
-    attempt: keep a program running
+    operation: stay running
     texts:
       - Main process exited, code=exited, status=1/FAILURE # systemd 252
-    harmless: # ziti-edge-tunnel ends with status 1 whenever it is stopped
+    harmless: # ziti-edge-tunnel exits with status 1 on a normal stop
       - {restart: 1m}
       - {stop: 10s}
     meaning: The process reported a failure and exited. Its own last messages give the reason.
@@ -81,36 +82,36 @@ signatures:
     steps:
       - do: Read the end of the service's log.
         command: sudo journalctl -u {.service} -n 50 --no-pager
-        machine: the host
+        run-on: the host
 
   - id: service-not-running
     title: Service failed to start or exited
     category: deployment
     severity: error
-    vague: true
+    symptom: true
     program: deployment
-    attempt: keep a program running
+    operation: stay running
     texts:
       - Failed with result 'exit-code' # systemd 252
       - Failed to start ziti-%s.service # systemd 252
       - Failed to start OpenZiti # systemd before 249, with the units of the packages
       - Failed to start Ziti # systemd before 249, with the units of the packages
-    harmless: # ziti-edge-tunnel ends with status 1 whenever it is stopped
+    harmless: # ziti-edge-tunnel exits with status 1 on a normal stop
       - {restart: 1m}
       - {stop: 10s}
     meaning: systemd records only the failure. The reason is in the process's preceding messages.
     steps:
       - do: Read the end of the service's log.
         command: sudo journalctl -u {.service} -n 50 --no-pager
-        machine: the host
+        run-on: the host
 
   - id: service-ended-with-panic
     title: Service panicked (status=2/INVALIDARGUMENT)
     category: deployment
     severity: critical
-    vague: true
+    symptom: true
     program: deployment
-    attempt: keep a program running
+    operation: stay running
     texts:
       - Main process exited, code=exited, status=2/INVALIDARGUMENT # systemd 252
     meaning: >-
@@ -124,21 +125,21 @@ signatures:
     steps:
       - do: Find the `panic:` or `fatal error:` line, which gives the reason.
         command: sudo journalctl -u {.service} --no-pager -o cat | grep -nE '^(panic|fatal error):' | tail -5
-        machine: the host
+        run-on: the host
       - do: If it names a setting, file or port, correct that and start the service.
         command: sudo systemctl start {.service}
-        machine: the host
+        run-on: the host
       - do: If it does not, save the full stack trace and report it at github.com/openziti/ziti.
         command: sudo journalctl -u {.service} -o cat --since '1 hour ago' > crash.log
-        machine: the host
-        danger: the log contains service names, user names and addresses, so review it before publishing.
+        run-on: the host
+        warning: the log contains service names, user names and addresses, so review it before publishing.
 
   - id: service-program-killed
     title: Service was killed with SIGKILL
     category: deployment
     severity: critical
     program: deployment
-    attempt: keep a program running
+    operation: stay running
     texts:
       - Main process exited, code=killed, status=9/KILL # systemd 252
     harmless:
@@ -153,18 +154,18 @@ signatures:
     steps:
       - do: Check the kernel log for an OOM kill.
         command: sudo journalctl -k --since '1 day ago' | grep -iE 'out of memory|oom-kill'
-        machine: the host
+        run-on: the host
       - do: Check whether the service has restarted.
         command: systemctl status {.service}
-        machine: the host
-    beside: '`A process of this unit has been killed by the OOM killer` confirms memory exhaustion.'
+        run-on: the host
+    see-also: '`A process of this unit has been killed by the OOM killer` confirms memory exhaustion.'
 
   - id: service-started
     title: Service started
     category: deployment
     severity: info
     program: deployment
-    attempt: keep a program running
+    operation: stay running
     texts:
       - 'Started ziti-%s.service - %s' # systemd 252
       - Started OpenZiti Controller # systemd before 249, with the units of the packages
@@ -176,7 +177,7 @@ signatures:
     category: deployment
     severity: critical
     program: deployment
-    attempt: keep a program running
+    operation: stay running
     texts:
       - A process of this unit has been killed by the OOM killer # systemd 252
       - Failed with result 'oom-kill' # systemd 252
@@ -196,18 +197,18 @@ signatures:
     steps:
       - do: Check that the service has restarted, and find the largest memory users.
         command: systemctl status {.service}; free -m; ps -eo pid,rss,comm --sort=-rss | head
-        machine: the host
+        run-on: the host
       - do: If the service hit its own limit, raise `MemoryMax` under `[Service]` and restart it.
         command: sudo systemctl edit {.service}
-        machine: the host
-        danger: the restart drops the service's connections.
+        run-on: the host
+        warning: the restart drops the service's connections.
       - do: If the host ran out, add memory or move other workloads elsewhere.
-        machine: the host
+        run-on: the host
       - do: >-
           If a controller's or router's memory keeps growing, capture a heap profile for a bug report. If several
           processes are running, add `-t controller` or `-t router`.
         command: ziti agent pprof-heap -o heap.pprof
-        machine: the host, as root
+        run-on: the host, as root
 
   - id: security-module-denied-selinux
     title: SELinux denied access to an OpenZiti process
@@ -216,7 +217,7 @@ signatures:
     program: deployment
     texts:
       - 'avc:  denied  { %s } for  pid=%s comm="ziti' # Linux audit
-    normal: With `permissive=1`, the denial is logged but not enforced.
+    harmless-note: With `permissive=1`, the denial is logged but not enforced.
     harmless:
       - {when: {text: permissive=1}}
     meaning: The process reports `permission denied` even though file ownership and permissions are correct.
@@ -230,15 +231,15 @@ signatures:
     steps:
       - do: Find the denied file (`path` or `name`) and its label (`tcontext`).
         command: sudo ausearch -m avc -c ziti -ts today
-        machine: the host
+        run-on: the host
       - do: Restore the default labels on the package's files.
         command: sudo restorecon -Rv /var/lib/ziti-controller /var/lib/ziti-router /opt/openziti /usr/bin/ziti
-        machine: the host
+        run-on: the host
       - do: If the process runs in a container, add `:Z` to the volume and recreate the container.
         command: docker compose up -d
-        machine: the container host
-        danger: never use `:Z` on a home or system directory; it relabels the whole directory for this one container.
-    beside: Do not disable SELinux as a workaround.
+        run-on: the container host
+        warning: never use `:Z` on a home or system directory; it relabels the whole directory for this one container.
+    see-also: Do not disable SELinux as a workaround.
 
   - id: security-module-denied-apparmor
     title: AppArmor denied access to an OpenZiti process
@@ -247,7 +248,7 @@ signatures:
     program: deployment
     texts:
       - apparmor="DENIED" operation="%s" %s comm="ziti # Linux audit
-    normal: Messages with `apparmor="ALLOWED"` are harmless.
+    harmless-note: Messages with `apparmor="ALLOWED"` are harmless.
     meaning: An AppArmor profile blocked the operation, which the process reports as `permission denied`.
     causes:
       - cause: The process runs in a container under Docker's default profile.
@@ -257,8 +258,8 @@ signatures:
     steps:
       - do: Find the denied operation and its profile.
         command: sudo journalctl -k | grep apparmor= | grep ziti | tail
-        machine: the host
+        run-on: the host
       - do: Compare the container's privileges with the official Compose file, including `NET_ADMIN` and `privileged`.
-        machine: the container host
-        danger: grant these privileges only to the tunneler or router, because they weaken container isolation.
+        run-on: the container host
+        warning: grant these privileges only to the tunneler or router, because they weaken container isolation.
         if: {text: [docker-default]}

@@ -1,14 +1,15 @@
+# Router certificate expiry and renewal.
 version: 1
 
 signatures:
   - id: router-certificate-expired
-    was: [router-side-cert-renewal-failed]
+    aliases: [router-side-cert-renewal-failed]
     title: Router certificate has expired
     category: routers
     severity: critical
     retried: {}
     program: router
-    attempt: renew a certificate
+    operation: renew a certificate
     texts:
       - error while running certchecker # router/state/certchecker.go
       - client certificate has expired # router/state/certchecker.go
@@ -26,43 +27,43 @@ signatures:
     steps:
       - do: Check the clock. If it is wrong, correct it and restart the router.
         command: timedatectl
-        machine: the router's host
-        danger: do not restart for any other reason until you have a new JWT; the router could not reconnect.
+        run-on: the router's host
+        warning: do not restart for any other reason until you have a new JWT; the router could not reconnect.
       - do: Create a re-enrollment JWT, valid for 3 hours. The router keeps its name, ID and policies.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
-        danger: >-
+        warning: >-
           this immediately invalidates the current certificate. If the control channel drops, the router is locked out
           until it is enrolled.
       - do: Back up the router's directory, including its certificates and key.
         command: sudo cp -a /var/lib/ziti-router/. /var/lib/ziti-router-$(date +%F-%H%M)
-        machine: the router's host
+        run-on: the router's host
       - do: Copy the JWT to the router's host and enroll with it.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
-        machine: the router's host
-        danger: >-
+        run-on: the router's host
+        warning: >-
           enrollment overwrites the certificate files. Run it in the service's working directory (shown for the Linux
           package), or the JWT may be spent on files in the wrong place.
       - do: Make the service user the owner of the new files, and restart the router.
         command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
-        machine: the router's host
-        danger: this drops connections through the router until clients reconnect.
+        run-on: the router's host
+        warning: this drops connections through the router until clients reconnect.
       - do: >-
           If this is a transit router, which cannot be re-enrolled, create and enroll a replacement under a new name,
           then delete the old one.
         command: ziti edge create transit-router {.newname|a new name} -o {.file|a name for the token file}.jwt
-        danger: the replacement has a new ID, so everything that references the old router must be updated.
-    beside: >-
+        warning: the replacement has a new ID, so everything that references the old router must be updated.
+    see-also: >-
       The controller logs `connection handler error` with `certificate has expired`, while the router sees only `EOF`.
       With `--extend`, as in the Linux package, the router logs `no controller is available` instead of this message.
       Its server certificate usually expires at the same time, so clients may reject it too.
 
   - id: router-certificate-not-renewed-here
-    was: [router-side-cert-renewal-failed]
+    aliases: [router-side-cert-renewal-failed]
     title: Router could not request a certificate renewal
     category: routers
     severity: error
     program: router
-    attempt: renew a certificate
+    operation: renew a certificate
     texts:
       - 'could not extend enrollment: %s' # router/state/certchecker.go
       - 'cannot set ''cert'' certificate, cannot extend enrollment: %s' # router/state/certchecker.go, from 1.6.0
@@ -71,7 +72,7 @@ signatures:
       - 'could not create server CSR for enrollment extension: %s' # router/state/certchecker.go
       - 'could not send enrollment extension request, error: %s' # router/state/certchecker.go
       - cannot send enrollment extension request, no controller is available, waited %s for a control channel, waiting %s to try again # router/state/certchecker.go
-    normal: '`no controller is available` is expected while the only controller restarts.'
+    harmless-note: '`no controller is available` is expected while the only controller restarts.'
     retried: {limit: 1h, once: true}
     meaning: >-
       The router renews during its certificate's last week, and at every startup with `--extend`, as in the Linux
@@ -89,34 +90,34 @@ signatures:
     steps:
       - do: Check when the certificate in `identity.cert` expires.
         command: sudo openssl x509 -noout -enddate -in {.cert|the certificate}
-        machine: the router's host
+        run-on: the router's host
       - do: Make the certificate files writable by the service user.
         command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/
-        machine: the router's host
+        run-on: the router's host
         if: {text: [cannot set]}
       - do: Move the embedded certificate to a file and reference that file in `identity`.
-        machine: the router's host
+        run-on: the router's host
         if: {text: [pem storage]}
       - do: Restore the controller connection, using the error in `unable to connect controller`.
-        machine: the router's host
+        run-on: the router's host
         if: {text: [no controller is available]}
       - do: >-
           If these messages are filling the disk, raise the log level until the permissions are fixed, then reset it
           to `info`.
         command: sudo nsenter --target $(systemctl show -p MainPID --value ziti-router) --mount -- ziti agent set-log-level fatal -t router
-        machine: the router's host
-        danger: the router logs no other errors in the meantime, so an outage could go unnoticed.
-    beside: >-
+        run-on: the router's host
+        warning: the router logs no other errors in the meantime, so an outage could go unnoticed.
+    see-also: >-
       The router retries automatically and logs `enrollment extension done` on success. In the last week, `cannot set`
       and `waiting 0s to renew certificates` repeat without delay and can fill the disk.
 
   - id: router-certificate-renewal-refused
-    was: [router-side-cert-renewal-failed]
+    aliases: [router-side-cert-renewal-failed]
     title: Router's certificate renewal did not complete
     category: routers
     severity: error
     program: router
-    attempt: renew a certificate
+    operation: renew a certificate
     texts:
       - expected enrollment certs response to contain a client cert # router/state/extendEnrollmentCerts.go
       - expected enrollment certs response to contain a server cert # router/state/extendEnrollmentCerts.go
@@ -125,7 +126,7 @@ signatures:
       - could not convert message as enrollment certs response # router/state/extendEnrollmentCerts.go
       - error during enrollment extension, verification reply resulted in an error # router/state/extendEnrollmentCerts.go
     capture: [channel, fingerprint, replyCode, replyMessage, error]
-    normal: Isolated failures are harmless if `enrollment extension done` follows.
+    harmless-note: Isolated failures are harmless if `enrollment extension done` follows.
     retried: {limit: 1h, once: true}
     meaning: >-
       The controller's response was unusable, or it did not confirm the new certificate. The router keeps using the
@@ -136,28 +137,28 @@ signatures:
     steps:
       - do: Find and fix the error in the controller's log.
         command: journalctl -u ziti-controller | grep 'enrollment failed' | tail
-        machine: the controller's host
+        run-on: the controller's host
       - do: Wait for `enrollment extension done`. In the certificate's last week, the router retries every 30 seconds.
         command: journalctl -u ziti-router -n 50 -f
-        machine: the router's host
-    beside: The controller logs `request to extend edge router enrollment failed`.
+        run-on: the router's host
+    see-also: The controller logs `request to extend edge router enrollment failed`.
 
   - id: router-new-certificate-not-in-use
-    was: [router-side-cert-renewal-failed]
+    aliases: [router-side-cert-renewal-failed]
     title: Router failed to save or load its renewed certificate
     category: routers
     severity: error
     program: router
-    attempt: renew a certificate
+    operation: renew a certificate
     texts:
       - enrollment extension could not set client pem # router/state/extendEnrollmentCerts.go
       - enrollment extension could not set server pem # router/state/extendEnrollmentCerts.go
       - could not reload extended certificates, please manually restart the router # router/state/extendEnrollmentCerts.go
       - error during enrollment extension, verification reply produced an error # router/state/extendEnrollmentCerts.go
     capture: [channel, fingerprint, error]
-    normal: A lone `verification reply` error is harmless if `enrollment extension done` follows within minutes.
+    harmless-note: A lone `verification reply` error is harmless if `enrollment extension done` follows within minutes.
     harmless:
-      - {when: {msg: verification reply}, works: 10m}
+      - {when: {msg: verification reply}, recovers: 10m}
     meaning: >-
       The controller may already expect the new certificate. The current control channel stays up, but the next
       connection could fail with `router fingerprint mismatch`.
@@ -173,40 +174,40 @@ signatures:
     steps:
       - do: Fix any disk space or permission problems affecting the `identity` files.
         command: df -h; sudo ls -l /var/lib/ziti-router/
-        machine: the router's host
-        danger: do not restart the router yet; it could be locked out.
+        run-on: the router's host
+        warning: do not restart the router yet; it could be locked out.
       - do: Get the fingerprint of the certificate in `identity.cert`.
         command: sudo openssl x509 -noout -fingerprint -sha1 -in {.cert|the certificate}
-        machine: the router's host
+        run-on: the router's host
       - do: Compare it with the controller's `fingerprint` for the router, ignoring colons.
         command: ziti edge list edge-routers 'name="{.router}"' -j
       - do: If they match, restart the router.
         command: sudo systemctl restart ziti-router
-        machine: the router's host
-        danger: this drops connections through the router until clients reconnect.
+        run-on: the router's host
+        warning: this drops connections through the router until clients reconnect.
       - do: >-
           If they differ or the file is empty, create a re-enrollment JWT while the router is still connected. It is
           valid for 3 hours and preserves the ID and policies.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
-        danger: this invalidates all of the router's earlier certificates.
+        warning: this invalidates all of the router's earlier certificates.
       - do: Enroll the router with the new JWT.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
-        machine: the router's host
-        danger: >-
+        run-on: the router's host
+        warning: >-
           enrollment overwrites the certificate files. Run it in the service's working directory (shown for the Linux
           package), or the JWT may be spent on files in the wrong place.
       - do: Make the service user the owner of the new files, and restart the router.
         command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
-        machine: the router's host
-        danger: this drops connections through the router until clients reconnect.
-    beside: '`enrollment extension done` is logged even when saving failed, so it does not confirm success here.'
+        run-on: the router's host
+        warning: this drops connections through the router until clients reconnect.
+    see-also: '`enrollment extension done` is logged even when saving failed, so it does not confirm success here.'
 
   - id: router-certificate-expired-for-renewal
     title: Router cannot renew an expired certificate
     category: routers
     severity: critical
     program: router
-    attempt: renew a certificate
+    operation: renew a certificate
     texts:
       - 'client cert has expired, cannot renew via enrollment extension' # router/internal/edgerouter, until 0.22
     meaning: >-
@@ -215,8 +216,8 @@ signatures:
     steps:
       - do: Create a re-enrollment JWT for the router.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
-        danger: this invalidates the router's existing certificate, so confirm that you have the right router.
+        warning: this invalidates the router's existing certificate, so confirm that you have the right router.
       - do: Enroll the router with the new JWT, then start it.
         command: sudo ziti router enroll {.config}.yml --jwt {.file|the token file without .jwt}.jwt
-        machine: the router's host
-        danger: enrollment overwrites the certificate and key, so back up the router's directory first.
+        run-on: the router's host
+        warning: enrollment overwrites the certificate and key, so back up the router's directory first.

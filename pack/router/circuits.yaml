@@ -1,3 +1,4 @@
+# Circuit failures on a router.
 version: 1
 
 signatures:
@@ -6,11 +7,11 @@ signatures:
     category: circuits
     severity: warning
     program: controller
-    attempt: host a service
+    operation: host a service
     texts:
-      - {text: operation failed, weak: true} # controller/handler_edge_ctrl/common.go
+      - {text: operation failed, generic: true} # controller/handler_edge_ctrl/common.go
     capture: [routerId, operation, token, error]
-    normal: A failed `health.event` is expected while a hosting application stops.
+    harmless-note: A failed `health.event` is expected while a hosting application stops.
     harmless:
       - {when: {operation: health.event}}
     retried: {subject: [operation]}
@@ -30,14 +31,14 @@ signatures:
     category: circuits
     severity: error
     program: controller
-    attempt: carry data
+    operation: forward data
     texts:
       - error rerouting circuit, removing # controller/network/network.go
       - error re-routing circuit # controller/network/network.go
       - error sending route to [r/%s] # controller/network/network.go
       - error sending smart route update to router # controller/network/network.go
     capture: [circuitId, linkId, routerId, attempt, error]
-    normal: This is expected when a router stops or restarts, for circuits that start or end there.
+    harmless-note: This is expected when a router stops or restarts, for circuits that start or end there.
     retried: {}
     meaning: >-
       The circuit lost its path, and there was no alternate or a router rejected it. After `error rerouting circuit,
@@ -54,7 +55,7 @@ signatures:
         command: ziti fabric list links
       - do: Restore the failed link or router so that clients can reconnect.
       - do: Add a redundant path through another router.
-    beside: >-
+    see-also: >-
       Clients see their connection close. Before 2.1.0, a reroute can choose the router that just disconnected
       (openziti/ziti#4079).
 
@@ -63,7 +64,7 @@ signatures:
     category: circuits
     severity: warning
     program: router
-    attempt: end a connection
+    operation: close a connection
     texts:
       - no ctrl channel, cannot request circuit confirmations # router/forwarder/scanner.go
       - error sending confirmation request # router/forwarder/scanner.go
@@ -74,7 +75,7 @@ signatures:
       - error sending fault # router/handler_xgress/close.go
       - error sending link fault # router/handler_ctrl/dial.go, until 1.8.0-pre5
     capture: [ctrlId, circuitId, error]
-    normal: This is expected while a controller restarts.
+    harmless-note: This is expected while a controller restarts.
     harmless:
       - {stop: 30s}
     retried: {limit: 10m, subject: [ctrlId]}
@@ -91,14 +92,14 @@ signatures:
         command: ziti fabric inspect connected-routers
       - do: Check that controller, and start it if it is down. Established circuits are unaffected.
         command: systemctl status ziti-controller
-        machine: that controller's host
+        run-on: that controller's host
 
   - id: tunnelled-data-cannot-be-decrypted
     title: Router's tunneler could not decrypt a message
     category: circuits
     severity: warning
     program: router
-    attempt: carry data
+    operation: forward data
     texts:
       - crypto failed on msg of size=%s, headers=%s # router/xgress_common/connection.go
     capture: [error]
@@ -110,14 +111,14 @@ signatures:
     steps:
       - do: Reconnect the client.
       - do: If the error recurs, upgrade the client or router, whichever is older.
-        danger: the upgrade restarts that process and drops its connections.
+        warning: the upgrade restarts that process and drops its connections.
 
   - id: circuit-cleanup-not-delivered
     title: Controller could not send an unroute to a router
     category: circuits
     severity: info
     program: controller
-    attempt: end a connection
+    operation: close a connection
     texts:
       - error sending cleanup unroute for circuit # controller/network/network.go
       - router for circuit cleanup not connected # controller/network/network.go, from 0.34.0
@@ -129,7 +130,7 @@ signatures:
       - error sending unroute to router for circuit # controller/handler_ctrl/circuit_confirmation.go
       - error sending unroute message to router # controller/handler_ctrl/route_result.go
     capture: [circuitId, routerId]
-    normal: This is expected whenever a router disconnects.
+    harmless-note: This is expected whenever a router disconnects.
     meaning: The router will clean up the closed circuit automatically within a minute or two.
 
   - id: answer-to-client-not-sent
@@ -137,7 +138,7 @@ signatures:
     category: circuits
     severity: info
     program: router
-    attempt: dial a service
+    operation: dial a service
     texts:
       - failed to send state response # router/xgress_edge/listener.go
       - failed to send state closed # router/xgress_edge/listener.go, from 1.6.0
@@ -147,7 +148,7 @@ signatures:
       - failed to send hop response # router/xgress_edge/listener.go
       - 'failed to dispatch to fabric: (%s)' # router/xgress_edge/fabric.go
     capture: [connId, circuitId, error]
-    normal: This is expected when a client disconnects.
+    harmless-note: This is expected when a client disconnects.
     meaning: The client had disconnected or was reading too slowly to learn that a connection opened or closed.
 
   - id: client-protocol-trouble
@@ -155,7 +156,7 @@ signatures:
     category: circuits
     severity: info
     program: router
-    attempt: dial a service
+    operation: dial a service
     texts:
       - error adding to msg mux # router/xgress_edge/listener.go
       - connId not set. unable to process connect message # router/xgress_edge/listener.go
@@ -165,7 +166,7 @@ signatures:
       - received edge data message for unknown conn id, data may be from a non-xgress client on an xgress circuit # router/xgress_edge/listener.go, from 2.0.0-pre10
       - tried to iterate msg mux sink, but it wasn't edgeXgressConn, instead was %s # router/xgress_edge/listener.go, from 2.0.0-pre1
     capture: [connId, identityId, channel, error]
-    normal: Isolated messages are expected as connections close.
+    harmless-note: Isolated messages are expected as connections close.
     meaning: The ID was missing, already in use or belonged to a closed connection.
     causes:
       - cause: Data was in flight when the connection closed.
@@ -177,7 +178,7 @@ signatures:
     category: circuits
     severity: info
     program: router
-    attempt: dial a service
+    operation: dial a service
     texts:
       - error receiving request from peer (%s) # router/xgress_transport/listener.go
       - error sending response (%s) # router/xgress_transport/listener.go
@@ -187,7 +188,7 @@ signatures:
       - error closing packet connection (%s) # router/xgress_proxy_udp/listener.go
       - error reading packet (%s) # router/xgress_proxy_udp/listener.go
       - {text: dropping, file: router/xgress_proxy_udp/listener.go}
-    normal: This is expected from port scans and health checks.
+    harmless-note: This is expected from port scans and health checks.
     meaning: The client disconnected, sent invalid data, or sent UDP packets before the service was dialed.
 
   - id: host-bookkeeping
@@ -195,7 +196,7 @@ signatures:
     category: circuits
     severity: info
     program: router
-    attempt: host a service
+    operation: host a service
     texts:
       - no terminator found for id # router/xgress_edge/hosted.go
       - failed to send bind success # router/xgress_edge/fabric.go, from 0.31.3
@@ -209,7 +210,7 @@ signatures:
       - unable to send close msg to edge client for hosted service # router/xgress_edge/fabric.go, until 2.0.0-pre3
       - error, cancelling processing # router/xgress_edge/listener.go, from 0.33.0
     capture: [terminatorId, connId, routerId, error]
-    normal: This is expected as hosting applications connect and disconnect.
+    harmless-note: This is expected as hosting applications connect and disconnect.
     meaning: The terminator was being created, checked or removed. The router cleans it up automatically.
 
   - id: terminator-checks-hampered
@@ -217,7 +218,7 @@ signatures:
     category: circuits
     severity: info
     program: controller
-    attempt: host a service
+    operation: host a service
     texts:
       - failed to get terminators for router # controller/network/network.go
       - failed to send validate terminators request to router # controller/network/router_messaging.go, from 0.33.0
@@ -225,7 +226,7 @@ signatures:
       - unable to queue inspect # router/handler_ctrl/validate_terminators_v2.go, from 0.33.0
       - failed to send validate terminators v2 response # router/handler_ctrl/validate_terminators_v2.go, from 0.31.1
     capture: [routerId, terminatorId, error]
-    normal: This is expected when a router disconnects.
+    harmless-note: This is expected when a router disconnects.
     meaning: One step of reconciling terminators between the controller and a router failed and will be retried.
 
   - id: circuit-moved-to-another-path
@@ -233,11 +234,11 @@ signatures:
     category: circuits
     severity: info
     program: controller
-    attempt: carry data
+    operation: forward data
     texts:
       - rerouting circuit # controller/network/network.go
     capture: [circuitId]
-    normal: This is harmless if `rerouted circuit` follows; users notice at most a brief pause.
+    harmless-note: This is harmless if `rerouted circuit` follows; users notice at most a brief pause.
     meaning: A link on the circuit's path failed, so the circuit is moving to an alternate path.
     causes:
       - cause: A link or router on the path went down.
@@ -245,14 +246,14 @@ signatures:
     steps:
       - do: If reroutes are frequent, look for flapping links.
         command: ziti fabric list links
-    beside: The routers log `link closed`.
+    see-also: The routers log `link closed`.
 
   - id: circuit-removal-trouble
     title: Controller could not remove a circuit that no longer exists
     category: circuits
     severity: info
     program: controller
-    attempt: end a connection
+    operation: close a connection
     texts:
       - error removing circuit after reroute failure # controller/network/network.go
       - failure while removing circuit after failed re-route attempt # controller/network/network.go
@@ -266,7 +267,7 @@ signatures:
       - error removing idle circuit with no service # controller/handler_ctrl/circuit_confirmation.go, from 0.31.3
       - error removing idle circuit which has exceeded max idle time # controller/handler_ctrl/circuit_confirmation.go, from 0.31.3
     capture: [circuitId, routerId, error]
-    normal: This is almost always harmless, because both ends often close at the same time.
+    harmless-note: This is almost always harmless, because both ends often close at the same time.
     meaning: The circuit had already been removed, or its service was deleted.
 
   - id: circuit-closed-for-idleness
@@ -274,12 +275,12 @@ signatures:
     category: circuits
     severity: info
     program: controller
-    attempt: carry data
+    operation: forward data
     texts:
       - removing idle circuit, idle time of %s exceeds max idle time of %s # controller/handler_ctrl/circuit_confirmation.go, from 0.31.3
       - service for circuit gone, removing idle circuit # controller/handler_ctrl/circuit_confirmation.go, from 0.31.3
     capture: [circuitId, routerId, idleTime, maxIdleTime]
-    normal: This is expected when the service has an idle timeout.
+    harmless-note: This is expected when the service has an idle timeout.
     meaning: The circuit exceeded the service's `maxIdleTime`, or its service was deleted.
     causes:
       - cause: A long-lived SSH or database session exceeded the service's idle timeout.
@@ -289,15 +290,15 @@ signatures:
       - do: Enable keepalives in the application.
       - do: If keepalives are not an option, increase the idle timeout. A value of 0 disables it.
         command: ziti edge update service {.service} --max-idle-time 8h
-    beside: The router logs `circuit exceeds idle threshold` before this and `circuit unrouted` after it.
+    see-also: The router logs `circuit exceeds idle threshold` before this and `circuit unrouted` after it.
 
   - id: data-for-a-closed-connection
-    was: [router-side-no-forwarder]
+    aliases: [router-side-no-forwarder]
     title: Router received data for a closed circuit
     category: circuits
     severity: info
     program: router
-    attempt: carry data
+    operation: forward data
     texts:
       - reported forwarding faults # router/forwarder/faulter.go, from 2.0.0
       - unable to forward payload # router/handler_xgress/data_plane.go, from 1.7.0
@@ -309,7 +310,7 @@ signatures:
       - no edge forwarder found for xgress control # router/xgress_edge/listener.go, from 2.1.0-pre1
       - failed to forward xgress control # router/xgress_edge/listener.go, from 2.1.0-pre1
     capture: [circuitId, seq, origin, ctrlId, circuitCount, error]
-    normal: This is expected as connections close.
+    harmless-note: This is expected as connections close.
     meaning: >-
       The router has already removed the circuit or does not know it. Versions 1.7 and earlier log this as a warning
       or error even for normal closes.
@@ -319,5 +320,5 @@ signatures:
         check: a burst of these messages follows the router's startup.
     steps:
       - do: If many appear together, check for a recent router restart.
-    beside: These messages moved to debug level in 1.7.0 (openziti/ziti#3265) and 2.0.0 (#3337).
+    see-also: These messages moved to debug level in 1.7.0 (openziti/ziti#3265) and 2.0.0 (#3337).
     references: ["https://github.com/openziti/ziti/issues/3337"]

@@ -1,3 +1,4 @@
+# Diagnoses of routers that restart or cannot connect.
 version: 1
 
 diagnoses:
@@ -13,9 +14,9 @@ diagnoses:
     confirm:
       - command: ziti fabric list routers
         expect: '`ONLINE` is true'
-    rivals:
+    alternatives:
       - cause: The process crashed.
-        tell: no shutdown would have been logged.
+        check: no shutdown would have been logged.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     when:
       - {confidence: certain, steps: [{see: fact:returned, at: node}]}
@@ -33,25 +34,25 @@ diagnoses:
         command: ziti edge list edge-routers 'limit none'
       - do: If the router does not belong to this network, stop it.
         command: sudo systemctl disable --now ziti-router
-        machine: the router's host
-        danger: this drops all connections through the router.
+        run-on: the router's host
+        warning: this drops all connections through the router.
       - do: If the router was deleted, recreate it, then continue from the backup step below.
         command: ziti edge create edge-router "${ROUTER_NAME:?the name}" -o router.jwt
-        danger: the router gets a new ID, so everything that references the old one must be updated.
+        warning: the router gets a new ID, so everything that references the old one must be updated.
       - do: If the router exists and belongs here, re-enroll it, which also refreshes its CA bundle.
       - recipe: recipe-enrol-router
         with: {router: '{unknown.router}'}
     confirm:
       - command: ziti edge list edge-routers 'limit none'
         expect: the router's ID is missing, or `-j` shows a different fingerprint
-    rivals:
+    alternatives:
       - cause: The router's certificate has expired.
-        tell: the error would show the current time and the expiry time.
-    hides: [router-reconnect-storm]
-    shows: [router-unknown-to-controller, router-fp-mismatch, router-cert-unverified, router-enroll-incomplete, router-side-hello-refused, channel-hello-failed, router-side-no-controller-at-start, cert-unknown-authority]
+        check: the error would show the current time and the expiry time.
+    suppresses: [router-reconnect-storm]
+    evidence: [router-unknown-to-controller, router-fp-mismatch, router-cert-unverified, router-enroll-incomplete, router-side-hello-refused, channel-hello-failed, router-side-no-controller-at-start, cert-unknown-authority]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/routers"]
     when:
-      # a controller that was away knows a router of meanwhile only when the leader reaches it again, some ten seconds after its start
+      # A restarted controller learns of new routers only when the leader reconnects, after about ten seconds.
       - {confidence: certain, steps: [{see: [router-unknown-to-controller, router-fp-mismatch], at: node, as: unknown}, {absent: start-controller, at: node, within: {of: unknown, from: -20s, to: 0s}}, {see: [router-unknown-to-controller, router-fp-mismatch], at: node, times: 2}]}
       - {name: rejected by several controllers, confidence: certain, summary: 'Several controllers rejected router {unknown.router}, which is not enrolled or presented a different certificate.', steps: [{see: [router-unknown-to-controller, router-fp-mismatch], as: unknown, times: 4, nodes: 2}]}
       - {name: rejected for 30 seconds, confidence: certain, steps: [{see: [router-unknown-to-controller, router-fp-mismatch], at: node, as: unknown}, {see: [router-unknown-to-controller, router-fp-mismatch], at: node, within: {of: unknown, from: 30s, to: 15m}}]}
@@ -69,18 +70,18 @@ diagnoses:
     remedy:
       - do: Check the clock, and correct it if it is wrong; the certificate may still be valid.
         command: timedatectl
-        machine: the router's host
-        danger: do not restart the router until you have a new JWT; it could not reconnect.
+        run-on: the router's host
+        warning: do not restart the router until you have a new JWT; it could not reconnect.
       - do: Re-enroll the router.
       - recipe: recipe-enrol-router
     confirm:
       - command: sudo openssl x509 -noout -enddate -in "${CERT:?the identity.cert path}"
         expect: an expiry date in the past
-    rivals:
+    alternatives:
       - cause: A controller's certificate has expired instead.
-        tell: the rejected address would be a controller's, and Raft would report that peer as unreachable.
-    hides: [certificate-expired, router-reconnect-storm]
-    shows: [router-refused-certificate-expired, cert-expired, router-side-cert-expired, router-certificate-expired, router-certificate-not-renewed-here, router-certificate-renewal-refused, router-new-certificate-not-in-use, router-side-hello-refused, router-cert-unverified, channel-hello-failed]
+        check: the rejected address would be a controller's, and Raft would report that peer as unreachable.
+    suppresses: [certificate-expired, router-reconnect-storm]
+    evidence: [router-refused-certificate-expired, cert-expired, router-side-cert-expired, router-certificate-expired, router-certificate-not-renewed-here, router-certificate-renewal-refused, router-new-certificate-not-in-use, router-side-hello-refused, router-cert-unverified, channel-hello-failed]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/routers"]
     when:
       - {confidence: likely, steps: [{see: router-refused-certificate-expired, at: node, as: refusal, times: 2}, {absent: peer-cert-expired, during: refusal}]}
@@ -91,32 +92,32 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    summary: '{node} is dialing {dial.dialled}, but {told.router} has moved to {told.ip}.'
+    summary: '{node} is dialing {dialed}, but {told.router} has moved to {told.ip}.'
     cause: >-
       In 1.6.6 and earlier, routers keep a peer's first address until they restart. This is openziti/ziti#3199, fixed
       in 1.6.7.
     remedy:
       - do: Restart the dialing router.
         command: sudo systemctl restart ziti-router
-        machine: '{node}'
-        danger: this drops connections through the router until clients reconnect.
+        run-on: '{node}'
+        warning: this drops connections through the router until clients reconnect.
       - do: Upgrade the routers to 1.6.7 or later, one at a time.
-        danger: each restart drops the connections through that router.
+        warning: each restart drops the connections through that router.
     confirm:
       - command: ziti fabric list routers
         expect: the `Listeners` column shows {told.ip}
-    rivals:
+    alternatives:
       - cause: The peer has two link addresses, and one is unreachable.
-        tell: the `Listeners` column would show both.
+        check: the `Listeners` column would show both.
     references: ["https://github.com/openziti/ziti/issues/3199"]
-    shows: [link-dial-fails, link-broken-off, link-not-accepted]
-    over:
+    evidence: [link-dial-fails, link-broken-off, link-not-accepted]
+    resolved-by:
       - {see: link-registered, at: node}
     when:
       - confidence: certain
         steps:
-          - {see: link-dial-fails, at: node, as: dial, where: {dialled: "!"}, bind: {key: key}}
-          - {see: link-address-told, at: node, as: told, before: dial, where: {key: $key, ip: "!$dial.dialled"}, bind: {ip: address}} # a name has no ip
+          - {see: link-dial-fails, at: node, as: dial, where: {dialled: "!"}, bind: {key: key, dialled: dialed}}
+          - {see: link-address-told, at: node, as: told, before: dial, where: {key: $key, ip: "!$dial.dialled"}, bind: {ip: address}} # a hostname has no ip
           - {absent: link-address-told, at: node, where: {key: $key, ip: $dial.dialled}}
 
   - id: router-connection-unsteady
@@ -134,24 +135,24 @@ diagnoses:
           Check whether the disconnects occur at regular intervals. If so, raise the timeout on the device that is
           closing the connection.
         command: journalctl -u ziti-router -o cat | grep 'starting reconnection process' | tail -20
-        machine: '{node}'
+        run-on: '{node}'
       - do: Set HOST to the controller's address and measure packet loss.
         command: ping -c 100 -i 0.2 "${HOST:?the controller's hostname}"
-        machine: '{node}'
+        run-on: '{node}'
       - do: Check whether the controller logged a reason for closing the connection.
         command: journalctl -u ziti-controller --since '1 hour ago'
-        machine: the host of the controller
+        run-on: the host of the controller
     confirm:
       - command: ziti edge list edge-routers 'limit none'
         expect: the router alternates between online and offline
-    rivals:
+    alternatives:
       - cause: The controller is in a restart loop.
-        tell: all routers would disconnect at the same times.
+        check: all routers would disconnect at the same times.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
-    shows: [router-side-connection-lost]
+    evidence: [router-side-connection-lost]
     when:
       - confidence: likely
-        steps: # each loss leaves several lines, so they are told apart by time
+        steps: # one disconnect logs several lines, so separate them by time
           - {see: router-side-connection-lost, at: node, as: one}
           - {see: router-side-connection-lost, at: node, as: two, within: {of: one, from: 2m, to: 20m}}
           - {see: router-side-connection-lost, at: node, as: three, within: {of: two, from: 2m, to: 20m}}
@@ -172,20 +173,20 @@ diagnoses:
       - do: Check {node} for a restart, hang or full disk at that time.
       - do: If one router alternates between two addresses, stop the clone, usually the newer installation.
         command: sudo systemctl disable --now ziti-router
-        machine: the clone's host
-        danger: this drops all connections through that router.
+        run-on: the clone's host
+        warning: this drops all connections through that router.
     confirm:
       - command: ziti edge list edge-routers 'limit none'
         expect: routers alternate between online and offline
-    rivals:
+    alternatives:
       - cause: The controller restarted.
-        tell: its startup would be logged just before the reconnects.
+        check: its startup would be logged just before the reconnects.
       - cause: A router's identity was cloned.
-        tell: one router ID would alternate between two addresses.
+        check: one router ID would alternate between two addresses.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
-    shows: [router-disconnected, router-connects-a-second-time]
+    evidence: [router-disconnected, router-connects-a-second-time]
     when:
-      # a router of 2.0 that starts is told of more controllers, and dials each anew: up to three breaks in as many seconds
+      # At startup, a 2.0 router learns of more controllers and redials each: up to three disconnects in 3s.
       - {confidence: likely, steps: [{see: [router-disconnected, router-replaced], at: node, times: 8, in: 10s, as: broke}, {absent: [shutdown-begin, start-controller], at: node, within: {of: broke, from: -20s, to: 5s}}]}
       - {name: duplicate router identity, confidence: likely, summary: '{node} rejected router {broke.router} {count} times because its identity was already connected.', steps: [{see: router-connects-a-second-time, at: node, bind: {router: router}, times: 16, in: 10m, as: broke}]}
       - {confidence: possible, steps: [{see: [router-disconnected, router-replaced], at: node, bind: {router: router}, times: 6, in: 10m, as: broke}, {absent: [shutdown-begin, start-controller], at: node, within: {of: broke, from: -20s, to: 5s}}]}

@@ -1,3 +1,4 @@
+# The control channel as the router logs it.
 version: 1
 
 signatures:
@@ -14,7 +15,7 @@ signatures:
     samples:
       match:
         - '{"arch":"amd64","build-date":"2020-01-01 01:01:01","configFile":"/etc/ziti/router1/router.yml","file":"github.com/openziti/ziti/ziti/run/run_router.go:76","func":"github.com/openziti/ziti/ziti/run.(*RouterAction).Run","go-version":"go1.26.8","level":"info","msg":"starting ziti router","os":"linux","revision":"local","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:43.141Z","version":"v0.0.0"}'
-      other:
+      no-match:
         - '{"arch":"amd64","build-date":"2020-01-01 01:01:01","file":"github.com/openziti/ziti/ziti/run/run_controller.go:73","func":"github.com/openziti/ziti/ziti/run.(*ControllerAction).Run","go-version":"go1.26.8","level":"info","msg":"starting ziti-controller","nodeId":"ctrl1","os":"linux","revision":"local","time":"2026-11-22T20:02:29.351Z","version":"v0.0.0"}'
 
   - id: router-side-not-on-linux
@@ -30,12 +31,12 @@ signatures:
       match:
         - '{"arch":"amd64","configFile":"router.yml","level":"info","msg":"starting ziti router","os":"windows","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:43.141Z","version":"v1.3.3"}'
         - '{"arch":"arm64","configFile":"router.yml","level":"info","msg":"starting ziti router","os":"darwin","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:43.141Z","version":"v1.3.3"}'
-      other:
+      no-match:
         - '{"arch":"amd64","configFile":"router.yml","level":"info","msg":"starting ziti router","os":"linux","routerId":"SNF8BGSQV","time":"2026-11-22T20:02:43.141Z","version":"v1.3.3"}'
         - '{"arch":"amd64","level":"info","msg":"starting ziti-controller","nodeId":"ctrl1","os":"windows","time":"2026-11-22T20:02:29.351Z","version":"v1.3.3"}'
 
   - id: router-side-hello-refused
-    attempt: connect to a controller
+    operation: connect to a controller
     title: Controller closed the router's connection with EOF
     category: routers
     severity: error
@@ -61,7 +62,7 @@ signatures:
       match:
         - '{"endpoint":"tls:127.0.2.2:6262","error":"error connecting ctrl (EOF)","file":"github.com/openziti/ziti/router/env/ctrls.go:208","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func2","level":"error","msg":"unable to connect controller","time":"2026-11-22T20:02:53.474Z"}'
         - '{"_context":"u{reconnecting}-\u003ei{NzKG} @tls:127.0.3.1:6262","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_dialer.go:123","func":"github.com/openziti/channel/v3.(*reconnectingDialer).Reconnect","level":"error","msg":"hello attempt [#1] failed (EOF)","time":"2026-11-22T19:48:57.923Z"}'
-      other:
+      no-match:
         - '{"endpoint":"tls:127.0.3.3:6262","error":"error connecting ctrl (dial tcp 127.0.3.3:6262: connect: connection refused)","file":"github.com/openziti/ziti/router/env/ctrls.go:129","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func2","level":"error","msg":"unable to connect controller","time":"2026-11-22T19:49:38.087Z"}'
         - '{"_context":"u{reconnecting}-\u003ei{nrZn}","error":"EOF","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_impl.go:44","func":"github.com/openziti/channel/v3.(*reconnectingImpl).Rx","level":"error","msg":"rx error. closed peer and starting reconnection process","time":"2026-11-22T19:37:40.978Z"}'
 
@@ -100,7 +101,7 @@ signatures:
         - '{"endpoint":"tls:127.0.2.2:6262","error":"error connecting ctrl (tls: failed to verify certificate: x509: certificate signed by unknown authority)","file":"github.com/openziti/ziti/router/env/ctrls.go:208","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func2","level":"error","msg":"unable to connect controller","time":"2026-11-22T20:02:53.474Z"}'
         - '{"endpoint":"tls:127.0.2.2:6262","error":"error connecting ctrl (remote error: tls: bad certificate)","file":"github.com/openziti/ziti/router/env/ctrls.go:208","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func2","level":"error","msg":"unable to connect controller","time":"2026-11-22T20:02:53.474Z"}'
         - '{"_context":"u{reconnecting}-\u003ei{nrZn} @tls:127.0.3.3:6262","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_dialer.go:128","func":"github.com/openziti/channel/v3.(*reconnectingDialer).Reconnect","level":"error","msg":"reconnection attempt [#3] failed (tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time 2026-11-22T20:02:53Z is after 2026-11-17T20:02:53Z)","time":"2026-11-22T19:37:40.979Z"}'
-      other:
+      no-match:
         - '{"endpoint":"tls:127.0.2.2:6262","error":"error connecting ctrl (EOF)","file":"github.com/openziti/ziti/router/env/ctrls.go:208","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func2","level":"error","msg":"unable to connect controller","time":"2026-11-22T20:02:53.474Z"}'
         - '{"_context":"u{reconnecting}-\u003ei{nrZn} @tls:127.0.3.3:6262","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_dialer.go:128","func":"github.com/openziti/channel/v3.(*reconnectingDialer).Reconnect","level":"error","msg":"reconnection attempt [#1] failed (dial tcp 127.0.3.3:6262: connect: connection refused)","time":"2026-11-22T19:37:40.979Z"}'
 
@@ -109,11 +110,11 @@ signatures:
     category: routers
     severity: error
     program: router
-    attempt: connect to a controller
+    operation: connect to a controller
     when:
       - {msg: 'unable to connect controller, stopping retries.'}
     capture: [ctrlId, detail, endpoint, error]
-    normal: This is harmless if `ziti fabric inspect connected-routers` shows the router on every controller.
+    harmless-note: This is harmless if `ziti fabric inspect connected-routers` shows the router on every controller.
     meaning: The router abandoned this address, usually because it is no longer needed.
     causes:
       - cause: The controller was removed from the cluster.
@@ -127,26 +128,26 @@ signatures:
         command: ziti fabric inspect connected-routers
       - do: If one does not and the router has logged nothing about it since, restart the router.
         command: sudo systemctl restart ziti-router
-        machine: the router's host
-        danger: this drops connections through the router until clients reconnect.
-    beside: Before 2.1.0, a reconnected router could remain unregistered until it restarted (openziti/ziti#4196).
+        run-on: the router's host
+        warning: this drops connections through the router until clients reconnect.
+    see-also: Before 2.1.0, a reconnected router could remain unregistered until it restarted (openziti/ziti#4196).
     samples:
       match:
         - '{"endpoint":"tls:127.0.2.2:6262","error":"duplicate channel with id ctrl2","file":"github.com/openziti/ziti/router/env/ctrls.go:217","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func3","level":"error","msg":"unable to connect controller, stopping retries.","time":"2026-11-22T20:02:53.474Z"}'
-      other:
+      no-match:
         - '{"endpoint":"tls:127.0.3.3:6262","error":"error connecting ctrl (dial tcp 127.0.3.3:6262: connect: connection refused)","file":"github.com/openziti/ziti/router/env/ctrls.go:129","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func2","level":"error","msg":"unable to connect controller","time":"2026-11-22T19:49:38.087Z"}'
 
   - id: router-side-no-controller-at-start
     title: Router exited because it could not connect to any controller
     category: routers
     severity: critical
-    vague: true
+    symptom: true
     program: router
-    attempt: connect to a controller
+    operation: connect to a controller
     when:
       - {msg: unable to connect to any controllers before timeout}
     capture: [startupTimeout, everConnected, connectedCount]
-    normal: One or two occurrences are expected while the only controller restarts.
+    harmless-note: One or two occurrences are expected while the only controller restarts.
     finding: true
     retried: {once: true}
     meaning: >-
@@ -168,26 +169,26 @@ signatures:
     steps:
       - do: Find the most recent connection error.
         command: journalctl -u ziti-router | grep 'unable to connect controller' | tail -3
-        machine: the router's host
+        run-on: the router's host
       - do: List the saved controller endpoints.
         command: sudo grep -r --include=endpoints --include=endpoints.yml . /var/lib/ziti-router/
-        machine: the router's host
+        run-on: the router's host
       - do: Check that `ctrl.endpoint` is set correctly in the router's config.
         command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
-        machine: the router's host
+        run-on: the router's host
       - do: If the saved endpoints are outdated, move the file aside and restart the router.
         command: sudo systemctl stop ziti-router; sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'; sudo systemctl start ziti-router
-        machine: the router's host
-        danger: >-
+        run-on: the router's host
+        warning: >-
           do this only if `ctrl.endpoint` is set and correct, or the router will have no controller address. The
           restart drops its connections.
-    beside: >-
+    see-also: >-
       `successfully connected to controller` confirms recovery. The false timeout during a reconnect is
       openziti/ziti#4248, fixed in 2.1.0.
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/router/router.go:760","func":"github.com/openziti/ziti/router.(*Router).startControlPlane.func1","level":"fatal","msg":"unable to connect to any controllers before timeout","time":"2026-11-22T20:02:53.474Z"}'
-      other:
+      no-match:
         - '{"endpoint":"tls:127.0.3.3:6262","error":"error connecting ctrl (dial tcp 127.0.3.3:6262: connect: connection refused)","file":"github.com/openziti/ziti/router/env/ctrls.go:129","func":"github.com/openziti/ziti/router/env.(*networkControllers).connectToControllerWithBackoff.func2","level":"error","msg":"unable to connect controller","time":"2026-11-22T19:49:38.087Z"}'
 
   - id: router-side-connection-lost
@@ -199,7 +200,7 @@ signatures:
       - {msg: 'tx error (', text: starting reconnection process}
       - {msg: 'unable to ping (', func: reconnectingDialer}
       - {msg: error closing peer after rx error}
-    normal: This is expected whenever a controller restarts or the router shuts down.
+    harmless-note: This is expected whenever a controller restarts or the router shuts down.
     meaning: >-
       `EOF` means that the controller closed the connection, and `use of closed network connection` that the router
       did. `reset by peer` means that the controller exited or a network device dropped it.
@@ -214,7 +215,7 @@ signatures:
         - '{"_context":"u{reconnecting}-\u003ei{nrZn}","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_impl.go:70","func":"github.com/openziti/channel/v3.(*reconnectingImpl).Tx","level":"error","msg":"tx error (use of closed network connection). starting reconnection process","time":"2026-11-22T19:37:50.485Z"}'
         - '{"_context":"u{reconnecting}-\u003ei{nrZn} @tls:127.0.3.3:6262","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_dialer.go:100","func":"github.com/openziti/channel/v3.(*reconnectingDialer).Reconnect","level":"error","msg":"unable to ping (use of closed network connection)","time":"2026-11-22T19:37:40.979Z"}'
         - '{"_context":"u{reconnecting}-\u003ei{ctrl3/VKpD}","error":"use of closed network connection","file":"github.com/openziti/channel/v4@v4.2.28/reconnecting_impl.go:42","func":"github.com/openziti/channel/v4.(*reconnectingImpl).Rx","level":"error","msg":"error closing peer after rx error","time":"2026-11-22T20:02:53.026Z"}'
-      other:
+      no-match:
         - '{"_context":"u{reconnecting}-\u003ei{NzKG} @tls:127.0.3.1:6262","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_dialer.go:123","func":"github.com/openziti/channel/v3.(*reconnectingDialer).Reconnect","level":"error","msg":"hello attempt [#1] failed (EOF)","time":"2026-11-22T19:48:57.923Z"}'
 
   - id: router-side-reconnect-failed
@@ -228,7 +229,7 @@ signatures:
       - {text: '(EOF)'}
       - {text: 'x509: '}
       - {text: 'tls: '}
-    normal: A few failed attempts are expected during every controller restart.
+    harmless-note: A few failed attempts are expected during every controller restart.
     meaning: The message shows the number of attempts since the disconnect and the latest dial error.
     causes:
       - cause: The controller is not running or has not finished starting.
@@ -245,7 +246,7 @@ signatures:
         - '{"_context":"u{reconnecting}-\u003ei{nrZn} @tls:127.0.3.3:6262","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_dialer.go:128","func":"github.com/openziti/channel/v3.(*reconnectingDialer).Reconnect","level":"error","msg":"reconnection attempt [#1] failed (dial tcp 127.0.3.3:6262: connect: connection refused)","time":"2026-11-22T19:37:40.979Z"}'
         - '{"_context":"u{reconnecting}-\u003ei{j56X} @tls:127.0.3.1:6262","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_dialer.go:128","func":"github.com/openziti/channel/v3.(*reconnectingDialer).Reconnect","level":"error","msg":"reconnection attempt [#1] failed (read tcp 127.0.0.1:36394-\u003e127.0.3.1:6262: read: connection reset by peer)","time":"2026-11-22T19:38:11.076Z"}'
         - '{"_context":"u{reconnecting}-\u003ei{NzKG} @tls:127.0.3.1:6262","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_dialer.go:123","func":"github.com/openziti/channel/v3.(*reconnectingDialer).Reconnect","level":"error","msg":"hello attempt [#2] failed (i/o timeout)","time":"2026-11-22T19:48:57.923Z"}'
-      other:
+      no-match:
         - '{"_context":"u{reconnecting}-\u003ei{NzKG} @tls:127.0.3.1:6262","file":"github.com/openziti/channel/v3@v3.0.5/reconnecting_dialer.go:123","func":"github.com/openziti/channel/v3.(*reconnectingDialer).Reconnect","level":"error","msg":"hello attempt [#1] failed (EOF)","time":"2026-11-22T19:48:57.923Z"}'
 
   - id: router-side-reconnected
@@ -258,7 +259,7 @@ signatures:
     samples:
       match:
         - '{"_context":"u{reconnecting}-\u003ei{nrZn} @tls:127.0.3.3:6262","func":"github.com/openziti/channel/v4.(*reconnectingImpl).Rx","level":"info","msg":"reconnected","time":"2026-11-22T19:38:02.484Z"}'
-      other:
+      no-match:
         - '{"func":"github.com/openziti/ziti/router/link.(*linkRegistryImpl).run","level":"info","msg":"resending link states after reconnect","time":"2026-11-22T19:38:02.484Z"}'
 
   - id: router-side-heartbeat-send-failed
@@ -268,7 +269,7 @@ signatures:
     when:
       - {msg: pulse failed to send heartbeat}
       - {msg: handleUnresponded failed to send heartbeat}
-    normal: This is expected while that connection is being re-established.
+    harmless-note: This is expected while that connection is being re-established.
     meaning: The heartbeat timed out on the connection in `channelId`.
     causes:
       - The peer is restarting, if `reconnection attempt` messages appear nearby.
@@ -278,7 +279,7 @@ signatures:
       match:
         - '{"channelId":"ch{ctrl}-\u003eu{reconnecting}-\u003ei{lR7Y}","error":"timeout waiting for message to be written to wire: context deadline exceeded","file":"github.com/openziti/channel/v3@v3.0.5/heartbeater.go:180","func":"github.com/openziti/channel/v3.(*heartbeater).sendHeartbeat","level":"error","msg":"pulse failed to send heartbeat","time":"2026-11-22T19:38:02.484Z"}'
         - '{"channelId":"ch{l/5LXnjQEcgKMM2xT4BFj3pD}-\u003eu{classic}-\u003ei{5LXnjQEcgKMM2xT4BFj3pD/Rm2W}","error":"context deadline exceeded","file":"github.com/openziti/channel/v3@v3.0.26/heartbeater.go:189","func":"github.com/openziti/channel/v3.(*heartbeater).sendHeartbeatIfQueueFree","level":"error","msg":"handleUnresponded failed to send heartbeat","time":"2026-11-22T21:44:28.514Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/router/state/manager.go:817","func":"github.com/openziti/ziti/router/state.(*ManagerImpl).StartHeartbeat.func1","level":"error","msg":"error during heartbeat runner","time":"2026-11-22T19:38:02.484Z"}'
 
   - id: router-side-cert-expired
@@ -300,7 +301,7 @@ signatures:
     samples:
       match:
         - '{"error":"could not determine enrollent extension wait time: client certificate has expired","file":"github.com/openziti/ziti/router/state/certchecker.go:82","func":"github.com/openziti/ziti/router/state.NewCertExpirationChecker.func1","level":"error","msg":"error while running certchecker","time":"2026-11-22T20:02:53.424Z"}'
-      other:
+      no-match:
         - '{"error":"already running","file":"github.com/openziti/ziti/router/state/certchecker.go:82","func":"github.com/openziti/ziti/router/state.NewCertExpirationChecker.func1","level":"error","msg":"error while running certchecker","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: router-side-enroll-failed
@@ -335,7 +336,7 @@ signatures:
         - '{"cause":"could not contact remote server [https://ctrl1:1280], got an error: dial tcp: lookup ctrl1: no such host","file":"github.com/openziti/ziti/router/enroll/enroll.go:77","func":"github.com/openziti/ziti/router/enroll.(*RestEnroller).Enroll","level":"fatal","msg":"failed to parse JWT","time":"2026-11-22T20:02:53.424Z"}'
         - '{"file":"github.com/openziti/ziti/router/enroll/enroll.go:88","func":"github.com/openziti/ziti/router/enroll.(*RestEnroller).Enroll","level":"fatal","msg":"no valid root CAs were found","time":"2026-11-22T20:02:53.424Z"}'
         - '{"file":"github.com/openziti/ziti/ziti/enroll/enroll_edge_router.go:60","func":"github.com/openziti/ziti/ziti/enroll.(*enrollEdgeRouterAction).enrollEdgeRouter","level":"panic","msg":"could not load JWT file from path [/etc/ziti/router1/r.jwt]","time":"2026-11-22T20:02:53.424Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/router/enroll/enroll.go:190","func":"github.com/openziti/ziti/router/enroll.(*RestEnroller).Enroll","level":"info","msg":"registration complete","time":"2026-11-22T20:02:53.424Z"}'
         - '{"file":"github.com/openziti/ziti/v2/router/enroll/enroll.go:211","func":"github.com/openziti/ziti/v2/router/enroll.(*RestEnroller).Enroll","level":"warning","msg":"failed to parse JWT for custom claims: token is malformed","time":"2026-11-22T20:02:53.424Z"}'
 
@@ -344,7 +345,7 @@ signatures:
     category: routers
     severity: critical
     program: router
-    attempt: read the configuration
+    operation: load the configuration
     when:
       - {msg: error loading ziti router config}
     capture: [configFile, error, version]
@@ -367,19 +368,19 @@ signatures:
           or `LoadEdgeConfigFromMap`.
     steps:
       - do: Correct the problem named at the end of the error.
-        machine: the router's host
+        run-on: the router's host
       - do: Compare the file with a generated config for the same version.
         command: ziti create config router edge --routerName {.router}
-        machine: the router's host
+        run-on: the router's host
       - do: Start the router if it has not restarted automatically.
         command: sudo systemctl start ziti-router
-        machine: the router's host
-    beside: The router exits before logging `starting ziti router`.
+        run-on: the router's host
+    see-also: The router exits before logging `starting ziti router`.
     samples:
       match:
         - '{"arch":"amd64","configFile":"/etc/ziti/router1/router.yml","error":"unable to load identity (open /etc/ziti/router1/cert.pem: no such file or directory)","file":"github.com/openziti/ziti/ziti/run/run_router.go:69","func":"github.com/openziti/ziti/ziti/run.(*RouterAction).Run","level":"error","msg":"error loading ziti router config","os":"linux","time":"2026-11-22T20:02:53.424Z","version":"v1.6.8"}'
         - '{"configFile":"/etc/ziti/router1/router.yml","error":"yaml: line 3: did not find expected key","level":"fatal","msg":"error loading ziti router config","time":"2026-11-22T20:02:53.424Z"}'
-      other:
+      no-match:
         - '{"arch":"amd64","error":"yaml: line 3: did not find expected key","file":"github.com/openziti/ziti/ziti/controller/run.go:56","func":"github.com/openziti/ziti/ziti/controller.run","level":"error","msg":"error starting ziti-controller","os":"linux","time":"2026-11-22T19:50:32.621Z","version":"v0.0.0"}'
 
   - id: router-side-config-panic
@@ -436,7 +437,7 @@ signatures:
           goroutine 1 [running]:
           github.com/openziti/ziti/ziti/enroll.(*enrollEdgeRouterAction).enrollEdgeRouter(0xfcd39ba80f0, 0xfcd3a3f9b78?, {0xfcd39ba85a0, 0x1, 0x0?})
           	github.com/openziti/ziti/ziti/enroll/enroll_edge_router.go:67 +0xd73
-      other:
+      no-match:
         - |-
           panic: runtime error: invalid memory address or nil pointer dereference
           [signal SIGSEGV: segmentation violation code=0x1 addr=0x0 pc=0x16a9fd9]
@@ -450,7 +451,7 @@ signatures:
     category: routers
     severity: error
     program: router
-    attempt: run a router
+    operation: run a router
     when:
       - {msg: panic during xgress dial}
       - {msg: panic during link dial}
@@ -470,9 +471,9 @@ signatures:
         if: {text: [router data model event]}
       - do: Upgrade the router. If it already runs the latest version, report the bug with the backtrace.
         command: ziti version
-        machine: the router's host
-        danger: upgrading restarts the router and drops all of its connections.
-    beside: After `panic during xgress dial`, the controller logs `timeout creating routes` for the same dial.
+        run-on: the router's host
+        warning: upgrading restarts the router and drops all of its connections.
+    see-also: After `panic during xgress dial`, the controller logs `timeout creating routes` for the same dial.
     samples:
       match:
         - '{"backtrace":"goroutine 77 [running]:\n","error":"runtime error: invalid memory address or nil pointer dereference","file":"github.com/openziti/ziti/router/handler_ctrl/bind.go:61","func":"github.com/openziti/ziti/router/handler_ctrl.NewBindHandler.func1","level":"error","msg":"panic during xgress dial","time":"2026-11-22T20:02:53.029Z"}'
@@ -480,7 +481,7 @@ signatures:
         - '{"backtrace":"goroutine 77 [running]:\n","error":"runtime error: index out of range","level":"error","msg":"panic during terminator validation operation","time":"2026-11-22T20:02:53.029Z"}'
         - '{"backtrace":"goroutine 77 [running]:\n","error":"runtime error: index out of range","level":"error","msg":"panic during rate limited operation","time":"2026-11-22T20:02:53.029Z"}'
         - '{"backtrace":"goroutine 77 [running]:\n","error":"runtime error: index out of range","level":"error","msg":"panic during router data model event","time":"2026-11-22T20:02:53.029Z"}'
-      other:
+      no-match:
         - '{"backtrace":"goroutine 77 [running]:\n","error":"runtime error: index out of range","file":"github.com/openziti/ziti/controller/network/network.go:211","func":"github.com/openziti/ziti/controller/network.NewNetwork.func1","level":"error","msg":"panic during message send to router","time":"2026-11-22T20:02:53.029Z"}'
 
   - id: router-side-stopped
@@ -493,7 +494,7 @@ signatures:
       - {msg: 'error accepting (closed)', func: xgress_edge}
       - {msg: {is: exiting}, func: xgress_edge.(*Acceptor).Run}
     effect: router-stopping
-    normal: These messages are part of a clean shutdown, even those logged as errors.
+    harmless-note: These messages are part of a clean shutdown, even those logged as errors.
     meaning: The router received a stop signal and closed its components in order.
     causes:
       - An operator or systemd stopped the router; the preceding lines show the signal.
@@ -504,6 +505,6 @@ signatures:
         - '{"file":"github.com/openziti/ziti/router/forwarder/faulter.go:126","func":"github.com/openziti/ziti/router/forwarder.(*Faulter).run","level":"error","msg":"exited","time":"2026-11-22T20:03:23.196Z"}'
         - '{"file":"github.com/openziti/ziti/router/xgress_edge/accept.go:231","func":"github.com/openziti/ziti/router/xgress_edge.(*Acceptor).Run","level":"error","msg":"error accepting (closed)","time":"2026-11-22T20:03:23.203Z"}'
         - '{"file":"github.com/openziti/ziti/router/xgress_edge/accept.go:233","func":"github.com/openziti/ziti/router/xgress_edge.(*Acceptor).Run","level":"warning","msg":"exiting","time":"2026-11-22T20:03:23.203Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/channel/v3@v3.0.5/accept_dispatcher.go:65","func":"github.com/openziti/channel/v3.(*UnderlayDispatcher).Run","level":"warning","msg":"exited","time":"2026-11-22T19:49:37.941Z"}'
         - '{"file":"github.com/openziti/ziti/ziti/run/run_controller.go:117","func":"github.com/openziti/ziti/ziti/run.(*ControllerAction).waitForShutdown","level":"info","msg":"shutting down ziti-controller","time":"2026-11-22T20:08:22.782Z"}'

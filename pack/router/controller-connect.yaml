@@ -1,20 +1,21 @@
+# Routers that cannot reach a controller.
 version: 1
 
 signatures:
   - id: router-cannot-reach-controller
-    was: [router-side-connect-failed]
+    aliases: [router-side-connect-failed]
     title: Router cannot connect to a controller
     category: routers
     severity: error
     program: router
-    attempt: connect to a controller
+    operation: connect to a controller
     texts:
       - unable to connect controller # router/env/ctrls.go
       - error connecting ctrl (%s) # router/env/ctrls.go
       - 'reconnection attempt [#%s] failed (%s)' # channel/reconnecting_dialer.go
       - 'hello attempt [#%s] failed (%s)' # channel/reconnecting_dialer.go
     capture: [endpoint, ctrlId, detail, error, _context]
-    normal: >-
+    harmless-note: >-
       This is expected while a controller restarts. If it persists in an HA cluster, circuits created by the
       unreachable controller cannot use this router.
     retried: {limit: 10m, subject: [_context]}
@@ -45,32 +46,32 @@ signatures:
     steps:
       - do: Check that the controller's port is reachable.
         command: nc -vz {.host} {.port}
-        machine: the router's host
+        run-on: the router's host
         stage: connect
       - do: If the port is reachable, find out why the controller rejected the connection.
         command: journalctl -u ziti-controller | grep -E 'connection handler error|fingerprint mismatch|router disabled|enrollment incomplete|unenrolled router' | tail
-        machine: the controller's host
+        run-on: the controller's host
       - do: List the controllers that the router is connected to.
         command: ziti agent inspect router-controllers
-        machine: the router's host
+        run-on: the router's host
         versions: '>=2.0'
       - do: If the controller rejects the router's certificate as expired or mismatched, issue a new enrollment token.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
-        danger: >-
+        warning: >-
           this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
           out until you enroll it with the new token, valid for 3 hours. Do not re-enroll for a refused connection or
           a timeout.
       - do: Copy the token to the router and enroll it.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
-        machine: the router's host
-        danger: >-
+        run-on: the router's host
+        warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
       - do: Restore ownership of the files to the service account and restart the router.
         command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
-        machine: the router's host
-        danger: restarting drops all connections through this router.
-    beside: >-
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
+    see-also: >-
       `successfully connected to controller` marks recovery. For the current state, run `ziti agent inspect
       router-controllers` on the router (2.0 and later) or `ziti fabric inspect router-controllers` (1.1.6 and later).
 
@@ -79,7 +80,7 @@ signatures:
     category: routers
     severity: error
     program: router
-    attempt: connect to a controller
+    operation: connect to a controller
     texts:
       - controller has no endpoints, unable to connect # router/env/ctrls.go, from 2.0.0-pre4
       - unable to parse endpoint address, trying next # router/env/ctrls.go, from 2.0.0-pre4
@@ -96,16 +97,16 @@ signatures:
     steps:
       - do: Check the addresses of the cluster members.
         command: ziti agent cluster list
-        machine: the controller's host
+        run-on: the controller's host
       - do: If a member's address is wrong, fix it in the cluster; the router cannot override it.
-        machine: the controller's host
+        run-on: the controller's host
       - do: Confirm that the router's configuration has a correct `ctrl.endpoint`.
         command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
-        machine: the router's host
+        run-on: the router's host
       - do: If only the endpoints file is wrong, move it aside and restart the router.
         command: sudo systemctl stop ziti-router; sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'; sudo systemctl start ziti-router
-        machine: the router's host
-        danger: >-
+        run-on: the router's host
+        warning: >-
           do not do this without a correct `ctrl.endpoint` in the configuration, or the router will have no controller
           to connect to. Restarting drops all of its connections.
 
@@ -114,12 +115,12 @@ signatures:
     category: routers
     severity: warning
     program: router
-    attempt: keep a connection to a controller
+    operation: maintain a control channel
     texts:
       - no heartbeat response from controller in time, closing control channel # router/env/ctrl.go, from 2.1.0-pre2
       - error closing unresponsive control channel # router/env/ctrl.go, from 2.1.0-pre2
     capture: [address, timeSinceLastResponse, error]
-    normal: One occurrence is expected when a controller's host goes down.
+    harmless-note: One occurrence is expected when a controller's host goes down.
     retried: {limit: 10m, once: true}
     meaning: >-
       After 30 seconds without a response (`ctrl.heartbeats.closeUnresponsiveTimeout`), the router closes the control
@@ -134,21 +135,21 @@ signatures:
     steps:
       - do: Check whether the controller is running.
         command: systemctl status ziti-controller
-        machine: the controller's host
+        run-on: the controller's host
       - do: Check that the router can reach the controller; it reconnects automatically.
         command: nc -vz {.host} {.port}
-        machine: the router's host
-    beside: >-
+        run-on: the router's host
+    see-also: >-
       `successfully connected to controller` marks recovery. Before 2.1.0, a router may keep a dead control channel
       for about 15 minutes without logging this message (openziti/ziti#4247).
 
   - id: saved-controller-list-unusable
-    was: [router-side-endpoints-file]
+    aliases: [router-side-endpoints-file]
     title: Router cannot read its controller endpoints file
     category: routers
     severity: warning
     program: router
-    attempt: keep the list of controllers
+    operation: update controller endpoints
     texts:
       - unable to read endpoints file, falling back to initial endpoints from config # router/router.go, from 1.3.2
       - unable to unmarshall endpoints file, falling back to initial endpoints from config # router/router.go, from 1.3.2
@@ -169,24 +170,24 @@ signatures:
     steps:
       - do: Confirm that the router's configuration has a correct `ctrl.endpoint`.
         command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
-        machine: the router's host
+        run-on: the router's host
       - do: Restore ownership of the directory and file to the service account.
         command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/
-        machine: the router's host
+        run-on: the router's host
       - do: If the file is corrupt, move it aside and restart the router, which recreates it from the controller's list.
         command: sudo systemctl stop ziti-router; sudo sh -c 'cd /var/lib/ziti-router && mkdir -p old && mv --backup=numbered endpoints* old/'; sudo systemctl start ziti-router
-        machine: the router's host
-        danger: >-
+        run-on: the router's host
+        warning: >-
           do not do this without a correct `ctrl.endpoint` in the configuration, or the router will have no controller
           to connect to. Restarting drops all of its connections.
 
   - id: controller-list-not-saved
-    was: [router-side-endpoints-file]
+    aliases: [router-side-endpoints-file]
     title: Router cannot save its controller endpoints file
     category: routers
     severity: warning
     program: router
-    attempt: keep the list of controllers
+    operation: update controller endpoints
     texts:
       - unable to save updated controller details # router/router.go, from 2.0.0-pre4
       - unable to save updated endpoints file # router/router.go, from 1.4.0, until 2.0.0-pre3
@@ -204,18 +205,18 @@ signatures:
     steps:
       - do: Check disk space and permissions, and make the file named in `error` writable.
         command: df -h; ls -ld /var/lib/ziti-router
-        machine: the router's host
+        run-on: the router's host
       - do: If the file cannot be made writable, point `ctrl.endpointsFile` at a writable path and restart the router.
         command: sudo systemctl restart ziti-router
-        machine: the router's host
-        danger: >-
+        run-on: the router's host
+        warning: >-
           restarting drops all connections through this router. If the configuration has no `ctrl.endpoint`, copy the
           current file to the new location first, or the router will have no controller.
         versions: '>=1.4'
       - do: If the directory cannot be made writable, point `ctrl.dataDir` at a writable one and restart the router.
         command: sudo systemctl restart ziti-router
-        machine: the router's host
-        danger: >-
+        run-on: the router's host
+        warning: >-
           restarting drops all connections through this router. If the configuration has no `ctrl.endpoint`, copy the
           current file to the new location first, or the router will have no controller.
         versions: <1.4

@@ -1,13 +1,14 @@
+# Router data model and API session synchronization.
 version: 1
 
 signatures:
   - id: policy-copy-behind
-    was: [router-model-unsent]
+    aliases: [router-model-unsent]
     title: Router data model is out of sync
     category: routers
     severity: warning
     program: router
-    attempt: keep a router's copy of the policies
+    operation: maintain the router data model
     texts:
       - gap detected in data model events, triggering resubscribe # router/state/dataStateChangeSetEvent.go, from 2.0.0-pre1
       - could not queue processing data state change set message, resyncing full router data model # router/state/dataStateChangeSetEvent.go, from 1.8.0-pre3
@@ -18,7 +19,7 @@ signatures:
       - could not unmarshal data state change set message # router/state/dataStateChangeSetEvent.go, from 1.3.0
       - error to subscribing to router data model changes # router/state/manager.go, from 1.3.0
     capture: [ctrlId, subscribedCtrlId, subscriptionId, index, error]
-    normal: >-
+    harmless-note: >-
       Isolated occurrences are harmless. In 1.8 and earlier, the two variants ending in `message` and `state` appear
       only during shutdown.
     retried: {noise: 5}
@@ -43,18 +44,18 @@ signatures:
       - do: If differences remain, resync the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
         versions: '>=1.3'
-    beside: With `gap detected`, the `error` field shows the indexes involved.
+    see-also: With `gap detected`, the `error` field shows the indexes involved.
 
   - id: policy-copy-file-unreadable
     title: Router cannot load its saved router data model
     category: routers
     severity: warning
     program: router
-    attempt: keep a router's copy of the policies
+    operation: maintain the router data model
     texts:
       - could not load router model from file [%s] # router/state/manager.go, from 0.32.0-alpha-1
     capture: [error]
-    normal: This is harmless if `finished processing full router data model state` follows.
+    harmless-note: This is harmless if `finished processing full router data model state` follows.
     retried: {limit: 10m, once: true}
     meaning: >-
       The router started with an empty data model. Clients cannot use this router until a controller sends it the full
@@ -70,7 +71,7 @@ signatures:
         command: ziti fabric inspect connected-routers
       - do: Restore ownership of the file to the service account.
         command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/
-        machine: the router's host
+        run-on: the router's host
         if: {text: [permission denied]}
 
   - id: client-token-refused-by-router
@@ -78,7 +79,7 @@ signatures:
     category: routers
     severity: error
     program: router
-    attempt: connect to an edge router
+    operation: connect to an edge router
     texts:
       - failed to create api session from JWT # router/state/manager.go, from 1.2.0
       - JWT validation failed # router/state/manager.go, from 0.34.0, until 1.6.20
@@ -86,7 +87,7 @@ signatures:
       - provided an api session token with invalid type '%s' # router/state/manager.go, from 1.7.0
       - public key not found # router/state/manager.go, from 0.32.0-alpha-1
     capture: [error]
-    normal: Occasional bursts are expected when clients return after being offline.
+    harmless-note: Occasional bursts are expected when clients return after being offline.
     harmless:
       - {when: {error: token is expired}}
     retried: {}
@@ -107,23 +108,23 @@ signatures:
     steps:
       - do: Check the clocks for skew.
         command: timedatectl
-        machine: the router's host and the controllers' hosts
+        run-on: the router's host and the controllers' hosts
       - do: If the clocks agree, check whether the router data model is missing a controller's signing key.
         command: ziti fabric validate router-data-model 'name="{.router}"'
       - do: If differences remain, resync the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
         versions: '>=1.3'
       - do: If one client keeps failing instead of re-authenticating, restart it.
-        machine: the client's host
-        danger: restarting drops the client's connections.
-    beside: '`failure accepting edge channel` follows, with `no api session found for token`.'
+        run-on: the client's host
+        warning: restarting drops the client's connections.
+    see-also: '`failure accepting edge channel` follows, with `no api session found for token`.'
 
   - id: router-login-list-not-synchronized
     title: Router failed to synchronize API sessions
     category: routers
     severity: warning
     program: router
-    attempt: connect to an edge router
+    operation: connect to an edge router
     texts:
       - failed to synchronize api sessions # router/state/apiSessionAdded.go
       - failed to send request client re-sync message # router/state/apiSessionAdded.go
@@ -133,7 +134,7 @@ signatures:
       - syncStrategy [%s] is not supported # router/state/apiSessionAdded.go
       - 'sync headers not present (old controller) or only partial present(error), treating as legacy: %s' # router/state/apiSessionAdded.go
     capture: [error, strategy]
-    normal: One occurrence after a reconnect is harmless if `finished synchronizing api sessions` follows.
+    harmless-note: One occurrence after a reconnect is harmless if `finished synchronizing api sessions` follows.
     retried: {limit: 10m, success: [router-got-logins]}
     meaning: >-
       The controller's list of legacy API sessions did not arrive in full within 20 seconds, or used an unsupported
@@ -147,17 +148,17 @@ signatures:
     steps:
       - do: Wait for the automatic retry to log `finished synchronizing api sessions`.
         command: journalctl -u ziti-router | grep 'synchronizing api sessions' | tail -3
-        machine: the router's host
+        run-on: the router's host
       - do: If the sync never finishes, check the controller's load and the network path to it.
         command: uptime
-        machine: the controller's host
+        run-on: the controller's host
 
   - id: router-crashed-on-message
     title: Router panicked while handling a controller message
     category: routers
     severity: critical
     program: router
-    attempt: run a router
+    operation: run a router
     texts:
       - could not convert message as api session added # router/state/apiSessionAdded.go
       - syncState is empty, cannot continue # router/state/apiSessionAdded.go
@@ -182,17 +183,17 @@ signatures:
       - do: Compare the routers' Version column with the controllers' version.
         command: ziti fabric list routers
       - do: Upgrade everything to the same minor version, starting with the controllers.
-        machine: all controllers and routers
-        danger: back up the controller databases first. Restarting a router drops all of its connections.
+        run-on: all controllers and routers
+        warning: back up the controller databases first. Restarting a router drops all of its connections.
       - do: If the panic recurs with matching versions, report it with the panic message.
-    beside: '`starting ziti router` follows once the router has been restarted.'
+    see-also: '`starting ziti router` follows once the router has been restarted.'
 
   - id: client-ca-unreadable-for-router
     title: Router cannot parse a trusted client CA certificate
     category: routers
     severity: error
     program: router
-    attempt: load certificates
+    operation: load certificates
     texts:
       - could not parse x509 certificate data # router/state/manager.go, from 0.32.0-alpha-1
       - could not parse x509 certificate data for TLS client verification # router/state/cert_validating_identity.go, from 2.0.0-pre12
@@ -208,28 +209,28 @@ signatures:
       - do: Find the CA whose `fingerprint` matches the logged `kid`.
         command: ziti edge list cas -j
       - do: If no CA matches, the certificate is a controller's; reissue it with the same CA and SANs.
-        machine: the controller's host
+        run-on: the controller's host
       - do: >-
           If a CA matches, reissue its certificate with the same subject and key, so that its client certificates stay
           valid.
-        machine: the host that holds that CA
+        run-on: the host that holds that CA
       - do: Register the reissued certificate as a second CA with the same settings.
         command: ziti edge create ca {.newname|a new name} {.cafile|the CA file}
-        danger: do not delete the old CA until its clients work with the new one, or they will be locked out.
+        warning: do not delete the old CA until its clients work with the new one, or they will be locked out.
       - do: Verify the new CA.
         command: ziti edge verify ca {.newname|a new name} --cacert {.cafile|the CA file} --cakey {.cakey|the CA key}
-    beside: Affected clients are rejected with `client certificate not issued by a trusted CA`.
+    see-also: Affected clients are rejected with `client certificate not issued by a trusted CA`.
 
   - id: router-ca-of-controller-unknown
     title: Router cannot verify a client certificate without a controller
     category: routers
     severity: warning
     program: router
-    attempt: connect to an edge router
+    operation: connect to an edge router
     texts:
       - no ctrl channel available to determine controller root CA # router/state/cert_origin.go, from 2.0.0-pre12
       - ctrl channel has no certificates # router/state/cert_origin.go, from 2.0.0-pre12
-    normal: This is expected for a few seconds after startup or while a controller restarts.
+    harmless-note: This is expected for a few seconds after startup or while a controller restarts.
     harmless:
       - {start: 1m}
     retried: {}
@@ -242,14 +243,14 @@ signatures:
     steps:
       - do: Find out why the control channel is down; clients retry automatically once it is restored.
         command: journalctl -u ziti-router | grep 'unable to connect controller' | tail -3
-        machine: the router's host
+        run-on: the router's host
 
   - id: posture-check-crashed-at-router
     title: Posture check evaluation panicked on the router
     category: routers
     severity: error
     program: router
-    attempt: check the state of a device
+    operation: complete a posture check
     texts:
       - "posture check evaluation panicked, treating as failed: %s\n%s" # router/posture/errors.go, from 1.6.20
       - {text: 'invalid semantic, expected %s or %s got [%s]', file: router/posture/process.go, level: panic} # from 0.32.0-alpha-1
@@ -268,23 +269,23 @@ signatures:
         command: ziti edge list posture-checks 'id="{postureCheckId}"' -j
       - do: Recreate the posture check with a valid semantic and swap it into the policy.
         command: ziti edge create posture-check process-multi {.name} AllOf {.os|the operating system} {.paths}
-        danger: add the new check before removing the old one, or the policy will admit devices that it should block.
+        warning: add the new check before removing the old one, or the policy will admit devices that it should block.
         if: {text: [invalid semantic]}
       - do: Upgrade the routers. If they already run the latest version, report the bug with the stack trace.
         command: ziti version
-        machine: the router's host
-        danger: >-
+        run-on: the router's host
+        warning: >-
           upgrading restarts the router and drops its connections. Do not remove the check from the policy to silence
           the error; that opens the service to unchecked devices.
         if: {not-text: [invalid semantic]}
-    beside: The client's dial fails with a posture check error.
+    see-also: The client's dial fails with a posture check error.
 
   - id: mfa-answer-not-counted-by-router
     title: Router rejected an MFA token or posture response
     category: routers
     severity: warning
     program: router
-    attempt: check the state of a device
+    operation: complete a posture check
     texts:
       - received empty totp token for posture response # router/posture/checks.go, from 1.7.0
       - error parsing totp token # router/posture/checks.go, from 1.7.0
@@ -292,7 +293,7 @@ signatures:
       - received totp token for api session %s, but instance is for %s # router/posture/checks.go, from 1.7.0
       - 'received unknown posture response type: no fields updated, type: %s' # router/posture/checks.go, from 1.7.0
     capture: [error]
-    normal: Isolated occurrences are harmless if the user can reach the service.
+    harmless-note: Isolated occurrences are harmless if the user can reach the service.
     retried: {}
     meaning: >-
       The router could not use a client's TOTP token or other posture response. On this router, the client cannot
@@ -306,7 +307,7 @@ signatures:
         if: {text: [unknown posture response type]}
     steps:
       - do: Ask the user to enter the MFA code again.
-        machine: the user's device
+        run-on: the user's device
       - do: If many users are affected, check the router's connections to the controllers.
         command: ziti fabric inspect router-controllers
 
@@ -315,7 +316,7 @@ signatures:
     category: routers
     severity: error
     program: router
-    attempt: keep a router's copy of the policies
+    operation: maintain the router data model
     texts:
       - error parsing x509 certificate DER # common/router_data_model.go, from 0.34.2
       - error parsing PKIX public key DER # common/router_data_model.go, from 0.34.2
@@ -330,27 +331,27 @@ signatures:
     steps:
       - do: Find the controller whose server certificate fingerprint matches the logged `kid`.
         command: sudo openssl x509 -noout -fingerprint -sha1 -in {.server-cert|the server certificate}
-        machine: each controller's host
+        run-on: each controller's host
       - do: Back up that certificate, then reissue it with the same CA and SANs.
         command: ziti pki create server --pki-root {.dir|the directory} --ca-name {.ca|the CA} --key-file {.key} --server-file {.name} --dns {.names} --ip {.addresses} --allow-overwrite
-        machine: the host that holds that CA
-        danger: >-
+        run-on: the host that holds that CA
+        warning: >-
           routers and clients will reject the controller if the CA changes or a SAN is missing. In an HA cluster, add
           `--spiffe-id controller/NODE_ID`, or the controller will not start.
       - do: Install the new certificate and restart the controller.
         command: sudo systemctl restart ziti-controller
-        machine: the controller's host
-        danger: unless another controller is up, clients cannot authenticate or reconnect during the restart.
-        takes: stop
+        run-on: the controller's host
+        warning: unless another controller is up, clients cannot authenticate or reconnect during the restart.
+        impact: stop
         member: '{.another}'
-    beside: Controllers log the same error for other cluster members' keys.
+    see-also: Controllers log the same error for other cluster members' keys.
 
   - id: policy-copy-incomplete
     title: Router data model is inconsistent
     category: routers
     severity: warning
     program: router
-    attempt: keep a router's copy of the policies
+    operation: maintain the router data model
     texts:
       - could not apply change set # common/router_data_model.go, from 1.3.0
       - 'gap detected: router index %s, event previousIndex %s, event index %s' # common/router_data_model.go, from 2.0.0
@@ -369,7 +370,7 @@ signatures:
       - identity not found when updating service policy # common/router_data_model.go, from 2.0.0
       - identity not found while checking for subscription initialization # common/router_data_model.go, from 2.0.0
     capture: [identityId, serviceId, policyId, servicePolicyId, postureCheckId, configId]
-    normal: Isolated occurrences are expected while services, policies or configs are being deleted.
+    harmless-note: Isolated occurrences are expected while services, policies or configs are being deleted.
     retried: {noise: 5}
     meaning: >-
       The model references an entity that it does not contain, or an update arrived out of order. Clients on this
@@ -388,14 +389,14 @@ signatures:
       - do: If differences remain, resync the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
         versions: '>=1.3'
-    beside: On a controller, `could not apply change set` means that the change was not sent to its routers.
+    see-also: On a controller, `could not apply change set` means that the change was not sent to its routers.
 
   - id: policy-copy-not-saved
     title: Router cannot save the router data model to disk
     category: routers
     severity: warning
     program: router
-    attempt: keep a router's copy of the policies
+    operation: maintain the router data model
     texts:
       - could not marshal router data model, could not create file # common/router_data_model.go, from 0.34.0
       - could not marshal router data model, could not compress and write # common/router_data_model.go, from 0.34.0
@@ -412,14 +413,14 @@ signatures:
           Check disk space and permissions, and make the directory in `error` writable. The router saves again on the
           next change.
         command: df -h; ls -ld /var/lib/ziti-router
-        machine: the router's host
+        run-on: the router's host
 
   - id: router-restarts-for-data-model
     title: Router is restarting to switch data model mode
     category: routers
     severity: info
     program: router
-    attempt: run a router
+    operation: run a router
     texts:
       - 'controller has moved from legacy mode to router data model mode, restarting so the router can work with router data model' # router/env, 1.4 to 1.6
       - 'controller no longer supports the router data model, restarting so the router can work in legacy mode' # router/env, 1.4 to 1.6

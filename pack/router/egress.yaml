@@ -1,3 +1,4 @@
+# Dial failures on the terminating router.
 version: 1
 
 signatures:
@@ -6,11 +7,11 @@ signatures:
     category: circuits
     severity: error
     program: router
-    attempt: dial a service
+    operation: dial a service
     texts:
-      - {text: failure while handling route update, weak: true} # router/handler_ctrl/route.go
+      - {text: failure while handling route update, generic: true} # router/handler_ctrl/route.go
     capture: [circuitId, attempt, attemptNumber, binding, destination, serviceId, sessionId, apiSessionId, context, error]
-    normal: This is harmless if the controller's retry succeeds, and expected while the backend server restarts.
+    harmless-note: This is harmless if the controller's retry succeeds, and expected while the backend server restarts.
     retried: {subject: [destination]}
     meaning: >-
       The router could not connect a circuit to a service that it terminates or, if no binding is logged, forward the
@@ -27,12 +28,12 @@ signatures:
     steps:
       - do: Read the `error` field for the root cause; the controller and the client only repeat it.
       - do: If `binding` is `edge`, read the hosting application's log at the same time.
-        machine: the hosting tunneler's host
+        run-on: the hosting tunneler's host
       - do: If `binding` is `tunnel`, `edge_transport` or `transport`, test the connection to the backend server.
         command: nc -vz {.host} {.port}
-        machine: the router's host
+        run-on: the router's host
         stage: connect
-    beside: >-
+    see-also: >-
       The controller logs `route attempt for circuit failed` with the same `circuitId`, and the initiating router and
       the client log the same error, wrapped. `attempt` counts from 0; `attemptNumber` is the controller's count.
 
@@ -41,13 +42,13 @@ signatures:
     category: circuits
     severity: warning
     program: router
-    attempt: dial a service
+    operation: dial a service
     texts:
       - host for terminator address '%s' not found # router/xgress_edge/dialer.go
       - tunnel terminator for destination %s not found # router/xgress_edge_tunnel/dialer.go
       - router is not hosting tunnel services, terminator for destination %s not found # router/xgress_edge_tunnel_v2/dialer.go, from 1.6.20, until 1.6.20
     capture: [circuitId, binding, destination, serviceId, sessionId, error]
-    normal: >-
+    harmless-note: >-
       Occasional failures are expected after a hosting application or router restarts, and the dial may still succeed
       on another terminator.
     retried: {subject: [destination]}
@@ -67,15 +68,15 @@ signatures:
         command: ziti fabric validate terminators --filter 'service.name="{.service}"'
       - do: Review the list, then delete the invalid terminators.
         command: ziti fabric validate terminators --filter 'service.name="{.service}"' --fix-invalid
-        danger: record any static terminators first; they are not recreated after deletion.
-    beside: The circuit event's failure cause is `ROUTER_ERR_INVALID_TERMINATOR`.
+        warning: record any static terminators first; they are not recreated after deletion.
+    see-also: The circuit event's failure cause is `ROUTER_ERR_INVALID_TERMINATOR`.
 
   - id: host-refused-the-client
     title: Hosting application rejected the dial
     category: circuits
     severity: error
     program: router
-    attempt: dial a service
+    operation: dial a service
     texts:
       - 'failed to establish connection with terminator address %s. error: (%s)' # router/xgress_edge/dialer.go
     capture: [circuitId, destination, terminatorAddress, bindConnId, connId, serviceId, sessionId, error]
@@ -96,15 +97,15 @@ signatures:
         if: {text: [did not receive peer crypto key, crypto method mismatch, failed to establish crypto]}
     steps:
       - do: Read the hosting application's log at the same time for the reason.
-        machine: the hosting tunneler's host
+        run-on: the hosting tunneler's host
       - do: Check that the backend server is running and reachable.
         command: nc -vz {.host} {.port}
-        machine: the hosting tunneler's host
+        run-on: the hosting tunneler's host
         if: {text: [dial tcp …]}
       - do: Upgrade the client or the hosting application, whichever is older.
-        danger: upgrading restarts the application and drops its connections.
+        warning: upgrading restarts the application and drops its connections.
         if: {text: [crypto]}
-    beside: >-
+    see-also: >-
       The same error is logged just before at info level, with `connId` and `terminatorAddress`. Go SDK hosts also log
       the `circuitId`; C SDK hosts do not. The circuit event's failure cause is `ROUTER_ERR_GENERIC`; 2.0 and later
       are more specific for some errors, but not for `connection refused`.
@@ -114,7 +115,7 @@ signatures:
     category: circuits
     severity: error
     program: router
-    attempt: dial a service
+    operation: dial a service
     texts:
       - rejected by application # ziti-sdk-c/library/connect.c
     capture: [circuitId, destination, serviceId, sessionId, error]
@@ -132,12 +133,12 @@ signatures:
     steps:
       - do: Read the hosting tunneler's log, which is the only one that records the reason.
         command: journalctl -u ziti-edge-tunnel --since '1 hour ago' | grep hosted_service
-        machine: the hosting tunneler's host
+        run-on: the hosting tunneler's host
       - do: Test the connection to the backend server.
         command: nc -vz {.host} {.port}
-        machine: the hosting tunneler's host
+        run-on: the hosting tunneler's host
       - do: Start the backend server, or correct its address in host.v1.
-    beside: >-
+    see-also: >-
       The circuit event's failure cause is `ROUTER_ERR_REJECTED_BY_APPLICATION` in 2.0 and later, and
       `ROUTER_ERR_GENERIC` in earlier versions.
 
@@ -146,7 +147,7 @@ signatures:
     category: circuits
     severity: error
     program: router
-    attempt: dial a service
+    operation: dial a service
     texts:
       - 'error creating route for [c/%s]: timeout waiting for message reply' # router/xgress_edge/dialer.go
     capture: [circuitId, destination, serviceId, sessionId, error]
@@ -161,14 +162,14 @@ signatures:
         check: '`listenOptions.connectTimeout` in host.v1 exceeds 5s.'
     steps:
       - do: Check that the hosting application is running and that its host is awake and online.
-        machine: the hosting tunneler's host
+        run-on: the hosting tunneler's host
       - do: If the application is hung, restart it.
-        machine: the hosting tunneler's host
-        danger: restarting drops the application's connections.
+        run-on: the hosting tunneler's host
+        warning: restarting drops the application's connections.
       - do: >-
           If the backend server is slow, fix it. Set `listenOptions.connectTimeout` in host.v1 below 5s so that the
           tunneler reports the real error in time.
-    beside: >-
+    see-also: >-
       The router first logs `sending dial request to sdk` at info level with the `circuitId`, and no result. The
       circuit event's failure cause is `ROUTER_ERR_DIAL_TIMED_OUT`.
 
@@ -177,11 +178,11 @@ signatures:
     category: circuits
     severity: error
     program: router
-    attempt: dial a service
+    operation: dial a service
     texts:
       - 'error creating route for [c/%s]: dial %s' # router/handler_ctrl/route.go
     capture: [circuitId, binding, destination, serviceId, sessionId, error]
-    normal: This is expected while the backend server restarts, provided that later dials succeed.
+    harmless-note: This is expected while the backend server restarts, provided that later dials succeed.
     retried: {subject: [destination]}
     meaning: >-
       The router hosts this service through its built-in tunneler or a static terminator, and its connection to the
@@ -202,18 +203,18 @@ signatures:
     steps:
       - do: Raise the router's `LimitNOFILE`, then restart it.
         command: sudo systemctl edit ziti-router
-        machine: "{.at|the router's host}"
-        danger: restarting drops all connections through this router.
+        run-on: "{.at|the router's host}"
+        warning: restarting drops all connections through this router.
         if: {text: [too many open files]}
       - do: Test the logged address, from inside the container if the router runs in one.
         command: nc -vz {.host} {.port}
-        machine: "{.at|the router's host}"
+        run-on: "{.at|the router's host}"
         stage: connect
       - do: Start the backend server, or open its port in the firewall.
         stage: connect
       - do: If the address is wrong, correct it in host.v1, where 127.0.0.1 refers to the router itself.
         command: ziti edge list service configs {.service}
-    beside: >-
+    see-also: >-
       In 1.7 and earlier, circuit events report `ROUTER_ERR_CONN_REFUSED` for a refused connection and
       `ROUTER_ERR_DIAL_TIMED_OUT` for any other network error, even `no such host`. 2.0.0 fixes this by adding
       `DNS_RESOLUTION_FAILED` and `RESOURCES_NOT_AVAILABLE` (openziti/ziti#3364, #3543).
@@ -223,7 +224,7 @@ signatures:
     category: circuits
     severity: error
     program: router
-    attempt: dial a service
+    operation: dial a service
     texts:
       - address '%s' is not in allowed addresses # tunnel/entities/service.go
       - port %s is not in allowed port ranges # tunnel/entities/service.go
@@ -251,10 +252,10 @@ signatures:
           Add the destination to a copy of that file and apply the copy. If the destination should stay blocked,
           remove it from intercept.v1 instead.
         command: ziti edge update config {.config|the config name} -f {.copy|the backup file}.json
-        danger: >-
+        warning: >-
           this replaces the whole config for every service that uses it, so keep the backup. Every identity that can
           dial the service gains access to what you add.
-    beside: >-
+    see-also: >-
       A hosting tunneler logs this error itself, and the router wraps it in `failed to establish connection with
       terminator address`. In 2.0 and later, circuit events report `ROUTER_ERR_PORT_NOT_ALLOWED` for ports.
 
@@ -263,7 +264,7 @@ signatures:
     category: circuits
     severity: error
     program: router
-    attempt: dial a service
+    operation: dial a service
     texts:
       - xgress factory [%s] not found # router/env/registry.go
       - cannot dial on invalid address [%s] # router/xgress_transport/dialer.go
@@ -282,8 +283,8 @@ signatures:
           Add the `edge:` section or fix the `dialers:` options in the router's configuration, then restart the
           router.
         command: sudo systemctl restart ziti-router
-        machine: the router's host
-        danger: restarting drops all connections through this router.
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
         if: {text: [unable to create dialer]}
       - do: Find the terminator with the wrong Binding or Address.
         command: ziti fabric list terminators 'service.id="{serviceId}"'
@@ -291,22 +292,22 @@ signatures:
         command: ziti fabric create terminator {.service} {.router} tcp:{.host}:{.port}
       - do: Delete the incorrect terminator by ID.
         command: ziti fabric delete terminator {.id|the ID of the terminator}
-        danger: >-
+        warning: >-
           deletion is permanent. Do not delete `edge` or `tunnel` terminators, which hosting applications and routers
           manage.
-    beside: The controller logs `unhandled error code`, followed by the reason.
+    see-also: The controller logs `unhandled error code`, followed by the reason.
 
   - id: route-over-lost-link
     title: Circuit was routed over a link that no longer exists
     category: circuits
     severity: warning
     program: router
-    attempt: dial a service
+    operation: dial a service
     texts:
       - invalid link destination %s # router/forwarder/forwarder.go
       - failed to notify of invalid link # router/forwarder/faulter.go
     capture: [circuitId, ctrlId, linkId, error]
-    normal: Isolated occurrences are expected just after a link fails.
+    harmless-note: Isolated occurrences are expected just after a link fails.
     retried: {subject: [linkId]}
     meaning: >-
       The controller chose a link that this router has already closed. The router reports the fault, and the
@@ -322,9 +323,9 @@ signatures:
         command: ziti fabric validate router-links 'name="{.router}"'
       - do: If differences remain, restart the router.
         command: sudo systemctl restart ziti-router
-        machine: the router's host
-        danger: restarting drops all connections through this router.
-    beside: >-
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
+    see-also: >-
       The controller logs `link fault` and `removing failed link`. In 2.0.0 and later, circuit events report
       `ROUTER_ERR_INVALID_LINK_DESTINATION`; earlier versions have no specific cause code (openziti/ziti#1580).
 
@@ -333,7 +334,7 @@ signatures:
     category: circuits
     severity: error
     program: router
-    attempt: dial a service
+    operation: dial a service
     texts:
       - error queuing route processing to pool # router/handler_ctrl/route.go
     capture: [circuitId, attempt, binding, destination, serviceId, error]
@@ -347,28 +348,28 @@ signatures:
     steps:
       - do: Find the unresponsive backend server, whose address precedes `i/o timeout`.
         command: journalctl -u ziti-router -o cat --since '1 hour ago' | grep 'i/o timeout'
-        machine: the router's host
+        run-on: the router's host
       - do: Fix that server so that the queue can drain.
       - do: >-
           If the load is legitimate, raise `xgressDialWorkerCount` and `xgressDialQueueLength` under `forwarder:` and
           restart the router.
         command: sudo systemctl restart ziti-router
-        machine: the router's host
-        danger: restarting drops all connections through this router.
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
       - do: If the queue still fills, spread the hosted services across more routers.
-    beside: The controller logs `timeout creating routes` 10 seconds later.
+    see-also: The controller logs `timeout creating routes` 10 seconds later.
 
   - id: router-route-answer-not-sent
     title: Router could not send a route response to the controller
     category: circuits
     severity: warning
     program: router
-    attempt: dial a service
+    operation: dial a service
     texts:
       - send response failed # router/handler_ctrl/route.go
       - send failure response failed # router/handler_ctrl/route.go
     capture: [circuitId, attempt, binding, destination, error]
-    normal: One occurrence is expected while the controller restarts.
+    harmless-note: One occurrence is expected while the controller restarts.
     harmless:
       - {stop: 30s}
     retried: {}
@@ -379,7 +380,7 @@ signatures:
     steps:
       - do: Check that the controller is reachable at the address under `ctrl:` in the router's configuration.
         command: nc -vz {.controller|the controller's hostname} {.port}
-        machine: the router's host
+        run-on: the router's host
         stage: connect
       - do: Restore connectivity between the router and the controller.
-    beside: The controller logs `timeout creating routes` with the same `circuitId`.
+    see-also: The controller logs `timeout creating routes` with the same `circuitId`.

@@ -1,3 +1,4 @@
+# Router enrollment errors.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: routers
     severity: critical
     program: router
-    attempt: enrol a router
+    operation: enroll a router
     texts:
       - failed to parse JWT # router/enroll/enroll.go
       - 'could not retrieve token URL certificate: %s' # sdk-golang ziti/enroll/enroll.go:129
@@ -32,19 +33,19 @@ signatures:
       - do: Issue a new enrollment token, and enroll with it before it expires.
         if: {text: token is expired}
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
-        danger: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
+        warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
       - do: Check that the controller URL in the token is reachable.
         command: curl -k https://{.host}:{.port}/version
-        machine: the router's host
+        run-on: the router's host
         stage: connect
         if: {not-text: token is expired}
       - do: Check the system clock.
         command: timedatectl
-        machine: the router's host
+        run-on: the router's host
       - do: Fix the problem, then retry enrollment with the same token, which is still unused.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
-        machine: the router's host
-        danger: >-
+        run-on: the router's host
+        warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
         if: {not-text: token is expired}
@@ -54,7 +55,7 @@ signatures:
     category: routers
     severity: critical
     program: router
-    attempt: enrol a router
+    operation: enroll a router
     texts:
       - no valid root CAs were found # router/enroll/enroll.go
     meaning: >-
@@ -69,25 +70,25 @@ signatures:
     steps:
       - do: Check that the controller returns its CA bundle as a long base64 string.
         command: curl -k https://{.host}:{.port}/.well-known/est/cacerts
-        machine: the router's host
+        run-on: the router's host
       - do: Check the dates and SANs of the controller's API certificate.
         command: openssl s_client -connect {.host}:{.port} </dev/null | openssl x509 -noout -dates -ext subjectAltName
-        machine: the router's host
+        run-on: the router's host
         stage: tls
       - do: Fix the problem, then retry enrollment with the same token.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
-        machine: the router's host
-        danger: >-
+        run-on: the router's host
+        warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
 
   - id: router-enrolment-failed
-    vague: true
+    symptom: true
     title: Router enrollment failed
     category: routers
     severity: critical
     program: router
-    attempt: enrol a router
+    operation: enroll a router
     texts:
       - 'enrollment failure: (%s)' # ziti/enroll/enroll_edge_router.go
       - 'enrollment failed received HTTP status [%s]: %s' # router/enroll/enroll.go, from 0.32.0
@@ -120,26 +121,26 @@ signatures:
         command: ziti edge list edge-routers 'name="{.router}"' -j
       - do: Enroll again with `-a EC` or `-a RSA` to match the existing key.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt -a EC'
-        machine: the router's host
-        danger: >-
+        run-on: the router's host
+        warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
         if: {text: [detected existing key … wrong type]}
       - do: Move the key file aside, then enroll again to generate a new key.
         command: sudo mv -n {.keyfile|the key file} {.keyfile|the key file}.old
-        machine: the router's host
-        danger: do not delete the old key; the router's current certificate needs it until enrollment succeeds.
+        run-on: the router's host
+        warning: do not delete the old key; the router's current certificate needs it until enrollment succeeds.
         if: {text: [wrong bit size, wrong curve type]}
       - do: If the token was already used or replaced, issue a new one.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
-        danger: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
+        warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
 
   - id: router-enrolment-with-identity-token
     title: Router enrollment used an identity's token
     category: routers
     severity: critical
     program: router
-    attempt: enrol a router
+    operation: enroll a router
     texts:
       - 'enrollment failed received HTTP status [%s]: %scsrPem must not be null or empty' # router/enroll/enroll.go, from 0.32.0
       - 'enrollment failed recieved HTTP status [%s]: %scsrPem must not be null or empty' # router/enroll/enroll.go, until 0.31.4
@@ -153,26 +154,26 @@ signatures:
     steps:
       - do: "Check the token's enrollment method: `erott` is for edge routers and `ott` is for identities."
         command: cut -d. -f2 {.file|the token file without .jwt}.jwt | tr '_-' '/+' | base64 -d 2>/dev/null | grep -o '"em":"[a-z]*"'
-        machine: the router's host
+        run-on: the router's host
       - do: >-
           Create an edge router to get a router token. If the router already exists, use `ziti edge re-enroll
           edge-router ROUTER -o FILE.jwt`.
         command: ziti edge create edge-router {.router} -o {.file|a name for the token file}.jwt
-        danger: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
+        warning: re-enrolling invalidates all of this router's certificates. Do not do it to a working router.
       - do: Enroll the router with the new token.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
-        machine: the router's host
-        danger: >-
+        run-on: the router's host
+        warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
-    beside: This error is the `cause` of a `COULD_NOT_PROCESS_CSR` response, wrapped in `enrollment failure`.
+    see-also: This error is the `cause` of a `COULD_NOT_PROCESS_CSR` response, wrapped in `enrollment failure`.
 
   - id: router-enrolled-but-files-not-written
     title: Router enrolled but could not save its certificates
     category: routers
     severity: critical
     program: router
-    attempt: enrol a router
+    operation: enroll a router
     texts:
       - 'unable to write client cert to [%s]: %s' # router/enroll/enroll.go
       - 'unable to write server cert to [%s]: %s' # router/enroll/enroll.go
@@ -190,28 +191,28 @@ signatures:
     steps:
       - do: Check disk space and permissions, and make the logged path writable.
         command: df -h; ls -ld /var/lib/ziti-router
-        machine: the router's host
+        run-on: the router's host
       - do: Issue a new enrollment token, which is valid for 3 hours.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
-        danger: re-enrolling invalidates all of this router's certificates.
+        warning: re-enrolling invalidates all of this router's certificates.
       - do: Enroll the router with the new token.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
-        machine: the router's host
-        danger: >-
+        run-on: the router's host
+        warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
       - do: Restore ownership of the files to the service account and restart the router.
         command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
-        machine: the router's host
-        danger: restarting drops all connections through this router.
-    beside: This error is wrapped in `enrollment failure`.
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
+    see-also: This error is wrapped in `enrollment failure`.
 
   - id: router-enrolment-input-missing
     title: Router cannot read the enrollment JWT file
     category: routers
     severity: critical
     program: router
-    attempt: enrol a router
+    operation: enroll a router
     texts:
       - could not load JWT file from path [%s] # ziti/enroll/enroll_edge_router.go
     meaning: The file passed with `--jwt` could not be opened, so enrollment did not start.
@@ -223,8 +224,8 @@ signatures:
     steps:
       - do: Enroll again, passing the correct path to `--jwt`.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
-        machine: the router's host
-        danger: >-
+        run-on: the router's host
+        warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
 
@@ -233,7 +234,7 @@ signatures:
     category: routers
     severity: info
     program: router
-    attempt: enrol a router
+    operation: enroll a router
     texts:
       - identity detected, note that any identity information will be overwritten when enrolling # router/enroll/enroll.go
       - 'failed to parse JWT for custom claims: %s' # router/enroll/enroll.go, from 1.8.0-pre1
@@ -248,10 +249,10 @@ signatures:
     category: routers
     severity: error
     program: router
-    attempt: enrol a router
+    operation: enroll a router
     texts:
       - waiting for https://%s # quickstart/docker/image/ziti-cli-functions.sh
-    normal: This is expected for about a minute on first startup, provided that an address is shown.
+    harmless-note: This is expected for about a minute on first startup, provided that an address is shown.
     retried: {}
     meaning: >-
       The entrypoint script polls the controller every few seconds and does not enroll or start the router until it
@@ -266,14 +267,14 @@ signatures:
     steps:
       - do: Check the environment file's owner and whether it sets the controller's address.
         command: ls -l ziti.env .env; grep -i ADVERTISED ziti.env .env
-        machine: the container host, in the Compose file's directory
+        run-on: the container host, in the Compose file's directory
       - do: >-
           If the file is empty, make it writable by the container's user and restart the controller's container to
           populate it. UID is 2171, or 1000 in older images; `docker compose run --rm SERVICE id -u` shows it.
         command: sudo chown {.uid|the user ID} ziti.env
-        machine: the container host, in the Compose file's directory
+        run-on: the container host, in the Compose file's directory
       - do: Restart the router's container.
-        machine: the container host
+        run-on: the container host
 
 diagnoses:
   - id: router-enrolment-unfinished
@@ -295,11 +296,11 @@ diagnoses:
     confirm:
       - command: ziti edge list edge-routers 'limit none' -j
         expect: '`isVerified` is false for the router'
-    rivals:
+    alternatives:
       - cause: The router was deleted.
-        tell: it is missing from the list of edge routers.
-    hides: [router-unknown, router-reconnect-storm]
-    shows: [router-enroll-incomplete, router-cannot-reach-controller, router-side-no-controller-at-start]
+        check: it is missing from the list of edge routers.
+    suppresses: [router-unknown, router-reconnect-storm]
+    evidence: [router-enroll-incomplete, router-cannot-reach-controller, router-side-no-controller-at-start]
     references: ["https://netfoundry.io/docs/openziti/reference/ha/routers"]
     when:
       - confidence: certain
@@ -308,5 +309,5 @@ diagnoses:
           - {see: router-enroll-incomplete, at: node, as: unknown}
           - {see: [router-cannot-reach-controller], at: router, not-at: [node], within: {of: unknown, from: -2s, to: 5s}}
           - {absent: router-accepted, at: node, where: {routerId: $unknown.router}, within: {of: unknown, from: 0s, to: 10m}}
-    over:
+    resolved-by:
       - {see: router-accepted, at: node, where: {routerId: $unknown.router}}

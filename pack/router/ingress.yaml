@@ -1,3 +1,4 @@
+# Dial failures on the initiating router.
 version: 1
 
 signatures:
@@ -6,11 +7,11 @@ signatures:
     category: circuits
     severity: warning
     program: router
-    attempt: dial a service
+    operation: dial a service
     texts:
       - xgress circuit not started in time, closing # sdk-golang/xgress/xgress.go, from 1.6.0
     capture: [xgress]
-    normal: Isolated occurrences are harmless.
+    harmless-note: Isolated occurrences are harmless.
     retried: {noise: 10}
     meaning: The terminating side waited 3 minutes for the client's first message, then closed the circuit.
     causes:
@@ -22,21 +23,21 @@ signatures:
       - do: Ignore occasional occurrences.
       - do: If it happens often, check the controller's log for route timeouts.
         command: journalctl -u ziti-controller -o cat --since '1 hour ago' | grep 'timeout creating routes'
-        machine: the controller's host
-    beside: >-
+        run-on: the controller's host
+    see-also: >-
       The `xgress` field, `{c/CIRCUIT|@/ADDRESS}<Terminator>`, contains the circuit ID to search for in other logs.
 
   - id: client-dial-failed-at-router
     title: Service dial failed at the initiating router
     category: circuits
     severity: error
-    vague: true
+    symptom: true
     program: router
-    attempt: dial a service
+    operation: dial a service
     texts:
-      - {text: failed to dial fabric, weak: true} # router/xgress_edge/listener.go
+      - {text: failed to dial fabric, generic: true} # router/xgress_edge/listener.go
     capture: [connId, identityId, token, service, ctrlId, src, error]
-    normal: Occasional failures are expected while hosting applications restart.
+    harmless-note: Occasional failures are expected while hosting applications restart.
     retried: {subject: [service, token]}
     meaning: >-
       The controller rejected or could not create a circuit for an SDK client or the router's built-in tunneler. The
@@ -50,10 +51,10 @@ signatures:
     steps:
       - do: Check the controller's log to find out why it did not respond in time.
         command: journalctl -u ziti-controller --since '10 min ago'
-        machine: the controller's host
+        run-on: the controller's host
         if: {text: [timeout waiting for message reply]}
       - do: Troubleshoot the reason shown in the `error` field.
-    beside: >-
+    see-also: >-
       In 1.3 and later, `_context` ends in `i{CLIENT/…}`, where CLIENT is the identity ID (Go SDK) or
       `ziti-sdk-c[N]@HOSTNAME` (C SDK); 2.0 adds `identityId`. `connId` matches `conn[CONTEXT.CONNID/…]` in the C
       SDK's log. For SDK dials, the service ID appears only in the error or the controller's log. In 2.1.0 and later,
@@ -64,11 +65,11 @@ signatures:
     category: circuits
     severity: error
     program: router
-    attempt: dial a service
+    operation: dial a service
     texts:
       - no controller available, cannot create circuit # router/xgress_edge/listener.go
     capture: [connId, identityId, token, service]
-    normal: This is expected for a few seconds after the router starts and, in 2.x, while its only controller restarts.
+    harmless-note: This is expected for a few seconds after the router starts and, in 2.x, while its only controller restarts.
     harmless:
       - {start: 1m}
     retried: {limit: 10m, success: [router-reached-controller]}
@@ -87,20 +88,20 @@ signatures:
     steps:
       - do: Check that the controller is running, and start it if necessary.
         command: systemctl status ziti-controller
-        machine: the controller's host
+        run-on: the controller's host
       - do: Check the Online column for this router.
         command: ziti edge list edge-routers
       - do: If the router is online but new clients still fail, restart it.
         command: sudo systemctl restart ziti-router
-        machine: the router's host
-        danger: restarting drops all connections through this router.
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
       - do: Upgrade the router; 1.6.15 and earlier can permanently lose a controller that restarts.
-        machine: the router's host
-        danger: >-
+        run-on: the router's host
+        warning: >-
           upgrading restarts the router and drops its connections. Do not upgrade it to 2.x until all controllers run
           2.x.
         versions: <1.6.16
-    beside: >-
+    see-also: >-
       Existing circuits are unaffected. In 2.0 and earlier, losing a controller after startup instead causes `failed
       to dial fabric` with `timeout waiting for message reply` after 30 seconds. The reconnect bug
       (openziti/ziti#3769, reported in 1.6.14) is addressed in 1.6.16 and 2.0.0, which keep the channel ID across
@@ -111,7 +112,7 @@ signatures:
     category: circuits
     severity: error
     program: router
-    attempt: dial a service
+    operation: dial a service
     texts:
       - {text: access denied, file: router/xgress_edge/listener.go} # from 2.0.0-pre1
       - no policies provide access # router/posture/errors.go, from 0.32.0-alpha-1
@@ -120,7 +121,7 @@ signatures:
       - identity not found by id # common/router_data_model.go
       - {text: service not found by id, file: common/router_data_model.go} # from 0.32.0-alpha-1
     capture: [connId, identityId, error]
-    normal: This is expected for a few seconds after the identity, service or policy is created.
+    harmless-note: This is expected for a few seconds after the identity, service or policy is created.
     retried: {subject: [identityId]}
     meaning: >-
       In 2.0 and later, the router enforces service policies for OIDC clients itself. It denied this client's dial or
@@ -148,8 +149,8 @@ signatures:
       - do: If it differs from the controller's, resync the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
         versions: '>=1.3'
-        danger: connections that current policies do not allow will be closed.
-    beside: >-
+        warning: connections that current policies do not allow will be closed.
+    see-also: >-
       The controller is not consulted and logs nothing. The client logs the same error after `failed to connect,
       reason=`.
 
@@ -158,14 +159,14 @@ signatures:
     category: circuits
     severity: error
     program: router
-    attempt: dial a service
+    operation: dial a service
     texts:
       - 'failed to create service token from JWT: %s' # router/state/manager.go, from 1.7.0
       - api session id (%s) does not match service session api session id (%s) # router/state/token.go, from 1.7.0
       - unable to get service token either by JWT parsing or id lookup # router/state/manager.go, from 1.7.0
       - no such service session token # router/xgress_edge/listener.go, from 1.7.0
     capture: [connId, identityId]
-    normal: One occurrence per client is expected after an upgrade.
+    harmless-note: One occurrence per client is expected after an upgrade.
     retried: {subject: [identityId]}
     meaning: >-
       In 2.0 and later, the router validates the service session token itself. This token was invalid or unknown, so
@@ -184,25 +185,25 @@ signatures:
         confirmed-by: [unable to find key, signature is invalid]
     steps:
       - do: Restart the client.
-        machine: the client's host
-        danger: restarting drops the client's connections.
+        run-on: the client's host
+        warning: restarting drops the client's connections.
       - do: If the error recurs, upgrade the client.
-        machine: the client's host
-        danger: upgrading restarts the client and drops its connections.
+        run-on: the client's host
+        warning: upgrading restarts the client and drops its connections.
       - do: If every client of one router fails, check its data model for stale signing keys.
         command: ziti fabric validate router-data-model 'name="{.router}"'
       - do: If it differs from the controller's, resync the router data model.
         command: ziti fabric validate router-data-model 'name="{.router}"' --fix
         versions: '>=1.3'
-        danger: connections that current policies do not allow will be closed.
-    beside: The client logs the same error after `failed to connect, reason=`. See openziti/ziti-tunnel-sdk-c#1215.
+        warning: connections that current policies do not allow will be closed.
+    see-also: The client logs the same error after `failed to connect, reason=`. See openziti/ziti-tunnel-sdk-c#1215.
 
   - id: connect-v2-refused-by-router
     title: Router rejected a connect-v2 dial
     category: circuits
     severity: error
     program: router
-    attempt: dial a service
+    operation: dial a service
     texts:
       - connect-v2 requires an OIDC API session; legacy sessions must use the V1 dial path # router/xgress_edge/listener.go, from 2.1.0-pre1
       - service header not set in ConnectV2 request # router/xgress_edge/listener.go, from 2.1.0-pre1
@@ -230,14 +231,14 @@ signatures:
     category: circuits
     severity: error
     program: router
-    attempt: connect to an edge router
+    operation: connect to an edge router
     texts:
-      - {text: failure accepting edge channel %s with underlay, weak: true} # router/xgress_edge/accept.go, from 1.6.0
-      - {text: failure accepting edge channel %s with mult-underlay, weak: true} # router/xgress_edge/accept.go, from 1.6.0
+      - {text: failure accepting edge channel %s with underlay, generic: true} # router/xgress_edge/accept.go, from 1.6.0
+      - {text: failure accepting edge channel %s with mult-underlay, generic: true} # router/xgress_edge/accept.go, from 1.6.0
       - error accepting (%s) # router/xgress_edge/accept.go, until 2.0.3
       - 'no api session found for token [%s], fingerprint: [%s], subjects [%s]' # router/xgress_edge/connections.go
     capture: [error]
-    normal: A burst is expected after the controller or router restarts.
+    harmless-note: A burst is expected after the controller or router restarts.
     retried: {subject: [error]}
     meaning: >-
       The router found no API session for the client's token and closed the connection. The message may contain the
@@ -252,15 +253,15 @@ signatures:
     steps:
       - do: Wait a minute for clients to re-authenticate.
       - do: If one client is still rejected, restart it.
-        machine: the client's host
-        danger: restarting drops the client's connections.
+        run-on: the client's host
+        warning: restarting drops the client's connections.
       - do: If all clients are rejected, check the Online column for this router.
         command: ziti edge list edge-routers
       - do: If the router is online and still rejects all clients, restart it.
         command: sudo systemctl restart ziti-router
-        machine: the router's host
-        danger: restarting drops all connections through this router.
-    beside: >-
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
+    see-also: >-
       C SDK clients log the same error after `connect rejected:`. In 1.x, `error accepting (…)` also appears for
       failed TLS handshakes and, with `closed`, at shutdown.
 
@@ -269,7 +270,7 @@ signatures:
     category: circuits
     severity: error
     program: router
-    attempt: connect to an edge router
+    operation: connect to an edge router
     texts:
       - invalid client certificate for api session # router/xgress_edge/connections.go
     capture: [error]
@@ -291,18 +292,18 @@ signatures:
       - do: Check the router's version and how many clients are affected.
         command: ziti edge list edge-routers -j
       - do: If only one client is affected, restart it so that it re-authenticates.
-        machine: the client's host
-        danger: restarting drops the client's connections.
+        run-on: the client's host
+        warning: restarting drops the client's connections.
       - do: If several clients are affected, upgrade the routers one at a time.
-        danger: upgrading restarts each router and drops its connections.
-    beside: C SDK clients log the same error after `connect rejected:`.
+        warning: upgrading restarts each router and drops its connections.
+    see-also: C SDK clients log the same error after `connect rejected:`.
 
   - id: client-certificate-expired-at-router
     title: Router rejected an expired client certificate
     category: circuits
     severity: error
     program: router
-    attempt: connect to an edge router
+    operation: connect to an edge router
     texts:
       - client certificate is expired and auth policy does not allow expired certs # router/xgress_edge/connections.go, from 2.0.0-pre12
       - API session certificate is expired # router/xgress_edge/connections.go, from 2.0.0-pre12
@@ -316,7 +317,7 @@ signatures:
     steps:
       - do: Check the router's clock and correct it if necessary.
         command: date -u
-        machine: the router's host
+        run-on: the router's host
       - do: If the clock is correct, re-enroll the device with a new token. It keeps its identity and policies.
         command: ziti edge create enrollment ott {.identity} -d 1440 -o {.file|a name for the token file}.jwt
 
@@ -325,7 +326,7 @@ signatures:
     category: circuits
     severity: error
     program: router
-    attempt: dial a service
+    operation: dial a service
     texts:
       - error creating circuit (%s) # router/xgress_proxy/listener.go
       - error creating session (%s) # router/xgress_proxy_udp/listener.go
@@ -349,8 +350,8 @@ signatures:
         command: ziti edge list services 'name="{.service}"'
       - do: If the name is wrong, correct it and restart the router.
         command: sudo systemctl restart ziti-router
-        machine: the router's host
-        danger: restarting drops all connections through this router.
-    beside: >-
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
+    see-also: >-
       `failure creating circuit` has an empty error; the reason is in the next line or the controller's log. For these
       dials, the controller logs `route attempt for circuit failed` but not `responded with error`.

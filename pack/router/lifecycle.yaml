@@ -1,3 +1,4 @@
+# Router startup and shutdown.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: routers
     severity: info
     program: router
-    attempt: start a router
+    operation: start a router
     texts:
       - starting ziti router # ziti/run/run_router.go, from 1.1.2
       - created xgress listener [%s] at [%s] # router/router.go
@@ -23,7 +24,7 @@ signatures:
     category: routers
     severity: info
     program: router
-    attempt: keep a link
+    operation: maintain a link
     texts:
       - {text: link closed, file: router/handler_link/close.go}
       - closing link as link groups no longer align # router/link/link_events.go, from 1.6.3
@@ -39,7 +40,7 @@ signatures:
     category: routers
     severity: info
     program: router
-    attempt: stop a program
+    operation: shut down
     texts:
       - shutting down ziti router # router/router.go, from 1.1.2
       - {text: 'received signal: %s', file: router/router.go} # from 1.8.0-pre1
@@ -54,7 +55,7 @@ signatures:
     category: routers
     severity: info
     program: router
-    attempt: keep the list of controllers
+    operation: update controller endpoints
     texts:
       - updating to newer controller endpoints # router/handler_ctrl/update_ctrl_addresses.go, from 1.3.0
       - updating current leader to %s # router/handler_ctrl/update_ctrl_addresses.go, from 2.0.0-pre1

@@ -1,3 +1,4 @@
+# Links between routers.
 version: 1
 
 signatures:
@@ -11,23 +12,23 @@ signatures:
     capture:
       key: linkKey
       router: routerId
-      ip: {field: address, regex: '^\w+:([0-9.]+|net-\d+\.ip-\d+):\d+$'} # also as zlog redacts it
+      ip: {field: address, regex: '^\w+:([0-9.]+|net-\d+\.ip-\d+):\d+$'} # also matches the redacted form
     meaning: >-
       The controller resent the link listener address of the router in `routerId`. In 1.6.6 and earlier, the router
       ignores a changed address and keeps dialing the old one.
     samples:
       match:
         - '{"address":"tls:192.0.2.40:6000","file":"github.com/openziti/ziti/router/link/link_events.go:123","func":"github.com/openziti/ziti/router/link.(*linkDestUpdate).ApplyListenerChanges","level":"info","linkKey":"default->tls:r9Kd->default","msg":"link already known","routerId":"r9Kd","time":"2026-11-22T20:02:53.424Z"}'
-      other:
+      no-match:
         - '{"address":"tls:192.0.2.40:6000","file":"github.com/openziti/ziti/router/link/link_events.go:120","func":"github.com/openziti/ziti/router/link.(*linkDestUpdate).ApplyListenerChanges","level":"info","linkKey":"default->tls:r9Kd->default","msg":"new potential link","routerId":"r9Kd","time":"2026-11-22T20:02:53.424Z"}'
 
   - id: link-dial-fails
-    was: [router-side-link-failed]
+    aliases: [router-side-link-failed]
     title: Router cannot establish a link
     category: routers
     severity: error
     program: router
-    attempt: build a link
+    operation: establish a link
     texts:
       - error dialing link # router/link/link_registry.go
       - error dialing outgoing link [l/%s@%s] # router/xlink_transport/dialer.go, from 0.32.0
@@ -40,7 +41,7 @@ signatures:
       error: error
       dialled: {field: error, regex: 'dial tcp ([0-9.]+|net-\d+\.ip-\d+):'}
       address: {field: error, regex: 'dial tcp (\S+:\d+): '}
-    normal: >-
+    harmless-note: >-
       This is expected while the peer restarts. If the two routers can reach each other through a third, dials still
       succeed over a longer path.
     retried: {limit: 10m, once: true}
@@ -72,21 +73,21 @@ signatures:
         command: ziti fabric list routers
       - do: Check that the advertised address is reachable.
         command: nc -vz {.host} {.port}
-        machine: the router's host
+        run-on: the router's host
         stage: connect
       - do: If it is unreachable, open or forward the link listener's port.
-        machine: the other router's host
+        run-on: the other router's host
         stage: connect
       - do: If the address is wrong, correct `link.listeners.advertise` on the peer and restart the peer.
         command: sudo systemctl restart ziti-router
-        machine: the other router's host
-        danger: >-
+        run-on: the other router's host
+        warning: >-
           restarting drops all connections through that router. In 1.6.6 and earlier, routers that dial it keep the
           old address until they are restarted too.
       - do: If the routers should not link, assign them different `groups` under `link.dialers` and `link.listeners`.
-        machine: both routers' hosts
-        danger: a router that shares no group with another router loses all of its links.
-    beside: >-
+        run-on: both routers' hosts
+        warning: a router that shares no group with another router loses all of its links.
+    see-also: >-
       `link registered` with the same router ID in `dest` marks recovery, and `ziti fabric inspect links` shows each
       router's view. Dials that need this link fail with `can't route from A -> B`. In 1.6.6 and earlier, routers dial
       an old address until restarted (openziti/ziti#3199).
@@ -96,13 +97,13 @@ signatures:
     category: routers
     severity: warning
     program: router
-    attempt: keep a link
+    operation: maintain a link
     texts:
       - heartbeat not received in time, link may be unhealthy # router/handler_link/bind.go
       - heartbeat not received in time, closing router link connection # router/handler_link/bind.go
       - error while closing router link connection # router/handler_link/bind.go
     capture: [channelId, error]
-    normal: >-
+    harmless-note: >-
       This is expected when the peer loses power or connectivity. A link that was already replaced can log it about 30
       times.
     retried: {subject: [channelId]}
@@ -122,20 +123,20 @@ signatures:
         command: ziti fabric list links
       - do: Check the peer router and the network path to it.
         command: ziti fabric list routers
-    beside: '`link closed` follows, then `link registered` on recovery.'
+    see-also: '`link closed` follows, then `link registered` on recovery.'
 
   - id: link-broken-off
-    was: [router-side-link-failed]
+    aliases: [router-side-link-failed]
     title: Router link failed
     category: routers
     severity: warning
     program: router
-    attempt: keep a link
+    operation: maintain a link
     texts:
       - link error, closing # router/handler_link/error.go
       - {text: error while closing link, file: router/handler_link/error.go, level: error}
     capture: [linkId, routerId, error]
-    normal: One occurrence is expected each time the peer router restarts.
+    harmless-note: One occurrence is expected each time the peer router restarts.
     retried: {limit: 10m, once: true}
     meaning: >-
       An active link closed with an error. The controller reroutes its circuits if an alternate path exists, and the
@@ -151,19 +152,19 @@ signatures:
     steps:
       - do: Check whether the link is back up. If it keeps flapping, investigate the network between the routers.
         command: ziti fabric list links
-    beside: '`link closed` follows.'
+    see-also: '`link closed` follows.'
 
   - id: link-dialled-to-wrong-router
     title: 'Link dial reached the wrong router: router ID mismatch'
     category: routers
     severity: warning
     program: router
-    attempt: build a link
+    operation: establish a link
     texts:
       - router id mismatch on incoming link dial, dropping link connection # router/xlink_transport/connect.go, from 1.7.0
       - 'received a link dial meant for a different router: ''%s'', closing connection' # router/xlink_transport/connect.go, from 1.7.0
     capture: [routerId, dialedRouterId]
-    normal: This is expected for a few minutes after addresses are reassigned.
+    harmless-note: This is expected for a few minutes after addresses are reassigned.
     retried: {limit: 10m}
     meaning: >-
       A peer dialed the router in `dialedRouterId` but reached this one (`routerId`). The dial was rejected, so the
@@ -180,22 +181,22 @@ signatures:
         command: ziti fabric list routers
       - do: Set a unique address or port in `link.listeners.advertise`, then restart the router that you changed.
         command: sudo systemctl restart ziti-router
-        machine: the changed router's host
-        danger: restarting drops all connections through that router.
+        run-on: the changed router's host
+        warning: restarting drops all connections through that router.
       - do: If the old router has been decommissioned, delete it.
         command: ziti edge delete edge-router {.old-router-id}
-        danger: >-
+        warning: >-
           this cannot be undone. A router that is still running will be locked out, and the services that it hosts
           will go down.
-    beside: The dialing router logs `error dialing link` with `EOF`.
+    see-also: The dialing router logs `error dialing link` with `EOF`.
 
   - id: link-not-accepted
-    was: [router-side-link-failed]
+    aliases: [router-side-link-failed]
     title: Router rejected an incoming link
     category: routers
     severity: warning
     program: router
-    attempt: build a link
+    operation: establish a link
     texts:
       - failure accepting link channel %s with mult-underlay # router/xlink_transport/listener.go, from 1.6.6
       - error creating link channel # router/xlink_transport/listener.go, from 0.32.0
@@ -208,7 +209,7 @@ signatures:
       - error closing partial split link # router/xlink_transport/listener.go, from 0.32.1
       - error closing link after accept error # router/xlink_transport/dialer.go
     capture: [error, linkId, routerId, routerVersion, connId]
-    normal: This is expected for a few seconds while either router or the controller starts.
+    harmless-note: This is expected for a few seconds while either router or the controller starts.
     retried: {limit: 10m}
     meaning: >-
       A peer router dialed this one, but link setup failed. The router must verify each dialing peer with a controller
@@ -229,20 +230,20 @@ signatures:
         command: ziti fabric list links
       - do: If the link is still down, check whether a controller rejected the peer's certificate.
         command: journalctl -u ziti-controller | grep -E 'router verification failed|fingerprint mismatch' | tail
-        machine: the controller's host
-    beside: The dialing router logs `error dialing link` or sees the link close immediately.
+        run-on: the controller's host
+    see-also: The dialing router logs `error dialing link` or sees the link close immediately.
 
   - id: link-news-not-sent-by-router
     title: Router failed to report its links after reconnecting
     category: routers
     severity: warning
     program: router
-    attempt: build a link
+    operation: establish a link
     texts:
       - gave up announcing link states after reconnect; this controller cannot route over or prune this router's links until it reconnects # router/link/link_registry.go, from 2.1.0-pre2
       - failed to send router links on reconnect # router/link/link_registry.go
     capture: [ctrlId, error]
-    normal: In 2.1 and later, `failed to send` is harmless unless `gave up` follows.
+    harmless-note: In 2.1 and later, `failed to send` is harmless unless `gave up` follows.
     harmless:
       - {when: {msg: failed to send router links on reconnect}, without: [link-news-not-sent-by-router], within: 10m}
     retried: {}
@@ -257,19 +258,19 @@ signatures:
         command: ziti fabric validate router-links 'name="{.router}"'
       - do: If links are missing, restart the router during a quiet period so that it reports them again.
         command: sudo systemctl restart ziti-router
-        machine: the router's host
-        danger: restarting drops all connections through this router.
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
 
   - id: link-dial-queue-full
     title: Router's link dial queue is full
     category: routers
     severity: warning
     program: router
-    attempt: build a link
+    operation: establish a link
     texts:
       - unable to queue link dial, see pool error # router/link/link_registry.go
     capture: [key, linkId, iteration, error]
-    normal: This is expected for a few minutes after startup in a large network.
+    harmless-note: This is expected for a few minutes after startup in a large network.
     harmless:
       - {start: 10m}
     retried: {}
@@ -279,21 +280,21 @@ signatures:
         check: count the `error dialing link` messages.
     steps:
       - do: If this persists, use link groups to reduce the number of links.
-        machine: the routers' hosts
-        danger: routers that share no group lose their link.
+        run-on: the routers' hosts
+        warning: routers that share no group lose their link.
       - do: >-
           If you need all of the links, raise `forwarder.linkDialQueueLength` (default 1000) and
           `forwarder.linkDialWorkerCount` (default 32), then restart the router.
         command: sudo systemctl restart ziti-router
-        machine: the router's host
-        danger: restarting drops all connections through this router.
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
 
   - id: link-bookkeeping
     title: Cleanup of a closed or duplicate link
     category: routers
     severity: info
     program: router
-    attempt: build a link
+    operation: establish a link
     texts:
       - unable to mark link as %s, link destination not present in registry # router/link/link_events.go
       - unable to mark link as %s, link state not present in registry # router/link/link_events.go
@@ -314,12 +315,12 @@ signatures:
       retries and recovers automatically.
 
   - id: link-measurement-and-messages
-    was: [queue-time-check-skipped]
+    aliases: [queue-time-check-skipped]
     title: Link is congested or delivered a malformed message
     category: routers
     severity: info
     program: router
-    attempt: keep a link
+    operation: maintain a link
     texts:
       - {text: 'unable to check queue time, too many check already running', file: router/handler_link/bind.go, level: warning}
       - {text: unable to send queue time tracer, file: router/handler_link/bind.go, level: error}

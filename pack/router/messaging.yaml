@@ -1,20 +1,21 @@
+# Messages that a router cannot deliver to its controllers.
 version: 1
 
 signatures:
   - id: control-channel-clogged
-    was: [queue-time-check-skipped]
+    aliases: [queue-time-check-skipped]
     title: Control channel is congested
     category: circuits
     severity: info
     program: controller
-    attempt: keep the network in order
+    operation: synchronize network state
     texts:
       - {text: 'unable to check queue time, too many check already running', file: controller/handler_ctrl/bind.go, level: warning}
       - {text: 'unable to check queue time, too many check already running', file: controller/handler_peer_ctrl/bind.go, level: warning}
       - {text: unable to send queue time tracer, file: controller/handler_ctrl/bind.go, level: error}
       - {text: unable to send queue time tracer, file: controller/handler_peer_ctrl/bind.go, level: error}
     capture: [channelId, channelType, error]
-    normal: Isolated occurrences are harmless.
+    harmless-note: Isolated occurrences are harmless.
     meaning: >-
       The controller skipped a queue time measurement because messages to a router or peer controller (see
       `channelType`) are backed up.
@@ -30,13 +31,13 @@ signatures:
     category: circuits
     severity: info
     program: router
-    attempt: keep the list of controllers
+    operation: update controller endpoints
     texts:
       - error sending request for latest cluster members to leader # router/handler_ctrl/update_ctrl_addresses.go, from 2.0.0-pre1
       - got peer state change message for myself, ignoring # router/handler_ctrl/peer_state.go
       - unknown setting type, ignored # router/handler_ctrl/settings.go
     capture: [ctrlId, routerId, error]
-    normal: Isolated occurrences are harmless.
+    harmless-note: Isolated occurrences are harmless.
     meaning: >-
       A request to the leader for the member list failed and is retried after 30 seconds, or the router received a
       message that does not apply to it.
@@ -46,14 +47,14 @@ signatures:
     category: circuits
     severity: info
     program: controller
-    attempt: keep the network in order
+    operation: synchronize network state
     texts:
       - failed to forward link fault to other router # controller/handler_ctrl/fault.go
       - failed to send link fault to router on link removal # controller/network/network.go
       - link not for router # controller/network/network.go
       - unexpected subject (%s) # controller/handler_ctrl/fault.go
     capture: [linkId, routerId, faultDestRouterId, error]
-    normal: This is expected when a router disconnects.
+    harmless-note: This is expected when a router disconnects.
     meaning: The router was not notified of the failed link, but detects the failure itself.
 
   - id: link-fault-trouble-at-router
@@ -61,13 +62,13 @@ signatures:
     category: circuits
     severity: info
     program: router
-    attempt: keep the network in order
+    operation: synchronize network state
     texts:
       - failure closing link # router/handler_ctrl/fault.go
       - unhandled fault subject # router/handler_ctrl/fault.go
       - invalid Xlink dialers configuration # router/handler_ctrl/dial.go, until 1.8.0-pre5
     capture: [linkId, subject, error]
-    normal: This is almost always harmless because the link is already closed.
+    harmless-note: This is almost always harmless because the link is already closed.
     meaning: >-
       The router failed to close its end of a faulted link or, in 1.x, to dial a link that the controller requested.
 
@@ -76,13 +77,13 @@ signatures:
     category: circuits
     severity: info
     program: router
-    attempt: report to a controller
+    operation: report to a controller
     texts:
       - error sending connect events # router/xgress_edge/connections.go, from 1.2.0
       - {text: failed to close channel, file: router/xgress_edge/listener.go, level: error} # from 2.0.0-pre1
       - could not close channel during api session removal # router/xgress_edge/connections.go
     capture: [ctrlId, error]
-    normal: This is expected when a controller restarts.
+    harmless-note: This is expected when a controller restarts.
     meaning: "`ziti edge list identities` may show connected clients as offline until the router's next full sync."
 
   - id: route-status-contradicts-itself
@@ -90,7 +91,7 @@ signatures:
     category: circuits
     severity: info
     program: controller
-    attempt: dial a service
+    operation: dial a service
     texts:
       - 'route status success and error code differ. Success: %s ErrorCode: %s' # controller/network/routesender.go
       - error reading attempt number from route result # controller/handler_ctrl/route_result.go
@@ -108,7 +109,7 @@ signatures:
     category: circuits
     severity: info
     program: controller
-    attempt: answer a request
+    operation: handle a request
     texts:
       - error unmarshalling circuit confirmation # controller/handler_ctrl/circuit_confirmation.go
       - {text: unexpected error (%s), file: controller/handler_ctrl/circuit_request.go, level: error}
@@ -165,7 +166,7 @@ signatures:
     category: circuits
     severity: info
     program: router
-    attempt: answer a request
+    operation: handle a request
     texts:
       - error unmarshaling # router/handler_ctrl/route.go
       - error unmarshalling # router/handler_ctrl/settings.go
@@ -198,7 +199,7 @@ signatures:
     category: circuits
     severity: info
     program: controller
-    attempt: answer a request
+    operation: handle a request
     texts:
       - failed to send response # controller/handler_edge_ctrl/create_tunnel_api_session.go
       - failed to marshal CreateCircuitForServiceResponse # controller/handler_edge_ctrl/create_tunnel_circuit.go
@@ -217,7 +218,7 @@ signatures:
       - unexpected error marshalling response (%s) # controller/handler_ctrl/inspect.go
       - error marshalling unroute to router for circuit # controller/handler_ctrl/circuit_confirmation.go
     capture: [routerId, terminatorId, token, error]
-    normal: This is expected when a router disconnects.
+    harmless-note: This is expected when a router disconnects.
     meaning: >-
       The controller completed the request, usually a terminator operation, but the response was lost. The router can
       safely retry.
@@ -227,11 +228,11 @@ signatures:
     category: circuits
     severity: info
     program: router
-    attempt: dial a service
+    operation: dial a service
     texts:
       - destination exists for [%s] # router/handler_ctrl/route.go
     capture: [circuitId, attempt, binding, destination]
-    normal: This is always harmless.
+    harmless-note: This is always harmless.
     meaning: The router received a repeated route request for a circuit that is already connected, and continued.
 
   - id: idle-circuits-checked
@@ -239,16 +240,16 @@ signatures:
     category: circuits
     severity: info
     program: router
-    attempt: carry data
+    operation: forward data
     texts:
       - circuit exceeds idle threshold # router/forwarder/scanner.go
       - sent confirmation for circuits # router/forwarder/scanner.go
     capture: [circuitId, ctrlId, idleTime, idleThreshold, circuitCount]
-    normal: This is always harmless.
+    harmless-note: This is always harmless.
     meaning: >-
       After a circuit has been idle for a minute, the router checks that it still exists. The warning repeats every
       minute while the circuit is idle.
-    beside: >-
+    see-also: >-
       The controller logs `received circuit confirmation request` at info level. The circuit was stale only if
       `circuit unrouted` follows.
 
@@ -257,21 +258,21 @@ signatures:
     category: circuits
     severity: info
     program: router
-    attempt: keep the network in order
+    operation: synchronize network state
     texts:
       - scanner disabled # router/forwarder/forwarder.go
       - {text: exited, file: router/forwarder/faulter.go, level: error}
       - {text: exited, file: router/forwarder/scanner.go, level: warning}
-    normal: This is expected at shutdown, although `exited` is logged as an error.
+    harmless-note: This is expected at shutdown, although `exited` is logged as an error.
     meaning: The background task exited because the router is shutting down or the configuration disables it.
 
   - id: operator-hung-up
-    was: [router-check-answer-lost]
+    aliases: [router-check-answer-lost]
     title: CLI disconnected before the response was sent
     category: circuits
     severity: info
     program: common
-    attempt: check or watch the network
+    operation: inspect the network
     texts:
       - unexpected error serializing InspectResponse (%s) # controller/handler_mgmt/inspect.go
       - unexpected error sending InspectResponse (%s) # controller/handler_mgmt/inspect.go
@@ -304,11 +305,11 @@ signatures:
       - unexpected error serializing ValidateTerminatorsResponse # controller/handler_mgmt/validate_terminators.go, from 0.31.1
       - unexpected error sending ValidateTerminatorsResponse # controller/handler_mgmt/validate_terminators.go, from 0.31.1
       - unexpected error serializing InspectResponse # controller/handler_peer_ctrl/inspect.go, router/inspect/inspect.go
-      - unexpected error sending InspectResponse # likewise
+      - unexpected error sending InspectResponse # same source
       - could not unmarshal validate data state request # router/state/validate.go, from 1.3.0
       - failed to send validate router data model response # router/state/validate.go, from 1.3.0
     capture: [error]
-    normal: This is always harmless.
+    harmless-note: This is always harmless.
     meaning: A `ziti fabric validate`, `inspect` or `stream` command was interrupted before it finished.
 
   - id: router-news-to-client-not-sent
@@ -316,7 +317,7 @@ signatures:
     category: circuits
     severity: info
     program: router
-    attempt: follow the list of services
+    operation: refresh the service list
     texts:
       - SubscribeToServiceUpdates received with no identity id # router/xgress_edge/listener.go, from 2.1.0-pre1
       - failed to marshal ServiceChangeSet snapshot # router/xgress_edge/listener.go, from 2.1.0-pre1
@@ -335,7 +336,7 @@ signatures:
       - unable to send trace error response as destination for source not found # router/forwarder/forwarder.go
       - nil faulter, cannot accept forwarding fault report # router/forwarder/forwarder.go
     capture: [connId, circuitId, error]
-    normal: This is harmless; the client receives the full state when it reconnects.
+    harmless-note: This is harmless; the client receives the full state when it reconnects.
     meaning: >-
       The client disconnected before the router could send a service update, posture state, or token refresh or trace
       response.

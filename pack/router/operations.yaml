@@ -1,3 +1,4 @@
+# Errors from a running router's background tasks.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: routers
     severity: critical
     program: router
-    attempt: open a port
+    operation: listen on a port
     texts:
       - 'API proxy server error: %s' # router/internal/apiproxy/proxy.go
       - API server disrupted, attempting to restart # router/internal/apiproxy/proxy.go
@@ -21,23 +22,23 @@ signatures:
     steps:
       - do: Find the process that is using the port.
         command: sudo ss -ltnp 'sport = :{.port}'
-        machine: the router's host
+        run-on: the router's host
       - do: Free the port, or correct `edge.apiProxy.listener`.
-        machine: the router's host
-        danger: do not stop another process until you know what depends on it.
+        run-on: the router's host
+        warning: do not stop another process until you know what depends on it.
       - do: If the proxy is not needed, remove `edge.apiProxy`.
-        machine: the router's host
-        danger: clients that can reach the controller's API only through this router will lose access.
+        run-on: the router's host
+        warning: clients that can reach the controller's API only through this router will lose access.
       - do: Start the router if systemd has not already restarted it.
         command: sudo systemctl start ziti-router
-        machine: the router's host
+        run-on: the router's host
 
   - id: router-inner-start-failed
     title: Router failed to initialize an internal component
     category: routers
     severity: critical
     program: router
-    attempt: start a router
+    operation: start a router
     texts:
       - {text: failed to create health checker, file: router/router.go, level: fatal}
       - failed to create health checks api factory # router/router.go
@@ -53,10 +54,10 @@ signatures:
     steps:
       - do: Remove the `healthChecks` section to use the defaults.
         command: sudo grep -n -A10 healthChecks {.config|the configuration file}
-        machine: the router's host
+        run-on: the router's host
       - do: Start the router if systemd has not already restarted it.
         command: sudo systemctl start ziti-router
-        machine: the router's host
+        run-on: the router's host
       - do: If the error persists, report it as a bug.
 
   - id: router-proxy-setting-ignored
@@ -64,7 +65,7 @@ signatures:
     category: routers
     severity: error
     program: router
-    attempt: read the configuration
+    operation: load the configuration
     texts:
       - invalid proxy configuration, must be map # router/env/config.go
     meaning: >-
@@ -76,24 +77,24 @@ signatures:
     steps:
       - do: Nest `type` and `address` keys under `proxy:`.
         command: sudo grep -n -A4 '^proxy' {.config|the configuration file}
-        machine: the router's host
+        run-on: the router's host
       - do: Restart the router.
         command: sudo systemctl restart ziti-router
-        machine: the router's host
-        danger: restarting drops all connections through this router.
-    beside: If the proxy is required, `unable to connect controller` follows.
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
+    see-also: If the proxy is required, `unable to connect controller` follows.
 
   - id: controller-could-not-connect-to-router
     title: Router rejected an inbound control channel
     category: routers
     severity: warning
     program: router
-    attempt: connect to a controller
+    operation: connect to a controller
     texts:
       - {text: failure accepting ctrl channel %s with multi-underlay, file: router/accepter.go, level: error} # from 2.0.0-pre4
       - error generating ctrl listener hello headers # router/router.go, from 2.0.0-pre4
     capture: [error]
-    normal: One occurrence is expected after a dropped connection.
+    harmless-note: One occurrence is expected after a dropped connection.
     retried: {limit: 10m}
     meaning: >-
       A controller dialed this router's `ctrl.listeners` port (2.0 and later), but the connection was not accepted.
@@ -111,12 +112,12 @@ signatures:
     category: routers
     severity: warning
     program: router
-    attempt: connect to a controller
+    operation: connect to a controller
     texts:
       - could not send client hello # router/state/hello.go
       - could not unmarshal server hello # router/state/hello.go
     capture: [error]
-    normal: This is harmless if the connection dropped and `received server hello, replying` follows.
+    harmless-note: This is harmless if the connection dropped and `received server hello, replying` follows.
     retried: {}
     meaning: >-
       The controller did not receive the router's advertised edge addresses, so it may not offer this router to
@@ -132,16 +133,16 @@ signatures:
         command: ziti fabric inspect connected-routers
       - do: If clients are still not offered this router, restart it.
         command: sudo systemctl restart ziti-router
-        machine: the router's host
-        danger: restarting drops all connections through this router.
-    beside: Affected clients report that no edge routers are available for their services.
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
+    see-also: Affected clients report that no edge routers are available for their services.
 
   - id: router-sent-settings-not-applied
     title: Router cannot apply a controller-managed config
     category: routers
     severity: warning
     program: router
-    attempt: take settings from a controller
+    operation: apply a controller-managed config
     texts:
       - registry rejected ApplyController # router/state/router_config_subscriber.go, from 2.1.0-pre1
       - registry rejected RemoveController # router/state/router_config_subscriber.go, from 2.1.0-pre1
@@ -157,13 +158,13 @@ signatures:
       - do: Remove the config of type `configType` by listing only the configs to keep.
         command: ziti edge update edge-router {.router} --config {.config-to-keep|the config to keep}
         versions: '>=2.1'
-        danger: >-
+        warning: >-
           this replaces the whole list, so any config that you omit is removed. Controller-managed configs are not
           production-ready in 2.1.
       - do: If the config is needed, upgrade the router to a version that supports its type.
-        machine: the router's host
-        danger: upgrading restarts the router and drops its connections.
-    beside: >-
+        run-on: the router's host
+        warning: upgrading restarts the router and drops its connections.
+    see-also: >-
       Configs that are accepted but fail to apply appear only in the controller's `managed config […]` alert events.
 
   - id: router-settings-ignored
@@ -171,7 +172,7 @@ signatures:
     category: routers
     severity: info
     program: router
-    attempt: read the configuration
+    operation: load the configuration
     texts:
       - invalid or empty 'forwarder' stanza # router/env/config.go
       - invalid [healthChecks.ctrlPingCheck] stanza # router/env/config.go
@@ -194,29 +195,29 @@ signatures:
     meaning: >-
       The named setting is malformed or out of range, so the router uses the default or the nearest valid value. The
       message about `fullSyncInterval` and a `positive integer` actually refers to `maxQueuedEvents`.
-    beside: Before 1.1.14, `invalid [healthChecks] stanza` is also logged for valid sections (openziti/ziti#2424).
+    see-also: Before 1.1.14, `invalid [healthChecks] stanza` is also logged for valid sections (openziti/ziti#2424).
 
   - id: router-health-port-name
     title: Router's web listener address is not in its certificate's SANs
     category: routers
     severity: info
     program: router
-    attempt: read the configuration
+    operation: load the configuration
     texts:
       - 'unable to validate XWeb configuration. %s may be unstable: %s' # router/router.go, from 1.8.0-pre4
       - 'unable to validate XWeb configuration. Router may be unstable: %s' # router/router.go, from 1.4.1, until 1.8.0-pre3
     meaning: >-
       The `web` listener, usually for health checks, works but fails hostname verification. Use an address that the
       certificate includes.
-    beside: In 1.4.0 and 1.4.1, this stops health checks from running (openziti/ziti#2860).
+    see-also: In 1.4.0 and 1.4.1, this stops health checks from running (openziti/ziti#2860).
 
   - id: router-interfaces-not-reported
-    was: [router-model-unsent, router-side-no-controller-yet]
+    aliases: [router-model-unsent, router-side-no-controller-yet]
     title: Router could not report its network interfaces
     category: routers
     severity: info
     program: router
-    attempt: report to a controller
+    operation: report to a controller
     texts:
       - failed to list network interfaces # router/interfaces/interfaces.go, from 1.6.3
       - failed to list interface addresses # router/interfaces/interfaces.go, from 1.6.3
@@ -234,7 +235,7 @@ signatures:
     category: routers
     severity: info
     program: router
-    attempt: report to a controller
+    operation: report to a controller
     texts:
       - failed to send metrics message # router/ctrl_reporter.go
       - Failed to encode metrics message # router/ctrl_reporter.go
@@ -248,7 +249,7 @@ signatures:
     category: routers
     severity: info
     program: router
-    attempt: keep a login alive
+    operation: keep an API session alive
     texts:
       - could not send heartbeats on control channel # router/state/heartbeat.go
       - could not marshal SessionHeartbeat type # router/state/heartbeat.go, from 1.7.0
@@ -269,7 +270,7 @@ signatures:
     category: routers
     severity: info
     program: router
-    attempt: report to a controller
+    operation: report to a controller
     texts:
       - dropped oldest alert from queue due to capacity limit # common/alert/reporter.go, from 1.7.0
       - failed to send alert batch after all retries # common/alert/reporter.go, from 1.7.0
@@ -281,7 +282,7 @@ signatures:
     category: routers
     severity: info
     program: router
-    attempt: report to a controller
+    operation: report to a controller
     texts:
       - unable to marshal Listeners for UpdateLinkListeners # router/router.go, from 2.1.0-pre2
       - failed to send UpdateLinkListeners to controller # router/router.go, from 2.1.0-pre2
@@ -294,7 +295,7 @@ signatures:
     category: routers
     severity: info
     program: router
-    attempt: connect to a controller
+    operation: connect to a controller
     texts:
       - unable to close underlay # router/env/ctrls.go, from 2.0.0-pre1
       - error closing displaced control channel # router/env/ctrls.go, from 2.1.0-pre2
@@ -307,12 +308,12 @@ signatures:
     meaning: The connection was already closed, or the router shut down without waiting for a pending task.
 
   - id: router-default-used
-    was: [router-side-heartbeat-default, router-side-no-controller-yet]
+    aliases: [router-side-heartbeat-default, router-side-no-controller-yet]
     title: Router is using a default setting
     category: routers
     severity: info
     program: router
-    attempt: read the configuration
+    operation: load the configuration
     texts:
       - unable to get interface for address # router/xlink_transport/config.go
       - unable to get interface for ctrl listener bind address # router/env/config.go, from 2.0.0-pre4
@@ -329,7 +330,7 @@ signatures:
     category: routers
     severity: info
     program: router
-    attempt: answer a request
+    operation: handle a request
     texts:
       - 'control channel: failed to reconnect' # router/agent.go
       - 'control channel: reconnected' # router/agent.go
@@ -352,12 +353,12 @@ signatures:
     category: routers
     severity: warning
     program: router
-    attempt: keep a connection to a controller
+    operation: maintain a control channel
     texts:
       - {text: 'control channel closed, controller unregistered', level: info} # router/env/ctrls.go, from 2.1.0-pre2
       - {text: 'currently subscribed controller has changed, resubscribing', level: info} # router/state/manager.go, from 1.3.0
     capture: [ctrlId, ch, change]
-    normal: This is expected whenever a controller restarts.
+    harmless-note: This is expected whenever a controller restarts.
     harmless:
       - {when: {msg: currently subscribed controller has changed}}
     retried: {limit: 10m, once: true}
@@ -372,15 +373,15 @@ signatures:
     steps:
       - do: Check whether the router has reconnected.
         command: journalctl -u ziti-router | grep -E 'successfully connected to controller|unable to connect controller' | tail -3
-        machine: the router's host
-    beside: In the `resubscribing` message, `change` is Disconnected, Reconnected, Removed or Added.
+        run-on: the router's host
+    see-also: In the `resubscribing` message, `change` is Disconnected, Reconnected, Removed or Added.
 
   - id: tunnel-geneve-not-started
     title: Router cannot open its Geneve listener
     category: routers
     severity: error
     program: router
-    attempt: open a port
+    operation: listen on a port
     texts:
       - failed to open geneve interface - udp # router/xgress_geneve/listener_linux.go
       - failed to open geneve interface - fd # router/xgress_geneve/listener_linux.go
@@ -398,29 +399,29 @@ signatures:
     steps:
       - do: Find the process or interface that is using UDP port 6081.
         command: sudo ss -lunp 'sport = :6081'; ip -d link show type geneve
-        machine: the router's host
+        run-on: the router's host
         if: {not-text: [operation not permitted]}
       - do: If the port is in use, free it.
-        machine: the router's host
-        danger: do not stop another process until you know what depends on it.
+        run-on: the router's host
+        warning: do not stop another process until you know what depends on it.
         if: {not-text: [operation not permitted]}
       - do: Add `AmbientCapabilities=CAP_NET_RAW` under `[Service]`, keeping the existing capabilities.
         command: sudo systemctl edit ziti-router
-        machine: the router's host
+        run-on: the router's host
         if: {text: [operation not permitted]}
       - do: 'If you do not use a gateway load balancer, remove the `binding: geneve` listener.'
-        machine: the router's host
+        run-on: the router's host
       - do: Restart the router.
         command: sudo systemctl restart ziti-router
-        machine: the router's host
-        danger: restarting drops all connections through this router.
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
 
   - id: tunnel-geneve-packet-lost
     title: Router dropped a Geneve packet
     category: routers
     severity: info
     program: router
-    attempt: take traffic from a load balancer
+    operation: receive load balancer traffic
     texts:
       - error reading from geneve interface - udp # router/xgress_geneve/listener_linux.go
       - Error decoding some part of the packet # router/xgress_geneve/listener_linux.go

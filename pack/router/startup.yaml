@@ -1,3 +1,4 @@
+# Router startup and configuration errors.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: routers
     severity: critical
     program: router
-    attempt: load certificates
+    operation: load certificates
     texts:
       - unable to load identity (%s) # router/env/config.go
       - 'unable to load identity: %s' # router/env/config.go
@@ -28,31 +29,31 @@ signatures:
     steps:
       - do: Check that the identity files exist and who owns them.
         command: sudo ls -l /var/lib/ziti-router/
-        machine: the router's host
+        run-on: the router's host
       - do: If root or another user owns them, restore ownership to the service account.
         command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/
-        machine: the router's host
+        run-on: the router's host
       - do: If the router has never been enrolled, enroll it.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
-        machine: the router's host
-        danger: >-
+        run-on: the router's host
+        warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
       - do: >-
           If files are corrupt or missing, restore the most recent complete set of `cert`, `server_cert`, `key` and
           `ca`.
-        machine: the router's host
-        danger: >-
+        run-on: the router's host
+        warning: >-
           back up the existing files first. The controller rejects a set that predates the last certificate renewal.
       - do: If there is no backup, issue a new token and use it with `ziti router enroll`.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
-        danger: >-
+        warning: >-
           this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
           out until you enroll it with the new token, valid for 3 hours.
       - do: Start the router if systemd has not already restarted it.
         command: sudo systemctl start ziti-router
-        machine: the router's host
-    beside: >-
+        run-on: the router's host
+    see-also: >-
       This error is wrapped in `error loading ziti router config`. A key that does not match its certificate is not
       detected here: the router starts, and the controller rejects it.
 
@@ -61,7 +62,7 @@ signatures:
     category: routers
     severity: critical
     program: router
-    attempt: read the configuration
+    operation: load the configuration
     texts:
       - root [csr] not found, root [edge] not found to check for [edge.csr], could not load any CSR # router/env/config_edge.go, from 1.2.0
       - root [csr] not found, root [edge] found but was not a map/object # router/env/config_edge.go, from 1.2.0
@@ -89,14 +90,14 @@ signatures:
           Add a `csr.sans` section that lists all of the router's addresses under `dns` and `ip`, or fix the value
           named in the message.
         command: 'sudo grep -n -A14 csr: {.config|the configuration file}'
-        machine: the router's host
+        run-on: the router's host
       - do: Print a sample configuration for this version to compare with yours.
         command: ziti create config router edge --routerName {.router}
-        machine: the router's host
+        run-on: the router's host
       - do: Start the router if systemd has not already restarted it.
         command: sudo systemctl start ziti-router
-        machine: the router's host
-    beside: >-
+        run-on: the router's host
+    see-also: >-
       This error is wrapped in `error loading ziti router config`. A `csr` section without `sans` instead causes a nil
       pointer panic in `parseCsr`.
 
@@ -105,7 +106,7 @@ signatures:
     category: routers
     severity: critical
     program: router
-    attempt: read the configuration
+    operation: load the configuration
     texts:
       - section [listeners] is required to be an array # router/env/config_edge.go
       - value [listeners[%s]] is not a map # router/env/config_edge.go
@@ -137,14 +138,14 @@ signatures:
     steps:
       - do: 'Add or correct the `binding: edge` entry under `listeners`.'
         command: sudo grep -n -A6 '^listeners' {.config|the configuration file}
-        machine: the router's host
+        run-on: the router's host
       - do: If the router should not serve clients, move `edge.csr` to the top level and remove `edge`.
-        machine: the router's host
-        danger: the router will not start without `csr`. Before 1.5.4, its built-in tunneler also requires `edge`.
+        run-on: the router's host
+        warning: the router will not start without `csr`. Before 1.5.4, its built-in tunneler also requires `edge`.
       - do: Start the router if systemd has not already restarted it.
         command: sudo systemctl start ziti-router
-        machine: the router's host
-    beside: >-
+        run-on: the router's host
+    see-also: >-
       This error is wrapped in `error loading ziti router config`. An `advertise` value with no port instead causes an
       `index out of range` panic in `parseEdgeListenerOptions`.
 
@@ -153,7 +154,7 @@ signatures:
     category: routers
     severity: critical
     program: router
-    attempt: read the configuration
+    operation: load the configuration
     texts:
       - cannot parse [ctrl/endpoint] (%s) # router/env/config.go
       - cannot parse [ctrl/endpoints] value at position %s # router/env/config.go
@@ -173,24 +174,24 @@ signatures:
     steps:
       - do: "Set `endpoint: tls:HOST:PORT`, using the controller's control plane port."
         command: sudo grep -n -A4 '^ctrl' {.config|the configuration file}
-        machine: the router's host
+        run-on: the router's host
         if: {not-text: [ctrl/bind]}
       - do: Set `ctrl.bind` to one of the host's interfaces, or remove it.
         command: ip addr
-        machine: the router's host
+        run-on: the router's host
         if: {text: [ctrl/bind]}
       - do: Start the router if systemd has not already restarted it.
         command: sudo systemctl start ziti-router
-        machine: the router's host
-    beside: This error is wrapped in `error loading ziti router config`.
+        run-on: the router's host
+    see-also: This error is wrapped in `error loading ziti router config`.
 
   - id: router-link-config-invalid
-    was: [router-side-start-failed]
+    aliases: [router-side-start-failed]
     title: Router configuration has an invalid link section
     category: routers
     severity: critical
     program: router
-    attempt: read the configuration
+    operation: load the configuration
     texts:
       - '[link/listeners] must provide string [binding] (%s)' # router/env/config.go
       - '[link/listeners] must provide [binding] (%s)' # router/env/config.go
@@ -228,18 +229,18 @@ signatures:
     steps:
       - do: Fix the entry named in the message. A router that only dials does not need `link.listeners`.
         command: sudo grep -n -A12 '^link' {.config|the configuration file}
-        machine: the router's host
+        run-on: the router's host
       - do: Start the router if systemd has not already restarted it.
         command: sudo systemctl start ziti-router
-        machine: the router's host
-    beside: In 2.1 and later, these errors are wrapped in `error starting`; earlier versions log them as fatal messages.
+        run-on: the router's host
+    see-also: In 2.1 and later, these errors are wrapped in `error starting`; earlier versions log them as fatal messages.
 
   - id: router-not-started
     title: Router failed to start
     category: routers
     severity: critical
     program: router
-    attempt: start a router
+    operation: start a router
     texts:
       - error starting # ziti/run/run_router.go
       - router unable to load plugin at path %s # router/router.go
@@ -262,18 +263,18 @@ signatures:
         confirmed-by: [web, bindPoint]
     steps:
       - do: Fix the port, plugin or `web` setting named at the end of the message.
-        machine: the router's host
+        run-on: the router's host
       - do: Start the router if systemd has not already restarted it.
         command: sudo systemctl start ziti-router
-        machine: the router's host
+        run-on: the router's host
 
   - id: router-link-port-not-opened
-    was: [router-side-start-failed]
+    aliases: [router-side-start-failed]
     title: Router cannot start its link listener
     category: routers
     severity: critical
     program: router
-    attempt: open a port
+    operation: listen on a port
     texts:
       - 'apply local link config: %s' # router/router.go, from 2.1.0-pre2
       - 'listener[%s]: listen: %s' # router/link/subsystem.go, from 2.1.0-pre2
@@ -295,32 +296,32 @@ signatures:
     steps:
       - do: Find the process that is using the port.
         command: sudo ss -ltnp 'sport = :{.port}'
-        machine: the router's host
+        run-on: the router's host
         if: {not-text: [permission denied, cannot assign requested address]}
       - do: If the port is in use, free it or change the port in both `bind` and `advertise` under `link.listeners`.
-        machine: the router's host
-        danger: >-
+        run-on: the router's host
+        warning: >-
           do not stop another process until you know what depends on it. Open any new port in the firewall, or links
           will fail.
         if: {not-text: [permission denied, cannot assign requested address]}
       - do: 'If the address does not exist on this host, listen on all interfaces with `bind: tls:0.0.0.0:PORT`.'
-        machine: the router's host
+        run-on: the router's host
       - do: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
         command: sudo systemctl edit ziti-router
-        machine: the router's host
+        run-on: the router's host
         if: {text: [permission denied]}
       - do: Start the router if systemd has not already restarted it.
         command: sudo systemctl start ziti-router
-        machine: the router's host
-    beside: In 2.1 and later, this error is wrapped in `error starting`. Listener indexes start at 0.
+        run-on: the router's host
+    see-also: In 2.1 and later, this error is wrapped in `error starting`. Listener indexes start at 0.
 
   - id: router-client-port-not-opened
-    was: [router-side-start-failed]
+    aliases: [router-side-start-failed]
     title: Router cannot start an xgress listener
     category: routers
     severity: critical
     program: router
-    attempt: open a port
+    operation: listen on a port
     texts:
       - error listening [%s] (%s) # router/router.go
       - error creating xgress listener [%s] (%s) # router/router.go
@@ -345,33 +346,33 @@ signatures:
     steps:
       - do: Find the process that is using the port.
         command: sudo ss -ltnp 'sport = :{.port}'
-        machine: the router's host
+        run-on: the router's host
         if: {text: [address already in use]}
       - do: Free the port, or change it in both `address` and `advertise` under `listeners`.
-        machine: the router's host
-        danger: >-
+        run-on: the router's host
+        warning: >-
           do not stop another process until you know what depends on it. Open any new port in the firewall, or clients
           cannot connect.
         if: {text: [address already in use]}
       - do: If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`.
         command: sudo systemctl edit ziti-router
-        machine: the router's host
+        run-on: the router's host
         if: {text: [permission denied]}
       - do: Correct the `listeners` entry according to the error in parentheses.
         command: sudo grep -n -A12 '^listeners' {.config|the configuration file}
-        machine: the router's host
+        run-on: the router's host
         if: {not-text: [address already in use]}
       - do: Start the router if systemd has not already restarted it.
         command: sudo systemctl start ziti-router
-        machine: the router's host
-    beside: On success, the router logs `created xgress listener`.
+        run-on: the router's host
+    see-also: On success, the router logs `created xgress listener`.
 
   - id: router-control-port-not-opened
     title: Router cannot start its control channel listener
     category: routers
     severity: critical
     program: router
-    attempt: open a port
+    operation: listen on a port
     texts:
       - error starting ctrl channel listener on %s (%s) # router/router.go, from 2.0.0-pre4
       - 'error loading ctrl listener config: %s' # router/env/config.go, from 2.0.0-pre4
@@ -393,25 +394,25 @@ signatures:
     steps:
       - do: Find the process that is using the port.
         command: sudo ss -ltnp 'sport = :{.port}'
-        machine: the router's host
+        run-on: the router's host
         if: {text: [address already in use]}
       - do: Free the port or correct the `ctrl.listeners` entry. A router that dials its controllers does not need one.
         command: sudo grep -n -A8 '^ctrl' {.config|the configuration file}
-        machine: the router's host
-        danger: >-
+        run-on: the router's host
+        warning: >-
           do not stop another process until you know what depends on it. Do not remove the entry unless the router can
           dial a controller.
       - do: Start the router if systemd has not already restarted it.
         command: sudo systemctl start ziti-router
-        machine: the router's host
+        run-on: the router's host
 
   - id: router-address-not-in-certificate
-    was: [router-side-start-failed]
+    aliases: [router-side-start-failed]
     title: Router's advertised address is not in its certificate's SANs
     category: routers
     severity: critical
     program: router
-    attempt: read the configuration
+    operation: load the configuration
     texts:
       - 'one or more advertise addresses are invalid: %s' # router/env/config.go, from 1.4.0
       - 'one or more advertise addresses are invalid: %s error: identity is not valid for provided host: [%s]. is valid for: [%s]' # router/env/config.go, from 1.4.0
@@ -430,34 +431,34 @@ signatures:
     steps:
       - do: Set `advertise` to a name listed in the message, then start the router.
         command: sudo grep -n advertise {.config|the configuration file}
-        machine: the router's host
-        danger: that name must still resolve to this router, or the router will be unreachable.
+        run-on: the router's host
+        warning: that name must still resolve to this router, or the router will be unreachable.
       - do: >-
           To use the new name, add it to `csr.sans` and restart the router with `--extend`, which the Linux package
           passes automatically. A controller must be reachable.
         command: sudo systemctl restart ziti-router
-        machine: the router's host
-        danger: restarting drops all connections through this router.
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
         versions: '>=1.5'
       - do: Wait for the router to log `enrollment extension done`.
         command: journalctl -u ziti-router -n 50 -f
-        machine: the router's host
+        run-on: the router's host
         versions: '>=1.5'
       - do: Set `advertise` to the new name and restart the router.
         command: sudo systemctl restart ziti-router
-        machine: the router's host
-        danger: restarting drops all connections through this router.
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
         versions: '>=1.5'
       - do: Add the name to `csr.sans` and issue a new enrollment token, because `--extend` has no effect in 1.4.
         command: ziti edge re-enroll edge-router {.router} -o {.file|a name for the token file}.jwt
-        danger: >-
+        warning: >-
           this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
           out until you enroll it with the new token, valid for 3 hours.
         versions: '>=1.4 <1.5'
       - do: Enroll the router with that token, then update `advertise` and start it.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
-        machine: the router's host
-        danger: >-
+        run-on: the router's host
+        warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
         versions: '>=1.4 <1.5'

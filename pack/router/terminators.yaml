@@ -1,3 +1,4 @@
+# Failures to create or remove terminators.
 version: 1
 
 signatures:
@@ -6,12 +7,12 @@ signatures:
     category: circuits
     severity: error
     program: router
-    attempt: host a service
+    operation: host a service
     texts:
       - no controller available, cannot create terminator # router/xgress_edge/hosted.go
       - error establishing terminator # router/xgress_edge/hosted.go, from 0.32.2
     capture: [terminatorId, routerId, service, serviceSessionToken, state, error]
-    normal: This is expected for a few seconds after the controller or router restarts.
+    harmless-note: This is expected for a few seconds after the controller or router restarts.
     harmless:
       - {start: 1m}
     retried: {limit: 10m, success: [router-reached-controller]}
@@ -28,12 +29,12 @@ signatures:
     steps:
       - do: Check that the controller is running, and start it if necessary.
         command: systemctl status ziti-controller
-        machine: the controller's host
+        run-on: the controller's host
       - do: Check that the controller is reachable at the address under `ctrl:` in the router's configuration.
         command: nc -vz {.controller|the controller's hostname} {.port}
-        machine: the router's host
+        run-on: the router's host
         stage: connect
-    beside: >-
+    see-also: >-
       Dials fail with `service … has no terminators` until the router logs `terminator established` with the same
       `terminatorId`.
 
@@ -42,11 +43,11 @@ signatures:
     category: circuits
     severity: error
     program: router
-    attempt: host a service
+    operation: host a service
     texts:
       - controller rejected create terminator, will retry on the next scan (in 2-3 minutes) # router/xgress_edge_tunnel/hosted.go, from 2.1.0-pre2
     capture: [routerId, terminatorId, service, result, errorCode, error]
-    normal: One occurrence is expected while policies are being created.
+    harmless-note: One occurrence is expected while policies are being created.
     retried: {subject: [service]}
     meaning: >-
       The router's built-in tunneler cannot host the service, for the reason in `error`. It retries every 2 to 3
@@ -69,7 +70,7 @@ signatures:
         command: ziti edge create service-policy {.policy} Bind --service-roles @{service} --identity-roles @{.router}
         if: {text: [invalid service]}
       - do: Wait up to 3 minutes for the router to retry.
-    beside: >-
+    see-also: >-
       The controller logs `responded with error` with the `routerId` and `terminatorId`. Before 2.1.0, the router
       logged nothing (openziti/ziti#4193).
 
@@ -78,7 +79,7 @@ signatures:
     category: circuits
     severity: error
     program: controller
-    attempt: host a service
+    operation: host a service
     texts:
       - selected terminator address conflicts with a terminator for a different binding # controller/handler_edge_ctrl/common.go
       - selected terminator address conflicts with a terminator for a different service # controller/handler_edge_ctrl/common.go
@@ -98,27 +99,27 @@ signatures:
         command: ziti fabric list terminators 'id="{terminatorId}"'
       - do: If the owner is running and hosting the service, stop the rejected router, which is a clone.
         command: sudo systemctl stop ziti-router
-        machine: the rejected router's host
-        danger: stopping the router drops all of its connections.
+        run-on: the rejected router's host
+        warning: stopping the router drops all of its connections.
       - do: >-
           Move the clone's cached data model aside and start it. The file is `edge.db` in the configuration or, by
           default, the configuration path plus `.proto.gzip`.
         command: sudo mv /var/lib/ziti-router/config.yml.proto.gzip /var/tmp/ && sudo systemctl start ziti-router
-        machine: the rejected router's host
-        danger: >-
+        run-on: the rejected router's host
+        warning: >-
           do not do this while the controller is down; the router cannot serve clients until it downloads a new model.
       - do: If the owner has been decommissioned, delete the terminator.
         command: ziti fabric delete terminator {terminatorId}
-        danger: if the owner is still running, clients will lose the service.
+        warning: if the owner is still running, clients will lose the service.
       - do: Wait a few minutes for a rejected router to retry, or restart a rejected hosting application.
-    beside: '`responded with error` follows, with `selected id conflicts with terminator for different …`.'
+    see-also: '`responded with error` follows, with `selected id conflicts with terminator for different …`.'
 
   - id: terminator-request-for-foreign-one
     title: Router tried to modify a terminator that it does not own
     category: circuits
     severity: warning
     program: controller
-    attempt: host a service
+    operation: host a service
     texts:
       - terminator not found # controller/handler_edge_ctrl/common.go
       - not allowed to operate on terminators on other routers # controller/handler_edge_ctrl/common.go
@@ -127,7 +128,7 @@ signatures:
       - router attempted to remove a terminator it does not own; rejected # controller/handler_ctrl/remove_terminator.go, from 1.6.20
       - router attempted to update a terminator it does not own; rejected # controller/handler_ctrl/update_terminator.go, from 1.6.20
     capture: [operation, terminatorId, terminator, sourceRouter, terminatorRouter, terminatorRouterId, routerId, rejected, sessionId, error]
-    normal: '`terminator not found` is expected when a hosting application disconnects.'
+    harmless-note: '`terminator not found` is expected when a hosting application disconnects.'
     harmless:
       - {when: {text: terminator not found}}
     retried: {}
@@ -152,7 +153,7 @@ signatures:
     category: circuits
     severity: warning
     program: router
-    attempt: host a service
+    operation: host a service
     texts:
       - remove terminator failed # router/xgress_edge/hosted.go, from 0.33.0
       - failure removing terminators (%s) # router/xgress_edge/hosted.go
@@ -161,7 +162,7 @@ signatures:
       - failed to remove terminator # router/xgress_edge/fabric.go, until 2.0.0-pre3
       - no controller available, unable to remove terminator # router/xgress_edge/fabric.go, until 2.0.0-pre3
     capture: [terminatorId, ctrlId, error]
-    normal: This is expected for a few minutes after many hosting applications restart.
+    harmless-note: This is expected for a few minutes after many hosting applications restart.
     harmless:
       - {stop: 30s}
     retried: {limit: 10m}
@@ -177,19 +178,19 @@ signatures:
     steps:
       - do: Check that the controller is running.
         command: systemctl status ziti-controller
-        machine: the controller's host
+        run-on: the controller's host
       - do: In an HA cluster, check that there is a leader.
         command: ziti agent cluster list
-        machine: any controller's host
+        run-on: any controller's host
       - do: Start the controller or restore quorum; the router retries automatically.
-    beside: Dials fail with `host for terminator address … not found`.
+    see-also: Dials fail with `host for terminator address … not found`.
 
   - id: host-silent-after-registration
     title: Router closed a terminator after its post-create inspect timed out
     category: circuits
     severity: error
     program: router
-    attempt: host a service
+    operation: host a service
     texts:
       - 'post-create inspect: timed out waiting for response, closing terminator' # router/xgress_edge/hosted.go, from 2.0.0-pre4
     capture: [terminatorId, connId]
@@ -203,16 +204,16 @@ signatures:
         check: read its log.
     steps:
       - do: Restart the hosting application to restore service for 10 minutes.
-        machine: the hosting tunneler's host
-        danger: restarting drops the application's connections.
+        run-on: the hosting tunneler's host
+        warning: restarting drops the application's connections.
       - do: Upgrade the router to 2.0.1 or later.
-        machine: the router's host
-        danger: upgrading restarts the router and drops its connections.
+        run-on: the router's host
+        warning: upgrading restarts the router and drops its connections.
         versions: '>=2.0.0 <2.0.1'
       - do: If the application uses Go SDK 1.1.0 to 1.5.3, upgrade it.
-        machine: the hosting tunneler's host
-        danger: upgrading restarts the application and drops its connections.
-    beside: >-
+        run-on: the hosting tunneler's host
+        warning: upgrading restarts the application and drops its connections.
+    see-also: >-
       At info level, `post-create inspect: sent inspect request` precedes `updated state` with reason `post-create
       inspect timed out`. Dials then fail with `service … has no terminators`. Fixed in 2.0.1 and 2.1.0
       (openziti/ziti#4011, #4031).
@@ -222,13 +223,13 @@ signatures:
     category: circuits
     severity: warning
     program: router
-    attempt: host a service
+    operation: host a service
     texts:
       - bind access lost while terminator setup, closing # router/xgress_edge/listener.go, from 2.0.0-pre1
       - {text: 'bind access to service lost, closing terminator', level: info} # router/xgress_edge/listener.go, from 2.0.1
       - {text: 'bind access lost on posture update, closing terminator', level: info} # router/state/manager.go, from 2.0.1
     capture: [serviceId, serviceName, terminatorId, identityId, connId, error]
-    normal: This is expected if an administrator just revoked the access.
+    harmless-note: This is expected if an administrator just revoked the access.
     meaning: The router closed the terminator and, in 2.0.1 and later, its active circuits.
     causes:
       - cause: The Bind policy was changed or deleted.
@@ -242,20 +243,20 @@ signatures:
         command: ziti edge create service-policy {.policy} Bind --service-roles @{serviceId} --identity-roles @{identityId}
       - do: If `error` names a posture check, look it up and bring the hosting device into compliance.
         command: ziti edge list posture-checks
-    beside: The hosting application's listener closes with `bind access lost`.
+    see-also: The hosting application's listener closes with `bind access lost`.
 
   - id: host-token-refused
     title: 'Router rejected a bind: invalid service session token'
     category: circuits
     severity: error
     program: router
-    attempt: host a service
+    operation: host a service
     texts:
       - unable to verify service session token # router/xgress_edge/listener.go, from 1.7.0
       - rejecting bind, invalid session type. expected %s, got %s # router/xgress_edge/listener.go, from 1.7.0
       - could not find api session for channel, unable to process bind message # router/xgress_edge/hosted.go, from 0.32.0-alpha-1
     capture: [connId, routerId, error]
-    normal: One occurrence per hosting application is expected after an upgrade.
+    harmless-note: One occurrence per hosting application is expected after an upgrade.
     retried: {}
     meaning: The router could not validate the hosting application's session, so it did not create a terminator.
     causes:
@@ -265,24 +266,24 @@ signatures:
         check: restarting the application fixes it.
     steps:
       - do: Restart the hosting application.
-        machine: the hosting tunneler's host
-        danger: restarting drops the application's connections.
+        run-on: the hosting tunneler's host
+        warning: restarting drops the application's connections.
       - do: If the error recurs, upgrade the application.
-        machine: the hosting tunneler's host
-        danger: upgrading restarts the application and drops its connections.
-    beside: The hosting application's bind fails with the same error.
+        run-on: the hosting tunneler's host
+        warning: upgrading restarts the application and drops its connections.
+    see-also: The hosting application's bind fails with the same error.
 
   - id: old-host-could-not-register
     title: Router failed to create a legacy terminator
     category: circuits
     severity: error
     program: router
-    attempt: host a service
+    operation: host a service
     texts:
       - edge channel closed while setting up terminator. cleaning up terminator now # router/xgress_edge/listener.go, until 1.8.0-pre5
       - error creating terminator # router/xgress_edge/listener.go, until 1.8.0-pre5
     capture: [connId, token, terminatorId, routerId, error]
-    normal: '`edge channel closed` only means that the hosting application disconnected.'
+    harmless-note: '`edge channel closed` only means that the hosting application disconnected.'
     harmless:
       - {when: {msg: edge channel closed while setting up terminator}}
     retried: {}
@@ -295,8 +296,8 @@ signatures:
     steps:
       - do: Troubleshoot the controller's reason, shown in the `error` field.
       - do: Upgrade the controller to match the routers' version.
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           back up the database first with `ziti agent controller snapshot-db FILE`. Clients cannot authenticate or
           dial while the controller restarts.
 
@@ -305,7 +306,7 @@ signatures:
     category: circuits
     severity: error
     program: router
-    attempt: run a router's tunneler
+    operation: run a router's tunneler
     texts:
       - stopping attempts to establish terminator, service not hostable # router/xgress_edge_tunnel/fabric.go, until 1.8.0-pre5
       - timeout waiting for response to create terminator request for terminator %s on service %s # router/xgress_edge_tunnel/fabric.go, until 1.8.0-pre5
@@ -314,7 +315,7 @@ signatures:
       - error while removing tunnel terminator # router/xgress_edge_tunnel/fabric.go, until 1.8.0-pre5
       - failed to send service list request to controller # router/xgress_edge_tunnel/fabric.go, until 1.8.0-pre5
     capture: [service, routerId, terminatorId, ctrlId, error]
-    normal: This is expected while the controller restarts.
+    harmless-note: This is expected while the controller restarts.
     harmless:
       - {stop: 30s}
     retried: {limit: 10m, success: [router-reached-controller]}
@@ -333,8 +334,8 @@ signatures:
       - do: Fix the problem shown in the `error` field; the router retries with backoff.
       - do: Once the cause is fixed, restart the router. It has stopped retrying, usually after 15 minutes of failures.
         command: sudo systemctl restart ziti-router
-        machine: the router's host
-        danger: restarting drops all connections through this router.
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
         if: {text: [stopping attempts]}
 
   - id: terminator-change-not-stored
@@ -342,7 +343,7 @@ signatures:
     category: circuits
     severity: warning
     program: router
-    attempt: host a service
+    operation: host a service
     texts:
       - terminator update failed # router/xgress_edge/listener.go
       - failed to update bind, no listener found # router/xgress_edge/listener.go
@@ -351,7 +352,7 @@ signatures:
       - send of health event failed # router/xgress_edge/listener.go
       - health event send failed # router/xgress_edge_tunnel/fabric.go
     capture: [terminator, precedence, cost, checkPassed, routerId, error]
-    normal: >-
+    harmless-note: >-
       `failed to update bind, no listener found` is harmless when `func` ends in `processHealthEvent`: 2.1.0-pre2 and
       earlier log it for every health report, and only the controller's health counters are affected. From
       `processUpdateBind`, it is harmless only while the application is disconnecting.
@@ -371,4 +372,4 @@ signatures:
         command: ziti edge list service terminators {.service}
       - do: If they are stale, check that the controller is running; the application's next update corrects them.
         command: systemctl status ziti-controller
-        machine: the controller's host
+        run-on: the controller's host

@@ -1,3 +1,4 @@
+# C SDK authentication and API session errors.
 version: 1
 
 signatures:
@@ -6,14 +7,14 @@ signatures:
     category: clients
     severity: error
     program: sdk-c
-    attempt: log in
+    operation: authenticate
     texts:
       - 'API request[/authenticate%s] failed code[INVALID_AUTH] message[%s]' # ziti-sdk-c/library/ziti_ctrl.c, from 1.3.3
       - failed to login to ctrl[%s] INVALID_AUTH[%s] %s # ziti-sdk-c/library/legacy_auth.c, from 1.1.0, until 1.11.1
       - INVALID_AUTH(The authentication request failed) # ziti-sdk-c/library/ziti_ctrl.c
       - 'auth error: The authentication request failed' # ziti-sdk-c/library/ziti.c, from 1.1.0
     capture: [controller]
-    normal: One occurrence is expected during re-authentication.
+    harmless-note: One occurrence is expected during re-authentication.
     retried: {limit: 10m, once: true}
     meaning: The controller rejected the identity's certificate. By design, it reports the reason only in its own log.
     causes:
@@ -27,7 +28,7 @@ signatures:
     steps:
       - do: Find the reason in the controller's log at the time of the failure.
         command: journalctl -u ziti-controller --since '10 minutes ago'
-        machine: the controller
+        run-on: the controller
       - do: Check that the identity exists and is enabled.
         command: ziti edge list identities 'name="{.identity}"' -j
       - do: If it was disabled by mistake, enable it; the client re-authenticates automatically.
@@ -38,20 +39,20 @@ signatures:
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token, using a new identity file name.
         command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
-        machine: the client, while the tunneler is running (with sudo on Linux)
-        danger: >-
+        run-on: the client, while the tunneler is running (with sudo on Linux)
+        warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
-    beside: >-
+    see-also: >-
       The controller logs `failed to find authenticator by fingerprint`, `identity is disabled`, `not allowed by auth
       policy` or `failed to verify expiration period`.
 
   - id: client-login-refused
-    vague: true
+    symptom: true
     title: Client failed to authenticate
     category: clients
     severity: error
     program: sdk-c
-    attempt: log in
+    operation: authenticate
     texts:
       - {text: 'auth error: %s', file: ziti-sdk-c/library/ziti.c} # from 1.1.0
       - failed to login to ctrl[%s] %s[%s] %s # ziti-sdk-c/library/legacy_auth.c, from 1.1.0, until 1.11.1
@@ -70,7 +71,7 @@ signatures:
       - 'forced session refresh did not start: %s/%s' # ziti-sdk-c/library/ziti.c
       - no auth method configured # ziti-sdk-c/library/external_auth.c, older releases
     capture: [identity, ctx, controller]
-    normal: >-
+    harmless-note: >-
       A burst is expected during re-authentication if `ziti_ctx[NAME] connected to controller` follows within seconds.
       `context is disabled` is expected for disabled identities.
     harmless:
@@ -100,14 +101,14 @@ signatures:
           Check whether the identity needs MFA or a browser login, or is disabled locally (enable it with
           `on_off_identity -i FILE -o t`).
         command: ziti-edge-tunnel tunnel_status
-        machine: the client (with sudo on Linux)
+        run-on: the client (with sudo on Linux)
       - do: Check that the controller is reachable; the client retries automatically.
         command: curl -k https://{.host}:{.port}/edge/client/v1/version
-        machine: the client
+        run-on: the client
         stage: connect
       - do: Find the reason in the controller's log at the time of the failure.
         command: journalctl -u ziti-controller --since '10 minutes ago'
-        machine: the controller
+        run-on: the controller
       - do: Check that the identity exists and is enabled.
         command: ziti edge list identities 'name="{.identity}"' -j
       - do: >-
@@ -117,21 +118,21 @@ signatures:
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token, using a new identity file name.
         command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
-        machine: the client, while the tunneler is running (with sudo on Linux)
-        danger: >-
+        run-on: the client, while the tunneler is running (with sudo on Linux)
+        warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
-    beside: >-
+    see-also: >-
       The controller logs `failed to find authenticator by fingerprint`, `identity is disabled`, `not allowed by auth
       policy` or `failed to verify expiration period`. To map the SDK's `ztx[N]` to an identity, look for `new channel
       for ztx[N] identity[NAME]`.
 
   - id: client-login-lost
-    vague: true
+    symptom: true
     title: Client's API session expired or could not be used
     category: clients
     severity: warning
     program: sdk-c
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - api session is no longer valid. Trying to re-auth # ziti-sdk-c/library/ziti.c, from 0.26.5
       - failed to get service updates err[%s/%s] from ctrl[%s] # ziti-sdk-c/library/ziti.c
@@ -140,7 +141,7 @@ signatures:
       - 'failed to get current edge routers: code[%s] %s/%s' # ziti-sdk-c/library/ziti.c, from 0.36.5
       - 'failed to get api session: %s/%s' # ziti-sdk-c/library/ziti.c, from 1.11.7
     capture: [ctx, controller]
-    normal: A burst is expected about once a night or after sleep.
+    harmless-note: A burst is expected about once a night or after sleep.
     retried: {limit: 10m}
     meaning: >-
       A periodic request for services, edge routers or identity data failed. `UNAUTHORIZED` means that the API session
@@ -156,7 +157,7 @@ signatures:
       - do: Wait a minute for `ziti_ctx[NAME] connected to controller`, which confirms recovery.
       - do: If the client does not recover, check that the controller is reachable.
         command: curl -k https://{.host}:{.port}/edge/client/v1/version
-        machine: the client
+        run-on: the client
         stage: connect
       - do: Check that the identity exists and is enabled.
         command: ziti edge list identities 'name="{.identity}"' -j
@@ -165,13 +166,13 @@ signatures:
     title: Client has no API session
     category: clients
     severity: warning
-    vague: true
+    symptom: true
     program: sdk-c
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - no API session # ziti-sdk-c/library/ziti_ctrl.c, from 0.26.17
     capture: [controller]
-    normal: A few occurrences are expected during authentication.
+    harmless-note: A few occurrences are expected during authentication.
     retried: {}
     meaning: >-
       The client tried to call the controller while unauthenticated. If this repeats every few seconds, the client is
@@ -184,18 +185,18 @@ signatures:
     steps:
       - do: Check whether the identity is waiting for MFA or a browser login.
         command: ziti-edge-tunnel tunnel_status
-        machine: the client (with sudo on Linux)
+        run-on: the client (with sudo on Linux)
       - do: Check that the controller is reachable.
         command: curl -k https://{.host}:{.port}/edge/client/v1/version
-        machine: the client
+        run-on: the client
       - do: If the controller responds but the error persists for minutes, restart the tunneler.
         command: sudo systemctl restart ziti-edge-tunnel
-        machine: the client (Linux package)
-        danger: restarting drops the connections of every identity on this tunneler.
+        run-on: the client (Linux package)
+        warning: restarting drops the connections of every identity on this tunneler.
       - do: Upgrade the tunneler to prevent a recurrence.
-        machine: the client
-        danger: upgrading restarts the tunneler and drops its connections.
-    beside: >-
+        run-on: the client
+        warning: upgrading restarts the tunneler and drops its connections.
+    see-also: >-
       Nearby lines show `UNAUTHORIZED` and `no api session token set for ziti_controller`. C SDK 1.15.0 fixed OIDC
       recovery after network failures (openziti/ziti-sdk-c#990), and 1.18.5 fixed stuck requests (#1117). The
       equivalent certificate authentication bug was still open in 1.18.1 (#1086).
@@ -205,7 +206,7 @@ signatures:
     category: clients
     severity: warning
     program: sdk-c
-    attempt: renew a login
+    operation: refresh an API session
     texts:
       - OIDC token refresh failed (%s/%s), attempt %s # ziti-sdk-c/library/ext_oidc.c, from 1.15.0
       - 'OIDC token refresh failed: %s %s [%s] %s' # ziti-sdk-c/library/ext_oidc.c, from 1.15.0
@@ -215,7 +216,7 @@ signatures:
       - 'failed to refresh API session: %s/%s, retry in %sms' # ziti-sdk-c/library/legacy_auth.c, from 1.1.0, until 1.11.1
       - canceling stale in-flight token refresh to force a new attempt # ziti-sdk-c/library/ext_oidc.c, from 1.18.5
     capture: [ctx, attempt]
-    normal: Occasional failures are expected after sleep.
+    harmless-note: Occasional failures are expected after sleep.
     retried: {limit: 10m}
     meaning: The client retries with backoff, and re-authenticates if the session expires first.
     causes:
@@ -224,26 +225,26 @@ signatures:
     steps:
       - do: Check that the controller is reachable, and the identity provider if one is used.
         command: curl -k https://{.host}:{.port}/edge/client/v1/version
-        machine: the client
+        run-on: the client
         stage: connect
       - do: If the identity uses an identity provider, log in again.
         command: ziti-edge-tunnel ext-jwt-login -i {.file|the full path of the identity file}
-        machine: the client (with sudo on Linux)
+        run-on: the client (with sudo on Linux)
         versions: '>=1.2'
-    beside: C SDK 1.15.0 fixes a related bug (openziti/ziti-sdk-c#990).
+    see-also: C SDK 1.15.0 fixes a related bug (openziti/ziti-sdk-c#990).
 
   - id: client-clock-wrong
     title: Clock skew between the client and the controller
     category: clients
     severity: warning
     program: sdk-c
-    attempt: log in
+    operation: authenticate
     texts:
       - local clock is %s seconds %s UTC (as reported by controller) # ziti-sdk-c/library/legacy_auth.c
       - session expired according to local clock # ziti-sdk-c/library/legacy_auth.c, from 1.11.2
       - api session is already expired according to local clock # ziti-sdk-c/library/legacy_auth.c, from 1.11.2
     capture: [seconds]
-    normal: '`session expired according to local clock` is expected after a long sleep.'
+    harmless-note: '`session expired according to local clock` is expected after a long sleep.'
     harmless:
       - {when: {msg: session expired according to local clock}}
       - {when: {msg: api session is already expired according to local clock}}
@@ -257,11 +258,11 @@ signatures:
     steps:
       - do: Compare the clocks. If every client reports skew, the controller's clock is wrong.
         command: timedatectl
-        machine: the client and on the controller
+        run-on: the client and on the controller
       - do: Enable NTP time synchronization.
         command: sudo timedatectl set-ntp true
-        machine: the host with the wrong clock
-        danger: >-
+        run-on: the host with the wrong clock
+        warning: >-
           moving a controller's clock forward can expire API sessions immediately, forcing clients to re-authenticate.
 
   - id: client-browser-login-needed
@@ -269,12 +270,12 @@ signatures:
     category: clients
     severity: warning
     program: edge-tunnel
-    attempt: log in through an identity provider
+    operation: authenticate with an identity provider
     texts:
       - {text: 'ztx[%s/%s] ext auth event received', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 1.2.0
       - 'ztx[%s] ext auth: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 1.2.0
     capture: [identity]
-    normal: >-
+    harmless-note: >-
       This is harmless if `authorization successful` follows immediately, meaning that a stored token was still valid.
     retried: {limit: 1h, success: [client-logged-in-by-browser], once: true}
     meaning: The identity has no services until the user logs in to the identity provider in a browser.
@@ -283,7 +284,7 @@ signatures:
     steps:
       - do: Log in from the desktop client, or open the URL that this command prints.
         command: ziti-edge-tunnel ext-jwt-login -i {.file|the full path of the identity file}
-        machine: the client (with sudo on Linux)
+        run-on: the client (with sudo on Linux)
         versions: '>=1.2'
 
   - id: client-browser-login-failed
@@ -291,7 +292,7 @@ signatures:
     category: clients
     severity: error
     program: sdk-c
-    attempt: log in through an identity provider
+    operation: authenticate with an identity provider
     texts:
       - 'failed to get external authentication token: %s/%s' # ziti-sdk-c/library/external_auth.c, from 1.1.0
       - redirect_uri was not called in time # ziti-sdk-c/library/ext_oidc.c, from 1.1.1
@@ -314,11 +315,11 @@ signatures:
     steps:
       - do: Log in again and complete the flow in the browser.
         command: ziti-edge-tunnel ext-jwt-login -i {.file|the full path of the identity file}
-        machine: the client (with sudo on Linux)
+        run-on: the client (with sudo on Linux)
         versions: '>=1.2'
       - do: If the identity provider accepts the login, find out why the controller rejects the token.
         command: journalctl -u ziti-controller --since '10 minutes ago'
-        machine: the controller
+        run-on: the controller
       - do: Compare the signer's issuer, audience and claims property with the token.
         command: ziti edge list ext-jwt-signers -j
       - do: Compare the identity's external ID with the token's user claim.
@@ -329,7 +330,7 @@ signatures:
     category: clients
     severity: error
     program: sdk-c
-    attempt: log in through an identity provider
+    operation: authenticate with an identity provider
     texts:
       - 'cannot continue auth: signer with id[%s] not found' # ziti-sdk-c/library/ziti.c, from 1.3.4
       - 'failed to configure external signer: %s' # ziti-sdk-c/library/external_auth.c, from 1.9.16
@@ -370,25 +371,25 @@ signatures:
         command: ziti edge list ext-jwt-signers -j
       - do: Check that the client can fetch the provider's OIDC discovery document.
         command: curl https://{.provider}/.well-known/openid-configuration
-        machine: the client
+        run-on: the client
       - do: Check whether the auth policy refers to a deleted signer.
         command: ziti edge list auth-policies
       - do: Set the missing values on the signer.
         command: ziti edge update ext-jwt-signer {.signer|the signer name} --external-auth-url {.url|the URL} --client-id {.clientid|the client ID}
-        danger: this affects every user of the signer; a wrong value locks them out.
+        warning: this affects every user of the signer; a wrong value locks them out.
 
   - id: client-oidc-login-not-served
     title: Client cannot use the controller's OIDC endpoint
     category: clients
     severity: error
     program: sdk-c
-    attempt: log in
+    operation: authenticate
     texts:
       - 'failed to configure OIDC[%s] (no more URLs to try): %s/%s' # ziti-sdk-c/library/oidc.c, from 1.9.14
       - oidc[internal] unexpected response code[%s] body=%s # ziti-sdk-c/library/oidc.c, from 1.9.14
       - 'oidc[internal] invalid OIDC config: %s and %s are required' # ziti-sdk-c/library/oidc.c
     capture: [url, code]
-    normal: One occurrence is expected while a controller restarts.
+    harmless-note: One occurrence is expected while a controller restarts.
     retried: {limit: 10m, once: true}
     meaning: The controller advertises OIDC, but discovery failed at the logged URL. The identity cannot authenticate.
     causes:
@@ -399,9 +400,9 @@ signatures:
     steps:
       - do: Request the OIDC discovery document, which should return 200.
         command: curl -ski https://{.controller|the controller's hostname}/oidc/.well-known/openid-configuration | head -1
-        machine: the client
+        run-on: the client
       - do: >-
           Allow `/oidc` through the proxy and firewall. If the `address` of the `edge-oidc` listener under `web` is
           wrong, correct it and restart the controllers one at a time.
-        machine: the controller
-    beside: '`using OIDC authentication method` precedes this error.'
+        run-on: the controller
+    see-also: '`using OIDC authentication method` precedes this error.'

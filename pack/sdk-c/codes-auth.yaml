@@ -1,3 +1,4 @@
+# C SDK error codes for authentication and authorization.
 version: 1
 
 signatures:
@@ -5,11 +6,11 @@ signatures:
     title: Client authentication failed (ZITI_AUTHENTICATION_FAILED)
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - {text: failed to authenticate, file: ziti-sdk-c/library/errors.c} # from 0.33.0
-    normal: A burst is expected during re-authentication if `ziti_ctx[NAME] connected to controller` follows.
+    harmless-note: A burst is expected during re-authentication if `ziti_ctx[NAME] connected to controller` follows.
     retried: {success: [client-reached-controller], once: true}
     meaning: >-
       The controller returned INVALID_AUTH, UNAUTHORIZED or REQUIRES_CERT_AUTH because it rejected the credentials or
@@ -23,31 +24,31 @@ signatures:
     steps:
       - do: If the error persists, find the reason in the controller's log.
         command: journalctl -u ziti-controller --since '10 minutes ago'
-        machine: the controller
+        run-on: the controller
       - do: Check that the identity exists, is enabled and has the right auth policy.
         command: ziti edge list identities 'name="{.identity}"' -j
       - do: >-
           If it is disabled, enable it with `POST identities/ID/enable` on the management API; re-enrollment is not
           needed.
-        danger: do not enable it until you know why it was disabled; its access may have been revoked on purpose.
+        warning: do not enable it until you know why it was disabled; its access may have been revoked on purpose.
       - do: If the certificate is no longer on record, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token, using a new identity file name.
         command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
-        machine: the client, while the tunneler is running (with sudo on Linux)
-        danger: >-
+        run-on: the client, while the tunneler is running (with sudo on Linux)
+        warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
 
   - id: sdk-code-not-authorized
     title: Client has no valid API session (ZITI_NOT_AUTHORIZED)
     category: clients
     severity: warning
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - not authorized # ziti-sdk-c/library/errors.c, from 0.33.0
       - Not Authorized # ziti-sdk-c/includes/ziti/error_defs.h, until 0.32.8
-    normal: A burst is expected during re-authentication.
+    harmless-note: A burst is expected during re-authentication.
     retried: {success: [client-reached-controller]}
     meaning: The client closes its edge router connections until it re-authenticates (error -15).
     causes:
@@ -59,18 +60,18 @@ signatures:
       - do: Wait a few seconds for `connected to controller`, which confirms that the identity has recovered.
       - do: If the error persists, read the preceding authentication messages.
         command: journalctl -u ziti-edge-tunnel -o cat -n 50
-        machine: the client (Linux package)
-    beside: Before C SDK 0.33.0, this code was also used for every authentication failure.
+        run-on: the client (Linux package)
+    see-also: Before C SDK 0.33.0, this code was also used for every authentication failure.
 
   - id: sdk-code-invalid-posture
     title: Device failed a posture check (ZITI_INVALID_POSTURE)
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - failed posture check # ziti-sdk-c/library/errors.c
-    normal: This is expected for a minute after sleep, until the device reports its posture again.
+    harmless-note: This is expected for a minute after sleep, until the device reports its posture again.
     retried: {}
     meaning: The service policy requires a posture check that this device does not pass (error -25).
     causes:
@@ -80,13 +81,13 @@ signatures:
       - do: List the posture checks to find the unmet requirement.
         command: ziti edge list posture-checks
       - do: Meet the requirement, for example by entering an MFA code, starting the process or updating the OS.
-        machine: the client
+        run-on: the client
 
   - id: sdk-code-mfa-exists
     title: MFA enrollment already exists (ZITI_MFA_EXISTS)
     category: clients
     severity: info
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - an MFA enrollment already exists # ziti-sdk-c/library/errors.c, from 0.22.0
@@ -98,7 +99,7 @@ signatures:
     title: Invalid MFA code (ZITI_MFA_INVALID_TOKEN)
     category: clients
     severity: warning
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - the token provided was invalid # ziti-sdk-c/library/errors.c, from 0.22.0
@@ -108,15 +109,15 @@ signatures:
     steps:
       - do: Wait for the next code and submit it.
         command: ziti-edge-tunnel submit_mfa -i {.file|the full path of the identity file} -c {.code}
-        machine: the client (with sudo on Linux)
+        run-on: the client (with sudo on Linux)
       - do: If every code is rejected, enable automatic time synchronization.
-        machine: the device with the authenticator app
+        run-on: the device with the authenticator app
 
   - id: sdk-code-mfa-not-enrolled
     title: MFA enrollment is incomplete (ZITI_MFA_NOT_ENROLLED)
     category: clients
     severity: warning
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - the current identity has not completed MFA enrollment # ziti-sdk-c/library/errors.c, from 0.22.0
@@ -127,11 +128,11 @@ signatures:
     steps:
       - do: Start MFA enrollment and add the secret to an authenticator app.
         command: ziti-edge-tunnel enable_mfa -i {.file|the full path of the identity file}
-        machine: the client (with sudo on Linux)
+        run-on: the client (with sudo on Linux)
       - do: Verify the enrollment with the first code.
         command: ziti-edge-tunnel verify_mfa -i {.file|the full path of the identity file} -c {.code}
-        machine: the client (with sudo on Linux)
-        danger: >-
+        run-on: the client (with sudo on Linux)
+        warning: >-
           store the recovery codes safely. If you lose both them and the authenticator, you are locked out until an
           administrator resets MFA.
 
@@ -139,11 +140,11 @@ signatures:
     title: Service, session or identity not found (ZITI_NOT_FOUND)
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - entity no longer exists or is no longer accessible # ziti-sdk-c/library/errors.c, from 0.22.4
-    normal: One occurrence is expected after a policy change, and the client retries.
+    harmless-note: One occurrence is expected after a policy change, and the client retries.
     retried: {}
     meaning: The entity was deleted or is no longer visible to this identity (error -29).
     causes:
@@ -154,18 +155,18 @@ signatures:
         command: ziti edge policy-advisor identities {.identity} {.service} -q
       - do: If it has access and the error persists, turn the identity off and on.
         command: ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o f && ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o t
-        machine: the client (with sudo on Linux)
-        danger: this drops all of the identity's connections, and the user must repeat any MFA or browser login.
+        run-on: the client (with sudo on Linux)
+        warning: this drops all of the identity's connections, and the user must repeat any MFA or browser login.
       - do: If the error still persists, restart the tunneler.
         command: sudo systemctl restart ziti-edge-tunnel
-        machine: the client (Linux package)
-        danger: restarting drops the connections of every identity on this tunneler.
+        run-on: the client (Linux package)
+        warning: restarting drops the connections of every identity on this tunneler.
 
   - id: sdk-code-disabled
     title: Identity is disabled in the client (ZITI_DISABLED)
     category: clients
     severity: info
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - ziti context is disabled # ziti-sdk-c/library/errors.c, from 0.26.0
@@ -175,7 +176,7 @@ signatures:
     title: API session is partially authenticated
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - api session is partially authenticated, waiting for auth query resolution # ziti-sdk-c/library/errors.c, from 0.26.5
@@ -185,20 +186,20 @@ signatures:
     steps:
       - do: Check whether the identity needs an MFA code or a browser login.
         command: ziti-edge-tunnel tunnel_status
-        machine: the client (with sudo on Linux)
+        run-on: the client (with sudo on Linux)
       - do: If it needs MFA, submit a code.
         command: ziti-edge-tunnel submit_mfa -i {.file|the full path of the identity file} -c {.code}
-        machine: the client (with sudo on Linux)
+        run-on: the client (with sudo on Linux)
       - do: If it needs a browser login, open the URL that this command prints.
         command: ziti-edge-tunnel ext-jwt-login -i {.file|the full path of the identity file}
-        machine: the client (with sudo on Linux)
+        run-on: the client (with sudo on Linux)
         versions: '>=1.2'
 
   - id: sdk-code-invalid-authenticator-type
     title: Controller cannot renew this type of authenticator
     category: clients
     severity: info
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - the authenticator could not be extended as it is the incorrect type # ziti-sdk-c/library/errors.c, from 0.28.3
@@ -210,7 +211,7 @@ signatures:
     title: Client certificate is unreadable or does not match its authenticator
     category: clients
     severity: warning
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - the authenticator could not be extended as the current client certificate does not match # ziti-sdk-c/library/errors.c, from 0.28.3
@@ -224,15 +225,15 @@ signatures:
     steps:
       - do: Check the certificate's subject and dates.
         command: openssl x509 -in {.file|the certificate file} -noout -subject -dates
-        machine: the client
+        run-on: the client
       - do: Retry with the correct certificate.
-        machine: the client
+        run-on: the client
 
   - id: sdk-code-invalid-cert-key-pair
     title: Certificate and private key do not match
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - the active certificate and key could not be set, invalid pair, or could not parse # ziti-sdk-c/library/errors.c, from 0.28.3
@@ -243,16 +244,16 @@ signatures:
     steps:
       - do: Compare the public key hashes, which must be identical.
         command: openssl x509 -noout -pubkey -in {.cert|the certificate} | sha256sum; openssl pkey -pubout -in {.key} | sha256sum
-        machine: the client
+        run-on: the client
       - do: Enroll again with the matching key and a new file name for `-i`.
         command: ziti-edge-tunnel enroll -j {.token|the token file without .jwt}.jwt -i {.new|a name for the identity file}.json -k {.key|the key file without .pem}.pem -c {.cert|the certificate file without .pem}.pem
-        machine: the client
+        run-on: the client
 
   - id: sdk-code-cert-in-use
     title: 'Enrollment failed: certificate already in use'
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - the provided certificate already in use # ziti-sdk-c/library/errors.c, from 1.2.1
@@ -263,14 +264,14 @@ signatures:
       - do: Find the identity that uses the certificate, giving the fingerprint in lower case without colons.
         command: openssl x509 -in {.cert|the certificate} -noout -fingerprint -sha1; ziti edge list authenticators 'certFingerprint="{.fingerprint}"'
       - do: Issue a separate key and certificate for this device, and enroll with them.
-        machine: the client
-        danger: do not delete the other identity to free the certificate; that locks out its device.
+        run-on: the client
+        warning: do not delete the other identity to free the certificate; that locks out its device.
 
   - id: sdk-code-cert-failed-validation
     title: 'Enrollment failed: certificate is not from a trusted CA'
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - the provided key/cert are invalid # ziti-sdk-c/library/errors.c, from 1.2.1
@@ -287,14 +288,14 @@ signatures:
         command: ziti edge list cas
       - do: If the CA is unverified, verify it with its certificate and key.
         command: ziti edge verify ca {.name|the CA name} --cacert {.ca|the CA}.pem --cakey {.ca|the CA}.key
-        machine: the host that holds that CA's key
-        danger: do not copy the CA's private key to another host to do this.
+        run-on: the host that holds that CA's key
+        warning: do not copy the CA's private key to another host to do this.
 
   - id: sdk-code-missing-cert-claim
     title: Client certificate is missing the externalId claim
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - the certificate is expected to contain an externalId but none was not found # ziti-sdk-c/library/errors.c, from 1.3.0
@@ -308,13 +309,13 @@ signatures:
       - do: Find the claim that the CA is configured to use.
         command: ziti edge list cas
       - do: Reissue the certificate with that claim, or correct the CA's setting.
-        danger: the setting applies to every identity from this CA, so changing it can lock out those that work.
+        warning: the setting applies to every identity from this CA, so changing it can lock out those that work.
 
   - id: sdk-code-external-login-required
     title: External login required (ZITI_EXTERNAL_LOGIN_REQUIRED)
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - identity required external login # ziti-sdk-c/library/errors.c, from 1.8.0
@@ -323,14 +324,14 @@ signatures:
       - cause: This is the first login, or the provider's token has expired.
     steps:
       - do: Log in through the application.
-        machine: the client
-    beside: C SDK applications log this error; ziti-edge-tunnel logs `ext auth event received` instead.
+        run-on: the client
+    see-also: C SDK applications log this error; ziti-edge-tunnel logs `ext auth event received` instead.
 
   - id: sdk-code-already-enrolled
     title: Identity is already enrolled (ZITI_ALREADY_ENROLLED)
     category: clients
     severity: warning
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - identity already enrolled # ziti-sdk-c/library/errors.c, from 1.9.19
@@ -341,16 +342,16 @@ signatures:
     steps:
       - do: Use the existing identity file instead of enrolling again.
         command: sudo ls -l /opt/openziti/etc/identities
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
       - do: If there is no identity file, add the controller by URL and log in to the identity provider.
         command: ziti-edge-tunnel add -i {.newname|a new name} -u https://{.host}:{.port}
-        machine: the client, while the tunneler is running (with sudo on Linux)
+        run-on: the client, while the tunneler is running (with sudo on Linux)
 
   - id: sdk-code-enrollment-not-allowed
     title: Enrollment is not allowed (ZITI_ENROLLMENT_NOT_ALLOWED)
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - identity enrollment not allowed # ziti-sdk-c/library/errors.c, from 1.9.19
@@ -365,7 +366,7 @@ signatures:
         command: ziti edge create identity {.name|a name for the identity} -o {.file|a name for the token file}.jwt
       - do: If all of the provider's users should get identities, enable enrollment on the signer.
         command: ziti edge update ext-jwt-signer {.name|the signer name} --enroll-to-cert
-        danger: >-
+        warning: >-
           anyone who can log in to the provider will be able to create an identity. Get the network administrator's
           approval first.
         versions: '>=2.0'
@@ -374,11 +375,11 @@ signatures:
     title: Edge router rejected a refreshed API session
     category: clients
     severity: warning
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - API session is invalid # ziti-sdk-c/library/errors.c, from 1.11.8
-    normal: One occurrence is expected after sleep, a controller restart or a session refresh.
+    harmless-note: One occurrence is expected after sleep, a controller restart or a session refresh.
     retried: {success: [client-reached-controller, client-reached-router]}
     meaning: >-
       The client closes the connection and reconnects with its current API session (ZITI_API_SESSION_INVALID, error

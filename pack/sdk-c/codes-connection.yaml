@@ -1,3 +1,4 @@
+# C SDK error codes for connections.
 version: 1
 
 signatures:
@@ -5,12 +6,12 @@ signatures:
     title: Controller is unavailable (ZITI_CONTROLLER_UNAVAILABLE)
     category: clients
     severity: warning
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - ziti controller is not available # ziti-sdk-c/library/errors.c, from 0.33.0
       - Ziti Controller is not available # ziti-sdk-c/includes/ziti/error_defs.h, until 0.32.8
-    normal: This is expected for a minute after startup or sleep.
+    harmless-note: This is expected for a minute after startup or sleep.
     retried: {limit: 10m, success: [client-reached-controller]}
     meaning: The client did not get a usable response from the controller (error -16).
     causes:
@@ -19,16 +20,16 @@ signatures:
     steps:
       - do: Check that the controller is reachable.
         command: curl -k https://{.host}:{.port}/edge/client/v1/version
-        machine: the client
+        run-on: the client
       - do: Read the preceding log line for the underlying DNS, network, TLS or API error.
         command: journalctl -u ziti-edge-tunnel -o cat -n 50
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
 
   - id: sdk-code-gateway-unavailable
     title: No edge router is available (ZITI_GATEWAY_UNAVAILABLE)
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - ziti edge router is not available # ziti-sdk-c/library/errors.c, from 0.33.0
@@ -47,18 +48,18 @@ signatures:
         command: ziti edge policy-advisor identities {.identity} {.service} -q
       - do: If an allowed router is down and was not stopped on purpose, start it.
         command: sudo systemctl start ziti-router
-        machine: the router's host
+        run-on: the router's host
       - do: >-
           If no router is allowed, add one to the identity's edge router policy or the service's service edge router
           policy.
         command: ziti edge list edge-router-policies; ziti edge list service-edge-router-policies
-        danger: widening a policy gives more clients access to that router.
+        warning: widening a policy gives more clients access to that router.
 
   - id: sdk-code-service-unavailable
     title: Service is not available to the identity
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - service not available # ziti-sdk-c/library/errors.c, from 0.33.0
@@ -78,7 +79,7 @@ signatures:
         command: ziti edge list service-policies
       - do: If the identity should have access, add a matching role attribute to its existing ones.
         command: ziti edge update identity {.identity} -a {.old-role},{.new-role}
-        danger: >-
+        warning: >-
           this replaces all role attributes, so omitting one revokes its access; `ziti edge list identities` shows the
           current list. Check what else the new attribute grants.
 
@@ -86,7 +87,7 @@ signatures:
     title: Peer closed the connection (ZITI_EOF)
     category: clients
     severity: info
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - {text: end of data, file: ziti-sdk-c/library/errors.c} # from 0.33.0
@@ -97,12 +98,12 @@ signatures:
     title: Client operation timed out (ZITI_TIMEOUT)
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - operation did not complete in time # ziti-sdk-c/library/errors.c, from 0.33.0
       - Operation did not complete in time # ziti-sdk-c/includes/ziti/error_defs.h, until 0.32.8
-    normal: One timeout after sleep or a network change is harmless if the next attempt succeeds.
+    harmless-note: One timeout after sleep or a network change is harmless if the next attempt succeeds.
     retried: {}
     meaning: The client received no response before its deadline (error -20).
     causes:
@@ -111,23 +112,23 @@ signatures:
     steps:
       - do: Read the preceding log line to find out what timed out.
         command: journalctl -u ziti-edge-tunnel -o cat -n 50
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
       - do: If the client had no edge router, check that one is online.
         command: ziti edge list edge-routers
       - do: If a router was connected, check the load on the hosting application and its backend server.
         command: uptime
-        machine: the hosting tunneler's host
+        run-on: the hosting tunneler's host
 
   - id: sdk-code-connabort
     title: Client lost its edge router connection (ZITI_CONNABORT)
     category: clients
     severity: warning
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - connection to edge router terminated # ziti-sdk-c/library/errors.c, from 0.33.0
       - Connection to edge router terminated # ziti-sdk-c/includes/ziti/error_defs.h, until 0.32.8
-    normal: This is expected after sleep or a planned restart.
+    harmless-note: This is expected after sleep or a planned restart.
     retried: {limit: 10m, success: [client-reached-router]}
     meaning: The connection to the edge router closed unexpectedly (error -21).
     causes:
@@ -141,11 +142,11 @@ signatures:
     title: Client is in an invalid state (ZITI_INVALID_STATE)
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - {text: invalid state, file: ziti-sdk-c/library/errors.c}
-    normal: This is expected during startup or re-authentication.
+    harmless-note: This is expected during startup or re-authentication.
     retried: {success: [client-reached-controller]}
     meaning: The identity was not authenticated at the time, or the application used a closed connection (error -22).
     causes:
@@ -158,16 +159,16 @@ signatures:
     steps:
       - do: Check whether the identity is authenticated or is waiting for MFA or a browser login.
         command: ziti-edge-tunnel tunnel_status
-        machine: the client (with sudo on Linux)
+        run-on: the client (with sudo on Linux)
       - do: If it is not authenticated, read the preceding authentication messages.
         command: journalctl -u ziti-edge-tunnel -o cat -n 50
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
 
   - id: sdk-code-crypto-fail
     title: End-to-end encryption failed (ZITI_CRYPTO_FAIL)
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - {text: crypto failure, file: ziti-sdk-c/library/errors.c}
@@ -177,22 +178,22 @@ signatures:
     steps:
       - do: Read the preceding log line to tell a method mismatch from a missing key.
         command: journalctl -u ziti-edge-tunnel -o cat -n 50
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
       - do: Check whether the service requires encryption.
         command: ziti edge list services 'name="{.service}"'
       - do: Use the same version and encryption mode on the client and the hosting application.
-        machine: the client and the hosting tunneler
-        danger: upgrading restarts the application and drops its connections.
+        run-on: the client and the hosting tunneler
+        warning: upgrading restarts the application and drops its connections.
 
   - id: sdk-code-conn-closed
     title: Connection to the service was closed (ZITI_CONN_CLOSED)
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - connection is closed # ziti-sdk-c/library/errors.c
-    normal: For an established connection, this is a normal close.
+    harmless-note: For an established connection, this is a normal close.
     retried: {}
     meaning: The edge router or the hosting application rejected the dial (error -24).
     causes:
@@ -200,13 +201,13 @@ signatures:
     steps:
       - do: Troubleshoot the error after `reason=` in the preceding log line.
         command: journalctl -u ziti-edge-tunnel -o cat -n 50
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
 
   - id: sdk-code-alloc-failed
     title: Client is out of memory (ZITI_ALLOC_FAILED)
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - memory allocation failed # ziti-sdk-c/library/errors.c, from 1.3.2
@@ -217,15 +218,15 @@ signatures:
     steps:
       - do: Check free memory and the largest processes.
         command: free -m; ps aux --sort=-rss | head
-        machine: the client
+        run-on: the client
       - do: Add memory to the host or container, or stop unneeded processes.
-        machine: the client
+        run-on: the client
 
   - id: sdk-code-not-supported
     title: Edge router does not support posture data (ZITI_NOT_SUPPORTED)
     category: clients
     severity: info
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - Operation is not supported # ziti-sdk-c/library/errors.c, from 1.18.1
@@ -235,7 +236,7 @@ signatures:
     title: Client received an unmapped controller error (ZITI_WTF)
     category: clients
     severity: warning
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - 'WTF: programming error' # ziti-sdk-c/library/errors.c
@@ -251,4 +252,4 @@ signatures:
     steps:
       - do: Troubleshoot the code in the preceding `unmapped error code` message.
         command: journalctl -u ziti-edge-tunnel -o cat -n 50
-        machine: the client (Linux package)
+        run-on: the client (Linux package)

@@ -1,3 +1,4 @@
+# C SDK error codes for configuration and enrollment.
 version: 1
 
 signatures:
@@ -5,7 +6,7 @@ signatures:
     title: Identity file not found (ZITI_CONFIG_NOT_FOUND)
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - configuration not found # ziti-sdk-c/library/errors.c, from 0.33.0
@@ -17,24 +18,24 @@ signatures:
     steps:
       - do: Check that the file exists and who owns it.
         command: sudo ls -l {.file|the full path of the identity file}
-        machine: the client
+        run-on: the client
       - do: If the file was moved or is unreadable, correct the path or its permissions.
-        machine: the client
+        run-on: the client
       - do: If it was deleted, restore it from a backup such as `FILE.bak`; the private key is stored nowhere else.
-        machine: the client
+        run-on: the client
       - do: If there is no backup, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token, using a new identity file name.
         command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
-        machine: the client, while the tunneler is running (with sudo on Linux)
-        danger: >-
+        run-on: the client, while the tunneler is running (with sudo on Linux)
+        warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
 
   - id: sdk-code-jwt-not-found
     title: Enrollment token not found (ZITI_JWT_NOT_FOUND)
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - {text: JWT not found, file: ziti-sdk-c/library/errors.c} # until 1.1.5
@@ -44,13 +45,13 @@ signatures:
     steps:
       - do: Correct the path to the JWT file.
         command: ls -l {.file|the full path of the token file}
-        machine: the client
+        run-on: the client
 
   - id: sdk-code-jwt-invalid
     title: Enrollment token is invalid (ZITI_JWT_INVALID)
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - JWT not accepted by controller # ziti-sdk-c/library/errors.c
@@ -63,26 +64,26 @@ signatures:
     steps:
       - do: Look for an identity file from an earlier attempt, and use it if it exists.
         command: sudo ls -l /opt/openziti/etc/identities
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
       - do: Check that the identity exists and whether it has a pending enrollment.
         command: ziti edge list enrollments; ziti edge list identities 'name="{.identity}"'
       - do: If a pending enrollment blocks a new token with ENROLLMENT_EXISTS, delete it.
         command: ziti edge delete enrollment {.id|the enrollment ID}
-        danger: >-
+        warning: >-
           this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
       - do: Issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token, using a new identity file name.
         command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
-        machine: the client, while the tunneler is running (with sudo on Linux)
-        danger: >-
+        run-on: the client, while the tunneler is running (with sudo on Linux)
+        warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
 
   - id: sdk-code-jwt-invalid-format
     title: Enrollment token is malformed (ZITI_JWT_INVALID_FORMAT)
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - JWT has invalid format # ziti-sdk-c/library/errors.c, until 1.1.5
@@ -92,14 +93,14 @@ signatures:
     steps:
       - do: 'Check that the file holds the complete JWT: one line containing two dots.'
         command: cat {.file|the full path of the token file}
-        machine: the client
-        danger: do not share the output; anyone with the token can enroll as this identity.
+        run-on: the client
+        warning: do not share the output; anyone with the token can enroll as this identity.
 
   - id: sdk-code-pkcs7-asn1-parsing-failed
     title: Client cannot parse the controller's CA bundle
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - PKCS7/ASN.1 parsing failed # ziti-sdk-c/library/errors.c
@@ -110,13 +111,13 @@ signatures:
     steps:
       - do: Check that the controller returns a long base64 string rather than a web page.
         command: curl -k https://{.host}:{.port}/.well-known/est/cacerts
-        machine: the client
+        run-on: the client
 
   - id: sdk-code-jwt-verification-failed
     title: Enrollment JWT verification failed
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - JWT verification failed # ziti-sdk-c/library/errors.c, until 1.1.5
@@ -130,18 +131,18 @@ signatures:
     steps:
       - do: Read the preceding log line for the underlying error.
         command: journalctl -u ziti-edge-tunnel -o cat -n 50
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
       - do: Check which certificate is served at the controller's address.
         command: openssl s_client -connect {.host}:{.port} -showcerts </dev/null
-        machine: the client
+        run-on: the client
       - do: Once the controller is reachable, retry with the same token before it expires.
-        machine: the client
+        run-on: the client
 
   - id: sdk-code-enrollment-method-unsupported
     title: Unsupported enrollment method
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - unsupported enrollment method # ziti-sdk-c/library/errors.c, from 1.2.0, until 1.5.7
@@ -153,15 +154,15 @@ signatures:
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token.
         command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
-        machine: the client, while the tunneler is running (with sudo on Linux)
-        danger: >-
+        run-on: the client, while the tunneler is running (with sudo on Linux)
+        warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
 
   - id: sdk-code-enrollment-certificate-required
     title: Enrollment requires a client certificate
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - enrollment method requires certificate # ziti-sdk-c/library/errors.c
@@ -173,13 +174,13 @@ signatures:
     steps:
       - do: Enroll again with your key, your certificate and a new file name for `-i`.
         command: ziti-edge-tunnel enroll -j {.token|the token file without .jwt}.jwt -i {.new|a name for the identity file}.json -k {.key|the key file without .pem}.pem -c {.cert|the certificate file without .pem}.pem
-        machine: the client
+        run-on: the client
 
   - id: sdk-code-key-generation-failed
     title: Client could not generate a private key
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - error generating private key # ziti-sdk-c/library/errors.c
@@ -189,13 +190,13 @@ signatures:
     steps:
       - do: Read the preceding `tlsuv` messages for the reason.
         command: journalctl -u ziti-edge-tunnel -o cat -n 50
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
 
   - id: sdk-code-key-load-failed
     title: Client cannot load its private key (ZITI_KEY_LOAD_FAILED)
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - error loading TLS key # ziti-sdk-c/library/errors.c
@@ -207,16 +208,16 @@ signatures:
     steps:
       - do: Check that the file exists, is readable by the client and contains a key.
         command: sudo ls -l {.file|the full path of the key file}; sudo head -1 {.file|the full path of the key file}
-        machine: the client
+        run-on: the client
       - do: Correct the path, the permissions or the security module's PIN.
-        machine: the client
-        danger: do not delete the key; it cannot be recreated. Too many wrong PINs can lock a security module.
+        run-on: the client
+        warning: do not delete the key; it cannot be recreated. Too many wrong PINs can lock a security module.
 
   - id: sdk-code-csr-generation-failed
     title: Client could not generate a CSR
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - error generating a CSR # ziti-sdk-c/library/errors.c
@@ -226,13 +227,13 @@ signatures:
     steps:
       - do: Read the preceding `tlsuv` messages for the reason.
         command: journalctl -u ziti-edge-tunnel -o cat -n 50
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
 
   - id: sdk-code-invalid-config
     title: Identity file is invalid (ZITI_INVALID_CONFIG)
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
     texts:
       - configuration is invalid # ziti-sdk-c/library/errors.c, from 0.33.0
@@ -244,12 +245,12 @@ signatures:
     steps:
       - do: Back up the identity file.
         command: sudo cp -pn {.file|the full path of the identity file} {.file|the full path of the identity file}.damaged
-        machine: the client
-        danger: do not delete the file; it may hold the only copy of the private key.
+        run-on: the client
+        warning: do not delete the file; it may hold the only copy of the private key.
       - do: Restore the `.bak` copy that the tunneler keeps next to the file.
         command: sudo test -s {.file|the full path of the identity file}.bak && sudo systemctl stop ziti-edge-tunnel && sudo cp -p {.file|the full path of the identity file}.bak {.file|the full path of the identity file}; sudo systemctl start ziti-edge-tunnel
-        machine: the client (Linux package)
-        danger: >-
+        run-on: the client (Linux package)
+        warning: >-
           this restarts the tunneler and drops every identity's connections. A copy that predates the last certificate
           renewal will fail to authenticate.
         versions: '>=1.5'
@@ -257,6 +258,6 @@ signatures:
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token, using a new identity file name.
         command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
-        machine: the client, while the tunneler is running (with sudo on Linux)
-        danger: >-
+        run-on: the client, while the tunneler is running (with sudo on Linux)
+        warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.

@@ -1,3 +1,4 @@
+# C SDK errors when calling the controller.
 version: 1
 
 signatures:
@@ -5,17 +6,17 @@ signatures:
     title: Client's TLS handshake with the controller failed
     category: clients
     severity: warning
-    vague: true
+    symptom: true
     program: sdk-c
-    attempt: call the controller's API
-    texts: # tlsuv gives this error for a TLS handshake that fails, and for nothing else in a connection that begins
+    operation: call the controller's API
+    texts: # while connecting, tlsuv returns this error only for a failed TLS handshake
       - 'request[%s] failed: %s(software caused connection abort)' # ziti-sdk-c/library/ziti_ctrl.c, from 1.9.6
       - 'request failed: %s(software caused connection abort)' # ziti-sdk-c/library/ziti_ctrl.c, from 0.28.10, until 1.9.5
       - CONTROLLER_UNAVAILABLE(software caused connection abort) # ziti-sdk-c/library/ziti_ctrl.c
       - 'CONTROLLER_UNAVAILABLE[%s] software caused connection abort' # ziti-sdk-c/library/ziti.c
       - 'failed to get controller version: %s/software caused connection abort' # ziti-sdk-c/library/ziti.c, from 1.1.0
     capture: [controller, path]
-    normal: This is expected for a minute or two after startup, sleep or a network change.
+    harmless-note: This is expected for a minute or two after startup, sleep or a network change.
     retried: {limit: 10m}
     meaning: >-
       The controller's port is reachable, but the handshake was aborted, usually because the client does not trust the
@@ -34,17 +35,17 @@ signatures:
       - do: Look for a preceding `tlsuv` message, which gives the reason.
       - do: Check the issuer and dates of the certificate served at the controller's address.
         command: openssl s_client -connect {.host}:{.port} -showcerts </dev/null
-        machine: the client
+        run-on: the client
         stage: tls
       - do: If you are enrolling by URL, add the network's CA to the system trust store, or enroll with a JWT instead.
-        machine: the client
-        danger: >-
+        run-on: the client
+        warning: >-
           install only a CA that you received from the network administrator; the host will trust everything that it
           signs.
         stage: tls
       - do: If the controller's certificate has expired, renew it.
         stage: tls
-    beside: >-
+    see-also: >-
       At the same time, the controller logs a TLS handshake error, such as `remote error` with `unknown certificate`.
 
   - id: client-controller-unreachable
@@ -52,7 +53,7 @@ signatures:
     category: clients
     severity: warning
     program: sdk-c
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - 'request[%s] failed: %s(%s)' # ziti-sdk-c/library/ziti_ctrl.c, from 1.9.6
       - 'request failed: %s(%s)' # ziti-sdk-c/library/ziti_ctrl.c, from 0.28.10, until 1.9.5
@@ -61,10 +62,10 @@ signatures:
       - Ziti controller init failed # ziti-sdk-c/library/ziti.c, older releases
       - empty endpoints map # ziti-sdk-c/library/ziti_ctrl.c
       - empty new controller list # ziti-sdk-c/library/ziti_ctrl.c
-      - {text: 'failed to get list of HA controllers: %s', weak: true} # ziti-sdk-c/library/ziti_ctrl.c
+      - {text: 'failed to get list of HA controllers: %s', generic: true} # ziti-sdk-c/library/ziti_ctrl.c
       - failed to list HA controllers %s/%s # ziti-sdk-c/library/ziti.c
     capture: [controller, path]
-    normal: This is expected for a minute or two after startup, sleep or a network change.
+    harmless-note: This is expected for a minute or two after startup, sleep or a network change.
     harmless:
       - {then: [client-reached-router], within: 1m} # the network is back
     retried: {limit: 10m}
@@ -89,30 +90,30 @@ signatures:
     steps:
       - do: Test the controller's API.
         command: curl -k https://{.host}:{.port}/edge/client/v1/version
-        machine: the client
+        run-on: the client
       - do: Look for a preceding `tlsuv` message, which gives the reason.
       - do: Test the controller's hostname and port, and review any firewalls and proxies.
         command: nc -vz {.host} {.port}
-        machine: the client
+        run-on: the client
         stage: connect
       - do: Check that the controller is running.
         command: systemctl status ziti-controller
-        machine: the controller
+        run-on: the controller
         stage: connect
-    beside: The controller logs either nothing or a TLS handshake error at the same time.
+    see-also: The controller logs either nothing or a TLS handshake error at the same time.
 
   - id: client-no-controller-online
     title: Client has no controllers online
     category: clients
     severity: error
     program: sdk-c
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - no controllers are online # ziti-sdk-c/library/ziti_ctrl.c, from 1.1.0
       - no valid controllers found # ziti-sdk-c/library/ziti.c, from 1.1.0
       - no ziti controller endpoints # ziti-sdk-c/library/ziti_ctrl.c, from 1.1.0
     capture: [controller]
-    normal: >-
+    harmless-note: >-
       This is harmless if requests succeed within a minute or two. With a single controller, it follows every failed
       request.
     retried: {limit: 10m}
@@ -126,26 +127,26 @@ signatures:
     steps:
       - do: Check that a controller is reachable.
         command: curl -k https://{.host}:{.port}/edge/client/v1/version
-        machine: the client
+        run-on: the client
       - do: Restore the network or start the controller; the client retries automatically.
         command: sudo systemctl start ziti-controller
-        machine: the controller
+        run-on: the controller
       - do: If the controller has moved, point its old DNS name at the new address.
       - do: If you cannot keep the old name, stop the tunneler to edit the identity file.
         command: sudo systemctl stop ziti-edge-tunnel
-        machine: the client (Linux package)
-        danger: stopping the tunneler drops the connections of all of its identities.
+        run-on: the client (Linux package)
+        warning: stopping the tunneler drops the connections of all of its identities.
       - do: Back up the identity file, update the host and port in `ztAPI` and `ztAPIs`, then start the tunneler.
         command: sudo cp -pn {.file|the full path of the identity file} {.file|the full path of the identity file}.old
-        machine: the client (Linux package)
-        danger: keep the backup; the file holds the only copy of the private key.
+        run-on: the client (Linux package)
+        warning: keep the backup; the file holds the only copy of the private key.
 
   - id: client-tls-handshake-failed
     title: Client's TLS handshake with a controller or router failed
     category: clients
     severity: warning
     program: sdk-c
-    attempt: open a TLS connection
+    operation: open a TLS connection
     texts:
       - 'TLS handshake failed: %s' # tlsuv/src/tlsuv.c, from 0.27.0
       - 'handshake failed on TLS stream[%s]: %s' # tlsuv/src/http.c, from 0.40.10
@@ -181,22 +182,22 @@ signatures:
     steps:
       - do: Check the issuer and dates of the server's certificate.
         command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates
-        machine: the client
+        run-on: the client
         stage: tls
       - do: If it has expired or was not issued by the network's CA, replace it.
-        machine: the controller or router named in the message
+        run-on: the controller or router named in the message
         stage: tls
       - do: If a proxy or antivirus product issued it, exempt the address from TLS inspection.
         stage: tls
       - do: Re-enroll a client only if it was offline during a CA rotation.
-    beside: The server logs a matching handshake error at the same time.
+    see-also: The server logs a matching handshake error at the same time.
 
   - id: client-controller-error-answer
     title: Controller rejected a client API request
     category: clients
     severity: info
     program: sdk-c
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - API request[%s] failed code[%s] message[%s] # ziti-sdk-c/library/ziti_ctrl.c, from 1.3.3
     capture: [controller, path, code]
@@ -206,9 +207,9 @@ signatures:
     title: Client received an unmapped error code from the controller
     category: clients
     severity: warning
-    vague: true
+    symptom: true
     program: sdk-c
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - 'unmapped error code: %s' # ziti-sdk-c/library/ziti_ctrl.c
     capture: [code]
@@ -250,7 +251,7 @@ signatures:
         if: {text: [INVALID_FIELD]}
       - do: Delete the expired enrollment, using its ID from `ziti edge list enrollments`.
         command: ziti edge delete enrollment {.id|the enrollment ID}
-        danger: >-
+        warning: >-
           this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
         if: {text: [ENROLLMENT_EXPIRED]}
       - do: Issue a new enrollment token, valid for 30 minutes.
@@ -258,18 +259,18 @@ signatures:
         if: {text: [ENROLLMENT_EXPIRED]}
       - do: Find out which controllers are disconnected.
         command: ziti agent cluster list
-        machine: one of the controllers
+        run-on: one of the controllers
         if: {text: [CLUSTER_NO_LEADER]}
       - do: Read the controller's log for details.
         command: journalctl -u ziti-controller --since '10 minutes ago'
-        machine: the controller
+        run-on: the controller
 
   - id: client-strange-controller-answer
     title: Client received an unexpected response from the controller's address
     category: clients
     severity: warning
     program: sdk-c
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - 'received unexpected content: %s' # ziti-sdk-c/library/ziti_ctrl.c, from 1.3.3
       - error parsing response data for req[%s] # ziti-sdk-c/library/ziti_ctrl.c, from 0.24.0
@@ -292,20 +293,20 @@ signatures:
     steps:
       - do: Check that the address returns the controller's version.
         command: curl -k https://{.host}:{.port}/edge/client/v1/version
-        machine: the client
+        run-on: the client
       - do: >-
           If another server responds, route the address directly to the controller, without a web proxy or captive
           portal.
       - do: If the controller responds correctly, upgrade the client.
-        machine: the client
-        danger: upgrading restarts the tunneler and drops its connections.
+        run-on: the client
+        warning: upgrading restarts the tunneler and drops its connections.
 
   - id: client-controller-address-changed
     title: Client switched controller endpoints
     category: clients
     severity: info
     program: sdk-c
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - controller supplied new address[%s] # ziti-sdk-c/library/ziti_ctrl.c, from 0.26.21
       - switching to endpoint[%s] # ziti-sdk-c/library/ziti_ctrl.c, from 1.1.0

@@ -1,3 +1,4 @@
+# C SDK dial errors.
 version: 1
 
 signatures:
@@ -5,15 +6,15 @@ signatures:
     title: Tunneler failed to dial a service
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: edge-tunnel
-    attempt: dial a service
+    operation: dial a service
     texts:
       - 'ziti dial failed: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c
       - 'failed to establish ziti connection: %s(%s)' # ziti-sdk-c/library/zitilib.c, older releases
       - ziti_dial failed # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_cbs.c
     capture: [reason]
-    normal: This is expected for a few seconds after sleep or a network change, provided that later dials succeed.
+    harmless-note: This is expected for a few seconds after sleep or a network change, provided that later dials succeed.
     retried: {success: [client-reached-router]}
     meaning: >-
       An intercepted connection could not reach its service. This message has only the error code; the preceding C SDK
@@ -42,20 +43,20 @@ signatures:
     steps:
       - do: Find the service and the reason in the preceding log lines.
         command: journalctl -u ziti-edge-tunnel -o cat | grep -B 3 'ziti dial failed'
-        machine: the client (Linux package)
-    beside: The application sees a refused connection. Successful dials are not logged at INFO level.
+        run-on: the client (Linux package)
+    see-also: The application sees a refused connection. Successful dials are not logged at INFO level.
 
   - id: client-dial-no-terminators
     title: 'Dial failed: service has no terminators'
     category: clients
     severity: error
     program: sdk-c
-    attempt: dial a service
+    operation: dial a service
     texts:
       - failed to connect, reason=service %s has no terminators # ziti-sdk-c/library/connect.c
       - failed to connect, reason=service %s has no terminators for instanceId %s # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, marker, service, serviceId]
-    normal: This is expected for a few seconds after the hosting application or its router restarts.
+    harmless-note: This is expected for a few seconds after the hosting application or its router restarts.
     retried: {subject: [service, serviceId]}
     meaning: No identity is currently hosting the service, or none is bound under the requested instance ID.
     causes:
@@ -73,20 +74,20 @@ signatures:
         command: ziti edge list terminators 'service.name="{service}"'
       - do: If there are none, start the hosting tunneler or application.
         command: sudo systemctl start ziti-edge-tunnel
-        machine: the hosting tunneler's host, if it is ziti-edge-tunnel
+        run-on: the hosting tunneler's host, if it is ziti-edge-tunnel
       - do: If it is already running, check that its identity has Bind permission.
         command: ziti edge policy-advisor services {service} -q
       - do: If the identity should host the service but lacks permission, create a Bind policy.
         command: ziti edge create service-policy {.policy} Bind --identity-roles '@{.host}' --service-roles '@{service}'
-        danger: grant Bind only to the intended identity; whoever holds it can receive the service's traffic.
+        warning: grant Bind only to the intended identity; whoever holds it can receive the service's traffic.
       - do: Check that the service has a host config, which tunnelers require.
         command: ziti edge list service configs {service} -j
       - do: >-
           Make `dialOptions.identity` in the intercept config match `listenOptions.identity` or
           `bindUsingEdgeIdentity` in the host config.
-        danger: these configs apply to every client and host of the service, so a mistake breaks it for all of them.
+        warning: these configs apply to every client and host of the service, so a mistake breaks it for all of them.
         if: {text: [for instanceId]}
-    beside: >-
+    see-also: >-
       The controller logs the same error in `responded with error`, with the `routerId`. On the hosting tunneler, look
       for `unable to host service` or `failed to get session for service`. The Go SDK and `ziti tunnel` wrap it in
       `tunnel failed`.
@@ -96,11 +97,11 @@ signatures:
     category: clients
     severity: error
     program: sdk-c
-    attempt: dial a service
+    operation: dial a service
     texts:
       - failed to connect, reason=service %s has no online terminators for instanceId %s # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, marker, service, serviceId]
-    normal: This is expected for a few seconds while a router or the controller restarts.
+    harmless-note: This is expected for a few seconds while a router or the controller restarts.
     retried: {subject: [service, serviceId]}
     meaning: The service has terminators, but all of their routers are disconnected from the controller.
     causes:
@@ -113,20 +114,20 @@ signatures:
         command: ziti edge list edge-routers
       - do: Start the router, or restore its connection to the controller.
         command: sudo systemctl start ziti-router
-        machine: that router's host
+        run-on: that router's host
       - do: Give the hosting identity access to a second router for redundancy.
-    beside: The controller logs the routers' disconnects shortly before.
+    see-also: The controller logs the routers' disconnects shortly before.
 
   - id: client-dial-circuit-failed
     title: 'Dial failed: exceeded maximum retries creating circuit'
     category: clients
     severity: error
     program: sdk-c
-    attempt: dial a service
+    operation: dial a service
     texts:
       - failed to connect, reason=exceeded maximum [%s] retries creating circuit [c/%s] (%s) # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, marker, service, circuitId, routerId]
-    normal: One occurrence is expected just after a hosting application disconnects.
+    harmless-note: One occurrence is expected just after a hosting application disconnects.
     retried: {subject: [service]}
     meaning: >-
       The controller found a terminator and a path, but every attempt to create the circuit failed. The final error
@@ -144,15 +145,15 @@ signatures:
     steps:
       - do: Find the failed connection in the hosting tunneler's log.
         command: journalctl -u ziti-edge-tunnel -o cat | grep hosted_service
-        machine: the hosting tunneler's host (ziti-edge-tunnel)
+        run-on: the hosting tunneler's host (ziti-edge-tunnel)
       - do: Look up the backend address in the service's host config.
         command: ziti edge list service configs {service} -j
       - do: Test that address and port.
         command: nc -vz {.address} {.port}
-        machine: the hosting tunneler's host
+        run-on: the hosting tunneler's host
       - do: Start the backend server, or correct its address in the host config.
-        danger: the host config applies to every host of the service, so a mistake breaks all of them.
-    beside: >-
+        warning: the host config applies to every host of the service, so a mistake breaks all of them.
+    see-also: >-
       `[c/…]` and `[s/…]` hold the `circuitId`, and `[r/…]` the `routerId`, used in controller and router logs. The
       hosting tunneler logs `connect to … failed` with the service name and the client's identity.
 
@@ -161,12 +162,12 @@ signatures:
     category: clients
     severity: error
     program: sdk-c
-    attempt: dial a service
+    operation: dial a service
     texts:
       - 'failed to connect, reason=timeout waiting for message reply: %s' # ziti-sdk-c/library/connect.c
       - failed to connect, reason=no controller available, cannot create circuit # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, marker, service]
-    normal: One or two failures are expected while a controller restarts.
+    harmless-note: One or two failures are expected while a controller restarts.
     retried: {}
     meaning: >-
       The router accepted the dial but could not get a circuit created. The client's network and policies are not at
@@ -179,14 +180,14 @@ signatures:
     steps:
       - do: Check that the controller is running.
         command: systemctl status ziti-controller
-        machine: the controller
+        run-on: the controller
       - do: In an HA cluster, check that there is a leader.
         command: ziti agent cluster list
-        machine: one of the controllers
+        run-on: one of the controllers
       - do: Check that the router is online.
         command: ziti edge list edge-routers
       - do: Leave routers and clients running during the outage so that existing connections survive.
-    beside: >-
+    see-also: >-
       The router logs `failed to dial fabric` or `no controller available, cannot create circuit` with the same
       `connId`. Because the router waits 30 seconds and the client only 10, the client usually logs `failed to
       establish connection to service[…] in 10s` instead.
@@ -196,12 +197,12 @@ signatures:
     category: clients
     severity: error
     program: sdk-c
-    attempt: dial a service
+    operation: dial a service
     texts:
       - failed to connect, reason=no policies provide access # ziti-sdk-c/library/connect.c
       - 'failed to connect, reason=%s policies failed: %s' # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, marker, service, policy]
-    normal: This is expected for a few seconds after a policy is created, because routers receive it later than clients.
+    harmless-note: This is expected for a few seconds after a policy is created, because routers receive it later than clients.
     retried: {subject: [service]}
     meaning: >-
       The edge router rejected the dial because the identity has no Dial policy for the service, or the device fails
@@ -221,8 +222,8 @@ signatures:
         if: {text: [policies failed]}
       - do: If the identity should have access but has no Dial policy, create one.
         command: ziti edge create service-policy {.policy} Dial --identity-roles '@{.identity}' --service-roles '@{service}'
-        danger: this grants access immediately, so confirm first that the identity is meant to have it.
-    beside: >-
+        warning: this grants access immediately, so confirm first that the identity is meant to have it.
+    see-also: >-
       The router logs `access denied` with the `connId` and `identityId`. This applies only to OIDC API sessions; with
       legacy ones, the client logs `failed to get 'Dial' session`.
 
@@ -231,13 +232,13 @@ signatures:
     category: clients
     severity: warning
     program: sdk-c
-    attempt: dial a service
+    operation: dial a service
     texts:
       - failed to connect, reason=invalid session # ziti-sdk-c/library/connect.c
       - session for service[%s] became invalid # ziti-sdk-c/library/connect.c
       - failed to connect after %s retries # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, marker, service]
-    normal: One occurrence is expected after a policy change.
+    harmless-note: One occurrence is expected after a policy change.
     retried: {subject: [service]}
     meaning: >-
       The client's cached session for the service was revoked by a policy change, a posture change or the end of its
@@ -252,27 +253,27 @@ signatures:
         command: ziti edge policy-advisor identities {.identity} {service} -q
       - do: If it has access, turn the identity off and on.
         command: ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o f && ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o t
-        machine: the client (with sudo on Linux)
-        danger: this drops all of the identity's connections, and the user must repeat any MFA or browser login.
+        run-on: the client (with sudo on Linux)
+        warning: this drops all of the identity's connections, and the user must repeat any MFA or browser login.
       - do: If the client is an SDK application rather than a tunneler, restart it.
-        machine: the client
-        danger: restarting drops the application's connections.
-    beside: The controller logs `responded with error` with `invalid session`.
+        run-on: the client
+        warning: restarting drops the application's connections.
+    see-also: The controller logs `responded with error` with `invalid session`.
 
   - id: client-dial-no-edge-router
     title: 'Dial timed out: no suitable edge router'
-    vague: true
+    symptom: true
     category: clients
     severity: error
     program: sdk-c
-    attempt: dial a service
+    operation: dial a service
     texts:
       - 'connect timeout: no suitable edge router for service[%s]' # ziti-sdk-c/library/connect.c, from 0.35.3
       - 'connect timeout: no suitable edge router' # ziti-sdk-c/library/connect.c, until 0.35.2
       - 'bind timeout: no suitable edge router' # ziti-sdk-c/library/connect.c, older releases
       - channel did not connect in time # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, service]
-    normal: This is expected for a few seconds after startup or sleep.
+    harmless-note: This is expected for a few seconds after startup or sleep.
     harmless:
       - {start: 1m}
     retried: {success: [client-reached-router]}
@@ -289,12 +290,12 @@ signatures:
         command: ziti edge list edge-routers 'name="{.router}"' -j
       - do: Test that address, and fix DNS or the firewall if it is unreachable.
         command: nc -vz {.host} {.port}
-        machine: the client
+        run-on: the client
       - do: If they have no router in common, allow the identity to use an online router.
         command: ziti edge create edge-router-policy {.policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
       - do: Allow the service to use the same router.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles '@{service}' --edge-router-roles '@{.router}'
-    beside: >-
+    see-also: >-
       `ziti dial failed: operation did not complete in time` follows. The routers log nothing because the client never
       reached them.
 
@@ -303,7 +304,7 @@ signatures:
     category: clients
     severity: error
     program: sdk-c
-    attempt: dial a service
+    operation: dial a service
     texts:
       - failed to establish connection to service[%s] in %ss on ch[%s] # ziti-sdk-c/library/connect.c, from 0.36.1
       - failed to establish connection in %sms on ch[%s] # ziti-sdk-c/library/connect.c, from 0.26.15, until 0.35.2
@@ -322,12 +323,12 @@ signatures:
     steps:
       - do: Search the hosting tunneler's log for this connection's marker.
         command: journalctl -u ziti-edge-tunnel -o cat | grep -F -e '{marker}'
-        machine: the hosting tunneler's host (ziti-edge-tunnel)
+        run-on: the hosting tunneler's host (ziti-edge-tunnel)
       - do: If the dial never arrived there, check the controller.
         command: systemctl status ziti-controller
-        machine: the controller
+        run-on: the controller
       - do: If replies arrive but are late, raise `connectTimeoutSeconds` in the intercept config.
-    beside: >-
+    see-also: >-
       `ch[N] (ROUTER) new channel` maps the channel number to a router. The router's `connId` is the N in
       `conn[Z.N/…]`.
 
@@ -336,11 +337,11 @@ signatures:
     category: clients
     severity: error
     program: sdk-c
-    attempt: dial a service
+    operation: dial a service
     texts:
       - ziti context is not authenticated, cannot connect to service[%s] # ziti-sdk-c/library/connect.c, from 0.23.0
     capture: [ctx, connId, service]
-    normal: This is expected during startup, after sleep or while re-authenticating.
+    harmless-note: This is expected during startup, after sleep or while re-authenticating.
     retried: {success: [client-reached-controller]}
     meaning: The identity had no API session when it dialed the service.
     causes:
@@ -350,16 +351,16 @@ signatures:
     steps:
       - do: Check whether the identity is waiting for MFA or a browser login.
         command: ziti-edge-tunnel tunnel_status
-        machine: the client (with sudo on Linux)
+        run-on: the client (with sudo on Linux)
       - do: If it is not, read the preceding log lines to find out why authentication failed.
-    beside: '`ziti dial failed: invalid state` follows.'
+    see-also: '`ziti dial failed: invalid state` follows.'
 
   - id: client-dial-not-permitted
     title: Identity is not authorized to dial the service
     category: clients
     severity: error
     program: sdk-c
-    attempt: dial a service
+    operation: dial a service
     texts:
       - not authorized to Dial # ziti-sdk-c/library/connect.c, from 0.30.5
       - service[%s] is not available for ztx[%s] # ziti-sdk-c/library/connect.c, from 0.33.0
@@ -376,21 +377,21 @@ signatures:
         command: ziti edge policy-advisor identities {identity} {service} -q
       - do: If the identity should have access, create a Dial policy.
         command: ziti edge create service-policy {.policy} Dial --identity-roles '@{identity}' --service-roles '@{service}'
-        danger: this grants access immediately, so confirm first that the identity is meant to have it.
-    beside: The dial never reaches a router, and the controller logs nothing at INFO level.
+        warning: this grants access immediately, so confirm first that the identity is meant to have it.
+    see-also: The dial never reaches a router, and the controller logs nothing at INFO level.
 
   - id: client-session-refused
     title: Client could not get a session for the service
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
-    attempt: dial a service
+    operation: dial a service
     texts:
       - 'failed to get ''%s'' session for service[%s]: %s(%s)' # ziti-sdk-c/library/connect.c, from 0.30.1
       - 'failed to load service[%s]: %s/%s' # ziti-sdk-c/library/connect.c, from 0.33.0
     capture: [ctx, connId, service, code]
-    normal: A single UNAUTHORIZED is expected during re-authentication.
+    harmless-note: A single UNAUTHORIZED is expected during re-authentication.
     harmless:
       - {when: {text: UNAUTHORIZED}, then: [client-reached-controller], within: 5m}
     retried: {subject: [service]}
@@ -422,14 +423,14 @@ signatures:
       - do: Allow the service to use the same router.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles '@{service}' --edge-router-roles '@{.router}'
         if: {text: [NO_EDGE_ROUTERS_AVAILABLE]}
-    beside: In C SDK 1.3.3 and later, `API request[/sessions] failed code[…]` precedes this error.
+    see-also: In C SDK 1.3.3 and later, `API request[/sessions] failed code[…]` precedes this error.
 
   - id: client-dial-no-routers-for-service
     title: No edge routers are available for the service
     category: clients
     severity: error
     program: sdk-c
-    attempt: dial a service
+    operation: dial a service
     texts:
       - no edge routers available for service[%s] session[%s] # ziti-sdk-c/library/connect.c
     capture: [ctx, connId, service, sessionId]
@@ -446,9 +447,9 @@ signatures:
         command: ziti edge list edge-routers
       - do: If a common router is down, start it.
         command: sudo systemctl start ziti-router
-        machine: that router's host
+        run-on: that router's host
       - do: If there is no common router, allow the identity to use an online one.
         command: ziti edge create edge-router-policy {.policy} --identity-roles '@{.identity}' --edge-router-roles '@{.router}'
       - do: Allow the service to use the same router.
         command: ziti edge create service-edge-router-policy {.policy} --service-roles '@{service}' --edge-router-roles '@{.router}'
-    beside: '`ziti dial failed: ziti edge router is not available` follows.'
+    see-also: '`ziti dial failed: ziti edge router is not available` follows.'

@@ -1,3 +1,4 @@
+# C SDK connections to edge routers.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: clients
     severity: warning
     program: sdk-c
-    attempt: connect to an edge router
+    operation: connect to an edge router
     texts:
       - failed to connect to ER[%s] [%s/%s] # ziti-sdk-c/library/channel.c, from 0.32.4
       - ch[%s] failed to connect [%s/%s] # ziti-sdk-c/library/connect.c, until 0.36.4
@@ -17,7 +18,7 @@ signatures:
       - failed to connect [%s/%s] # ziti-sdk-c/library/channel.c, older releases
       - ziti context is not authenticated, delaying re-connect # ziti-sdk-c/library/channel.c, older releases
     capture: [router, channel]
-    normal: This is expected for routers that serve other sites. Retries back off to 160 seconds.
+    harmless-note: This is expected for routers that serve other sites. Retries back off to 160 seconds.
     retried: {limit: 10m, subject: [channel], once: true}
     meaning: The connection to this router failed. Traffic uses other edge routers if any are available.
     causes:
@@ -36,25 +37,25 @@ signatures:
         command: ziti edge list edge-routers 'name="{router}"' -j
       - do: Test the address, and fix DNS or the firewall if it is unreachable.
         command: nc -vz {.host} {.port}
-        machine: the client
+        run-on: the client
         stage: connect
       - do: Ignore the error if that address is meant only for other sites.
       - do: If the address is wrong, correct `advertise` in the router's configuration and restart the router.
         command: sudo systemctl restart ziti-router
-        machine: that router's host
-        danger: restarting drops all connections through this router.
-    beside: A deleted router stays in the client's list until the next refresh.
+        run-on: that router's host
+        warning: restarting drops all connections through this router.
+    see-also: A deleted router stays in the client's list until the next refresh.
 
   - id: client-tls-connection-broke
     title: Client's TLS connection dropped
     category: clients
     severity: warning
     program: sdk-c
-    attempt: keep a TLS connection
+    operation: maintain a TLS connection
     texts:
       - 'TLS read %s(%s)' # tlsuv/src/tls_link.c
       - 'openssl read[%s]: %s/%s' # tlsuv/src/openssl/engine.c
-    normal: This is expected after sleep, a network change or a planned restart.
+    harmless-note: This is expected after sleep, a network change or a planned restart.
     retried: {limit: 10m, once: true}
     meaning: >-
       An established connection to a controller or edge router closed. This message gives the reason, and the
@@ -64,16 +65,16 @@ signatures:
     title: Client disconnected from an edge router
     category: clients
     severity: warning
-    vague: true
+    symptom: true
     program: sdk-c
-    attempt: keep a connection to an edge router
+    operation: maintain an edge router connection
     texts:
       - disconnected from edge router[%s] %s(%s) # ziti-sdk-c/library/channel.c, from 1.6.4
       - {text: 'channel disconnected [%s/%s]', level: info} # ziti-sdk-c/library/channel.c, from 0.36.4
       - write failed [%s/%s] # ziti-sdk-c/library/channel.c
       - {text: 'ztx[%s] router %s disconnected', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
     capture: [router, channel, identity]
-    normal: This is expected after sleep, a network change or a planned restart.
+    harmless-note: This is expected after sleep, a network change or a planned restart.
     retried: {limit: 10m, subject: [channel], once: true}
     meaning: All service connections that used this router were dropped.
     causes:
@@ -84,19 +85,19 @@ signatures:
       - do: Wait a few seconds for `connected. EdgeRouter version`, which confirms recovery.
       - do: If the same router keeps disconnecting, check its log and the network path to it.
         command: journalctl -u ziti-router --since '1 hour ago'
-        machine: that router's host
+        run-on: that router's host
 
   - id: client-edge-router-hung-up
     title: Edge router connection closed before the hello response
     category: clients
     severity: warning
-    vague: true
+    symptom: true
     program: sdk-c
-    attempt: connect to an edge router
+    operation: connect to an edge router
     texts:
       - failed to receive Hello response due to %s(%s) # ziti-sdk-c/library/channel.c
     capture: [router, channel]
-    normal: This is expected after sleep, a network change or a router restart.
+    harmless-note: This is expected after sleep, a network change or a router restart.
     retried: {limit: 10m, once: true}
     meaning: The client reached the router, but the connection closed before the router accepted its API session.
     causes:
@@ -108,20 +109,20 @@ signatures:
       - do: Wait a few seconds for `connected. EdgeRouter version`, which confirms recovery.
       - do: If the error persists, read the router's log.
         command: journalctl -u ziti-router --since '1 hour ago'
-        machine: that router's host
+        run-on: that router's host
 
   - id: client-edge-router-refuses
     title: Edge router rejected the client's API session
     category: clients
     severity: error
     program: sdk-c
-    attempt: connect to an edge router
+    operation: connect to an edge router
     texts:
       - 'connect rejected: %s %s[%s]' # ziti-sdk-c/library/channel.c, from 1.18.1
       - 'failed to update token: %s' # ziti-sdk-c/library/channel.c, from 1.1.0
       - api session invalidated, while connecting # ziti-sdk-c/library/channel.c, from 0.26.5
     capture: [router, channel]
-    normal: One occurrence is expected just after authentication or a controller restart.
+    harmless-note: One occurrence is expected just after authentication or a controller restart.
     retried: {limit: 10m, once: true}
     meaning: The client cannot use any service through this router.
     causes:
@@ -134,12 +135,12 @@ signatures:
         command: ziti edge list edge-routers 'name="{router}"'
       - do: If only this router rejects it, look for control channel errors in the router's log.
         command: journalctl -u ziti-router --since '1 hour ago'
-        machine: that router's host
+        run-on: that router's host
       - do: If every router rejects it, turn the identity off and on to re-authenticate.
         command: ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o f && ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o t
-        machine: the client (with sudo on Linux)
-        danger: this drops all of the identity's connections, and the user must repeat any MFA or browser login.
-    beside: >-
+        run-on: the client (with sudo on Linux)
+        warning: this drops all of the identity's connections, and the user must repeat any MFA or browser login.
+    see-also: >-
       Often the client logs no error, only repeated `connected. EdgeRouter version` and `channel disconnected` in the
       same second. The router logs `no api session found for token` or `invalid client certificate for api session`.
 
@@ -148,11 +149,11 @@ signatures:
     category: clients
     severity: warning
     program: sdk-c
-    attempt: keep a connection to an edge router
+    operation: maintain an edge router connection
     texts:
       - no read/write traffic on channel since before latency probe was sent, closing channel # ziti-sdk-c/library/channel.c, from 0.31.1
     capture: [channel]
-    normal: One occurrence is expected after sleep.
+    harmless-note: One occurrence is expected after sleep.
     retried: {limit: 10m, once: true}
     meaning: A latency probe went unanswered, so the client closed the connection and is reconnecting.
     causes:
@@ -164,18 +165,18 @@ signatures:
       - do: If this recurs at regular intervals, raise the idle timeout on the firewall.
       - do: If other clients are affected, read the router's log.
         command: journalctl -u ziti-router --since '1 hour ago'
-        machine: that router's host
+        run-on: that router's host
 
   - id: client-slow-uplink
     title: Client's writes to an edge router are delayed
     category: clients
     severity: warning
     program: sdk-c
-    attempt: carry data
+    operation: forward data
     texts:
       - write delay = %s q=%s qs=%s # ziti-sdk-c/library/channel.c, from 0.31.1
     capture: [channel]
-    normal: An isolated occurrence is expected during a large transfer.
+    harmless-note: An isolated occurrence is expected during a large transfer.
     retried: {noise: 5}
     meaning: Outgoing data was queued for more than a second.
     causes:
@@ -184,16 +185,16 @@ signatures:
     steps:
       - do: Measure latency and packet loss to the router.
         command: ping -c 20 {.host}
-        machine: the client
+        run-on: the client
       - do: Look for large transfers by other applications, which are the usual cause.
-        machine: the client
+        run-on: the client
 
   - id: client-waits-for-login-before-routers
     title: Client is delaying router connections until it authenticates
     category: clients
     severity: info
     program: sdk-c
-    attempt: connect to an edge router
+    operation: connect to an edge router
     texts:
       - ztx[%s] is not fully authenticated (auth_state[%s]), delaying re-connect # ziti-sdk-c/library/channel.c, from 1.1.0
       - ziti context is not fully authenticated # ziti-sdk-c/library/channel.c, from 0.26.5, until 1.6.3
@@ -207,10 +208,10 @@ signatures:
     category: clients
     severity: info
     program: sdk-c
-    attempt: log in
+    operation: authenticate
     texts:
       - starting to re-auth with ctlr[%s] # ziti-sdk-c/library/ziti.c, until 0.34
-    normal: This is expected at startup and whenever the API session expires.
+    harmless-note: This is expected at startup and whenever the API session expires.
     meaning: Older clients log this as a warning. The following lines show the result.
 
   - id: client-edge-router-removed
@@ -218,11 +219,11 @@ signatures:
     category: clients
     severity: info
     program: sdk-c
-    attempt: connect to an edge router
+    operation: connect to an edge router
     texts:
       - 'removing channel[%s]: no longer available' # ziti-sdk-c/library/ziti.c, from 0.26.0
       - ztx[%s] router %s removed # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 0.17.14
       - no edge routers found # ziti-sdk-c/library/ziti.c
     capture: [router, identity]
     meaning: The router was deleted, or policies no longer allow the identity to use it.
-    beside: If no routers remain, dials fail with `no suitable edge router`.
+    see-also: If no routers remain, dials fail with `no suitable edge router`.

@@ -1,3 +1,4 @@
+# C SDK enrollment errors.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: clients
     severity: error
     program: sdk-c
-    attempt: enrol a device
+    operation: enroll an identity
     texts:
       - failed to verify JWT signature # ziti-sdk-c/library/ziti_enroll.c
     meaning: >-
@@ -21,7 +22,7 @@ signatures:
     steps:
       - do: Check which certificate is served at the controller's address.
         command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -subject -issuer -dates
-        machine: the client
+        run-on: the client
       - do: >-
           If a proxy or antivirus product issued it, exempt the address from TLS inspection and retry with the same
           token.
@@ -29,21 +30,21 @@ signatures:
           If the controller's certificate changed, delete the old enrollment, using its ID from `ziti edge list
           enrollments`.
         command: ziti edge delete enrollment {.id|the enrollment ID}
-        danger: >-
+        warning: >-
           this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
       - do: Issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: In an HA cluster, upgrade any client whose C SDK is older than 1.3.5.
-        machine: the client
-        danger: upgrading restarts the tunneler and drops its connections.
-    beside: '`failed to fetch CA bundle` and error -103 or -4079 follow from the same cause.'
+        run-on: the client
+        warning: upgrading restarts the tunneler and drops its connections.
+    see-also: '`failed to fetch CA bundle` and error -103 or -4079 follow from the same cause.'
 
   - id: enroll-controller-unreachable
     title: Client cannot reach the controller to enroll
     category: clients
     severity: error
     program: sdk-c
-    attempt: enrol a device
+    operation: enroll an identity
     texts:
       - failed to fetch CA bundle # ziti-sdk-c/library/ziti_enroll.c, from 1.2.0
       - 'enrollment failed: CONTROLLER_UNAVAILABLE(%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
@@ -57,16 +58,16 @@ signatures:
     steps:
       - do: Test the controller URL from the token.
         command: curl -k https://{.host}:{.port}/edge/client/v1/version
-        machine: the client
+        run-on: the client
       - do: Restore connectivity, then retry with the same token.
 
   - id: enroll-refused
     title: Client enrollment failed
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk-c
-    attempt: enrol a device
+    operation: enroll an identity
     texts:
       - 'failed to enroll with controller: %s' # ziti-sdk-c/library/ziti_enroll.c
       - 'enrollment failed: %s(%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c
@@ -88,7 +89,7 @@ signatures:
     steps:
       - do: Look for an identity file from an earlier attempt that consumed the token, and use it.
         command: sudo ls -l /opt/openziti/etc/identities
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
         if: {text: [INVALID_ENROLLMENT_TOKEN, not accepted]}
       - do: Check that the certificate's CA is registered and verified.
         command: ziti edge list cas
@@ -97,19 +98,19 @@ signatures:
         command: ziti edge list enrollments
       - do: If the token has expired or is lost, delete the enrollment; an identity can have only one.
         command: ziti edge delete enrollment {.id|the enrollment ID}
-        danger: >-
+        warning: >-
           this invalidates its token. Delete only this identity's enrollment, and only if no user is about to use it.
       - do: Issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-    beside: The controller logs the rejection at the same time.
+    see-also: The controller logs the rejection at the same time.
 
   - id: enroll-input-unusable
-    vague: true
+    symptom: true
     title: 'Enrollment failed: invalid token, key or option'
     category: clients
     severity: error
     program: sdk-c
-    attempt: enrol a device
+    operation: enroll an identity
     texts:
       - jwt input lacks a dot # ziti-sdk-c/library/ziti_enroll.c, from 0.26.13
       - key is required # ziti-sdk-c/library/ziti_enroll.c, from 1.2.0
@@ -125,11 +126,11 @@ signatures:
     steps:
       - do: Enroll again with the complete JWT file.
         command: ziti-edge-tunnel enroll -j {.token|the token file without .jwt}.jwt -i {.new|a name for the identity file}.json
-        machine: the client
+        run-on: the client
         if: {text: [lacks a dot]}
       - do: Enroll again with your key and third-party CA certificate.
         command: ziti-edge-tunnel enroll -j {.token|the token file without .jwt}.jwt -i {.new|a name for the identity file}.json -k {.key|the key file without .pem}.pem -c {.cert|the certificate file without .pem}.pem
-        machine: the client
+        run-on: the client
         if: {text: [key is required]}
       - do: Issue a one-time token and enroll with it instead.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
@@ -140,7 +141,7 @@ signatures:
     category: clients
     severity: error
     program: sdk-c
-    attempt: enrol a device
+    operation: enroll an identity
     texts:
       - 'available: %s (enrollToCert=%s, enrollToToken=%s)' # ziti-sdk-c/library/zitilib/zitilib.c
       - controller %s does not support enrollToCert (requires v2.0+) # ziti-sdk-c/library/external_auth.c, older releases

@@ -1,3 +1,4 @@
+# C SDK errors in key storage, identity files and external authentication.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: clients
     severity: error
     program: sdk-c
-    attempt: log in
+    operation: authenticate
     texts:
       - no primary x509 or JWT credentials available for authentication # ziti-sdk-c/library/legacy_auth.c
       - 'external JWT[%s] is expired: skipped' # ziti-sdk-c/library/ziti.c
@@ -17,14 +18,14 @@ signatures:
       - cause: The identity was added by controller URL, so it always requires a browser login.
     steps:
       - do: Log in through the browser; desktop clients have a button next to the identity.
-        machine: the client
+        run-on: the client
 
   - id: client-login-provider-refused
     title: Client rejected the selected identity provider
     category: clients
     severity: error
     program: sdk-c
-    attempt: log in through an identity provider
+    operation: authenticate with an identity provider
     texts:
       - {text: invalid provider, file: ziti_tunnel_ctrl.c} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
       - OIDC is already configured # ziti-sdk-c/library/ziti.c, until 1.2
@@ -39,7 +40,7 @@ signatures:
         check: run `ziti edge list ext-jwt-signers`.
     steps:
       - do: Turn the identity off and on, then log in again.
-        machine: the client
+        run-on: the client
       - do: If that fails, compare the provider name with the external JWT signers.
         command: ziti edge list ext-jwt-signers
 
@@ -48,7 +49,7 @@ signatures:
     category: clients
     severity: error
     program: sdk-c
-    attempt: load an identity
+    operation: load an identity
     texts:
       - failed to persist updated ziti config to # ziti-sdk-c/programs/ziti-prox-c/proxy.c
       - 'failed to open %s for writing: %s' # ziti-sdk-c/programs/ziti-prox-c/proxy.c
@@ -67,14 +68,14 @@ signatures:
     steps:
       - do: Check the file's owner, permissions and free disk space.
         command: ls -l {.path|the identity file}; df -h {.path|the identity file}
-        machine: the client
+        run-on: the client
 
   - id: client-key-in-hardware-not-found
     title: Client cannot use its hardware-backed private key
     category: clients
     severity: error
     program: sdk-c
-    attempt: load an identity
+    operation: load an identity
     texts:
       - 'key not found with following attributes: id[%s] label[%s]' # tlsuv/src/p11.c
       - cannot query private without id or label # tlsuv/src/p11.c
@@ -88,17 +89,17 @@ signatures:
       - cause: The TPM does not support the key type; some cannot create TLS 1.3 signatures.
     steps:
       - do: Check that the hardware token is connected and contains the key.
-        machine: the client
+        run-on: the client
       - do: If the key is lost, re-enroll the device with a new enrollment token.
-        machine: the client
-        danger: re-enrolling invalidates the old identity file. Keep it until the new one works.
+        run-on: the client
+        warning: re-enrolling invalidates the old identity file. Keep it until the new one works.
 
   - id: client-address-of-no-service
     title: No service matches the dialed address
     category: clients
     severity: error
     program: sdk-c
-    attempt: dial a service
+    operation: dial a service
     texts:
       - no service for address[tcp:%s:%s] # ziti-sdk-c/library/ziti_src.c
       - no service found for HTTP CONNECT to %s # ziti-sdk-c/programs/ziti-prox-c/http_proxy.c
@@ -116,7 +117,7 @@ signatures:
     category: clients
     severity: critical
     program: edge-tunnel
-    attempt: start a tunneler
+    operation: start a tunneler
     texts:
       - Diverter binary not found # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/linux/diverter.c
       - No valid diverter interfaces found # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/linux/diverter.c
@@ -124,16 +125,16 @@ signatures:
     steps:
       - do: Check that zfw is installed, and list the interfaces.
         command: ls /opt/openziti/bin/zfw; ip -br link
-        machine: the client
+        run-on: the client
       - do: Install zfw or correct the interface name. If you do not need the diverter, remove `--diverter`.
-        machine: the client
+        run-on: the client
 
   - id: tunneler-upstream-dns-not-opened
     title: Tunneler cannot forward DNS queries upstream
     category: clients
     severity: warning
     program: edge-tunnel
-    attempt: resolve names
+    operation: resolve DNS names
     texts:
       - 'failed to bind upstream socket to IPv4 address: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_dns.c
     capture: [error]
@@ -143,18 +144,18 @@ signatures:
     steps:
       - do: Fix the error at the end of the message, then restart the tunneler.
         command: sudo systemctl restart ziti-edge-tunnel
-        machine: the client
-        danger: restarting drops all connections through the tunneler.
+        run-on: the client
+        warning: restarting drops all connections through the tunneler.
 
   - id: posture-data-not-at-router
     title: Router has no posture data for the client
     category: clients
     severity: error
-    attempt: dial a service
+    operation: dial a service
     texts:
       - posture state was nil, no posture data has been sent # router/posture/errors.go
     capture: [identityId, serviceId]
-    normal: This is expected for a few seconds after the client connects to the router.
+    harmless-note: This is expected for a few seconds after the client connects to the router.
     retried: {}
     meaning: >-
       In 2.0 and later, routers evaluate posture checks themselves. This router never received the client's posture
@@ -168,19 +169,19 @@ signatures:
     steps:
       - do: Restart the client so that it resends its posture data.
         command: sudo systemctl restart ziti-edge-tunnel
-        machine: the client (Linux package)
-        danger: restarting drops all connections through the tunneler.
+        run-on: the client (Linux package)
+        warning: restarting drops all connections through the tunneler.
       - do: If the error persists, upgrade the client and then the router.
       - do: If your security policy allows it, temporarily remove the posture check from the service policy.
         command: ziti edge list service-policies
-        danger: this admits devices that would fail the check.
+        warning: this admits devices that would fail the check.
     references: [https://github.com/openziti/ziti-sdk-c/issues/1147]
 
   - id: posture-check-not-passed
     title: Device failed a posture check
     category: clients
     severity: error
-    attempt: dial a service
+    operation: dial a service
     texts:
       - 'posture check %s failed due to error(s): %s' # router/posture/errors.go, from 2.0
     capture: [identityId, serviceId]
@@ -202,17 +203,17 @@ signatures:
       - do: Look up the requirements of the posture check named in the message.
         command: ziti edge list posture-checks
       - do: Enter an MFA code in the client.
-        machine: the client
+        run-on: the client
         if: {text: [MFA]}
       - do: If the device should be allowed, add its reported value (`given`) to the posture check.
-        danger: this admits every device that reports the same value.
+        warning: this admits every device that reports the same value.
 
   - id: client-second-factor-not-asked
     title: MFA code was submitted with no authentication in progress
     category: clients
     severity: warning
     program: sdk-c
-    attempt: give a second factor
+    operation: complete MFA
     texts:
       - no auth request in progress # ziti-sdk-c/library/oidc.c
     retried: {once: true}
@@ -224,9 +225,9 @@ signatures:
       - cause: This client version cannot forward a code requested by a posture check (openziti/ziti-sdk-c#1087).
     steps:
       - do: Turn the identity off and on, and enter a code when prompted.
-        machine: the client
+        run-on: the client
       - do: If the prompt keeps returning, upgrade the client.
-        machine: the client
+        run-on: the client
 
   - id: client-address-malformed
     title: Client cannot parse a hostname or URL
@@ -249,7 +250,7 @@ signatures:
     category: clients
     severity: error
     program: edge-tunnel
-    attempt: enrol through an identity provider
+    operation: enroll through an identity provider
     texts:
       - 'failed to fetch controller config: %s(%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - 'failed to set context options: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
@@ -265,7 +266,7 @@ signatures:
     steps:
       - do: Check that the host can reach the controller and trusts its certificate.
         command: curl https://{.host}:{.port}/edge/client/v1/version
-        machine: the client
+        run-on: the client
       - do: If the certificate is not trusted, enroll with a JWT instead.
 
   - id: client-login-window-trouble
@@ -273,7 +274,7 @@ signatures:
     category: clients
     severity: error
     program: sdk-c
-    attempt: log in through an identity provider
+    operation: authenticate with an identity provider
     texts:
       - 'failed to accept callback connection: %s' # ziti-sdk-c/library/ext_oidc.c
       - 'failed to set socket to blocking: %s' # ziti-sdk-c/library/ext_oidc.c
@@ -286,14 +287,14 @@ signatures:
       - cause: The user logged in with a browser on a different host.
     steps:
       - do: Log in again with a browser on the same host as the client.
-        machine: the client
+        run-on: the client
 
   - id: client-application-socket-trouble
     title: C SDK application could not connect to a service
     category: clients
     severity: warning
     program: sdk-c
-    attempt: dial a service
+    operation: dial a service
     texts:
       - 'no service[%s]' # ziti-sdk-c/library/zitilib/zl_connect.c
       - client not connected in time # ziti-sdk-c/library/zitilib/zl_connect.c
@@ -322,7 +323,7 @@ signatures:
       - {text: 'shutdown failed: %s/%s', file: conn_bridge.c} # ziti-sdk-c/library/conn_bridge.c
       - 'failed to start reading handle: %s/%s' # ziti-sdk-c/library/conn_bridge.c
       - 'cannot bridge unconnected socket: %s/%s' # ziti-sdk-c/library/conn_bridge.c
-    normal: This is expected when an application, such as a browser, closes a connection mid-transfer.
+    harmless-note: This is expected when an application, such as a browser, closes a connection mid-transfer.
     meaning: The application had already disconnected when the SDK tried to deliver data.
 
   - id: router-without-posture-updates
@@ -332,7 +333,7 @@ signatures:
     program: sdk-c
     texts:
       - edge router does not support posture updates # ziti-sdk-c/library/channel.c
-    normal: This is expected with routers older than 2.0, where the controller evaluates posture checks.
+    harmless-note: This is expected with routers older than 2.0, where the controller evaluates posture checks.
     meaning: The client sends its posture data to the controller instead.
 
   - id: client-layer-two-interface
@@ -340,7 +341,7 @@ signatures:
     category: clients
     severity: error
     program: edge-tunnel
-    attempt: set up interception
+    operation: set up interception
     texts:
       - 'failed to open pcap interface ''%s'': %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c
       - 'pcap: pcap_open_live failed: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/linux/pcap.c
@@ -354,7 +355,7 @@ signatures:
     steps:
       - do: List the network interfaces.
         command: ip -br link
-        machine: the client (Linux)
+        run-on: the client (Linux)
 
   - id: crash-on-small-processor
     title: 'Panic on a 32-bit system: unaligned 64-bit atomic operation'
@@ -368,6 +369,6 @@ signatures:
     steps:
       - do: Check whether the CPU supports a 64-bit operating system.
         command: uname -m; grep -m1 -i 'model name' /proc/cpuinfo
-        machine: that host
+        run-on: that host
       - do: Install a 64-bit operating system and the arm64 build, or return to the previous version.
-        machine: that host
+        run-on: that host

@@ -1,3 +1,4 @@
+# C SDK errors when loading an identity or renewing its certificate.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: clients
     severity: error
     program: edge-tunnel
-    attempt: load an identity
+    operation: load an identity
     texts:
       - 'identity[%s] failed to load: %s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 0.12.0
       - 'invalid TLS config: %s' # ziti-sdk-c/library/ziti.c, from 1.1.0
@@ -14,7 +15,7 @@ signatures:
       - keychain is not supported and config appears to be copied from a system that supports it # ziti-sdk-c/library/utils.c, from 1.6.5
       - identity was in config, but file no longer exists. identifier=%s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/instance.c, from 1.3.2
     capture: [identity, ctx]
-    normal: '`file no longer exists` is expected after you remove an identity.'
+    harmless-note: '`file no longer exists` is expected after you remove an identity.'
     meaning: This identity's services are unavailable. Other identities are not affected.
     causes:
       - cause: The identity file was deleted or is not readable by the service account.
@@ -26,19 +27,19 @@ signatures:
     steps:
       - do: Check the identity file's owner, permissions and size.
         command: sudo ls -l /opt/openziti/etc/identities
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
       - do: If the owner or permissions are wrong, correct them.
         command: sudo chown ziti:ziti {.file|the full path of the identity file} && sudo chmod 0660 {.file|the full path of the identity file}
-        machine: the client (Linux package)
-        danger: do not delete the file; it may hold the only copy of the private key.
+        run-on: the client (Linux package)
+        warning: do not delete the file; it may hold the only copy of the private key.
       - do: Restart the tunneler to reload the file.
         command: sudo systemctl restart ziti-edge-tunnel
-        machine: the client (Linux package)
-        danger: restarting drops the connections of every identity on this tunneler.
+        run-on: the client (Linux package)
+        warning: restarting drops the connections of every identity on this tunneler.
       - do: If the file is corrupt, restore its `.bak` copy.
         command: sudo test -s {.file|the full path of the identity file}.bak && sudo systemctl stop ziti-edge-tunnel && sudo cp -pn {.file|the full path of the identity file} {.file|the full path of the identity file}.damaged && sudo cp -p {.file|the full path of the identity file}.bak {.file|the full path of the identity file}; sudo systemctl start ziti-edge-tunnel
-        machine: the client (Linux package)
-        danger: >-
+        run-on: the client (Linux package)
+        warning: >-
           this restarts the tunneler and drops every identity's connections. A copy that predates the last certificate
           renewal will fail to authenticate.
         versions: '>=1.5'
@@ -46,8 +47,8 @@ signatures:
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token, using a new identity file name.
         command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
-        machine: the client, while the tunneler is running (with sudo on Linux)
-        danger: >-
+        run-on: the client, while the tunneler is running (with sudo on Linux)
+        warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
 
   - id: client-certificate-not-renewed
@@ -55,7 +56,7 @@ signatures:
     category: clients
     severity: warning
     program: sdk-c
-    attempt: renew a certificate
+    operation: renew a certificate
     texts:
       - 'failed to extend identity certificate: %s' # ziti-sdk-c/library/ziti.c, from 1.5.0
       - 'failed to verify extended identity certificate: %s' # ziti-sdk-c/library/ziti.c, from 1.5.0
@@ -73,7 +74,7 @@ signatures:
       - invalid CA bundle reference[] # ziti-sdk-c/library/ziti.c
       - not requesting session cert, auth_state is %s # ziti-sdk-c/library/session_certs.c
     capture: [ctx]
-    normal: One failure is harmless if `successfully verified extended cert` appears after a later authentication.
+    harmless-note: One failure is harmless if `successfully verified extended cert` appears after a later authentication.
     retried: {limit: 24h, once: true}
     meaning: >-
       Renewal starts 30 days before expiry or at the controller's request, and this attempt failed. The current
@@ -85,23 +86,23 @@ signatures:
     steps:
       - do: Find the reason in the controller's log at the time of the failure.
         command: journalctl -u ziti-controller --since '10 minutes ago'
-        machine: the controller
+        run-on: the controller
       - do: >-
           Check whether the identity's auth policy allows expired certificates (`Allowed Expired`), as the default
           policy does.
         command: ziti edge list auth-policies
       - do: If the certificate is still valid, turn the identity off and on to retry the renewal.
         command: ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o f && ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o t
-        machine: the client (with sudo on Linux)
-        danger: >-
+        run-on: the client (with sudo on Linux)
+        warning: >-
           this drops all of the identity's connections, and the user must repeat any MFA or browser login. With an
           expired certificate, the identity may be locked out.
       - do: If the certificate has expired and authentication fails, issue a new enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
       - do: Enroll with the new token, using a new identity file name.
         command: ziti-edge-tunnel add --jwt "$(cat new.jwt)" --identity {.newname|a new name}
-        machine: the client, while the tunneler is running (with sudo on Linux)
-        danger: >-
+        run-on: the client, while the tunneler is running (with sudo on Linux)
+        warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
 
   - id: identity-file-not-saved
@@ -109,7 +110,7 @@ signatures:
     category: clients
     severity: error
     program: edge-tunnel
-    attempt: renew a certificate
+    operation: renew a certificate
     texts:
       - 'failed to update config file[%s]: %s(%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/config-utils.c, from 1.3.0
       - failed to write identity config file # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/process_cmd.c, from 1.15.2
@@ -127,10 +128,10 @@ signatures:
     steps:
       - do: Check permissions and free disk space. Do not restart the tunneler yet.
         command: sudo ls -la /opt/openziti/etc/identities; df -h /opt/openziti/etc/identities
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
       - do: Free disk space if needed, and restore the tunneler's ownership of the identity files.
         command: sudo sh -c 'cd /opt/openziti/etc/identities && chown root:ziti . && chmod 0770 . && chown ziti:ziti *.json && chmod 0660 *.json'
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
       - do: If `successfully verified extended cert` precedes the error, find the ID of the identity's authenticator.
         command: ziti edge list authenticators
       - do: Request another certificate renewal.
@@ -138,20 +139,20 @@ signatures:
         versions: '>=1.6.1'
       - do: Turn the identity off and on so that it renews and saves the certificate.
         command: ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o f && ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o t
-        machine: the client (with sudo on Linux)
-        danger: >-
+        run-on: the client (with sudo on Linux)
+        warning: >-
           do not restart the tunneler instead; the only valid certificate is in its memory. Toggling drops the
           identity's connections, and the user must repeat any MFA or browser login.
       - do: Confirm that the log shows `updated config file` before any restart.
         command: journalctl -u ziti-edge-tunnel -o cat | grep 'updated config file'
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
       - do: >-
           If a restart has already locked the identity out, or an enrollment was not saved, issue a new token and
           enroll under a new file name.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
-        danger: >-
+        warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
-    beside: >-
+    see-also: >-
       The startup scripts warn about this with `not writable so it cannot be renewed` or `renewals and updates will
       NOT be preserved`.
 
@@ -160,7 +161,7 @@ signatures:
     category: clients
     severity: warning
     program: sdk-c
-    attempt: log in
+    operation: authenticate
     texts:
       - 'failed to create session cert: %s/%s' # ziti-sdk-c/library/session_certs.c, from 0.34.0
       - failed to generate key for session cert # ziti-sdk-c/library/session_certs.c, from 1.11.7
@@ -176,26 +177,26 @@ signatures:
     steps:
       - do: Find the reason in the controller's log at the time of the failure.
         command: journalctl -u ziti-controller --since '10 minutes ago'
-        machine: the controller
+        run-on: the controller
       - do: Turn the identity off and on to request a new certificate.
         command: ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o f && ziti-edge-tunnel on_off_identity -i {.file|the full path of the identity file} -o t
-        machine: the client (with sudo on Linux)
-        danger: this drops all of the identity's connections, and the user must repeat any MFA or browser login.
-    beside: '`is not fully authenticated (auth_state[…]), delaying re-connect` follows for each router.'
+        run-on: the client (with sudo on Linux)
+        warning: this drops all of the identity's connections, and the user must repeat any MFA or browser login.
+    see-also: '`is not fully authenticated (auth_state[…]), delaying re-connect` follows for each router.'
 
   - id: tunneler-identity-cannot-be-renewed
     title: Identity file is not writable or not persistent
     category: clients
     severity: warning
     program: edge-tunnel
-    attempt: load an identity
+    operation: load an identity
     texts:
       - 'WARN: identity file ''%s'' is not writable so it cannot be renewed' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in, from 1.6.0
       - 'WARN: identity directory ''%s'' is not writable so identities cannot be added via IPC' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/package/systemd/ziti-edge-tunnel.sh.in
       - 'WARN: %s is not a mounted volume; identity renewals and updates will NOT be preserved across container restarts' # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh, from 1.6.0
       - 'WARN: %s is not writable; identity renewals and updates will NOT be preserved across container restarts' # ziti-tunnel-sdk-c/docker/docker-entrypoint.sh, from 1.6.0
     capture: [file]
-    normal: This is harmless in a short-lived container.
+    harmless-note: This is harmless in a short-lived container.
     meaning: >-
       In 1.5 and later, the tunneler renews its certificate 30 days before expiry. If it cannot save the new one, the
       next restart locks the identity out. Without a volume, removing the container also destroys the identity.
@@ -207,26 +208,26 @@ signatures:
     steps:
       - do: Check who owns the identity directory and files.
         command: sudo ls -la /opt/openziti/etc/identities
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
       - do: Restore the tunneler's ownership of the directory and files.
         command: sudo sh -c 'cd /opt/openziti/etc/identities && chown root:ziti . && chmod 0770 . && chown ziti:ziti *.json && chmod 0660 *.json'
-        machine: the client (Linux package)
+        run-on: the client (Linux package)
       - do: If the tunneler runs in a container, copy the identity out of it first.
         command: docker cp {.container}:/ziti-edge-tunnel .
-        machine: the container host
-        danger: do not remove or replace the container until this is done; it may hold the only copy of the identity.
+        run-on: the container host
+        warning: do not remove or replace the container until this is done; it may hold the only copy of the identity.
       - do: Put the copy in a writable volume, and start a new container with that volume and your existing options.
         command: docker run -v {.volume}:/ziti-edge-tunnel {.image}
-        machine: the container host
-        danger: replacing the container drops its connections.
-    beside: The problem is urgent once the tunneler logs `failed to update config file`.
+        run-on: the container host
+        warning: replacing the container drops its connections.
+    see-also: The problem is urgent once the tunneler logs `failed to update config file`.
 
   - id: client-signer-skipped
     title: Client skipped an external JWT signer
     category: clients
     severity: info
     program: sdk-c
-    attempt: log in through an identity provider
+    operation: authenticate with an identity provider
     texts:
       - 'ext signer[%s] cannot be used: provider_url and client_id are required' # ziti-sdk-c/library/ziti.c, from 1.3.3
     capture: [ctx, signer]
@@ -239,7 +240,7 @@ signatures:
     category: clients
     severity: error
     program: sdk-c
-    attempt: load an identity
+    operation: load an identity
     texts:
       - 'failed to create Trust object: %s' # tlsuv/src/mbedtls/engine.c
       - 'failed to delete key[%s]: %s' # tlsuv/src/win32/win32_keychain.c
@@ -290,6 +291,6 @@ signatures:
         check: the identity previously worked on this host.
     steps:
       - do: Check that the user running the client can access the key.
-        machine: the client
+        run-on: the client
       - do: If the key is lost, re-enroll the device with a new token.
         command: ziti edge create enrollment ott {.identity} -d 1440 -o {.file|a name for the token file}.jwt

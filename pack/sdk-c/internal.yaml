@@ -1,3 +1,4 @@
+# Internal C SDK errors.
 version: 1
 
 signatures:
@@ -113,7 +114,7 @@ signatures:
     category: clients
     severity: warning
     program: sdk-c
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - 'connect failed: %s(%s)' # tlsuv/src/tcp_src.c
       - 'failed to connect: %s(%s)' # tlsuv/src/http.c
@@ -136,7 +137,7 @@ signatures:
     steps:
       - do: Check that the controller's hostname and port are reachable.
         command: nc -vz {.host} {.port}
-        machine: the client
+        run-on: the client
         stage: connect
 
   - id: client-identity-files-unusable
@@ -144,7 +145,7 @@ signatures:
     category: clients
     severity: error
     program: sdk-c
-    attempt: load an identity
+    operation: load an identity
     texts:
       - 'ziti_context_init failed: %s' # ziti-tunnel-sdk-c/lib
       - 'ziti_context_set_options failed: %s' # ziti-tunnel-sdk-c/lib
@@ -168,17 +169,17 @@ signatures:
     steps:
       - do: Check that the identity file is complete and that the files it references exist.
         command: ls -l {.identity}.json
-        machine: the client
+        run-on: the client
       - do: If it is corrupt, issue a new token and re-enroll the identity.
         command: ziti edge create enrollment ott {.identity} -o new.jwt
 
   - id: client-refused-with-reason
-    was: [client-dial-refused]
+    aliases: [client-dial-refused]
     title: Dial or bind was rejected
     category: clients
     severity: error
     program: sdk-c
-    attempt: dial a service
+    operation: dial a service
     texts:
       - 'failed to connect, reason=%s' # ziti-sdk-c/library/connect.c
       - 'failed to %s, reason=%s' # ziti-sdk-c/library/connect.c, until 0.30
@@ -193,14 +194,14 @@ signatures:
         check: run `ziti edge policy-advisor identities IDENTITY SERVICE -q`.
     steps:
       - do: Compare the error after `reason=` with the hosting application's log at the same time.
-        machine: the hosting tunneler's host
+        run-on: the hosting tunneler's host
 
   - id: client-out-of-memory
     title: Client ran out of memory
     category: clients
     severity: critical
     program: sdk-c
-    attempt: run a tunneler
+    operation: run a tunneler
     texts:
       - 'failed to allocate %s bytes. Prepare for crash' # ziti-sdk-c/library/utils.c
       - 'OOM dropping frame of %s bytes' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver
@@ -208,7 +209,7 @@ signatures:
     steps:
       - do: List the processes that use the most memory.
         command: ps aux --sort=-rss | head
-        machine: the client
+        run-on: the client
       - do: If the client's memory use grows steadily, upgrade it.
 
   - id: tun-device-poll-failed

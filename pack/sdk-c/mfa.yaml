@@ -1,3 +1,4 @@
+# C SDK MFA errors.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: clients
     severity: error
     program: sdk-c
-    attempt: give a second factor
+    operation: complete MFA
     texts:
       - 'error during enroll MFA call: %s - UNAUTHORIZED - %s' # ziti-sdk-c/library/auth_queries.c, from 0.22.0
       - cannot enroll MFA without an authentication method # ziti-sdk-c/library/auth_queries.c
@@ -30,25 +31,25 @@ signatures:
         command: ziti edge list auth-policies -j
       - do: If it does, assign a policy without MFA, have the user enroll in MFA, then restore the original policy.
         command: ziti edge update identity {.identity} --auth-policy {.policy}
-        danger: until you restore the policy, a certificate or password alone authenticates this identity.
+        warning: until you restore the policy, a certificate or password alone authenticates this identity.
       - do: If you prefer to keep the policy, upgrade the client; newer versions enroll in MFA during authentication.
-        machine: the client
-        danger: upgrading restarts the client and drops its connections.
-    beside: The request never reaches the controller, so it logs nothing.
+        run-on: the client
+        warning: upgrading restarts the client and drops its connections.
+    see-also: The request never reaches the controller, so it logs nothing.
 
   - id: client-mfa-code-needed
     title: Identity is waiting for an MFA code
     category: clients
     severity: warning
     program: edge-tunnel
-    attempt: give a second factor
+    operation: complete MFA
     texts:
       - {text: 'ztx[%s] is requesting MFA code. Identity needs MFA', level: info} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 1.0.4
       - {text: 'ztx[%s/%s] Mfa auth event received', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 1.18.0
       - {text: 'ztx[%s/%s] Mfa enroll event received', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 1.18.0
       - {text: 'ztx[%s] partially authenticated', level: info} # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/ziti-edge-tunnel.c, from 1.18.4
     capture: [identity]
-    normal: >-
+    harmless-note: >-
       This is expected at every startup when MFA is enabled. On an unattended host, it means that the identity has an
       auth policy meant for people.
     retried: {limit: 1h, once: true}
@@ -62,22 +63,22 @@ signatures:
     steps:
       - do: Submit a code in the desktop client or with the CLI.
         command: ziti-edge-tunnel submit_mfa -i {.file|the full path of the identity file} -c {.code}
-        machine: the client (with sudo on Linux)
+        run-on: the client (with sudo on Linux)
       - do: If the identity has not enrolled in MFA, start enrollment and add the secret to an authenticator app.
         command: ziti-edge-tunnel enable_mfa -i {.file|the full path of the identity file}
-        machine: the client (with sudo on Linux)
+        run-on: the client (with sudo on Linux)
       - do: Verify the enrollment with the app's first code.
         command: ziti-edge-tunnel verify_mfa -i {.file|the full path of the identity file} -c {.code}
-        machine: the client (with sudo on Linux)
+        run-on: the client (with sudo on Linux)
       - do: If the host is unattended, assign an auth policy that does not require MFA.
-        danger: anyone who copies the identity file can then authenticate without a code.
+        warning: anyone who copies the identity file can then authenticate without a code.
 
   - id: client-mfa-code-refused
     title: MFA code verification failed
     category: clients
     severity: warning
     program: sdk-c
-    attempt: give a second factor
+    operation: complete MFA
     texts:
       - 'failed to submit MFA code: %s/%s' # ziti-sdk-c/library/auth_queries.c, from 1.1.0
       - 'error during verify MFA call: %s - %s - %s' # ziti-sdk-c/library/auth_queries.c, from 0.22.0
@@ -115,7 +116,7 @@ signatures:
     steps:
       - do: Try the next code, then a recovery code.
         command: ziti-edge-tunnel submit_mfa -i {.file|the full path of the identity file} -c {.code}
-        machine: the client (with sudo on Linux)
+        run-on: the client (with sudo on Linux)
       - do: If codes keep failing, correct the authenticator device's clock.
       - do: If both the app and the recovery codes are lost, ask an administrator to use `Reset MFA` in the console.
-        danger: verify who is asking first. Until the user enrolls again, the device alone is enough to authenticate.
+        warning: verify who is asking first. Until the user enrolls again, the device alone is enough to authenticate.

@@ -1,3 +1,4 @@
+# Go SDK authentication and API session errors.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: tunnel
     severity: error
     program: sdk
-    attempt: log in
+    operation: authenticate
     texts:
       - {text: failed to authenticate, file: sdk-golang/ziti/ziti.go, level: error}
       - {text: failed to authenticate, file: ziti/tunnel/root.go, level: error}
@@ -20,7 +21,7 @@ signatures:
       - failure to post auth %s # sdk-golang/ziti/edge/api/client.go, older releases
       - session create failure not recoverable, not retrying # sdk-golang/ziti/ziti.go, older releases
     capture: [error]
-    normal: A few failures are expected while controllers restart or after sleep.
+    harmless-note: A few failures are expected while controllers restart or after sleep.
     retried: {limit: 10m}
     meaning: >-
       The identity has no API session, so it has no services, and its edge router connections were closed. The client
@@ -41,24 +42,24 @@ signatures:
     steps:
       - do: Check that the controller is reachable.
         command: curl -k https://{.controller|the controller's hostname}/edge/client/v1/version
-        machine: the affected host
+        run-on: the affected host
         stage: connect
       - do: Check that the identity exists, and enable it if it is `disabled`.
         command: ziti edge list identities 'name="{.identity}"' -j
       - do: Check the certificate's expiry date.
         command: jq -r .id.cert {.identity}.json | sed 's/^pem://' | openssl x509 -noout -enddate
-        machine: the affected host
+        run-on: the affected host
       - do: >-
           If only this identity fails and its certificate has expired or is no longer on record, issue a new
           enrollment token, valid for 30 minutes.
         command: ziti edge create enrollment ott {.identity} -o {.identity}.jwt
-        danger: anyone with this token can enroll as the identity, so transfer it securely.
+        warning: anyone with this token can enroll as the identity, so transfer it securely.
       - do: Enroll to a new identity file and start the client with it.
         command: ziti edge enroll --jwt {.identity}.jwt --out {.identity}-new.json
-        machine: the affected host
-        danger: >-
+        run-on: the affected host
+        warning: >-
           do not delete the old identity file until the new one works; it may hold the only copy of the private key.
-    beside: >-
+    see-also: >-
       The controller logs the failure with the identity's name or certificate fingerprint. `ziti tunnel` names the
       file in a preceding `loading identity:` message.
 
@@ -67,7 +68,7 @@ signatures:
     category: tunnel
     severity: error
     program: sdk
-    attempt: log in
+    operation: authenticate
     texts:
       - 'failed to initiate authorization flow: %s' # sdk-golang/edge-apis/clients_shared.go, from 1.3.0
       - 'authentication request start failed with status %s, either a misconfigured request was sent or the expected redirect URL (%s) is not allowed: %s' # sdk-golang/edge-apis/clients_shared.go, from 1.3.0
@@ -88,12 +89,12 @@ signatures:
     steps:
       - do: Request the OIDC discovery document, which should return 200.
         command: curl -ski https://{.controller|the controller's hostname}/oidc/.well-known/openid-configuration | head -1
-        machine: the affected host
+        run-on: the affected host
       - do: >-
           If that fails, add `- binding: edge-oidc` to the listener's `apis` under `web`, and restart the controllers
           one at a time.
-        machine: the controller's host
-    beside: >-
+        run-on: the controller's host
+    see-also: >-
       This error is wrapped in `failed to authenticate` and is also printed by `ziti login`. The controller adds
       `edge-oidc` automatically only if no listener has it (openziti/ziti#4185, reported in 2.0.0 and open as of
       August 2026).
@@ -103,7 +104,7 @@ signatures:
     category: tunnel
     severity: warning
     program: sdk
-    attempt: follow the list of services
+    operation: refresh the service list
     texts:
       - failed to load service updates # sdk-golang/ziti/ziti.go
       - 'could not refresh apiSession: %s' # sdk-golang/ziti/ziti.go
@@ -120,7 +121,7 @@ signatures:
       - failed to unmarshal PostureStateChange # sdk-golang/ziti/subscription.go, from 2.0.0-pre3
       - failed to load controller information, trying again in 5s # sdk-golang/edge-apis/client_edge_client.go, from 1.4.0
     capture: [error]
-    normal: This is expected for a minute or two after sleep or a controller restart.
+    harmless-note: This is expected for a minute or two after sleep or a controller restart.
     retried: {limit: 10m}
     meaning: >-
       Service and policy changes are delayed until a retry succeeds. Existing connections keep working while the API
@@ -136,19 +137,19 @@ signatures:
     steps:
       - do: If the errors last more than a few minutes, check that the controller is reachable.
         command: curl -k https://{.controller|the controller's hostname}/edge/client/v1/version
-        machine: the affected host
+        run-on: the affected host
         stage: connect
       - do: If the controller responds and the errors persist, restart the application.
-        machine: the affected host
-        danger: restarting drops the application's connections.
-    beside: openziti/sdk-golang#394 describes a failure to re-authenticate after sleep.
+        run-on: the affected host
+        warning: restarting drops the application's connections.
+    see-also: openziti/sdk-golang#394 describes a failure to re-authenticate after sleep.
 
   - id: go-login-not-renewed
     title: Go SDK client could not refresh its API session
     category: tunnel
     severity: warning
     program: sdk
-    attempt: renew a login
+    operation: refresh an API session
     retried: {limit: 10m}
     texts:
       - {text: 'unable to refresh apiSession, error type %s, will retry', level: info} # sdk-golang/ziti/ziti.go, from 1.2.0
@@ -168,13 +169,13 @@ signatures:
     category: tunnel
     severity: warning
     program: sdk
-    attempt: renew a login
+    operation: refresh an API session
     texts:
       - error updating current api session token on edge routers # sdk-golang/ziti/ziti.go, from 1.2.6
       - errors during api session token update on all connected edge routers # sdk-golang/ziti/ziti.go, from 1.2.6
       - 'failed to update token on ER %s: %s' # sdk-golang/ziti/ziti.go, from 1.2.6
     capture: [error]
-    normal: One occurrence is expected when a router has just stopped.
+    harmless-note: One occurrence is expected when a router has just stopped.
     retried: {}
     meaning: >-
       The routers named in `error` did not acknowledge the refreshed token within 10 seconds. A router that keeps the
@@ -187,18 +188,18 @@ signatures:
     steps:
       - do: If connections drop at regular intervals, read the log of the router named in `error`.
         command: sudo journalctl -u ziti-router --since '1 hour ago'
-        machine: the router's host
+        run-on: the router's host
 
   - id: go-edge-router-silent
     title: Edge router latency probe timed out
     category: tunnel
     severity: warning
     program: sdk
-    attempt: keep a connection to an edge router
+    operation: maintain an edge router connection
     texts:
       - latency timeout after [%s] # sdk-golang/ziti/ziti.go
       - no read traffic on channel since before latency probe was sent, closing channel # sdk-golang/ziti/ziti.go
-    normal: This is expected after sleep or a network change.
+    harmless-note: This is expected after sleep or a network change.
     retried: {noise: 3}
     meaning: >-
       The router did not answer the client's probe. If `closing channel` follows, all connections through that router
@@ -213,7 +214,7 @@ signatures:
     steps:
       - do: If this recurs on a stable network, check the router's load.
         command: uptime
-        machine: the router's host
+        run-on: the router's host
       - do: Look for a firewall on the path that drops idle connections.
 
   - id: go-login-over
@@ -221,10 +222,10 @@ signatures:
     category: tunnel
     severity: warning
     program: sdk
-    attempt: dial a service
+    operation: dial a service
     texts:
       - 'UNAUTHORIZED: The request could not be completed. The session is not authorized or the credentials are invalid' # edge-api/rest_util, foundation/errorz/messages.go
-    normal: One occurrence is expected during re-authentication.
+    harmless-note: One occurrence is expected during re-authentication.
     retried: {}
     meaning: The controller returned UNAUTHORIZED, and the client will re-authenticate automatically.
     causes:
@@ -235,21 +236,21 @@ signatures:
         check: the error repeats every few seconds.
     steps:
       - do: If the error persists for more than a minute, restart the application.
-        machine: the affected host
-        danger: restarting drops the application's connections.
+        run-on: the affected host
+        warning: restarting drops the application's connections.
       - do: If the application uses a Go SDK older than 1.2.0, rebuild it with a newer one.
-    beside: Go SDK 1.2.0 fixes the re-authentication bug (openziti/sdk-golang#757).
+    see-also: Go SDK 1.2.0 fixes the re-authentication bug (openziti/sdk-golang#757).
 
   - id: go-session-not-given
     title: Go SDK client could not create a service session
     category: tunnel
     severity: warning
     program: sdk
-    attempt: dial a service
+    operation: dial a service
     texts:
       - failure creating %s session to service %s # sdk-golang/ziti/ziti.go, from 0.20.7
     capture: [errorType, error]
-    normal: One occurrence is harmless if no failed dial follows.
+    harmless-note: One occurrence is harmless if no failed dial follows.
     harmless:
       - {without: [tunnel-dial-failed], within: 1m}
     retried: {}
@@ -279,7 +280,7 @@ signatures:
     category: tunnel
     severity: error
     program: sdk
-    attempt: dial a service
+    operation: dial a service
     texts:
       - No edge routers are assigned and online to handle the requested connection # controller/apierror/messages.go
     meaning: >-
@@ -295,17 +296,17 @@ signatures:
         command: ziti edge policy-advisor identities {.identity} {.service} -q
       - do: If an allowed router is down and was not stopped on purpose, start it.
         command: sudo systemctl start ziti-router
-        machine: the router's host
+        run-on: the router's host
       - do: If no router is allowed, add one to whichever policy is missing it.
         command: ziti edge list edge-router-policies; ziti edge list service-edge-router-policies
-        danger: widening a policy gives more clients access to that router.
+        warning: widening a policy gives more clients access to that router.
 
   - id: posture-refuses-session
     title: 'Controller denied a session: posture data is missing or invalid'
     category: tunnel
     severity: warning
     program: sdk
-    attempt: dial a service
+    operation: dial a service
     texts:
       - Posture response data is missing or wrong # controller/apierror/messages.go
     meaning: The service policy has a posture check that the device has not answered or does not pass.

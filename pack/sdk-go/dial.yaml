@@ -1,3 +1,4 @@
+# Go SDK dial errors.
 version: 1
 
 signatures:
@@ -6,14 +7,14 @@ signatures:
     category: tunnel
     severity: error
     program: sdk
-    attempt: dial a service
+    operation: dial a service
     texts:
       - service not available for service # sdk-golang/ziti/edge/conn_error.go, from 2.0.0-pre4
       - service '%s' not found # sdk-golang/ziti/ziti.go, until 1.9.0
       - service '%s' not found in ziti network # sdk-golang/ziti/ziti.go, from 0.21.2
       - service %s not found # sdk-golang/ziti/ziti.go, from 1.2.8
     capture: [error]
-    normal: >-
+    harmless-note: >-
       This is expected for up to 5 minutes after access is granted. `ziti tunnel proxy` must be restarted to see new
       services.
     retried: {}
@@ -34,8 +35,8 @@ signatures:
         command: ziti edge list services 'name="{.service}"'
       - do: If the identity should have access, create a policy, using `Bind` instead of `Dial` for hosting.
         command: ziti edge create service-policy {.name|a name for the policy} Dial --identity-roles @{.identity} --service-roles @{.service}
-        danger: this grants access immediately, so confirm first that the identity is meant to have it.
-    beside: >-
+        warning: this grants access immediately, so confirm first that the identity is meant to have it.
+    see-also: >-
       This error is wrapped in `tunnel failed` or the application's own message, usually after `unable to dial
       service`.
 
@@ -44,7 +45,7 @@ signatures:
     category: tunnel
     severity: error
     program: sdk
-    attempt: dial a service
+    operation: dial a service
     texts:
       - address [%s:%s:%s] is not intercepted by any ziti context # sdk-golang/ziti/dialer.go
       - no service for address[%s:%s:%s] # sdk-golang/ziti/ziti.go
@@ -63,7 +64,7 @@ signatures:
         command: ziti edge policy-advisor identities {.identity} {.service} -q
       - do: Compare the logged address with the service's intercept config.
         command: ziti edge list service configs {.service} -j
-    beside: >-
+    see-also: >-
       An application with a fallback dialer logs nothing and connects outside OpenZiti instead
       (openziti/sdk-golang#489).
 
@@ -72,13 +73,13 @@ signatures:
     category: tunnel
     severity: error
     program: sdk
-    attempt: dial a service
+    operation: dial a service
     texts:
       - access denied for service # sdk-golang/ziti/edge/conn_error.go, from 2.0.0-pre4
       - posture check failed for service # sdk-golang/ziti/edge/conn_error.go, from 2.0.0-pre4
       - session invalid for service # sdk-golang/ziti/edge/conn_error.go, from 2.0.0-pre4
     capture: [error]
-    normal: One `session invalid` is expected after a controller or router restart.
+    harmless-note: One `session invalid` is expected after a controller or router restart.
     retried: {}
     meaning: The router denied the request because of a missing policy, a failed posture check or an invalid session.
     causes:
@@ -101,16 +102,16 @@ signatures:
         command: ziti edge list posture-checks 'id="{.id}"'
         if: {text: [posture check failed]}
       - do: Meet the requirement, for example by starting the process, updating the OS or entering an MFA code.
-        machine: the user's device
+        run-on: the user's device
         if: {text: [posture check failed]}
-    beside: The router logs the same rejection with the `connId`.
+    see-also: The router logs the same rejection with the `connId`.
 
   - id: go-no-edge-router
     title: Go SDK client has no edge router for the service
     category: tunnel
     severity: error
     program: sdk
-    attempt: dial a service
+    operation: dial a service
     texts:
       - 'no edge routers connected in time: %s' # sdk-golang/ziti/ziti.go, from 1.5.0
       - no edge routers available, refresh yielded no new edge routers # sdk-golang/ziti/ziti.go
@@ -119,7 +120,7 @@ signatures:
       - unable to list edge routers for service '%s' (%s) # sdk-golang/ziti/ziti.go, from 2.0.0-pre1
       - failed to parse url[%s] # sdk-golang/ziti/ziti.go
     capture: [router, error]
-    normal: One occurrence is expected just after startup.
+    harmless-note: One occurrence is expected just after startup.
     harmless:
       - {start: 1m}
     retried: {}
@@ -143,10 +144,10 @@ signatures:
         command: ziti edge list edge-routers 'limit none' -j
       - do: Test one of those addresses.
         command: nc -vz {.router-address} {.port}
-        machine: the affected host
+        run-on: the affected host
         stage: connect
       - do: Start an allowed router, or make its address reachable from the client.
-    beside: >-
+    see-also: >-
       Each router's connection error, such as `dial tcp …`, is logged separately, with the router's name in the
       `router` field.
 
@@ -155,8 +156,8 @@ signatures:
     category: tunnel
     severity: error
     program: sdk
-    attempt: connect to an edge router
-    when: # the message is nothing but the error: sdk-golang/ziti/ziti.go
+    operation: connect to an edge router
+    when: # the message is the bare error: sdk-golang/ziti/ziti.go
       - {func: .connectEdgeRouter, level: error, msg: {not: failed to parse url}}
     capture: {router: router}
     retried: {subject: [router]}
@@ -173,19 +174,19 @@ signatures:
     steps:
       - do: Check that the logged address is reachable.
         command: nc -vz {.host} {.port}
-        machine: the affected host
+        run-on: the affected host
         stage: connect
       - do: If it is unreachable, open the port in the firewall and publish it from the router's container, if any.
-        machine: the router's host
+        run-on: the router's host
         stage: connect
       - do: If the address is wrong, correct the edge listener's `advertise` value and restart the router.
-        machine: the router's host
-        danger: restarting drops all connections through this router.
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
     samples:
       match:
         - '[  15.794]   ERROR sdk-golang/ziti.(*ContextImpl).connectEdgeRouter: {router=[edge1]} dial tcp 198.51.100.7:3022: i/o timeout'
         - '{"file":"github.com/openziti/sdk-golang@v1.1.0/ziti/ziti.go:1500","func":"github.com/openziti/sdk-golang/ziti.(*ContextImpl).connectEdgeRouter","level":"error","msg":"dial tcp 198.51.100.7:3022: connect: connection refused","router":"edge1","time":"2026-11-22T03:00:04.000Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/sdk-golang@v1.1.0/ziti/ziti.go:1500","func":"github.com/openziti/sdk-golang/ziti.(*ContextImpl).connectEdgeRouter","level":"error","msg":"failed to parse url[x]","time":"2026-11-22T03:00:04.000Z"}'
 
   - id: sdk-controllers-not-listed
@@ -193,7 +194,7 @@ signatures:
     category: tunnel
     severity: warning
     program: sdk
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - 'error listing controllers, continuing with %s default configured controller' # sdk-golang/edge-apis/clients.go
     retried: {once: true}
@@ -202,8 +203,8 @@ signatures:
       gets a `401` and other requests fail too, the problem is authentication.
     steps:
       - do: Check whether the application works; if so, no action is needed.
-        machine: the affected host
+        run-on: the affected host
       - do: >-
           If the failures began after an upgrade, roll it back or run controller and client versions from the same
           period.
-        machine: the affected host
+        run-on: the affected host

@@ -1,3 +1,4 @@
+# Go SDK errors when hosting a service.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: tunnel
     severity: error
     program: sdk
-    attempt: host a service
+    operation: host a service
     texts:
       - service access denied, stopping listener # sdk-golang/ziti/ziti.go, from 1.5.2
       - service access lost, closing service listener # sdk-golang/ziti/ziti.go, from 1.2.8
@@ -14,7 +15,7 @@ signatures:
       - {text: 'router indicated unfixable hosting error, closing listener', level: info} # sdk-golang/ziti/ziti.go, from 1.4.0
       - closing listener for service # tunnel/provider.go
     capture: [service, error]
-    normal: '`closing listener for service` alone is expected at shutdown or after a service change.'
+    harmless-note: '`closing listener for service` alone is expected at shutdown or after a service change.'
     harmless:
       - {when: {msg: closing listener for service, error: listener is closed}}
     meaning: >-
@@ -35,20 +36,20 @@ signatures:
         command: ziti edge policy-advisor identities {.identity} '{service}' -q
       - do: If Bind permission was removed by mistake, restore it.
         command: ziti edge create service-policy {.name|a name for the policy} Bind --identity-roles @{.identity} --service-roles '@{service}'
-        danger: the identity can then receive the service's traffic immediately, so confirm first that it should.
+        warning: the identity can then receive the service's traffic immediately, so confirm first that it should.
       - do: Check that the service has a terminator again.
         command: ziti edge list service terminators '{service}'
       - do: If it has none, restart the application.
-        machine: the affected host
-        danger: restarting drops the application's connections.
-    beside: If no other identity hosts the service, dials fail with `has no terminators`.
+        run-on: the affected host
+        warning: restarting drops the application's connections.
+    see-also: If no other identity hosts the service, dials fail with `has no terminators`.
 
   - id: go-host-offer-trouble
     title: Service bind failed on one edge router
     category: tunnel
     severity: warning
     program: sdk
-    attempt: host a service
+    operation: host a service
     texts:
       - failed to create session to bind service, will retry # sdk-golang/ziti/ziti.go, from 1.5.2
       - 'creating listener failed after %sms: %s' # sdk-golang/ziti/ziti.go
@@ -63,7 +64,7 @@ signatures:
       - listener was not established in time, closing # sdk-golang/ziti/edge/network/listener.go, from 1.5.2
       - {text: router indicated need to restart hosting, level: info} # sdk-golang/ziti/ziti.go, from 1.4.0
     capture: [service, serviceName, router, routerName, connId, errorCode, retryHint, error]
-    normal: This is expected for about a minute during restarts.
+    harmless-note: This is expected for about a minute during restarts.
     retried: {}
     meaning: >-
       The SDK keeps retrying on this and other routers. Clients are unaffected if the service has a terminator on
@@ -82,14 +83,14 @@ signatures:
         command: ziti edge list service terminators {.service}
       - do: If it has none, check the identity's Bind permission and routers.
         command: ziti edge policy-advisor identities {.identity} {.service} -q
-    beside: The router logs the same `connId`.
+    see-also: The router logs the same `connId`.
 
   - id: go-host-crashed-without-identity
     title: Application panicked while binding a service with its identity
     category: tunnel
     severity: critical
     program: sdk
-    attempt: host a service
+    operation: host a service
     texts:
       - could not get identity during run # sdk-golang/ziti/ziti.go
     meaning: >-
@@ -102,9 +103,9 @@ signatures:
     steps:
       - do: Check that the controller is reachable.
         command: curl -k https://{.controller|the controller's hostname}/edge/client/v1/version
-        machine: the affected host
+        run-on: the affected host
       - do: Restart the application once the controller responds.
-        machine: the affected host
+        run-on: the affected host
       - do: If the panic recurs, bind without a terminator identity or use an enrolled identity file.
 
   - id: go-host-name-unsigned
@@ -112,7 +113,7 @@ signatures:
     category: tunnel
     severity: info
     program: sdk
-    attempt: host a service
+    operation: host a service
     texts:
       - failed to sign identity # sdk-golang/ziti/ziti.go
     capture: [service, error]
@@ -128,7 +129,7 @@ signatures:
     category: tunnel
     severity: warning
     program: sdk
-    attempt: dial a service
+    operation: dial a service
     texts:
       - {text: invalid token, file: sdk-golang/ziti/edge/network/hosting_conn.go} # from 1.4.0
       - failed to construct child connection # sdk-golang/ziti/edge/network/hosting_conn.go, from 2.0.0-pre1
@@ -139,7 +140,7 @@ signatures:
       - Failed to establish connection # sdk-golang/ziti/edge/network/conn_legacy.go
       - no listener for conn id [%s] # sdk-golang/ziti/edge/msg_mux.go, from 2.0.0-pre4
     capture: [connId, parentConnId, circuitId, marker, error]
-    normal: This is expected for a minute after a restart or a permission change.
+    harmless-note: This is expected for a minute after a restart or a permission change.
     retried: {}
     meaning: >-
       The client receives the same error. `invalid token` and `no listener` mean that the dial used a terminator that
@@ -154,8 +155,8 @@ signatures:
       - do: If the errors persist, list the service's terminators.
         command: ziti edge list service terminators {.service}
       - do: If the error lasts more than a few minutes, restart the hosting application to replace its terminators.
-        machine: the affected host
-        danger: restarting drops the application's connections.
+        run-on: the affected host
+        warning: restarting drops the application's connections.
         if: {text: [invalid token]}
 
   - id: go-not-end-to-end-encrypted
@@ -163,7 +164,7 @@ signatures:
     category: tunnel
     severity: warning
     program: sdk
-    attempt: dial a service
+    operation: dial a service
     texts:
       - connection is not end-to-end-encrypted # sdk-golang/ziti/edge/network/factory.go
       - client did not send its key. connection is not end-to-end encrypted # sdk-golang/ziti/edge/network/hosting_conn.go
@@ -183,21 +184,21 @@ signatures:
       - do: Host the service with a tunneler or an SDK application instead.
       - do: If routers are allowed to read the data, turn off the encryption requirement.
         command: ziti edge update service {.service} --encryption OFF
-        danger: routers can then read the traffic of all of this service's clients.
+        warning: routers can then read the traffic of all of this service's clients.
 
   - id: go-encryption-failed
     title: End-to-end encryption failed on a connection
     category: tunnel
     severity: warning
     program: sdk
-    attempt: dial a service
+    operation: dial a service
     texts:
       - {text: crypto failure, file: sdk-golang/ziti/edge/network/factory.go, level: error}
       - crypto failed on chunk of size=%s err=(%s) # sdk-golang/ziti/edge/network/chunk_reader.go, from 2.0.0-pre1
       - crypto failed on msg of size=%s, headers=%s err=(%s) # sdk-golang/ziti/edge/network/conn.go, until 1.9.0
       - failed to write crypto header # sdk-golang/ziti/edge/network/conn_legacy.go
     capture: [connId, circuitId, marker, error]
-    normal: Isolated occurrences are expected when an application stops while connecting.
+    harmless-note: Isolated occurrences are expected when an application stops while connecting.
     harmless:
       - {when: {error: connection closed}}
     retried: {}
@@ -215,4 +216,4 @@ signatures:
           If one service keeps failing, compare the client, hosting application and router versions, and search for a
           known bug.
         command: ziti version
-        machine: the client, the hosting tunneler and the routers
+        run-on: the client, the hosting tunneler and the routers

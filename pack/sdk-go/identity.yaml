@@ -1,3 +1,4 @@
+# Go SDK enrollment and identity errors.
 version: 1
 
 signatures:
@@ -5,8 +6,8 @@ signatures:
     title: Identity enrollment failed
     category: clients
     severity: error
-    vague: true
-    attempt: enrol a device
+    symptom: true
+    operation: enroll an identity
     texts:
       - 'enroll error: %s - code: %s - message: %s' # sdk-golang/ziti/enroll/enroll.go
       - 'enroll error: %s: %s' # sdk-golang/ziti/enroll/enroll.go
@@ -23,7 +24,7 @@ signatures:
     title: Enrollment token or key cannot be used
     category: clients
     severity: error
-    attempt: enrol a device
+    operation: enroll an identity
     texts:
       - 'could not validate token, issuer [%s] is not a valid url' # sdk-golang/ziti/enroll/enroll.go
       - enrollment method '%s' is not supported # sdk-golang/ziti/enroll/enroll.go
@@ -38,14 +39,14 @@ signatures:
     steps:
       - do: Decode the token to check its issuer and enrollment method.
         command: cut -d. -f2 {.token|the .jwt file} | tr '_-' '/+' | base64 -d 2>/dev/null
-        machine: the host that has the file
+        run-on: the host that has the file
 
   - id: go-identity-file-missing
     title: Application cannot find or parse its identity file
     category: clients
     severity: error
     program: sdk
-    attempt: load an identity
+    operation: load an identity
     texts:
       - 'config file (%s) is not found' # sdk-golang/ziti/config.go
       - could not parse ZtAPI from configuration as URI # sdk-golang/ziti/contexts.go
@@ -53,15 +54,15 @@ signatures:
     steps:
       - do: Check that the file exists and is not empty.
         command: ls -l {.path|the path in the message}
-        machine: the application's host
+        run-on: the application's host
 
   - id: go-login-failed
     title: Application could not establish an API session
     category: clients
     severity: error
-    vague: true
+    symptom: true
     program: sdk
-    attempt: log in
+    operation: authenticate
     texts:
       - 'failed to establish api session (%s)' # sdk-golang/ziti/ziti.go
       - 'unable to establish API session (%s)' # sdk-golang/ziti/ziti.go
@@ -76,14 +77,14 @@ signatures:
     steps:
       - do: If the message gives no reason, read the controller's log at that time.
         command: sudo journalctl -u ziti-controller --since '10 minutes ago'
-        machine: the controller's host
+        run-on: the controller's host
 
   - id: go-second-factor-missing
     title: Application did not provide a valid TOTP code
     category: clients
     severity: error
     program: sdk
-    attempt: give a second factor
+    operation: complete MFA
     texts:
       - timeout waiting for totp code provider # sdk-golang/edge-apis/clients_shared.go
       - 'error getting totp code: %s' # sdk-golang/edge-apis/totp.go
@@ -104,7 +105,7 @@ signatures:
     category: tunnel
     severity: error
     program: sdk
-    attempt: check the state of a device
+    operation: complete a posture check
     texts:
       - 'error during posture response streaming: %s' # sdk-golang/ziti/edge/posture/cache.go
     meaning: >-
@@ -114,17 +115,17 @@ signatures:
       - cause: The SDK has a bug.
     steps:
       - do: Restart the application.
-        machine: the affected host
-        danger: restarting drops the application's connections.
+        run-on: the affected host
+        warning: restarting drops the application's connections.
       - do: If the error recurs, report it with this message at https://github.com/openziti/sdk-golang/issues.
-    beside: Later dials fail with `posture check failed` or `access denied`.
+    see-also: Later dials fail with `posture check failed` or `access denied`.
 
   - id: go-posture-not-sent
     title: Client could not send posture responses
     category: tunnel
     severity: warning
     program: sdk
-    attempt: check the state of a device
+    operation: complete a posture check
     texts:
       - failed to send posture responses to router [%s] # sdk-golang/ziti/edge/posture/cache.go, from 2.0.0-pre3
       - 'unable to initialize posture on edge router %s: %s' # sdk-golang/ziti/ziti.go, from 1.2.9
@@ -133,7 +134,7 @@ signatures:
       - 'error requesting totp token: %s' # sdk-golang/ziti/edge/posture/cache.go, from 1.2.9
       - error while creating totp token after authenticate # sdk-golang/ziti/ziti.go, from 1.2.9
     capture: [error]
-    normal: Isolated occurrences are expected during restarts.
+    harmless-note: Isolated occurrences are expected during restarts.
     retried: {}
     meaning: >-
       Services with posture checks may be denied until the controller or router receives the data. The client retries
@@ -146,7 +147,7 @@ signatures:
         if: {text: [totp token]}
     steps:
       - do: Enter a new MFA code in the application.
-        machine: the user's device
+        run-on: the user's device
         if: {text: [totp token]}
 
   - id: go-posture-process-unreadable
@@ -154,7 +155,7 @@ signatures:
     category: tunnel
     severity: warning
     program: sdk
-    attempt: check the state of a device
+    operation: complete a posture check
     texts:
       - 'could not read process executable file: %s' # sdk-golang/ziti/edge/posture/process_notjs.go
       - 'could not read process signatures: %s' # sdk-golang/ziti/edge/posture/process_notjs.go
@@ -172,24 +173,24 @@ signatures:
     steps:
       - do: Check that the client's user can read the executable.
         command: ls -l {.file}
-        machine: the affected host
+        run-on: the affected host
       - do: Grant read access, or remove the hash and signer requirements from the posture check.
-        machine: the affected host
-        danger: without a hash or signer, any executable at that path passes the check.
+        run-on: the affected host
+        warning: without a hash or signer, any executable at that path passes the check.
 
   - id: go-mfa-nobody-asked
     title: Application cannot prompt for an MFA code
     category: tunnel
     severity: error
     program: sdk
-    attempt: give a second factor
+    operation: complete MFA
     texts:
       - no MFA TOTP code providers have been added via zitiContext.Events().AddMfaTotpCodeListener() # sdk-golang/ziti/ziti.go, from 1.2.9
       - error while handling TOTP MFA handler added through AddZitiMfaHandler # sdk-golang/ziti/ziti.go, from 1.2.9
       - error starting wake listener for posture # sdk-golang/ziti/edge/posture/cache.go, from 1.2.9
       - error starting unlock listener for posture # sdk-golang/ziti/edge/posture/cache.go, from 1.2.9
     capture: [error]
-    normal: The `wake` and `unlock` errors are harmless unless a posture check requires MFA on wake or unlock.
+    harmless-note: The `wake` and `unlock` errors are harmless unless a posture check requires MFA on wake or unlock.
     harmless:
       - {when: {msg: listener for posture}}
     meaning: >-
@@ -205,7 +206,7 @@ signatures:
         command: ziti edge list identities 'name="{.identity}"'
       - do: Create a separate identity for the application, with a certificate-only auth policy.
         command: ziti edge create identity {.name|a name for the identity} --auth-policy {.policy} -o {.name|a name for the identity}.jwt
-        danger: do not remove MFA from the policy that people use; all of them could then authenticate without it.
+        warning: do not remove MFA from the policy that people use; all of them could then authenticate without it.
       - do: If the application is interactive, add an MFA prompt to it.
 
   - id: go-config-unreadable
@@ -213,7 +214,7 @@ signatures:
     category: tunnel
     severity: warning
     program: sdk
-    attempt: follow the list of services
+    operation: refresh the service list
     texts:
       - failed to parse config[%s] for service[%s] # sdk-golang/ziti/ziti.go
       - failed to parse config data for service %s type %s # sdk-golang/ziti/subscription.go, from 2.0.0-pre3
@@ -231,14 +232,14 @@ signatures:
         command: ziti edge show config {.config|the config name} > config.json
       - do: Correct the file and apply it; clients pick up the change automatically.
         command: ziti edge update config {.config|the config name} -f config.json
-        danger: this replaces the whole config for every service that uses it, so keep a copy of the original.
+        warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
 
   - id: go-identity-file-unusable
     title: Go SDK client cannot load an identity file
     category: tunnel
     severity: critical
     program: sdk
-    attempt: load an identity
+    operation: load an identity
     texts:
       - failed to load config from file '%s' # sdk-golang/ziti/collection.go, from 0.20.7
       - failed to create context from '%s' # sdk-golang/ziti/collection.go, from 0.20.7
@@ -257,31 +258,31 @@ signatures:
     steps:
       - do: Check that the application's user can read the file and any key file that it references.
         command: ls -l {.file|the identity file}
-        machine: the affected host
+        run-on: the affected host
       - do: Check that the file starts with `{` and contains `ztAPI` and `id`.
         command: head -c 200 {.file|the identity file}
-        machine: the affected host
-        danger: do not share the output; it may contain a private key.
+        run-on: the affected host
+        warning: do not share the output; it may contain a private key.
       - do: If one file in an identity directory is corrupt, move it out and restart so that the other identities load.
         command: sudo mv {.file|the identity file} {.other-folder|another directory}/
-        machine: the affected host
-        danger: do not delete the file; it may hold the only copy of the private key.
+        run-on: the affected host
+        warning: do not delete the file; it may hold the only copy of the private key.
       - do: Restore the file from a backup.
-        machine: the affected host
+        run-on: the affected host
       - do: If there is no backup, issue a new enrollment token.
         command: ziti edge create enrollment ott {.identity} -o {.identity}.jwt
-        danger: anyone with this token can enroll as the identity, so transfer it securely.
+        warning: anyone with this token can enroll as the identity, so transfer it securely.
       - do: Enroll to a new identity file and start the application with it.
         command: ziti edge enroll --jwt {.identity}.jwt --out {.identity}-new.json
-        machine: the affected host
-    beside: '`ziti tunnel` names each file in a preceding `loading identity:` message.'
+        run-on: the affected host
+    see-also: '`ziti tunnel` names each file in a preceding `loading identity:` message.'
 
   - id: go-enrol-trouble
     title: Go SDK reported a problem during enrollment
     category: tunnel
     severity: warning
     program: sdk
-    attempt: enrol a device
+    operation: enroll an identity
     texts:
       - could not parse issuer as URL # sdk-golang/ziti/token.go
       - 'could not parse url root: %s' # sdk-golang/ziti/enroll/enroll.go
@@ -307,15 +308,15 @@ signatures:
         command: ziti edge list enrollments 'limit none'
       - do: Enroll with the original token file rather than pasted text.
         command: ziti edge enroll --jwt {.file|the token file without .jwt}.jwt --out {.identity}.json
-        machine: the affected host
-        danger: use a new output file name; an existing identity file and its private key would be overwritten.
+        run-on: the affected host
+        warning: use a new output file name; an existing identity file and its private key would be overwritten.
 
   - id: go-listener-of-wrong-kind
     title: 'Application exited: unexpected SDK event argument'
     category: tunnel
     severity: critical
     program: sdk
-    attempt: handle an event of the SDK
+    operation: handle an SDK event
     texts:
       - could not convert args[0] to %s was %s # sdk-golang/ziti/ziti.go, from 0.20.50
       - expected arg[0] was nil, unexpected # sdk-golang/ziti/ziti.go, from 0.20.50
@@ -330,7 +331,7 @@ signatures:
         check: review the application's `go.mod`.
     steps:
       - do: Restart the application.
-        machine: the affected host
+        run-on: the affected host
       - do: Report this message to the application's developers.
 
   - id: go-router-connection-noise

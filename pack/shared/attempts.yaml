@@ -1,80 +1,81 @@
-# What a program tries, as the first half of a headline: "router1 cannot connect to its controller: nothing listens on that port". The
-# second half is `because` in reasons.yaml. The subject is whoever makes the attempt; with logins, enrolment and dials that is a person,
-# device or client, also where a controller or router wrote the line. works: signatures whose lines prove that the attempt succeeds.
+# Operations that can fail. A headline combines `failure` with the `summary` of a reason (reasons-*.yaml), as in
+# "router1 cannot connect to its controller: connection refused". The subject is whoever attempts the operation, even if
+# a controller or router logged the failure. `success` lists the signatures that show that the operation works again.
+# An operation whose name extends another's, such as "authenticate with a password", is a special case of it.
 version: 1
 
-attempts:
-  - {attempt: start a controller, cannot: cannot start, works: [edge-initialized]}
-  - {attempt: start a router, cannot: cannot start, works: [router-reached-controller]}
-  - {attempt: start a tunneler, cannot: cannot start, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
-  - {attempt: run a router, cannot: failed while running, works: [router-reached-controller]}
-  - {attempt: run a tunneler, cannot: failed while running, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
-  - {attempt: run a router's tunneler, cannot: cannot run its built-in tunneler, works: [host-registered]}
-  - {attempt: stop a program, cannot: cannot shut down cleanly}
-  - {attempt: keep a program running, cannot: cannot stay running, works: [container-started, service-started, start-controller, router-side-started], needs: [keep a program running, start a controller, start a router, start a tunneler, read the configuration, load certificates, load an identity, open a port, enrol a router, open or upgrade the database]}
-  - {attempt: set up a new controller, cannot: cannot be initialized, works: [edge-initialized, bootstrap-complete]}
-  - {attempt: run a quickstart, cannot: cannot run the quickstart}
-  - {attempt: read the configuration, cannot: cannot load its configuration, works: [start-controller, router-side-started]}
-  - {attempt: load certificates, cannot: cannot load its certificates, works: [edge-initialized, router-reached-controller]}
-  - {attempt: renew a certificate, cannot: cannot renew its certificate, works: [router-certificate-renewed, client-certificate-renewed]}
-  - {attempt: load an identity, cannot: cannot load an identity, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
-  - {attempt: open a port, cannot: cannot listen on a port, works: [edge-initialized, router-accepted, router-reached-controller]}
-  - {attempt: write the log, cannot: cannot write its log}
-  - {attempt: write events, cannot: cannot write its events, works: [events-broker-reached]}
-  - {attempt: answer a request, cannot: cannot handle a request}
-  - {attempt: open or upgrade the database, cannot: cannot open its database, works: [db-up-to-date]}
-  - {attempt: read the database, cannot: cannot read its database, works: [db-up-to-date]}
-  - {attempt: load a snapshot, cannot: cannot load a snapshot}
-  - {attempt: apply a change to the model, cannot: cannot apply a data model change}
-  - {attempt: choose a leader, cannot: cannot elect a leader, works: [raft-entering-leader, event-has-leader]}
-  - {attempt: connect to another controller, cannot: cannot connect to a peer controller, works: [peer-connected, event-peer-connected]}
-  - {attempt: keep the list of controllers, cannot: cannot update its controller endpoints}
-  - {attempt: accept logins of another controller, cannot: cannot validate another controller's tokens}
-  - {attempt: clean up after ended sessions, cannot: cannot clean up expired API sessions}
-  - {attempt: copy the data of a controller, cannot: cannot back up its database}
-  - {attempt: give a member of the cluster fresh data, cannot: cannot reset and rejoin the cluster}
-  - {attempt: put a cluster back to a copy, cannot: cannot restore a backup}
-  - {attempt: bring back a cluster that has lost its majority, cannot: cannot recover from quorum loss}
-  - {attempt: log in, cannot: cannot authenticate, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted], needs: [call the controller's API]}
-  - {attempt: log in with a password, cannot: cannot authenticate with a password}
-  - {attempt: log in with a certificate, cannot: cannot authenticate with its certificate, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
-  - {attempt: log in through an identity provider, cannot: cannot authenticate with its identity provider, works: [client-logged-in-by-browser, client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
-  - {attempt: load an identity provider, cannot: cannot load an external JWT signer's keys}
-  - {attempt: give a second factor, cannot: cannot complete MFA, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
-  - {attempt: renew a login, cannot: cannot refresh its API session, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted], needs: [call the controller's API]}
-  - {attempt: keep a login alive, cannot: cannot keep an API session alive}
-  - {attempt: take access away, cannot: cannot revoke access}
-  - {attempt: check the state of a device, cannot: cannot complete a posture check}
-  - {attempt: enrol a device, cannot: cannot enroll}
-  - {attempt: enrol a device with its own certificate, cannot: cannot enroll with a third-party CA certificate}
-  - {attempt: enrol through an identity provider, cannot: cannot enroll through its identity provider}
-  - {attempt: enrol a router, cannot: cannot enroll, works: [router-enrolled, router-reached-controller]}
-  - {attempt: call the controller's API, cannot: cannot call the controller's API, works: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
-  - {attempt: open a TLS connection, cannot: cannot establish a TLS connection, works: [client-reached-controller, client-reached-router, router-reached-controller]}
-  - {attempt: keep a TLS connection, cannot: lost a TLS connection to a controller or router, works: [client-reached-controller, client-reached-router]}
-  - {attempt: connect to a controller, cannot: cannot connect to its controller, works: [router-accepted, router-reached-controller, router-side-reconnected]}
-  - {attempt: keep a connection to a controller, cannot: lost its control channel, works: [router-accepted, router-reached-controller, router-side-reconnected], needs: [connect to a controller]}
-  - {attempt: connect to an edge router, cannot: cannot connect to an edge router, works: [client-reached-router, router-got-logins]}
-  - {attempt: keep a connection to an edge router, cannot: lost its edge router connection, works: [client-reached-router], needs: [connect to an edge router, log in, renew a login, keep a login alive]}
-  - {attempt: build a link, cannot: cannot establish a link, works: [link-registered]}
-  - {attempt: keep a link, cannot: lost a router link, works: [link-registered], needs: [build a link]}
-  - {attempt: keep the network in order, cannot: cannot synchronize network state}
-  - {attempt: report to a controller, cannot: cannot report to its controller, works: [router-reached-controller], needs: [connect to a controller, keep a connection to a controller]}
-  - {attempt: take settings from a controller, cannot: cannot apply a controller-managed config, needs: [connect to a controller, keep a connection to a controller]}
-  - {attempt: keep a router's copy of the policies, cannot: cannot maintain its router data model, works: [router-got-policies], needs: [connect to a controller, keep a connection to a controller]}
-  - {attempt: check or watch the network, cannot: cannot inspect the network}
-  - {attempt: change a router, cannot: cannot update a router}
-  - {attempt: follow the list of services, cannot: cannot refresh its service list, works: [story-service-hosted, story-service-intercepted, story-tunnel-service-hosted, story-tunnel-service-intercepted], needs: [call the controller's API]}
-  - {attempt: dial a service, cannot: cannot dial a service, needs: [connect to an edge router, call the controller's API, log in]}
-  - {attempt: host a service, cannot: cannot host a service, works: [host-registered], needs: [connect to an edge router, call the controller's API, log in, connect to a controller]}
-  - {attempt: connect to the server behind a service, cannot: cannot reach a service's backend server}
-  - {attempt: check the server behind a service, cannot: cannot run a service health check}
-  - {attempt: carry data, cannot: cannot forward data, works: [client-buffers-free]}
-  - {attempt: end a connection, cannot: cannot close a connection cleanly}
-  - {attempt: intercept a service, cannot: cannot intercept a service}
-  - {attempt: stop intercepting a service, cannot: cannot remove a service intercept}
-  - {attempt: set up interception, cannot: cannot set up interception}
-  - {attempt: resolve names, cannot: cannot resolve DNS names}
-  - {attempt: take traffic from a load balancer, cannot: cannot receive load balancer traffic}
-  - {attempt: share with zrok, cannot: cannot serve a zrok share}
-  - {attempt: handle an event of the SDK, cannot: cannot handle an SDK event}
+operations:
+  - {name: start a controller, failure: cannot start, success: [edge-initialized]}
+  - {name: start a router, failure: cannot start, success: [router-reached-controller]}
+  - {name: start a tunneler, failure: cannot start, success: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
+  - {name: run a router, failure: failed while running, success: [router-reached-controller]}
+  - {name: run a tunneler, failure: failed while running, success: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
+  - {name: run a router's tunneler, failure: cannot run its built-in tunneler, success: [host-registered]}
+  - {name: shut down, failure: cannot shut down cleanly}
+  - {name: stay running, failure: cannot stay running, success: [container-started, service-started, start-controller, router-side-started], depends-on: [stay running, start a controller, start a router, start a tunneler, load the configuration, load certificates, load an identity, listen on a port, enroll a router, open or upgrade the database]}
+  - {name: initialize a controller, failure: cannot be initialized, success: [edge-initialized, bootstrap-complete]}
+  - {name: run a quickstart, failure: cannot run the quickstart}
+  - {name: load the configuration, failure: cannot load its configuration, success: [start-controller, router-side-started]}
+  - {name: load certificates, failure: cannot load its certificates, success: [edge-initialized, router-reached-controller]}
+  - {name: renew a certificate, failure: cannot renew its certificate, success: [router-certificate-renewed, client-certificate-renewed]}
+  - {name: load an identity, failure: cannot load an identity, success: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
+  - {name: listen on a port, failure: cannot listen on a port, success: [edge-initialized, router-accepted, router-reached-controller]}
+  - {name: write the log, failure: cannot write its log}
+  - {name: write events, failure: cannot write its events, success: [events-broker-reached]}
+  - {name: handle a request, failure: cannot handle a request}
+  - {name: open or upgrade the database, failure: cannot open its database, success: [db-up-to-date]}
+  - {name: read the database, failure: cannot read its database, success: [db-up-to-date]}
+  - {name: load a snapshot, failure: cannot load a snapshot}
+  - {name: apply a data model change, failure: cannot apply a data model change}
+  - {name: elect a leader, failure: cannot elect a leader, success: [raft-entering-leader, event-has-leader]}
+  - {name: connect to a peer controller, failure: cannot connect to a peer controller, success: [peer-connected, event-peer-connected]}
+  - {name: update controller endpoints, failure: cannot update its controller endpoints}
+  - {name: validate a peer controller's tokens, failure: cannot validate another controller's tokens}
+  - {name: clean up expired API sessions, failure: cannot clean up expired API sessions}
+  - {name: back up the database, failure: cannot back up its database}
+  - {name: reset and rejoin a member, failure: cannot reset and rejoin the cluster}
+  - {name: restore a backup, failure: cannot restore a backup}
+  - {name: recover from quorum loss, failure: cannot recover from quorum loss}
+  - {name: authenticate, failure: cannot authenticate, success: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted], depends-on: [call the controller's API]}
+  - {name: authenticate with a password, failure: cannot authenticate with a password}
+  - {name: authenticate with a certificate, failure: cannot authenticate with its certificate, success: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
+  - {name: authenticate with an identity provider, failure: cannot authenticate with its identity provider, success: [client-logged-in-by-browser, client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
+  - {name: load an external JWT signer, failure: cannot load an external JWT signer's keys}
+  - {name: complete MFA, failure: cannot complete MFA, success: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
+  - {name: refresh an API session, failure: cannot refresh its API session, success: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted], depends-on: [call the controller's API]}
+  - {name: keep an API session alive, failure: cannot keep an API session alive}
+  - {name: revoke access, failure: cannot revoke access}
+  - {name: complete a posture check, failure: cannot complete a posture check}
+  - {name: enroll an identity, failure: cannot enroll}
+  - {name: enroll an identity with a third-party CA, failure: cannot enroll with a third-party CA certificate}
+  - {name: enroll through an identity provider, failure: cannot enroll through its identity provider}
+  - {name: enroll a router, failure: cannot enroll, success: [router-enrolled, router-reached-controller]}
+  - {name: call the controller's API, failure: cannot call the controller's API, success: [client-reached-controller, story-tunnel-service-hosted, story-tunnel-service-intercepted]}
+  - {name: open a TLS connection, failure: cannot establish a TLS connection, success: [client-reached-controller, client-reached-router, router-reached-controller]}
+  - {name: maintain a TLS connection, failure: lost a TLS connection to a controller or router, success: [client-reached-controller, client-reached-router]}
+  - {name: connect to a controller, failure: cannot connect to its controller, success: [router-accepted, router-reached-controller, router-side-reconnected]}
+  - {name: maintain a control channel, failure: lost its control channel, success: [router-accepted, router-reached-controller, router-side-reconnected], depends-on: [connect to a controller]}
+  - {name: connect to an edge router, failure: cannot connect to an edge router, success: [client-reached-router, router-got-logins]}
+  - {name: maintain an edge router connection, failure: lost its edge router connection, success: [client-reached-router], depends-on: [connect to an edge router, authenticate, refresh an API session, keep an API session alive]}
+  - {name: establish a link, failure: cannot establish a link, success: [link-registered]}
+  - {name: maintain a link, failure: lost a router link, success: [link-registered], depends-on: [establish a link]}
+  - {name: synchronize network state, failure: cannot synchronize network state}
+  - {name: report to a controller, failure: cannot report to its controller, success: [router-reached-controller], depends-on: [connect to a controller, maintain a control channel]}
+  - {name: apply a controller-managed config, failure: cannot apply a controller-managed config, depends-on: [connect to a controller, maintain a control channel]}
+  - {name: maintain the router data model, failure: cannot maintain its router data model, success: [router-got-policies], depends-on: [connect to a controller, maintain a control channel]}
+  - {name: inspect the network, failure: cannot inspect the network}
+  - {name: update a router, failure: cannot update a router}
+  - {name: refresh the service list, failure: cannot refresh its service list, success: [story-service-hosted, story-service-intercepted, story-tunnel-service-hosted, story-tunnel-service-intercepted], depends-on: [call the controller's API]}
+  - {name: dial a service, failure: cannot dial a service, depends-on: [connect to an edge router, call the controller's API, authenticate]}
+  - {name: host a service, failure: cannot host a service, success: [host-registered], depends-on: [connect to an edge router, call the controller's API, authenticate, connect to a controller]}
+  - {name: connect to a backend server, failure: cannot reach a service's backend server}
+  - {name: run a service health check, failure: cannot run a service health check}
+  - {name: forward data, failure: cannot forward data, success: [client-buffers-free]}
+  - {name: close a connection, failure: cannot close a connection cleanly}
+  - {name: intercept a service, failure: cannot intercept a service}
+  - {name: stop intercepting a service, failure: cannot remove a service intercept}
+  - {name: set up interception, failure: cannot set up interception}
+  - {name: resolve DNS names, failure: cannot resolve DNS names}
+  - {name: receive load balancer traffic, failure: cannot receive load balancer traffic}
+  - {name: share with zrok, failure: cannot serve a zrok share}
+  - {name: handle an SDK event, failure: cannot handle an SDK event}

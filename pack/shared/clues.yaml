@@ -13,7 +13,7 @@ clues:
     macos: '/Library/(?:Group Containers|Application Support)/|\butun\d|PacketTunnelProvider|CZiti'
     docker: '(?:^|[\s"\[=:(])/ziti-(?:controller|router|edge-tunnel)/|127\.0\.0\.11:53'
     kubernetes: '/etc/ziti/config/ziti-router\.yaml|/etc/ziti/ziti-controller\.yaml|/persistent/(?:raft|ctrl)'
-  programs: # who logged a line that does not say so otherwise, such as a stack trace; the first match counts
+  programs: # identifies the source of an unlabeled line, such as a stack trace; the first match counts
     - {program: zrok, pattern: 'openziti/zrok|/zrok/cmd/|\bzrok2?\b'}
     - {program: router, pattern: 'openziti/(?:ziti|edge|fabric)/(?:v\d+/)?(?:ziti/)?router[/.]|\bziti-router\b|\(\*RouterAction\)'}
     - {program: controller, pattern: 'openziti/(?:ziti|edge|fabric)/(?:v\d+/)?(?:ziti/)?controller[/.]|\bziti-controller\b|\(\*ControllerAction\)'}

@@ -1,23 +1,23 @@
 # Settings that apply to all rules.
 version: 1
 
-programs: # whose lines also stand in the logs of which others; * is all
+programs: # the other programs whose logs can contain each program's messages; * means all
   common: "*"
   deployment: "*"
   tunnel: router
   sdk: tunnel router zrok cli
-  controller: cli # a command repeats what the controller answered
+  controller: cli # the CLI prints the controller's errors
   sdk-c: edge-tunnel
   edge-tunnel: sdk-c
   zrok: cli # a relative path such as cmd/zrok/share.go looks like that of the ziti CLI
 
-told: # what steps may ask for, {host} and the like, and a line's own words tell; in commands that look and change nothing
-  looks: [nc, ping, getent, nslookup, openssl, curl, ls, ss, ip, df, findmnt, namei, fuser, grep, head, tail, sort, wc, jq, ziti edge list, ziti fabric list, ziti edge policy-advisor]
+line-values: # values such as {host} that are parsed from the line, for use in read-only commands only
+  read-only-commands: [nc, ping, getent, nslookup, openssl, curl, ls, ss, ip, df, findmnt, namei, fuser, grep, head, tail, sort, wc, jq, ziti edge list, ziti fabric list, ziti edge policy-advisor]
   ignore: # the client's end of a connection is never the address to test
     - '\b(?:client_)?src_addr\[[^\]]*\]'
-  texts:
+  patterns:
     - '\bconnect to (?:tcp:|udp:)?(?P<address>(?P<host>\[[^\]]+\]|[^\s:]+)):(?P<port>\d+) failed'
-    - 'creating route for \[s/[^\]]+\] on \[r/(?P<at>[^\]]+)\] \([^()]*: dial ' # the words are that router's, whoever repeats them
+    - 'creating route for \[s/[^\]]+\] on \[r/(?P<at>[^\]]+)\] \([^()]*: dial ' # the error comes from that router, wherever it is logged
     - 'lookup (?P<name>[^\s:]+)(?: on \S+)?: '
     - 'dial (?:tcp|udp)[46]? (?P<host>\[[^\]]+\]|[^\s:]+):(?P<port>\d+)'
     - '\b(?:tls|tcp|dtls|wss?):(?://)?(?P<host>\[[^\]]+\]|[1-9A-Za-z][^\s:\]/]*):(?P<port>\d+)'
@@ -27,64 +27,64 @@ told: # what steps may ask for, {host} and the like, and a line's own words tell
     - '\bctrl\[(?:https?://)?(?P<host>[A-Za-z][^\s:\]/]*):(?P<port>\d+)'
     - '\bctrl\[(?:https?://)?(?P<host>[A-Za-z][^\s:\]/]*)'
     - '\bclaim id \[(?P<externalId>[^\]]+)\]'
-    - '\bservice(?:Name)?=?\[(?P<service>[^\]]+)\]' # a name may have blanks
+    - '\bservice(?:Name)?=?\[(?P<service>[^\]]+)\]' # a name may contain spaces
     - '\bservice(?:Name)?(?:":|=|: ?)"(?P<service>[^"]+)"'
     - '\bservice(?:Name)?(?:=|:? )''(?P<service>[^'']+)'''
     - '\bservice(?:Name)?(?:=|: )(?P<service>[^\s\[\]",'']+)'
     - '\b(?:open|stat|mkdir|unlink|exec) (?P<path>/[^\s:]+): '
     - '\b(?:open|stat|mkdir|unlink|exec) (?P<file>/[^\s:]+): '
 
-repeated: # what programs try again and again by themselves, and people, too: that it fails now and then is ordinary
-  attempts:
+retry-defaults: # operations that are retried, so that occasional failures are expected
+  operations:
     - dial a service
     - host a service
-    - log in
-    - log in with a password
-    - log in with a certificate
-    - log in through an identity provider
-    - load an identity provider
-    - give a second factor
-    - renew a login
-    - keep a login alive
-    - enrol a device
-    - enrol a device with its own certificate
-    - enrol through an identity provider
-    - check the state of a device
+    - authenticate
+    - authenticate with a password
+    - authenticate with a certificate
+    - authenticate with an identity provider
+    - load an external JWT signer
+    - complete MFA
+    - refresh an API session
+    - keep an API session alive
+    - enroll an identity
+    - enroll an identity with a third-party CA
+    - enroll through an identity provider
+    - complete a posture check
     - call the controller's API
     - open a TLS connection
     - connect to a controller
-    - keep a connection to a controller
-    - connect to another controller
-    - accept logins of another controller
+    - maintain a control channel
+    - connect to a peer controller
+    - validate a peer controller's tokens
     - connect to an edge router
-    - keep a connection to an edge router
-    - connect to the server behind a service
-    - check the server behind a service
-    - build a link
-    - keep a link
-    - keep the network in order
+    - maintain an edge router connection
+    - connect to a backend server
+    - run a service health check
+    - establish a link
+    - maintain a link
+    - synchronize network state
     - report to a controller
-    - take settings from a controller
-    - keep a router's copy of the policies
-    - follow the list of services
-    - resolve names
-    - carry data
-    - end a connection
+    - apply a controller-managed config
+    - maintain the router data model
+    - refresh the service list
+    - resolve DNS names
+    - forward data
+    - close a connection
     - intercept a service
-    - answer a request
-    - clean up after ended sessions
-    - apply a change to the model
+    - handle a request
+    - clean up expired API sessions
+    - apply a data model change
   harmless:
     - {restart: 1m}
   retried: {noise: 10}
-  on-demand: # silence may only mean that nobody asked, and a failure on a schedule is a job that did not run
+  on-demand: # silence may only mean that there were no requests, and a periodic failure is a missed job
     - dial a service
-    - connect to the server behind a service
-    - log in with a password
-    - log in with a certificate
-    - log in through an identity provider
-    - give a second factor
-    - enrol a device
-    - enrol a device with its own certificate
-    - enrol through an identity provider
+    - connect to a backend server
+    - authenticate with a password
+    - authenticate with a certificate
+    - authenticate with an identity provider
+    - complete MFA
+    - enroll an identity
+    - enroll an identity with a third-party CA
+    - enroll through an identity provider
   decisive: [pki, clock, operator, dns-failing, our-certificate-expired, disk-full, too-many-open-files, no-memory]

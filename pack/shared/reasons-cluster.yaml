@@ -1,9 +1,10 @@
+# Reasons: errors from the database and from Raft.
 version: 1
 
 reasons:
   - id: database-in-use
-    because: database is locked by another process
-    whose: self
+    summary: database is locked by another process
+    owner: self
     texts:
       - unable to open controller database [%s] (timeout)
       - 'unable to open controller database [%s]: timeout'
@@ -17,16 +18,16 @@ reasons:
     steps:
       - do: Find the process that holds the database open.
         command: sudo fuser -v {.database|the database file}
-        machine: the controller's host
+        run-on: the controller's host
       - do: Stop the duplicate controller or the command.
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           stopping the live controller causes an outage. Identify its PID first with `systemctl status
           ziti-controller`.
 
   - id: database-unusable
-    because: database file is corrupt or invalid
-    whose: self
+    summary: database file is corrupt or invalid
+    owner: self
     texts:
       - unable to open controller database [%s] (invalid database)
       - 'unable to open controller database [%s]: invalid database'
@@ -35,7 +36,7 @@ reasons:
       - unable to open controller database [%s] (checksum error)
       - 'unable to open controller database [%s]: checksum error'
     meaning: The file could not be opened as a bbolt database.
-    beside: '`config version mismatch` refers to the configuration file, not the database.'
+    see-also: '`config version mismatch` refers to the configuration file, not the database.'
     causes:
       - cause: The file was corrupted by a full disk, a power failure or being copied while in use.
         check: run `ls -l DATABASE` and read the kernel log.
@@ -44,29 +45,29 @@ reasons:
     steps:
       - do: Check the path, free disk space and kernel I/O errors.
         command: sudo ls -l {.database|the database file}; df -h {.database|the database file}; sudo dmesg | tail -50
-        machine: the controller's host
+        run-on: the controller's host
       - do: Stop the controller to end the restart loop.
         command: sudo systemctl stop ziti-controller
-        machine: the controller's host
-        danger: do not delete or replace anything in the data directory yet; it may be the only copy.
-        takes: stop
+        run-on: the controller's host
+        warning: do not delete or replace anything in the data directory yet; it may be the only copy.
+        impact: stop
       - do: Back up the entire data directory.
         command: sudo cp -anT {.datadir|the cluster.dataDir path} {.datadir|the cluster.dataDir path}.damaged
-        machine: the controller's host
-        danger: if the disk is full or failing, put the backup on a different disk, or it may be lost too.
+        run-on: the controller's host
+        warning: if the disk is full or failing, put the backup on a different disk, or it may be lost too.
       - do: For a standalone controller, restore the latest snapshot and start it.
         command: sudo cp {.snapshot} {.database|the database file} && sudo chown --reference={.datadir|the cluster.dataDir path} {.database|the database file} && sudo systemctl start ziti-controller
-        machine: the controller's host
-        danger: >-
+        run-on: the controller's host
+        warning: >-
           all changes since the snapshot will be lost. Do not do this in an HA cluster, where other members usually
           have newer data.
       - do: For a cluster member, reset and rejoin it by following `recipe-rejoin-node`.
-        machine: the controller's host
-        danger: do not reset it unless the remaining members have a leader, or you risk losing data.
+        run-on: the controller's host
+        warning: do not reset it unless the remaining members have a leader, or you risk losing data.
 
   - id: database-closed
-    because: database not open
-    whose: self
+    summary: database not open
+    owner: self
     texts:
       - database not open
       - tx closed
@@ -77,12 +78,12 @@ reasons:
       - do: Read the surrounding log lines to find out why the database was closed.
 
   - id: openssl-library-name-only
-    because: unspecified OpenSSL error
-    whose: pki
+    summary: unspecified OpenSSL error
+    owner: pki
     texts:
-      - {text: SSL routines, end: true}
-      - {text: X509 V3 routines, end: true}
-      - {text: PEM routines, end: true}
+      - {text: SSL routines, at-end: true}
+      - {text: X509 V3 routines, at-end: true}
+      - {text: PEM routines, at-end: true}
     meaning: The C SDK and desktop tunnelers sometimes log only the OpenSSL component that failed, without a reason.
     causes:
       - cause: >-
@@ -93,12 +94,12 @@ reasons:
       - do: Look for a more specific error in the preceding line.
       - do: If there is none, test the handshake and read the verification result at the end of the output.
         command: openssl s_client -connect {.host}:{.port} -CAfile {.ca|the CA} </dev/null
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
         stage: tls
 
   - id: no-leader
-    because: cluster has no leader
-    whose: target
+    summary: cluster has no leader
+    owner: target
     texts:
       - cluster has no leader
       - ClusterHasNoLeaderError
@@ -113,15 +114,15 @@ reasons:
     steps:
       - do: Find the disconnected controllers.
         command: ziti agent cluster list
-        machine: a controller's host
+        run-on: a controller's host
       - do: Start them, or restore the network between them.
         command: sudo systemctl start ziti-controller
-        machine: each missing controller's host
-        danger: do not run `cluster init` or remove members; either makes the outage worse.
+        run-on: each missing controller's host
+        warning: do not run `cluster init` or remove members; either makes the outage worse.
 
   - id: leader-changed
-    because: cluster leadership changed
-    whose: target
+    summary: cluster leadership changed
+    owner: target
     texts:
       - node is not the leader
       - leadership lost while committing log
@@ -136,12 +137,12 @@ reasons:
     steps:
       - do: Check that the cluster has a leader again.
         command: ziti agent cluster list
-        machine: a controller's host
+        run-on: a controller's host
       - do: Check whether the change was applied before you retry it.
 
   - id: controllers-of-different-releases
-    because: cluster is read-only because controller versions differ
-    whose: operator
+    summary: cluster is read-only because controller versions differ
+    owner: operator
     texts:
       - 'In a readonly state: different versions detected in cluster'
     meaning: The cluster rejects writes until all controllers run the same version. Existing circuits keep working.
@@ -151,16 +152,16 @@ reasons:
     steps:
       - do: Find the controllers that run an older version.
         command: ziti agent cluster list
-        machine: a controller's host
+        run-on: a controller's host
       - do: Upgrade them one at a time to the newest version in the cluster.
-        machine: the hosts with the older version
-        danger: >-
+        run-on: the hosts with the older version
+        warning: >-
           back up first with `ziti agent controller snapshot-db`, and wait for each controller to reconnect to
           preserve quorum. Do not downgrade; older versions may be unable to read the data.
 
   - id: controller-too-old-for-the-other
-    because: controller version is too old for its peer
-    whose: operator
+    summary: controller version is too old for its peer
+    owner: operator
     texts:
       - no conn id in connect request
       - no conn id in disconnect request
@@ -173,16 +174,16 @@ reasons:
     steps:
       - do: Check each controller's version.
         command: ziti version
-        machine: each controller's host
+        run-on: each controller's host
       - do: Upgrade the older controllers one at a time to match the newest.
-        machine: the hosts with the older version
-        danger: >-
+        run-on: the hosts with the older version
+        warning: >-
           back up first with `ziti agent controller snapshot-db`, and wait for each controller to reconnect to
           preserve quorum. Do not downgrade; older versions may be unable to read the data.
 
   - id: controller-too-busy
-    because: controller is overloaded
-    whose: target
+    summary: controller is overloaded
+    owner: target
     texts:
       - Too many requests to alter state have been issued
       - rate limit has been exceeded
@@ -199,16 +200,16 @@ reasons:
         check: run `uptime` and `iostat -x 1 3`.
     steps:
       - do: If the controller or network was just restarted, wait a few minutes.
-        danger: do not restart the controller; that triggers another reconnect storm.
+        warning: do not restart the controller; that triggers another reconnect storm.
       - do: If the errors persist, check the host's load.
         command: uptime; top -b -n 1 | head -15
-        machine: the controller's host
+        run-on: the controller's host
       - do: If a script or client is flooding the controller, stop it.
-        danger: confirm first that nothing depends on it, or you will cause an outage.
+        warning: confirm first that nothing depends on it, or you will cause an outage.
 
   - id: name-taken
-    because: name or value must be unique
-    whose: operator
+    summary: name or value must be unique
+    owner: operator
     texts:
       - duplicate value '%s' in unique index on %s store
       - 'the value ''%s'' for ''%s'' is invalid: name must be unique'
@@ -224,8 +225,8 @@ reasons:
       - do: If it is not, choose a different name.
 
   - id: thing-missing
-    because: entity not found
-    whose: operator
+    summary: entity not found
+    owner: operator
     texts:
       - with id %s not found
       - with name %s not found
@@ -241,8 +242,8 @@ reasons:
       - do: If it was deleted, remove any remaining references to it.
 
   - id: value-refused
-    because: invalid field value
-    whose: operator
+    summary: invalid field value
+    owner: operator
     texts:
       - the value '%s' for '%s' is invalid
       - INVALID_FIELD
@@ -257,8 +258,8 @@ reasons:
       - do: Correct the value and retry.
 
   - id: program-stopping
-    because: process is shutting down
-    whose: self
+    summary: process is shutting down
+    owner: self
     texts:
       - rate limiter shutting down
       - raft is already shutdown
@@ -268,8 +269,8 @@ reasons:
         check: look for shutdown messages nearby.
 
   - id: change-missing-in-cluster-data
-    because: Raft log entry not found
-    whose: target
+    summary: Raft log entry not found
+    owner: target
     texts:
       - log not found
     meaning: >-
@@ -283,15 +284,15 @@ reasons:
     steps:
       - do: If the message keeps appearing, check that all controllers are connected.
         command: ziti agent cluster list
-        machine: a controller's host
-        danger: do not run `cluster init` on any of them; it bootstraps a new cluster.
+        run-on: a controller's host
+        warning: do not run `cluster init` on any of them; it bootstraps a new cluster.
       - do: If the error persists, back up both databases before changing anything.
         command: ziti agent controller snapshot-db
-        machine: both controllers' hosts
+        run-on: both controllers' hosts
 
   - id: cluster-message-unreadable
-    because: malformed Raft message
-    whose: self
+    summary: malformed Raft message
+    owner: self
     texts:
       - unknown rpc type %d
       - msgpack decode error
@@ -303,8 +304,8 @@ reasons:
         check: look for a disconnect in the preceding lines.
 
   - id: already-connected
-    because: peer connection already present
-    whose: self
+    summary: peer connection already present
+    owner: self
     texts:
       - connection from peer %s @ %s already present
     meaning: Two controllers dialed each other at the same time, and the duplicate connection was dropped.
@@ -312,8 +313,8 @@ reasons:
       - cause: Both controllers dialed at once, typically after a restart.
 
   - id: program-starting
-    because: controller is still starting
-    whose: self
+    summary: controller is still starting
+    owner: self
     texts:
       - bindHandler not initialized, cannot initialize new channels
       - bindHandler not initialized, can't accept controller connection
@@ -323,8 +324,8 @@ reasons:
         check: the errors stop within seconds.
 
   - id: nothing-new-to-save
-    because: nothing new to snapshot
-    whose: self
+    summary: nothing new to snapshot
+    owner: self
     texts:
       - nothing new to snapshot
     meaning: A snapshot was requested, but the latest one is still current.

@@ -1,16 +1,17 @@
+# Reasons: TCP, UDP and DNS errors.
 version: 1
 
 reasons:
   - id: refused
-    because: connection refused
-    whose: target
+    summary: connection refused
+    owner: target
     texts:
       - 'connect: connection refused'
       - connection refused
       - No connection could be made because the target machine actively refused it.
       - The remote computer refused the network connection.
     meaning: The host is reachable, but the port is not accepting connections.
-    beside: >-
+    see-also: >-
       With `read udp` or `write udp`, an earlier packet reached a closed UDP port. With `lookup NAME`, the DNS server
       refused the connection; see `dns-failing`.
     causes:
@@ -28,24 +29,24 @@ reasons:
     steps:
       - do: Check that the process is listening on the expected address and port.
         command: sudo ss -ltnp
-        machine: the target host
+        run-on: the target host
         stage: connect
       - do: If the process is not running, start it.
         command: sudo systemctl start {.service}
-        machine: the target host
-        danger: >-
+        run-on: the target host
+        warning: >-
           do not start a process that was stopped on purpose, such as a controller that was removed from its cluster.
         stage: connect
       - do: >-
           If it listens on a different address or port, correct the dialing process's configuration and restart that
           process.
-        machine: '{.at|the affected host}'
-        danger: restarting drops all connections through this process.
+        run-on: '{.at|the affected host}'
+        warning: restarting drops all connections through this process.
         stage: connect
 
   - id: timed-out
-    because: connection timed out
-    whose: network
+    summary: connection timed out
+    owner: network
     texts:
       - i/o timeout
       - connection timed out
@@ -54,11 +55,11 @@ reasons:
       - The semaphore timeout period has expired.
       - operation did not complete in time
       - 'http2: client connection lost'
-      - {text: timed out, weak: true}
+      - {text: timed out, generic: true}
     meaning: >-
       The peer did not respond in time. On `dial`, the connection was never established; on `read` or `write`, an open
       connection stalled.
-    beside: >-
+    see-also: >-
       `lookup NAME: i/o timeout` is a DNS timeout; see `dns-failing`. `context deadline exceeded` is the application's
       own timeout.
     causes:
@@ -76,21 +77,21 @@ reasons:
     steps:
       - do: Test the connection to the port.
         command: nc -vz -w 5 {.host} {.port}
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
         stage: connect
       - do: If the test fails, check that the target is listening on that port.
         command: sudo ss -ltnp
-        machine: the target host
+        run-on: the target host
         stage: connect
       - do: >-
           If it is listening, open the port in the firewalls and security groups on the path. Otherwise, start the
           process or correct the address.
-        danger: open only this port, and only to the addresses that need it.
+        warning: open only this port, and only to the addresses that need it.
         stage: connect
 
   - id: deadline-exceeded
-    because: context deadline exceeded
-    whose: target
+    summary: context deadline exceeded
+    owner: target
     texts:
       - context deadline exceeded
       - Client.Timeout exceeded while awaiting headers
@@ -111,16 +112,16 @@ reasons:
     steps:
       - do: Check that the peer is reachable.
         command: nc -vz -w 5 {.host} {.port}
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
         stage: connect
       - do: Check the peer's load and its log at that time.
         command: uptime; sudo journalctl -u {.service} --since "{.time}"
-        machine: the peer's host
+        run-on: the peer's host
       - do: If the peer responds but is slow, raise the timeout. This can mask an overload and let requests pile up.
 
   - id: tls-handshake-timeout
-    because: TLS handshake timeout
-    whose: target
+    summary: TLS handshake timeout
+    owner: target
     texts:
       - 'net/http: TLS handshake timeout'
     meaning: The port accepted the connection, but the handshake did not complete in time.
@@ -134,21 +135,21 @@ reasons:
     steps:
       - do: Check the server's load, and if it is high, wait for clients to finish reconnecting.
         command: uptime; top -b -n 1 | head -15
-        machine: the server
-        danger: do not restart the server; that triggers another reconnect storm.
+        run-on: the server
+        warning: do not restart the server; that triggers another reconnect storm.
       - do: Test whether large packets get through.
         command: ping -M do -s 1400 {.host}
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
       - do: If large packets are lost, lower the interface's MTU.
         command: sudo ip link set dev {.interface} mtu 1300
-        machine: '{.at|the affected host}'
-        danger: >-
+        run-on: '{.at|the affected host}'
+        warning: >-
           this affects all traffic on the interface until reboot. Record the current MTU from `ip link` so that you
           can revert.
 
   - id: canceled
-    because: operation canceled
-    whose: self
+    summary: operation canceled
+    owner: self
     texts:
       - context canceled
       - operation was canceled
@@ -167,8 +168,8 @@ reasons:
       - do: Find the root cause in the first of the preceding errors.
 
   - id: reset
-    because: connection reset by peer
-    whose: target
+    summary: connection reset by peer
+    owner: target
     texts:
       - connection reset by peer
       - An existing connection was forcibly closed by the remote host.
@@ -184,12 +185,12 @@ reasons:
     steps:
       - do: Check whether the peer process exited or restarted at that time.
         command: systemctl status {.service}; sudo journalctl -u {.service} --since "{.time}"
-        machine: the peer's host
+        run-on: the peer's host
       - do: If it kept running, check the idle timeouts of load balancers, firewalls and NAT devices on the path.
 
   - id: aborted-here
-    because: connection aborted by the local host
-    whose: self
+    summary: connection aborted by the local host
+    owner: self
     texts:
       - software caused connection abort
       - An established connection was aborted by the software in your host machine.
@@ -205,12 +206,12 @@ reasons:
     steps:
       - do: Wait a minute for the connection to recover.
       - do: If it does not, add an antivirus or firewall exception for this executable.
-        machine: '{.at|the affected host}'
-        danger: do not disable the protection; exempt only this executable.
+        run-on: '{.at|the affected host}'
+        warning: do not disable the protection; exempt only this executable.
 
   - id: broken-pipe
-    because: broken pipe
-    whose: target
+    summary: broken pipe
+    owner: target
     texts:
       - broken pipe
       - The pipe has been ended.
@@ -227,21 +228,21 @@ reasons:
     steps:
       - do: Read the peer's log to find out why it closed the connection.
         command: sudo journalctl -u {.service} --since "{.time}"
-        machine: the peer's host
+        run-on: the peer's host
 
   - id: closed-by-peer
-    because: connection closed by peer (EOF)
-    whose: target
+    summary: connection closed by peer (EOF)
+    owner: target
     texts:
-      - {text: EOF, end: true}
+      - {text: EOF, at-end: true}
       - unexpected EOF
-      - {text: end of file, end: true}
+      - {text: end of file, at-end: true}
       - unexpected eof while reading
-      - {text: end of data, end: true}
+      - {text: end of data, at-end: true}
       - 'http: server closed idle connection'
       - 'http2: server sent GOAWAY and closed the connection'
     meaning: The peer closed the connection without a reset. `unexpected EOF` means that it did so mid-message.
-    beside: After `json:`, `yaml:` or a path, EOF means an empty or truncated file; see `json-malformed`.
+    see-also: After `json:`, `yaml:` or a path, EOF means an empty or truncated file; see `json-malformed`.
     causes:
       - cause: The peer stopped, or rejected this client.
         check: read the peer's log at that time.
@@ -252,11 +253,11 @@ reasons:
     steps:
       - do: Read the peer's log, which is the only one that records the reason.
         command: sudo journalctl -u {.service} --since "{.time}"
-        machine: the peer's host
+        run-on: the peer's host
 
   - id: closed-here
-    because: connection was already closed locally
-    whose: self
+    summary: connection was already closed locally
+    owner: self
     texts:
       - use of closed network connection
       - channel closed
@@ -265,10 +266,10 @@ reasons:
       - file already closed
       - 'http2: client conn is closed'
       - connection closed
-      - {text: closed, weak: true}
+      - {text: closed, generic: true}
     meaning: >-
       The process used a connection or listener that it had already closed. This error is a symptom, not a root cause.
-    beside: In C SDK logs, `connection is closed` (code -24) means a rejected dial; see `sdk-code-conn-closed`.
+    see-also: In C SDK logs, `connection is closed` (code -24) means a rejected dial; see `sdk-code-conn-closed`.
     causes:
       - cause: The process is shutting down.
         check: look for shutdown messages nearby.
@@ -277,8 +278,8 @@ reasons:
       - do: Find the root cause in an earlier message with the same address or channel.
 
   - id: not-connected
-    because: socket is not connected
-    whose: target
+    summary: socket is not connected
+    owner: target
     texts:
       - transport endpoint is not connected
       - socket is not connected
@@ -293,8 +294,8 @@ reasons:
         check: look for `EOF` or `reset` with the same address.
 
   - id: no-such-host
-    because: hostname does not resolve
-    whose: operator
+    summary: hostname does not resolve
+    owner: operator
     texts:
       - The remote name could not be resolved
       - no such host
@@ -321,18 +322,18 @@ reasons:
     steps:
       - do: Check the hostname's spelling and look it up.
         command: getent hosts {.name}; nslookup {.name}
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
         stage: dns
       - do: If the name is correct, create or restore its DNS record.
         stage: dns
       - do: If the name is wrong, correct the configuration and restart the process.
-        machine: '{.at|the affected host}'
-        danger: restarting drops all connections through this process.
+        run-on: '{.at|the affected host}'
+        warning: restarting drops all connections through this process.
         stage: dns
 
   - id: dns-failing
-    because: DNS lookup failed
-    whose: network
+    summary: DNS lookup failed
+    owner: network
     texts:
       - server misbehaving
       - no answer from DNS server
@@ -341,7 +342,7 @@ reasons:
       - 'dial tcp: lookup %s: i/o timeout'
       - 'lookup %s: read udp %s: i/o timeout'
       - 'lookup %s: read udp %s: connection refused'
-      - {text: temporary failure, end: true}
+      - {text: temporary failure, at-end: true}
       - Temporary failure in name resolution
       - This is usually a temporary error during hostname resolution and means that the local server did not receive a response from an authoritative server.
       - A non-recoverable error occurred during a database lookup.
@@ -359,25 +360,25 @@ reasons:
     steps:
       - do: Check which DNS server the host uses and whether it responds.
         command: cat /etc/resolv.conf; nslookup {.name}
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
         stage: dns
       - do: If it does not respond, fix it or configure a working server.
-        danger: a wrong entry breaks DNS for the whole host, so keep a copy of the current setting.
+        warning: a wrong entry breaks DNS for the whole host, so keep a copy of the current setting.
         stage: dns
       - do: >-
           If this happens only at boot, add `After=network-online.target` and `Wants=network-online.target` under
           `[Unit]`.
         command: sudo systemctl edit {.service}
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
         stage: dns
 
   - id: no-route
-    because: no route to host
-    whose: network
+    summary: no route to host
+    owner: network
     texts:
       - no route to host
       - host is unreachable
-      - {text: host is down, end: true}
+      - {text: host is down, at-end: true}
       - A socket operation was attempted to an unreachable host.
     meaning: The local host or a gateway on the path reported that the target is unreachable.
     causes:
@@ -390,19 +391,19 @@ reasons:
     steps:
       - do: Check whether the target responds to ping.
         command: ping -c 3 {.host}
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
         stage: connect
       - do: If it does not respond, start the host or correct the address.
         stage: connect
       - do: If it responds, review its firewall rules and open the port.
         command: sudo firewall-cmd --list-all
-        machine: the target host
-        danger: open only this port, and only to the addresses that need it.
+        run-on: the target host
+        warning: open only this port, and only to the addresses that need it.
         stage: connect
 
   - id: network-unreachable
-    because: network is unreachable
-    whose: self
+    summary: network is unreachable
+    owner: self
     texts:
       - network is unreachable
       - network is down
@@ -422,17 +423,17 @@ reasons:
     steps:
       - do: Check the host's addresses and its route to the target.
         command: ip -br addr; ip route get {.ip|the IP address}
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
         stage: connect
       - do: If the network is down, restore it.
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
         stage: connect
       - do: If only IPv6 fails and the process does not fall back to IPv4, configure the IPv4 address.
         stage: connect
 
   - id: address-in-use
-    because: address already in use
-    whose: self
+    summary: address already in use
+    owner: self
     texts:
       - address already in use
       - Only one usage of each socket address (protocol/network address/port) is normally permitted.
@@ -448,18 +449,18 @@ reasons:
     steps:
       - do: Find the process that is using the port.
         command: sudo ss -ltnp "sport = :{.port}"; sudo ss -lunp "sport = :{.port}"
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
       - do: If it is a duplicate instance, stop the manually started one and start the service.
-        machine: '{.at|the affected host}'
-        danger: >-
+        run-on: '{.at|the affected host}'
+        warning: >-
           stopping the live instance drops its connections, so identify it first. Never run two controllers on the
           same data.
       - do: If another application needs the port, configure a different one.
-        danger: update the advertised address and the firewall too, or peers will be unable to connect.
+        warning: update the advertised address and the firewall too, or peers will be unable to connect.
 
   - id: address-not-on-this-host
-    because: cannot assign requested address
-    whose: operator
+    summary: cannot assign requested address
+    owner: operator
     texts:
       - cannot assign requested address
       - can't assign requested address
@@ -483,24 +484,24 @@ reasons:
     steps:
       - do: Check the host's addresses and connection counts.
         command: ip -br addr; ss -s
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
       - do: Bind to a local address or 0.0.0.0, and advertise the public address.
-        machine: '{.at|the affected host}'
-        danger: binding 0.0.0.0 exposes the port on every interface, so review the firewall first.
+        run-on: '{.at|the affected host}'
+        warning: binding 0.0.0.0 exposes the port on every interface, so review the firewall first.
         if: {text: [listen]}
       - do: If there are thousands of connections, find the process that opens them.
         command: sudo ss -tnp dst {.host}
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
         if: {text: [dial]}
 
   - id: socket-forbidden
-    because: socket access forbidden by Windows
-    whose: self
+    summary: socket access forbidden by Windows
+    owner: self
     texts:
       - An attempt was made to access a socket in a way forbidden by its access permissions.
       - Unknown system error -10013
     meaning: Windows denied the process access to the port.
-    beside: On Linux, the equivalent error for a port below 1024 is `permission denied`.
+    see-also: On Linux, the equivalent error for a port below 1024 is `permission denied`.
     causes:
       - cause: On Windows, Hyper-V, WSL or Docker has reserved a range that includes the port.
         check: run `netsh int ipv4 show excludedportrange protocol=tcp`.
@@ -511,8 +512,8 @@ reasons:
     steps:
       - do: Check whether the port is in a reserved range.
         command: netsh int ipv4 show excludedportrange protocol=tcp
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
       - do: If it is reserved, choose a port outside those ranges.
-        danger: update the advertised address too, or peers will be unable to connect.
+        warning: update the advertised address too, or peers will be unable to connect.
       - do: If it is not reserved, add an antivirus or firewall exception for this executable.
-        danger: do not disable the protection; exempt only this executable.
+        warning: do not disable the protection; exempt only this executable.

@@ -3,8 +3,8 @@ version: 1
 
 reasons:
   - id: no-terminal
-    because: the process has no terminal
-    whose: self
+    summary: the process has no terminal
+    owner: self
     texts:
       - 'open /dev/tty: no such device or address'
       - could not open a new TTY
@@ -19,8 +19,8 @@ reasons:
       - do: Pass every value as an option, so that the command does not prompt, or give it a terminal.
 
   - id: user-unknown
-    because: the user ID has no account
-    whose: self
+    summary: the user ID has no account
+    owner: self
     texts:
       - 'user: unknown userid %d'
       - 'user: Current requires cgo or $USER'
@@ -31,8 +31,8 @@ reasons:
       - do: Run the process as a user that exists there.
 
   - id: config-key-missing
-    because: a required key is missing
-    whose: operator
+    summary: a required key is missing
+    owner: operator
     texts:
       - 'required configuration value [%s] is missing' # openziti/identity
     causes:

@@ -1,14 +1,15 @@
+# Reasons: HTTP, proxy and channel protocol errors.
 version: 1
 
 reasons:
   - id: not-a-ziti-peer
-    because: peer is not speaking the OpenZiti channel protocol
-    whose: operator
+    summary: peer is not speaking the OpenZiti channel protocol
+    owner: operator
     texts:
       - could not negotiate connection with %v, invalid header
       - channel synchronization
       - magic mismatch
-      - {text: short read, end: true}
+      - {text: short read, at-end: true}
       - unexpected content type
     meaning: The peer sent an invalid channel header or disconnected immediately.
     causes:
@@ -19,12 +20,12 @@ reasons:
     steps:
       - do: Check the remote address; an unknown one is probably a scanner and can be ignored.
       - do: If it is one of your routers or clients, correct its configured port and restart it.
-        machine: the dialing host
-        danger: restarting drops all connections through this process.
+        run-on: the dialing host
+        warning: restarting drops all connections through this process.
 
   - id: peer-said-no
-    because: peer rejected the channel hello
-    whose: target
+    summary: peer rejected the channel hello
+    owner: target
     texts:
       - hello rejected
       - 'hello rejected: busy'
@@ -34,7 +35,7 @@ reasons:
     meaning: >-
       The peer understood the hello message but declined the connection. `busy` is temporary, `not-permitted` persists
       until the client changes, and `new underlay` means that the channel to be joined was closed or replaced.
-    beside: '`hello rejected` was added in 2.1. As of 2.1.0-pre2, nothing sends `busy` or `not-permitted`.'
+    see-also: '`hello rejected` was added in 2.1. As of 2.1.0-pre2, nothing sends `busy` or `not-permitted`.'
     causes:
       - cause: The channel closed before the new underlay could join it; the dialer reconnects automatically.
         confirmed-by: [channel is closed, incorrect group secret]
@@ -45,11 +46,11 @@ reasons:
     steps:
       - do: Find the reason in the peer's log at that time.
         command: sudo journalctl -u {.service} --since "{.time}"
-        machine: the peer's host
+        run-on: the peer's host
 
   - id: address-malformed
-    because: malformed address
-    whose: operator
+    summary: malformed address
+    owner: operator
     texts:
       - address (%v) not parsed
       - missing port in address
@@ -67,13 +68,13 @@ reasons:
     steps:
       - do: Find the address in the configuration.
         command: grep -n "{.address}" {.file|the configuration file}
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
       - do: Use `tls:HOST:PORT` for routers and controllers or `https://HOST:PORT` for the API, then start the process.
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
 
   - id: proxy-refused
-    because: HTTP proxy connection failed
-    whose: network
+    summary: HTTP proxy connection failed
+    owner: network
     texts:
       - unable to connect to proxy server at %s
       - received %v instead of 200 OK in response to connect request to proxy server at %s
@@ -93,17 +94,17 @@ reasons:
     steps:
       - do: Find where the proxy is configured.
         command: env | grep -i proxy; systemctl show {.service} -p Environment -p EnvironmentFiles; grep -n -A4 proxy {.config|the configuration file}
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
       - do: If the proxy is required, ask its administrator to allow the host and port.
       - do: If it is not required, remove the setting and restart the process.
-        machine: '{.at|the affected host}'
-        danger: >-
+        run-on: '{.at|the affected host}'
+        warning: >-
           restarting drops the process's connections. Confirm first with `nc -vz HOST PORT` that the target is
           reachable without the proxy.
 
   - id: gateway-error
-    because: bad gateway or gateway timeout
-    whose: target
+    summary: bad gateway or gateway timeout
+    owner: target
     texts:
       - '502 Bad Gateway'
       - '504 Gateway Timeout'
@@ -116,13 +117,13 @@ reasons:
     steps:
       - do: Check that the server is running.
         command: systemctl status {.service}
-        machine: the server behind the proxy
+        run-on: the server behind the proxy
       - do: If it is running, read the proxy's log to find which address it tried.
-        machine: the proxy
+        run-on: the proxy
 
   - id: server-unavailable
-    because: 503 Service Unavailable
-    whose: target
+    summary: 503 Service Unavailable
+    owner: target
     texts:
       - '503 Service Unavailable'
     meaning: The server or its load balancer is temporarily unable to handle requests.
@@ -136,14 +137,14 @@ reasons:
     steps:
       - do: Check that the cluster has a leader and all controllers are connected.
         command: ziti agent cluster list
-        machine: a controller's host
+        run-on: a controller's host
       - do: If there is a leader, check the controller's load and its log at that time.
         command: uptime; sudo journalctl -u ziti-controller --since "{.time}"
-        machine: the controller's host
+        run-on: the controller's host
 
   - id: token-expired
-    because: token is expired
-    whose: self
+    summary: token is expired
+    owner: self
     texts:
       - token is expired
       - token has expired
@@ -160,13 +161,13 @@ reasons:
         if: {not-text: [enroll, enrollment]}
       - do: If the error persists, compare the clocks.
         command: timedatectl
-        machine: both hosts
+        run-on: both hosts
       - do: If the error came from the ziti CLI, log in again.
         command: ziti edge login {.host}:{.port} -u {.user|the username}
 
   - id: token-from-the-future
-    because: token is not valid yet (clock skew)
-    whose: clock
+    summary: token is not valid yet (clock skew)
+    owner: clock
     texts:
       - token used before issued
       - token is not valid yet
@@ -177,19 +178,19 @@ reasons:
     steps:
       - do: Check both clocks and enable NTP time synchronization.
         command: timedatectl; sudo timedatectl set-ntp true
-        machine: both hosts
-        danger: a large clock change can expire API sessions on that host.
+        run-on: both hosts
+        warning: a large clock change can expire API sessions on that host.
 
   - id: token-not-trusted
-    because: token could not be verified
-    whose: operator
+    summary: token could not be verified
+    owner: operator
     texts:
       - token is unverifiable
       - token has invalid issuer
       - token has invalid audience
       - token is malformed
     meaning: The JWT is malformed, is signed with an unknown key, or has the wrong issuer or audience.
-    beside: For `token signature is invalid`, see `token-signed-with-another-key`.
+    see-also: For `token signature is invalid`, see `token-signed-with-another-key`.
     causes:
       - cause: The controller or identity provider rotated its signing key, and the new key has not propagated yet.
         check: the errors stop within minutes.
@@ -207,8 +208,8 @@ reasons:
         command: ziti edge list ext-jwt-signers
 
   - id: token-signed-with-another-key
-    because: token signature is invalid
-    whose: operator
+    summary: token signature is invalid
+    owner: operator
     texts:
       - token signature is invalid
     meaning: The JWT was not signed by the key or certificate used to verify it.
@@ -222,13 +223,13 @@ reasons:
     steps:
       - do: For an enrollment token, check that its URL serves the controller's own certificate.
         command: openssl s_client -connect {.host}:{.port} </dev/null | openssl x509 -noout -subject -issuer
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
       - do: If a proxy or load balancer terminates TLS, switch it to TLS passthrough.
       - do: Issue a new enrollment token, or re-authenticate to get a new access token.
 
   - id: second-factor-due
-    because: MFA posture check requires a new code
-    whose: operator
+    summary: MFA posture check requires a new code
+    owner: operator
     texts:
       - MFA has never been passed
       - last MFA check exceeded timeout of %s
@@ -244,11 +245,11 @@ reasons:
         check: the client disconnected from this router shortly before.
     steps:
       - do: Enter a new MFA code. If there is no prompt, turn the identity off and on or re-authenticate.
-        machine: the client
+        run-on: the client
 
   - id: command-failed
-    because: external command failed
-    whose: self
+    summary: external command failed
+    owner: self
     texts:
       - exit status %d
       - 'signal: killed'
@@ -265,11 +266,11 @@ reasons:
       - do: Read the command's output after the exit status or in the preceding line.
       - do: If there is none, check the service's user and capabilities.
         command: systemctl show {.service} -p User -p AmbientCapabilities
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
 
   - id: json-malformed
-    because: invalid JSON
-    whose: operator
+    summary: invalid JSON
+    owner: operator
     texts:
       - invalid character '%s' looking for beginning of value
       - unexpected end of JSON input
@@ -289,16 +290,16 @@ reasons:
     steps:
       - do: If the message names a URL, inspect its response.
         command: curl -ki {.url|the URL}
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
       - do: If the message names a file, check its size and syntax.
         command: ls -l {.file}; jq . {.file} >/dev/null
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
       - do: Correct the URL, or restore the file from a backup.
-        danger: copy the corrupt file first; an identity file may hold the only copy of a private key.
+        warning: copy the corrupt file first; an identity file may hold the only copy of a private key.
 
   - id: yaml-malformed
-    because: invalid YAML
-    whose: operator
+    summary: invalid YAML
+    owner: operator
     texts:
       - 'yaml: line %d: mapping values are not allowed in this context'
       - 'yaml: line %d: found character that cannot start any token'
@@ -317,18 +318,18 @@ reasons:
     steps:
       - do: Inspect the reported line and the one before it, and search for tabs and unexpanded placeholders.
         command: grep -nP '\t|\{\{|\$\{' {.file|the configuration file}
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
       - do: Fix the line, indenting with spaces only, and start the process.
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
 
   - id: value-of-wrong-type
-    because: setting has the wrong type
-    whose: operator
+    summary: setting has the wrong type
+    owner: operator
     texts:
       - 'interface conversion: interface {} is %s, not %s'
       - 'interface conversion: interface {} is nil, not %s'
     meaning: The process panicked on a configuration value of an unexpected type, without naming the setting.
-    beside: If this panic occurs while handling a request rather than at startup, it is a bug.
+    see-also: If this panic occurs while handling a request rather than at startup, it is a bug.
     causes:
       - cause: A value is quoted incorrectly, so a number is read as a string or the reverse.
         check: the stack trace names the section, as in `loadApiSection` or `loadCtrl…`.
@@ -339,11 +340,11 @@ reasons:
     steps:
       - do: Identify the configuration section from the function names in the stack trace.
       - do: Quote strings, leave numbers unquoted and fill in empty sections, then start the process.
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
 
   - id: time-or-number-unreadable
-    because: invalid duration or number
-    whose: operator
+    summary: invalid duration or number
+    owner: operator
     texts:
       - 'time: missing unit in duration'
       - 'time: unknown unit'
@@ -360,6 +361,6 @@ reasons:
     steps:
       - do: Search the configuration for the value quoted in the message.
         command: grep -n "{.value}" {.file|the configuration file}
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
       - do: Correct the value, using a plain number or a duration such as 30s, 5m or 24h, and start the process.
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'

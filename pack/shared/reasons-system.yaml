@@ -1,15 +1,16 @@
+# Reasons: file system and operating system errors.
 version: 1
 
 reasons:
   - id: permission-denied
-    because: permission denied
-    whose: self
+    summary: permission denied
+    owner: self
     texts:
       - permission denied
       - operation not permitted
       - Access is denied.
     meaning: The operating system denied the operation to the user that the process runs as.
-    beside: On Linux, this error on `connect` or a UDP `write` comes from a local firewall rule.
+    see-also: On Linux, this error on `connect` or a UDP `write` comes from a local firewall rule.
     causes:
       - cause: Another user owns the file or a parent directory, often because a command was run as root.
         check: run `namei -l PATH` and `systemctl show SERVICE -p User`.
@@ -26,30 +27,30 @@ reasons:
     steps:
       - do: Compare the ownership of the path with the service's user and capabilities.
         command: sudo namei -l {.path}; systemctl show {.service} -p User -p AmbientCapabilities
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
       - do: If a file has the wrong owner, transfer it to the service account.
         command: 'sudo chown {.user|the username}: {.path}'
-        machine: '{.at|the affected host}'
-        danger: >-
+        run-on: '{.at|the affected host}'
+        warning: >-
           change only this application's files, never system directories. Do not make a private key world-readable.
       - do: >-
           If the port is below 1024, add `AmbientCapabilities=CAP_NET_BIND_SERVICE` under `[Service]`, keeping any
           existing capabilities, and restart.
         command: sudo systemctl edit {.service}
-        machine: '{.at|the affected host}'
-        danger: restarting drops all connections through this process.
+        run-on: '{.at|the affected host}'
+        warning: restarting drops all connections through this process.
         if: {text: [listen, bind]}
 
   - id: no-such-file
-    because: no such file or directory
-    whose: operator
+    summary: no such file or directory
+    owner: operator
     texts:
       - no such file or directory
       - The system cannot find the file specified.
       - The system cannot find the path specified.
       - file does not exist
     meaning: The path does not exist.
-    beside: With `dial unix PATH`, the missing file is a socket whose process is not running.
+    see-also: With `dial unix PATH`, the missing file is a socket whose process is not running.
     causes:
       - cause: The path is relative, and the service runs in a different working directory.
         check: run `systemctl show SERVICE -p WorkingDirectory`.
@@ -60,20 +61,20 @@ reasons:
     steps:
       - do: List the directory, and check the service's working directory.
         command: sudo ls -la {.dir|the directory}; systemctl show {.service} -p WorkingDirectory
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
       - do: If the file is elsewhere, put its absolute path in the configuration.
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
       - do: If the file was deleted, restore it from a backup.
-        danger: a lost private key cannot be recreated, so look for a copy before you re-enroll.
+        warning: a lost private key cannot be recreated, so look for a copy before you re-enroll.
       - do: If the file never existed, complete the enrollment or bootstrap rather than creating an empty one.
 
   - id: wrong-kind-of-path
-    because: path is the wrong file type
-    whose: operator
+    summary: path is the wrong file type
+    owner: operator
     texts:
-      - {text: is a directory, end: true}
+      - {text: is a directory, at-end: true}
       - illegal operation on a directory
-      - {text: not a directory, end: true}
+      - {text: not a directory, at-end: true}
     meaning: >-
       `is a directory` means that a file was expected. `not a directory` means that a component of the path is a
       regular file.
@@ -84,22 +85,22 @@ reasons:
     steps:
       - do: Check what exists at the path.
         command: ls -ld {.path}; ls -la {.path}
-        machine: the affected host (outside any container)
+        run-on: the affected host (outside any container)
       - do: >-
           If Docker created an empty directory, stop the container, replace the directory with the file and recreate
           the container.
         command: rmdir {.path}
-        machine: the container host
-        danger: >-
+        run-on: the container host
+        warning: >-
           use `rmdir`, not `rm -r`, so that only an empty directory is removed. Recreating the container destroys any
           data outside its volumes.
       - do: If the setting is wrong, correct the path in the configuration.
 
   - id: already-exists
-    because: file already exists
-    whose: self
+    summary: file already exists
+    owner: self
     texts:
-      - {text: file exists, end: true}
+      - {text: file exists, at-end: true}
       - file already exists
       - Cannot create a file when that file already exists.
     meaning: The process tried to create a file, directory, route or network device that is already there.
@@ -111,16 +112,16 @@ reasons:
     steps:
       - do: Check for a second instance.
         command: pgrep -af ziti
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
       - do: If the file is an identity file, use it; enrollment has already succeeded.
       - do: If it is a leftover file, move it aside and retry.
         command: mv -n {.path} {.path}.old
-        machine: '{.at|the affected host}'
-        danger: do not delete or overwrite it; it may be a database or the only copy of a private key.
+        run-on: '{.at|the affected host}'
+        warning: do not delete or overwrite it; it may be a database or the only copy of a private key.
 
   - id: program-missing
-    because: executable not found in PATH
-    whose: self
+    summary: executable not found in PATH
+    owner: self
     texts:
       - executable file not found in $PATH
       - executable file not found in %PATH%
@@ -133,13 +134,13 @@ reasons:
     steps:
       - do: Check whether the command quoted after `exec:` is installed.
         command: command -v {.name}
-        machine: the affected host or container
+        run-on: the affected host or container
       - do: If it is missing, install its package and restart the process.
-        danger: restarting drops all connections through this process.
+        warning: restarting drops all connections through this process.
 
   - id: file-in-use
-    because: file or device is busy
-    whose: self
+    summary: file or device is busy
+    owner: self
     texts:
       - The process cannot access the file because it is being used by another process.
       - The process cannot access the file because another process has locked a portion of the file.
@@ -158,13 +159,13 @@ reasons:
       - do: Wait a minute for any backup or antivirus scan to finish, then retry.
       - do: If the error persists, find the process that is using the file.
         command: sudo fuser -v {.path}
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
       - do: If that process is not needed, stop it.
-        danger: if it is the live instance, its connections will drop. Stop it cleanly, not with `kill -9`.
+        warning: if it is the live instance, its connections will drop. Stop it cleanly, not with `kill -9`.
 
   - id: disk-full
-    because: no space left on device
-    whose: self
+    summary: no space left on device
+    owner: self
     texts:
       - no space left on device
       - disk quota exceeded
@@ -172,7 +173,7 @@ reasons:
       - There is not enough space on the disk.
       - The disk is full.
     meaning: The file system is full, or the user's disk quota is exhausted.
-    beside: For file watches, this error refers to `fs.inotify.max_user_watches`, not disk space.
+    see-also: For file watches, this error refers to `fs.inotify.max_user_watches`, not disk space.
     causes:
       - cause: Logs, event files or database snapshots have filled the disk.
         check: run `df -h PATH` and `du -xsh DIR/* | sort -h`.
@@ -181,20 +182,20 @@ reasons:
     steps:
       - do: Find the full file system and its largest directories.
         command: df -h {.path}; df -i {.path}; sudo du -xh --max-depth=2 {.dir|the directory} | sort -h | tail -15
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
       - do: Free space by trimming old logs and moving old database snapshots to another host.
         command: sudo journalctl --vacuum-size=500M
-        machine: '{.at|the affected host}'
-        danger: >-
+        run-on: '{.at|the affected host}'
+        warning: >-
           never delete the database or the Raft directory. This command deletes the oldest journal entries, so first
           export any that you need.
       - do: Check that the process has recovered and that the files it was writing are intact.
         command: systemctl status {.service}; sudo journalctl -u {.service} -n 50
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
 
   - id: read-only
-    because: read-only file system
-    whose: self
+    summary: read-only file system
+    owner: self
     texts:
       - read-only file system
       - The media is write protected.
@@ -207,20 +208,20 @@ reasons:
     steps:
       - do: Check the kernel log for disk errors and remounts.
         command: sudo dmesg | grep -i "remount\|i/o error"; findmnt -T {.path}
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
       - do: If there are disk errors, stop the process, copy its data elsewhere and replace the disk.
         command: sudo systemctl stop {.service}
-        machine: '{.at|the affected host}'
-        danger: >-
+        run-on: '{.at|the affected host}'
+        warning: >-
           stopping drops the process's connections. Do not remount the volume read-write until the data is safely
           copied.
       - do: If there are no disk errors, configure a path that the service or container is allowed to write to.
         command: systemctl show {.service} -p ProtectSystem -p ReadWritePaths
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
 
   - id: disk-error
-    because: disk I/O error
-    whose: self
+    summary: disk I/O error
+    owner: self
     texts:
       - input/output error
       - i/o error
@@ -229,7 +230,7 @@ reasons:
       - stale NFS file handle
       - stale file handle
     meaning: A read or write failed on a disk or network file system.
-    beside: '`i/o timeout` is a network error; see `timed-out`.'
+    see-also: '`i/o timeout` is a network error; see `timed-out`.'
     causes:
       - cause: A physical or virtual disk is failing.
         check: run `dmesg` and `smartctl -a DEVICE`.
@@ -238,28 +239,28 @@ reasons:
     steps:
       - do: Check the kernel log for disk errors.
         command: sudo dmesg | tail -50; findmnt -T {.path}
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
       - do: Stop the process.
         command: sudo systemctl stop {.service}
-        machine: '{.at|the affected host}'
-        danger: >-
+        run-on: '{.at|the affected host}'
+        warning: >-
           stopping drops its connections. For an HA controller, confirm first that the remaining voters have quorum.
       - do: Copy its data to a healthy disk.
         command: sudo cp -a {.datadir|the cluster.dataDir path} {.other-disk}/
-        machine: '{.at|the affected host}'
-        danger: do not repair the file system before making this copy; a repair can delete corrupt files.
+        run-on: '{.at|the affected host}'
+        warning: do not repair the file system before making this copy; a repair can delete corrupt files.
       - do: Test the disk and replace it if it is failing. Keep the database off network file systems.
 
   - id: too-many-open-files
-    because: too many open files
-    whose: self
+    summary: too many open files
+    owner: self
     texts:
       - too many open files
       - too many open files in system
       - file table overflow
       - Too many open sockets.
     meaning: The process has reached its file descriptor limit and cannot accept new connections.
-    beside: '`in system` and `file table overflow` refer to the host-wide limit; see `sysctl fs.file-nr`.'
+    see-also: '`in system` and `file table overflow` refer to the host-wide limit; see `sysctl fs.file-nr`.'
     causes:
       - cause: The limit is too low for the number of clients.
         check: compare `grep "open files" /proc/PID/limits` with `ls /proc/PID/fd | wc -l`.
@@ -270,21 +271,21 @@ reasons:
     steps:
       - do: Compare the limit with the number of open descriptors.
         command: sudo grep "open files" /proc/{.pid|the process ID}/limits; sudo ls /proc/{.pid|the process ID}/fd | wc -l
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
       - do: Set `LimitNOFILE=262144` under `[Service]`.
         command: sudo systemctl edit {.service}
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
       - do: Restart the service to apply the limit.
         command: sudo systemctl restart {.service}
-        machine: '{.at|the affected host}'
-        danger: restarting drops all connections, and clients will reconnect at once.
+        run-on: '{.at|the affected host}'
+        warning: restarting drops all connections, and clients will reconnect at once.
       - do: Count again after a few hours, and if the number keeps growing, find the source of the connections.
         command: sudo ss -tnp | grep pid={.pid|the process ID}
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
 
   - id: no-memory
-    because: out of memory or system resources
-    whose: self
+    summary: out of memory or system resources
+    owner: self
     texts:
       - cannot allocate memory
       - no buffer space available
@@ -309,15 +310,15 @@ reasons:
     steps:
       - do: Check free memory, the largest processes and any OOM kills.
         command: free -m; ps aux --sort=-rss | head; sudo journalctl -k | grep -i oom
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
       - do: Add memory to the host or container, or stop unneeded processes.
-        danger: stopping a process disconnects its users. Do not stop a controller or router just because it is large.
+        warning: stopping a process disconnects its users. Do not stop a controller or router just because it is large.
 
   - id: message-too-long
-    because: UDP message too long
-    whose: network
+    summary: UDP message too long
+    owner: network
     texts:
-      - {text: message too long, end: true}
+      - {text: message too long, at-end: true}
       - A message sent on a datagram socket was larger than the internal message buffer or some other network limit, or the buffer used to receive a datagram into was smaller than the datagram itself.
     meaning: A datagram exceeded the maximum size and was dropped. The connection is still open.
     causes:
@@ -328,5 +329,5 @@ reasons:
     steps:
       - do: Find the largest packet that gets through, working down from 1400 bytes.
         command: ping -M do -s 1400 {.host}
-        machine: '{.at|the affected host}'
+        run-on: '{.at|the affected host}'
       - do: Configure the application to send smaller datagrams.

@@ -1,15 +1,15 @@
-# Recipes: steps that several remedies share. What they rest on was read in OpenZiti 1.1 to 2.1.0-pre2 and hashicorp/raft 1.7:
-# - ctrl-ha.db (the model), raft.db (the log of changes) and snapshots are only good together and from one moment. At its start a
-#   controller neither loads its snapshot into ctrl-ha.db nor fills a gap: what is missing stays missing, without a word.
-# - A majority of the voters commits a change. A leader without one stands down, so that of two members the one that goes must run
-#   until it is taken out.
-# - The removal of an id that no member has is answered with success.
-# - A controller without data founds a cluster of its own from the file that db: names; one of 1.1 also from nothing, unless
-#   minClusterSize is above 1.
-# - A controller that takes over a snapshot ends, with status 0, and must be started again.
-# - Before 1.2.1 `cluster add` on a controller without data founds a cluster there, and a member without a vote gets none by being
-#   added again.
-# - Before 2.1 followers need not be connected with each other: only the leader's list tells who is connected.
+# Procedures that several remedies share. They rely on this behavior of OpenZiti 1.1 to 2.1.0-pre2 and hashicorp/raft 1.7:
+# - ctrl-ha.db (the data model), raft.db (the Raft log) and the snapshots are valid only as a set from one moment. At
+#   startup, a controller neither loads its snapshot into ctrl-ha.db nor fills gaps, and it does not report them.
+# - A write needs a majority of the voters, and a leader without one steps down. In a cluster of two, a member must
+#   therefore keep running until it has been removed.
+# - Removing an ID that is not a member reports success.
+# - A controller without data bootstraps a cluster from the file named in `db:`. In 1.1 it also bootstraps without that
+#   file, unless minClusterSize is above 1.
+# - A controller that installs a snapshot exits with status 0 and must be restarted.
+# - Before 1.2.1, `cluster add` on an uninitialized controller bootstraps a cluster there, and adding a non-voter again
+#   does not make it a voter.
+# - Before 2.1, followers need not be connected to each other, so only the leader's member list shows who is connected.
 version: 1
 
 recipes:
@@ -21,7 +21,7 @@ recipes:
           If `ziti agent` finds no process, open a shell in the service's mount namespace and continue there; the 1.x
           package uses a private /tmp.
         command: sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount
-        machine: the same host
+        run-on: the same host
         versions: <2.0
 
   - id: recipe-after-crash
@@ -29,7 +29,7 @@ recipes:
     steps:
       - do: Check whether the process has restarted, and start it if not.
         command: systemctl status 'ziti*'
-        machine: the affected host
+        run-on: the affected host
       - do: If it crashes again, upgrade to the latest version, which may fix the bug.
       - do: >-
           Search the OpenZiti issues for `{function|the first OpenZiti function in the stack trace}` to find a
@@ -42,7 +42,7 @@ recipes:
           Back up the database. The command prints the snapshot's path; do not specify one, because it could overwrite
           an existing file.
         command: ziti agent controller snapshot-db
-        machine: '{node|the affected host}, as root'
+        run-on: '{node|the affected host}, as root'
       - recipe: recipe-agent
 
   - id: recipe-copy-data
@@ -53,32 +53,32 @@ recipes:
       - do: >-
           Copy the snapshot to another host, along with the configuration, certificates and keys, which the database
           does not contain.
-        danger: >-
+        warning: >-
           anyone with the keys can create identities on your network, so protect the backup as carefully as the
           controller.
       - do: For a full node backup, stop the controller and confirm that `pgrep` prints nothing.
         command: sudo systemctl stop ziti-controller; pgrep -af 'ziti (run )?controller'
-        machine: '{node|the affected host}'
-        danger: >-
+        run-on: '{node|the affected host}'
+        warning: >-
           confirm first that the remaining voters have quorum, or the cluster cannot accept writes. Files copied from
           a running controller may be unusable.
-        takes: stop
+        impact: stop
         member: '{node}'
       - do: >-
           Copy ctrl-ha.db, raft.db and snapshots together, then start the controller. For a standalone controller,
           copy the file named in `db:` instead.
         command: sudo mkdir "${SAFE_DIR:?a new directory on another disk}" && sudo cp -a "${DATADIR:?the cluster.dataDir path}/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$SAFE_DIR/"; sudo systemctl start ziti-controller
-        machine: '{node|the affected host}'
-        danger: all three must come from the same moment, or the backup cannot be restored.
+        run-on: '{node|the affected host}'
+        warning: all three must come from the same moment, or the backup cannot be restored.
 
   - id: recipe-fresh-data
     title: Reset a controller that is not a cluster member and add it
     steps:
       - do: '{do|Stop the controller.}'
         command: sudo systemctl stop ziti-controller
-        machine: '{node|the affected host}'
-        danger: routers and clients that know only this controller cannot authenticate until it is back.
-        takes: stop
+        run-on: '{node|the affected host}'
+        warning: routers and clients that know only this controller cannot authenticate until it is back.
+        impact: stop
         member: '{node}'
       - recipe: recipe-start-fresh
         with: {node: '{node|the affected host}', address: "{address|the controller's address, such as tls:host:6262}", other: '{other|a healthy member}'}
@@ -88,11 +88,11 @@ recipes:
     steps:
       - do: If the configuration has a `db:` line, remove it.
         command: sudo grep -n '^db:' "${CONFIG:?the configuration file}"
-        machine: '{node|the affected host}'
-        danger: if `db:` remains, the empty controller will bootstrap its own cluster from that file.
+        run-on: '{node|the affected host}'
+        warning: if `db:` remains, the empty controller will bootstrap its own cluster from that file.
       - do: Set `raft.minClusterSize` to 2, so that an empty 1.1 controller does not bootstrap its own cluster.
-        machine: '{node|the affected host}'
-        danger: >-
+        run-on: '{node|the affected host}'
+        warning: >-
           add it from an existing member, never from this controller, which would bootstrap a second cluster. A member
           added with `--voter=false` must be removed before it can be added as a voter.
         versions: <1.2.1
@@ -100,16 +100,16 @@ recipes:
           Move ctrl-ha.db, raft.db and snapshots out of the data directory. The command does nothing while a
           controller has them open.
         command: test -n "${DATADIR:?the cluster.dataDir path}" -a -z "$(sudo fuser "$DATADIR/raft.db")" && sudo mkdir "$DATADIR/old" && sudo mv "$DATADIR/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$DATADIR/old/"
-        machine: '{node|the affected host}'
-        danger: >-
+        run-on: '{node|the affected host}'
+        warning: >-
           move all three, but do not delete them; they are your only backup. Leave any certificates in place, and use
           a different directory name if `old` exists.
-        takes: empty
+        impact: reset
         member: '{node}'
       - do: Start the controller, which waits uninitialized until it is added.
         command: sudo systemctl enable --now ziti-controller
-        machine: '{node|the affected host}'
-        danger: do not initialize it, even though its log suggests that; this would bootstrap a second cluster.
+        run-on: '{node|the affected host}'
+        warning: do not initialize it, even though its log suggests that; this would bootstrap a second cluster.
       - recipe: recipe-add-member
         with: {address: "{address|the controller's address, such as tls:host:6262}", other: '{other|a healthy member}'}
 
@@ -118,15 +118,15 @@ recipes:
     steps:
       - do: '{do|Add the controller to the cluster.}'
         command: ziti agent cluster add {address|the controller's address, such as tls:host:6262}
-        machine: '{other|a healthy member}, as root'
-        danger: >-
+        run-on: '{other|a healthy member}, as root'
+        warning: >-
           if the cluster has only one voter, add the controller with `--voter=false` first and repeat without the flag
           once it connects. Otherwise, writes fail until the new voter responds.
       - do: >-
           Wait for the controller to show as connected. It usually exits once after loading the data, and systemd
           restarts it.
         command: ziti agent cluster list
-        machine: the leader, as root
+        run-on: the leader, as root
 
   - id: recipe-rejoin-node
     title: Reset a cluster member and rejoin it
@@ -136,11 +136,11 @@ recipes:
           member leads and a majority of the other voters are connected. If {node|the controller} is the leader, run
           `ziti agent cluster transfer-leadership` first.
         command: ziti agent cluster remove {id|the listed ID}
-        machine: '{other|another member}, as root'
-        danger: >-
+        run-on: '{other|another member}, as root'
+        warning: >-
           without that majority, {node|this controller} may hold the only copy of the data. A wrong ID removes a
           healthy member.
-        takes: remove
+        impact: remove
         member: '{node}'
       - recipe: recipe-agent
       - recipe: recipe-fresh-data
@@ -155,8 +155,8 @@ recipes:
         with: {node: the leader}
       - do: Restore the backup. Each controller applies it, exits after a few seconds and is restarted by systemd.
         command: ziti agent cluster restore-from-db "${DATADIR:?the cluster.dataDir path}/restore.db" --timeout 2m
-        machine: the leader, as root
-        danger: >-
+        run-on: the leader, as root
+        warning: >-
           all members lose every change since the backup, and access revoked since then is restored. Run this only
           once; after a timeout, check first whether the controllers are restarting.
         versions: '>=1.4'
@@ -169,8 +169,8 @@ recipes:
           Confirm that the backup is from this cluster and from the running version or an older one, then copy it to a
           path that the controller can read and write.
         command: sudo install -m 600 "${COPY:?the backup to restore}" "${DATADIR:?the cluster.dataDir path}/restore.db" && sudo chown --reference="$DATADIR" "$DATADIR/restore.db"
-        machine: '{node|the affected host}'
-        danger: >-
+        run-on: '{node|the affected host}'
+        warning: >-
           the version is not validated, and a backup from a newer version leaves every controller unable to start. The
           restore modifies the file, so keep the original.
 
@@ -179,7 +179,7 @@ recipes:
     steps:
       - do: Create a test identity, confirm that it is listed, then delete it.
         command: ziti edge create identity restore-test; ziti edge list identities 'name="restore-test"'
-        danger: if it is not listed, the cluster is dropping writes. Stop and make no further changes.
+        warning: if it is not listed, the cluster is dropping writes. Stop and make no further changes.
         versions: '>=2.0.3'
 
   - id: recipe-restore-alone
@@ -187,40 +187,40 @@ recipes:
     steps:
       - do: Stop and disable the controller so that it cannot start with its old data, even after a reboot.
         command: sudo systemctl disable --now ziti-controller
-        machine: every member
-        danger: >-
+        run-on: every member
+        warning: >-
           clients cannot authenticate until the restore is complete. An old member that restarts will form a second
           cluster.
-        takes: stop
+        impact: stop
         member: '{.another}'
       - do: >-
           Move ctrl-ha.db, raft.db and snapshots out of the data directory. The command does nothing while a
           controller has them open.
         command: test -n "${DATADIR:?the cluster.dataDir path}" -a -z "$(sudo fuser "$DATADIR/raft.db")" && sudo mkdir "$DATADIR/old" && sudo mv "$DATADIR/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$DATADIR/old/"
-        machine: '{node|the first controller}'
-        danger: >-
+        run-on: '{node|the first controller}'
+        warning: >-
           move all three, but do not delete them; they are all you have if the backup is unusable. Keep the
           configuration, certificates and address unchanged, and use a different directory name if `old` exists.
-        takes: empty
+        impact: reset
         member: '{node}'
       - recipe: recipe-place-copy
         with: {node: '{node|the first controller}'}
       - do: Start the empty controller and restore the backup. In 1.1, `raft.minClusterSize` must not exceed 1.
         command: ls "${DATADIR:?the cluster.dataDir path}/restore.db" && sudo systemctl enable --now ziti-controller && sleep 20 && ziti agent controller init-from-db "$DATADIR/restore.db"
-        machine: '{node|the first controller}, as root'
-        danger: changes since the backup will be lost. Do not initialize the controller first.
+        run-on: '{node|the first controller}, as root'
+        warning: changes since the backup will be lost. Do not initialize the controller first.
         versions: <1.4
       - do: Start the empty controller and restore the backup.
         command: ls "${DATADIR:?the cluster.dataDir path}/restore.db" && sudo systemctl enable --now ziti-controller && sleep 20 && ziti agent cluster restore-from-db "$DATADIR/restore.db" --timeout 2m
-        machine: '{node|the first controller}, as root'
-        danger: changes since the backup will be lost. Do not initialize the controller first.
+        run-on: '{node|the first controller}, as root'
+        warning: changes since the backup will be lost. Do not initialize the controller first.
         versions: '>=1.4 <2.0.3'
       - do: >-
           Install 2.0.2, start the empty controller and restore the backup, then upgrade. For 2.1.0-pre2, only a full
           node backup can be restored.
         command: ls "${DATADIR:?the cluster.dataDir path}/restore.db" && sudo systemctl enable --now ziti-controller && sleep 20 && ziti agent cluster restore-from-db "$DATADIR/restore.db" --timeout 2m
-        machine: '{node|the first controller}, as root'
-        danger: >-
+        run-on: '{node|the first controller}, as root'
+        warning: >-
           do not restore into a new cluster on 2.0.3, which silently drops later writes. Changes since the backup will
           be lost. Do not initialize the controller first.
         versions: '>=2.0.3'
@@ -233,23 +233,23 @@ recipes:
           If the missing members cannot be recovered, back up each surviving member. Type `DB_DIR` and `RAFT_INDEX`
           literally; the controller expands them, and the highest index has the newest data.
         command: ziti agent controller snapshot-db DB_DIR/save-RAFT_INDEX.db
-        machine: each remaining member, as root
-        danger: >-
+        run-on: each remaining member, as root
+        warning: >-
           if the missing members can be brought back, do that instead. The following steps lose any writes that had
           not reached the survivors.
       - recipe: recipe-agent
       - do: Stop and disable the controller so that it cannot start with its old data, even after a reboot.
         command: sudo systemctl disable --now ziti-controller
-        machine: every member, including those that may return
-        danger: >-
+        run-on: every member, including those that may return
+        warning: >-
           clients cannot authenticate until recovery is complete. Old members that restart can form a second cluster.
         versions: '>=2.1'
-        takes: stop
+        impact: stop
         member: '{.another}'
       - do: Back up the stopped controller's data, using a different directory name if `before` exists.
         command: sudo mkdir "${DATADIR:?the cluster.dataDir path}/before" && sudo cp -a "$DATADIR/ctrl-ha.db" "$DATADIR/raft.db" "$DATADIR/snapshots" "$DATADIR/before/"
-        machine: the member with the highest index
-        danger: >-
+        run-on: the member with the highest index
+        warning: >-
           confirm that all three of ctrl-ha.db, raft.db and snapshots exist. Without ctrl-ha.db, the next step loses
           changes.
         versions: '>=2.1'
@@ -257,14 +257,14 @@ recipes:
           Recover this controller as the only member, answering `y` at the prompt. If the command hangs, a controller
           is still running; if it fails with `database not open`, run it again.
         command: sudo -u ziti-controller sh -c 'cd /var/lib/ziti-controller && ziti ops cluster recover config.yml'
-        machine: only the member with the highest index
-        danger: >-
+        run-on: only the member with the highest index
+        warning: >-
           recovering more than one member creates separate clusters. Do not run `ziti` as root here, or the service
           will be unable to open its files.
         versions: '>=2.1'
       - do: Start the controller and confirm that it is listed as the only member and the leader.
         command: sudo systemctl enable --now ziti-controller; sleep 20; ziti agent cluster list
-        machine: the same member, as root
+        run-on: the same member, as root
         versions: '>=2.1'
       - recipe: recipe-restore-alone
         versions: <2.1
@@ -278,31 +278,31 @@ recipes:
     steps:
       - do: List the snapshots with their dates, and stop the controller.
         command: sudo ls -lR "${DATADIR:?the cluster.dataDir path}/snapshots" && sudo systemctl stop ziti-controller
-        machine: '{node|the affected host}'
-        danger: >-
+        run-on: '{node|the affected host}'
+        warning: >-
           do not delete anything or initialize the controller, even though its log suggests that; you could lose the
           data permanently.
-        takes: stop
+        impact: stop
         member: '{node}'
       - do: Set the empty database aside and replace it with the newest snapshot.
         command: sudo sh -c 'gzip -dc "$1/snapshots/$2/state.bin" > "$1/ctrl-ha.db.new" && chown --reference="$1" "$1/ctrl-ha.db.new" && mv -n "$1/ctrl-ha.db" "$1/ctrl-ha.db.empty" && mv -n "$1/ctrl-ha.db.new" "$1/ctrl-ha.db"' sh "${DATADIR:?the cluster.dataDir path}" "${SNAPSHOT:?the snapshot directory}"
-        machine: '{node|the affected host}'
-        danger: >-
+        run-on: '{node|the affected host}'
+        warning: >-
           do this only if every snapshot predates the loss; a later one contains the empty database. Unpacking any but
           the newest snapshot loses changes, so restore an older one with `zlog rules show recipe-restore-alone`
           instead.
       - do: Start the controller, which replays the changes made since the snapshot.
         command: sudo systemctl start ziti-controller
-        machine: '{node|the affected host}'
+        run-on: '{node|the affected host}'
 
   - id: recipe-start
     title: Start a controller after a failed startup
     steps:
       - do: Start the controller and confirm that it stays up.
         command: sudo systemctl restart ziti-controller; sleep 10; systemctl status ziti-controller
-        machine: '{node|the affected host}'
-        danger: if it exits again, read its log. Do not delete or replace its data to make it start.
-        takes: stop
+        run-on: '{node|the affected host}'
+        warning: if it exits again, read its log. Do not delete or replace its data to make it start.
+        impact: stop
         member: '{node}'
 
   - id: recipe-restart-each
@@ -310,12 +310,12 @@ recipes:
     steps:
       - do: Restart the controllers one at a time, leaving the leader until last.
         command: sudo systemctl restart ziti-controller
-        machine: each controller's host
-        danger: never restart two at once, or the cluster may lose quorum.
-        takes: stop
+        run-on: each controller's host
+        warning: never restart two at once, or the cluster may lose quorum.
+        impact: stop
       - do: Wait for each controller to show as connected before restarting the next.
         command: ziti agent cluster list
-        machine: the leader, as root
+        run-on: the leader, as root
       - recipe: recipe-agent
 
   - id: recipe-controller-certificate
@@ -323,20 +323,20 @@ recipes:
     steps:
       - do: Back up the current certificate.
         command: sudo cp -an "${CERT:?the identity.server_cert path}" "$CERT.old"
-        machine: '{node|the affected host}'
+        run-on: '{node|the affected host}'
       - do: Reissue the certificate with the same CA, SANs and SPIFFE ID.
         command: ziti pki create server --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the CA that signed the old certificate}" --key-file "${KEY_NAME:?the name of that CA's key}" --dns "${DNS_NAMES:?its comma-separated hostnames}" --ip "${IP_ADDRESSES:?its comma-separated addresses}" --spiffe-id controller/{id|the ID shown by ziti agent cluster list} --allow-overwrite
-        machine: the host that holds the CA
-        danger: >-
+        run-on: the host that holds the CA
+        warning: >-
           peers will reject a certificate with a new CA or a different SPIFFE ID. This overwrites any server.cert and
           server.chain.pem under that CA, so back them up first.
       - do: Replace the old certificate with the full chain file, and restart the controller.
         command: sudo systemctl restart ziti-controller
-        machine: '{node|the affected host}'
-        danger: >-
+        run-on: '{node|the affected host}'
+        warning: >-
           restart one controller at a time to preserve quorum. Its routers and clients must fail over or wait until it
           is back.
-        takes: stop
+        impact: stop
         member: '{node}'
 
   - id: recipe-enrol-router
@@ -344,22 +344,22 @@ recipes:
     steps:
       - do: Issue a new enrollment token for the router.
         command: ziti edge re-enroll edge-router {router|the ID or name} -o router.jwt
-        danger: >-
+        warning: >-
           this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
           out until you enroll it with the new token, which expires in a few hours.
       - do: Back up the router's directory, including its certificates and key.
         command: sudo cp -a /var/lib/ziti-router/. "/var/lib/ziti-router-$(date +%F-%H%M%S)"
-        machine: "{host|the router's host}"
+        run-on: "{host|the router's host}"
       - do: Enroll the router with the new token.
         command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt "$1"' sh "${TOKEN:?the absolute path of router.jwt}"
-        machine: "{host|the router's host}"
-        danger: >-
+        run-on: "{host|the router's host}"
+        warning: >-
           this overwrites the router's certificates. Run it only in the service's working directory (shown for the
           Linux package), or the certificate may be saved in the wrong place and the token spent.
       - do: Restore ownership of the files to the service account and restart the router.
         command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
-        machine: "{host|the router's host}"
-        danger: restarting drops all connections through this router.
+        run-on: "{host|the router's host}"
+        warning: restarting drops all connections through this router.
 
   - id: recipe-unknown-error
     title: Investigate an error that matches no known problem

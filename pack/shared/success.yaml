@@ -1,3 +1,4 @@
+# Messages that show that an operation succeeded, and so end an incident.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: circuits
     severity: info
     program: controller
-    attempt: connect to a controller
+    operation: connect to a controller
     texts:
       - {text: accepted new router connection, level: info} # controller/handler_ctrl/accept.go
       - {text: successfully connected to router ctrl channel, level: info} # controller/handler_ctrl/dial_events.go, from 2.0.0
@@ -14,12 +15,12 @@ signatures:
     meaning: The control channel to this router is up.
 
   - id: router-reached-controller
-    was: [story-router-connected]
+    aliases: [story-router-connected]
     title: Router connected to a controller
     category: routers
     severity: info
     program: router
-    attempt: connect to a controller
+    operation: connect to a controller
     texts:
       - {text: successfully connected to controller, level: info} # router/env/ctrls.go
       - {text: 'received server hello, replying', level: info} # router/state/hello.go
@@ -36,18 +37,18 @@ signatures:
     category: routers
     severity: info
     program: router
-    attempt: connect to an edge router
+    operation: connect to an edge router
     texts:
       - {text: 'finished synchronizing api sessions [count: %s', level: info} # router/state/apiSessionAdded.go
     meaning: The router received the controller's full list of API sessions.
 
   - id: router-got-policies
-    was: [story-policy-copy-current]
+    aliases: [story-policy-copy-current]
     title: Router data model is synchronized
     category: routers
     severity: info
     program: router
-    attempt: keep a router's copy of the policies
+    operation: maintain the router data model
     texts:
       - {text: finished processing full router data model state, level: info} # router/state/dataState.go, from 1.2.0
       - received full router data model state # router/state/dataState.go, from 0.32.0-alpha-1
@@ -61,12 +62,12 @@ signatures:
       minutes. `index` should be nearly the same on all routers. `file does not exist` is expected on first startup.
 
   - id: router-certificate-renewed
-    was: [story-router-certificate-renewed]
+    aliases: [story-router-certificate-renewed]
     title: Router certificate renewal completed or scheduled
     category: routers
     severity: info
     program: router
-    attempt: renew a certificate
+    operation: renew a certificate
     texts:
       - {text: enrollment extension done, level: info} # router/state/extendEnrollmentCerts.go
       - waiting %s to renew certificates # router/state/certchecker.go
@@ -76,24 +77,24 @@ signatures:
       renewal, a week before expiry. It is `0s` within that week or with `--extend`, which the Linux package passes.
 
   - id: router-enrolled
-    was: [story-router-enrolled]
+    aliases: [story-router-enrolled]
     title: Router enrollment succeeded
     category: routers
     severity: info
     program: router
-    attempt: enrol a router
+    operation: enroll a router
     texts:
       - {text: registration complete, level: info} # router/enroll/enroll.go
       - deleting existing router data model save file # router/enroll/enroll.go, from 2.0.0-pre1
     meaning: The certificates have been saved, and the router is ready to start.
 
   - id: link-registered
-    was: [story-link-established]
+    aliases: [story-link-established]
     title: Router link established
     category: routers
     severity: info
     program: router
-    attempt: build a link
+    operation: establish a link
     texts:
       - {text: link registered, level: info} # router/link/link_registry.go, router/xlink_transport/listener.go
       - accepted new link # router/accepter.go, from 0.32.0
@@ -118,7 +119,7 @@ signatures:
     category: circuits
     severity: info
     program: router
-    attempt: host a service
+    operation: host a service
     texts:
       - {text: terminator established, level: info} # router/xgress_edge/hosted.go
     capture: [terminatorId]
@@ -138,7 +139,7 @@ signatures:
     samples:
       match:
         - '{"level":"info","msg":"created terminator","routerId":"rb","service":"billing","serviceId":"sv1","time":"2026-04-02T08:00:00.000Z"}'
-      other:
+      no-match:
         - '{"level":"info","msg":"created terminator","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}'
 
   - id: tunnel-server-reached
@@ -153,7 +154,7 @@ signatures:
     samples:
       match:
         - '{"level":"info","msg":"successful connection zitiConn connId=2147483649 svcId=billing","service":"billing","time":"2026-04-02T08:00:00.000Z"}'
-      other:
+      no-match:
         - '{"level":"error","msg":"dial failed","error":"EOF","service":"billing","time":"2026-04-02T08:00:00.000Z"}'
 
   - id: events-broker-reached
@@ -161,19 +162,19 @@ signatures:
     category: controllers
     severity: info
     program: controller
-    attempt: write events
+    operation: write events
     texts:
       - {text: 'connected to amqp server at: %s', level: info} # controller/events/amqp_logger.go
       - {text: 'connected to service bus %s', level: info} # controller/events/servicebus_logger.go
     meaning: Events are being published to AMQP or Service Bus.
 
   - id: client-reached-controller
-    was: [story-logged-in]
+    aliases: [story-logged-in]
     title: Client authenticated with the controller
     category: clients
     severity: info
     program: edge-tunnel
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - {text: 'ziti_ctx[%s] connected to controller', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
       - 'ztx[%s/%s] authorization successful: %s' # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c, from 1.18.0
@@ -184,12 +185,12 @@ signatures:
       MFA or a browser login. With OIDC, `authorization successful` also appears at every token refresh.
 
   - id: client-reached-router
-    was: [story-edge-router-connected]
+    aliases: [story-edge-router-connected]
     title: Client connected to an edge router
     category: clients
     severity: info
     program: sdk-c
-    attempt: connect to an edge router
+    operation: connect to an edge router
     texts:
       - {text: 'connected. EdgeRouter version: %s', level: info} # ziti-sdk-c/library/channel.c
       - (%s) new channel for ztx[%s] identity[%s] # ziti-sdk-c/library/channel.c
@@ -203,7 +204,7 @@ signatures:
     category: clients
     severity: info
     program: edge-tunnel
-    attempt: log in through an identity provider
+    operation: authenticate with an identity provider
     texts:
       - {text: 'authorization successful: %s', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel-cbs/ziti_tunnel_ctrl.c
     meaning: The identity provider authenticated the user.
@@ -213,7 +214,7 @@ signatures:
     category: clients
     severity: info
     program: sdk-c
-    attempt: renew a certificate
+    operation: renew a certificate
     texts:
       - {text: successfully verified extended cert, level: info} # ziti-sdk-c/library/ziti.c
     meaning: The controller verified the new certificate, which is now in use.
@@ -223,7 +224,7 @@ signatures:
     category: clients
     severity: info
     program: edge-tunnel
-    attempt: carry data
+    operation: forward data
     texts:
       - {text: pbufs are now available, level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel/lwip/netif_shim.c
       - {text: 'ziti_write un-stalled: service=%s', level: info} # ziti-tunnel-sdk-c/lib/ziti-tunnel/ziti_tunnel.c
@@ -234,7 +235,7 @@ signatures:
     category: clients
     severity: info
     program: edge-tunnel
-    attempt: run a tunneler
+    operation: run a tunneler
     texts:
       - {text: successfully connected to service, level: info} # ZitiUpdateService/UpdateService.cs
     meaning: The tunneler is running and responding to the Windows client's monitor service.

@@ -1,3 +1,4 @@
+# Connection errors in ziti tunnel and a router's built-in tunneler.
 version: 1
 
 signatures:
@@ -6,9 +7,9 @@ signatures:
     category: tunnel
     severity: error
     program: tunnel
-    attempt: dial a service
+    operation: dial a service
     texts:
-      - {text: tunnel failed, file: tunnel/tunnel.go, weak: true}
+      - {text: tunnel failed, file: tunnel/tunnel.go, generic: true}
     capture: [service, src, error]
     retried: {subject: [service]}
     meaning: >-
@@ -44,7 +45,7 @@ signatures:
         command: ziti edge list terminators 'service.name="{service}"'
       - do: Check the identity's permissions and routers for the service.
         command: ziti edge policy-advisor identities {.identity} '{service}' -q
-    beside: >-
+    see-also: >-
       `[c/…]` in the error is the `circuitId` used in controller and router logs. A router's built-in tunneler logs
       the same message.
 
@@ -53,11 +54,11 @@ signatures:
     category: tunnel
     severity: warning
     program: tunnel
-    attempt: intercept a service
+    operation: intercept a service
     texts:
       - 'error while handling udp event: %s' # tunnel/udp_vconn/manager.go
       - 'error while getting original destination packet: %s' # tunnel/intercept/tproxy/tproxy_linux.go
-    normal: This is harmless with `use of closed network connection`.
+    harmless-note: This is harmless with `use of closed network connection`.
     harmless:
       - {when: {text: use of closed network connection}}
     retried: {}
@@ -77,16 +78,16 @@ signatures:
     steps:
       - do: Find the process that has bound the service's port on all addresses.
         command: sudo ss -lunp 'sport = :{.port}'
-        machine: the tunneler's host
+        run-on: the tunneler's host
         if: {not-text: [too many open files, use of closed network connection]}
       - do: Bind that process to a specific address.
-        machine: the tunneler's host
-        danger: clients that reach it through the host's other addresses will lose access.
+        run-on: the tunneler's host
+        warning: clients that reach it through the host's other addresses will lose access.
         if: {not-text: [too many open files, use of closed network connection]}
       - do: Raise `LimitNOFILE` under `[Service]` and restart the tunneler.
         command: sudo systemctl edit ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
-        danger: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+        run-on: the tunneler's host (paths are for a packaged router)
+        warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         if: {text: [too many open files]}
 
   - id: tunnel-udp-packets-dropped
@@ -94,11 +95,11 @@ signatures:
     category: tunnel
     severity: warning
     program: tunnel
-    attempt: intercept a service
+    operation: intercept a service
     texts:
       - 'udp->ziti: read buffer full, dropping packet' # tunnel/udp_vconn/conn.go, from 2.0.0
     capture: [udpConnId]
-    normal: A few drops are expected at the start of a flow.
+    harmless-note: A few drops are expected at the start of a flow.
     retried: {noise: 20}
     meaning: More than 16 packets were queued for one flow. `udpConnId` is the sender's address.
     causes:
@@ -109,17 +110,17 @@ signatures:
     steps:
       - do: If the drops persist, look for `tunnel failed` with the sender's address in `src`.
         command: sudo journalctl -u ziti-router | grep 'tunnel failed'
-        machine: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host (paths are for a packaged router)
 
   - id: tunnel-dns-upstream-no-answer
     title: Tunneler's upstream DNS query failed
     category: tunnel
     severity: warning
     program: tunnel
-    attempt: resolve names
+    operation: resolve DNS names
     texts:
       - 'upstream query to %s failed: %s' # tunnel/dns/server.go, from 2.0.0
-    normal: Occasional failures are harmless if another upstream responds.
+    harmless-note: Occasional failures are harmless if another upstream responds.
     retried: {noise: 10}
     meaning: >-
       An upstream server did not answer a forwarded query. If all upstreams fail, the client gets REFUSED or the
@@ -132,20 +133,20 @@ signatures:
     steps:
       - do: Query the upstream server directly.
         command: dig @{.server} example.com
-        machine: the tunneler's host
+        run-on: the tunneler's host
       - do: >-
           Set `dnsUpstream` (`--dnsUpstream` for `ziti tunnel`) to a working server that does not forward to this
           host, then restart the tunneler.
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
-        danger: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+        run-on: the tunneler's host (paths are for a packaged router)
+        warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
 
   - id: tunnel-wildcard-shared
     title: Two services intercept the same wildcard domain
     category: tunnel
     severity: warning
     program: tunnel
-    attempt: intercept a service
+    operation: intercept a service
     texts:
       - domain[%s] is overwriting registered domain # tunnel/dns/server.go, from 0.32.2
     meaning: >-
@@ -163,26 +164,26 @@ signatures:
         command: ziti edge list config services {.config|the config name}
       - do: Assign the wildcard to one service that covers all required ports, or use exact hostnames.
         command: ziti edge update config {.config|the config name} -f config.json
-        danger: this replaces the whole config. Back it up first with `ziti edge show config CONFIG > CONFIG.json`.
+        warning: this replaces the whole config. Back it up first with `ziti edge show config CONFIG > CONFIG.json`.
       - do: If names stopped resolving after one of the services was removed, restart the tunneler.
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
-        danger: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+        run-on: the tunneler's host (paths are for a packaged router)
+        warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
 
   - id: tunnel-service-withdrawn
     title: Tunneler stopped handling a service
     category: tunnel
     severity: warning
     program: tunnel
-    attempt: follow the list of services
+    operation: refresh the service list
     texts:
       - {text: 'stopping tunnel for unavailable service: %s', level: info} # tunnel/intercept/svcpoll.go
-    normal: This is expected at shutdown, and harmless if the service is re-added within seconds.
+    harmless-note: This is expected at shutdown, and harmless if the service is re-added within seconds.
     harmless:
       - {then: [story-tunnel-service-hosted, story-tunnel-service-intercepted], within: 1m}
       - {stop: 1m}
       - {then: [story-tunnel-stopped], within: 1m}
-      - {times: 2, in: 1h} # somebody manages access
+      - {times: 2, in: 1h} # a normal policy change
     meaning: >-
       The identity lost access to the service, or the service changed and is about to be re-added. On a router, any
       change to its identity reloads all services.
@@ -205,7 +206,7 @@ signatures:
     category: tunnel
     severity: error
     program: tunnel
-    attempt: follow the list of services
+    operation: refresh the service list
     texts:
       - 'unable to decode service config structure: %s' # tunnel/entities/service.go
     capture: [service, serviceName]
@@ -220,14 +221,14 @@ signatures:
       - do: Inspect the field named in the message.
         command: ziti edge list service configs {service} -j
       - do: Correct the value in the config.
-        danger: the change reaches every client and host of the service immediately, so a mistake breaks all of them.
+        warning: the change reaches every client and host of the service immediately, so a mistake breaks all of them.
 
   - id: story-tunnel-stopped
     title: Tunneler is shutting down cleanly
     category: tunnel
     severity: info
     program: tunnel
-    attempt: stop a program
+    operation: shut down
     texts:
       - {text: removing iptables '%s' link '%s' --> '%s', level: info} # tunnel/intercept/tproxy/tproxy_linux.go
     meaning: The tunneler removes its services and then its iptables rules.
@@ -237,7 +238,7 @@ signatures:
     category: tunnel
     severity: info
     program: tunnel
-    attempt: stop intercepting a service
+    operation: stop intercepting a service
     texts:
       - failed to remove iptables rule for service %s # tunnel/intercept/tproxy/tproxy_linux.go
       - failed to remove route %s for service %s # tunnel/intercept/tproxy/tproxy_linux.go
@@ -247,7 +248,7 @@ signatures:
       - failed to close TCP listener # tunnel/intercept/tproxy/tproxy_linux.go
       - failed to close UDP listener # tunnel/intercept/tproxy/tproxy_linux.go
     capture: [service, route, error]
-    normal: This is expected with `cannot assign requested address` and at shutdown.
+    harmless-note: This is expected with `cannot assign requested address` and at shutdown.
     meaning: >-
       This is usually harmless. The tunneler removes a service's local address once per port or protocol, and only the
       first attempt succeeds.
@@ -262,22 +263,22 @@ signatures:
           If other services on the same IP address stopped working, restart the tunneler. In 0.33 and later, removing
           one service also removes a shared address.
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
-        danger: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+        run-on: the tunneler's host (paths are for a packaged router)
+        warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
 
   - id: tunnel-firewall-not-cleaned
     title: Tunneler left iptables rules or routes behind
     category: tunnel
     severity: info
     program: tunnel
-    attempt: stop a program
+    operation: shut down
     texts:
       - failed to unlink chain # tunnel/intercept/tproxy/tproxy_linux.go
       - failed to clear chain # tunnel/intercept/tproxy/tproxy_linux.go
       - failed to delete chain # tunnel/intercept/tproxy/tproxy_linux.go
       - failed to remove route for dns IP range '%s' on 'lo' # tunnel/intercept/tproxy/tproxy_linux.go, from 0.33.0
     capture: [chain, error]
-    normal: This is harmless if it is the host's only tunneler and will be restarted.
+    harmless-note: This is harmless if it is the host's only tunneler and will be restarted.
     meaning: >-
       At shutdown, the tunneler could not remove the NF-INTERCEPT chain or its DNS range from the loopback interface.
     causes:
@@ -288,18 +289,18 @@ signatures:
     steps:
       - do: Check for a second tunneler.
         command: ps -C ziti -o pid,args
-        machine: the tunneler's host
+        run-on: the tunneler's host
       - do: If one is running, restart it to restore its rules.
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
-        danger: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+        run-on: the tunneler's host (paths are for a packaged router)
+        warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
       - do: If none is running and you need the intercepted addresses back, list the leftover rules and addresses.
         command: sudo iptables -t mangle -S NF-INTERCEPT; ip addr show lo
-        machine: the tunneler's host
+        run-on: the tunneler's host
       - do: Start and stop the tunneler once more, which usually removes them.
         command: sudo systemctl start ziti-router && sleep 20 && sudo systemctl stop ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
-        danger: >-
+        run-on: the tunneler's host (paths are for a packaged router)
+        warning: >-
           the router rejoins the network while it runs, and stopping it drops any connections that it has picked up.
 
   - id: tunnel-source-address-not-set
@@ -307,7 +308,7 @@ signatures:
     category: tunnel
     severity: warning
     program: tunnel
-    attempt: intercept a service
+    operation: intercept a service
     texts:
       - failed interpreting source ip # tunnel/intercept/svcpoll.go
       - error interpreting dialOptions.identity # tunnel/intercept/svcpoll.go
@@ -328,11 +329,11 @@ signatures:
         command: ziti edge show config {.config|the config name} > config.json
       - do: Correct the template and apply the file; tunnelers pick up the change automatically.
         command: ziti edge update config {.config|the config name} -f config.json
-        danger: this replaces the whole config for every service that uses it, so keep a copy of the original.
+        warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
       - do: If the template is correct and the controller was unreachable, restart the tunneler.
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
-        danger: restarting drops every connection through the tunneler and, on a router, those of its other clients.
-    beside: >-
+        run-on: the tunneler's host (paths are for a packaged router)
+        warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+    see-also: >-
       Without `dialOptions.identity`, dials fail with `has no terminators for instanceId` if every host binds with a
       name.

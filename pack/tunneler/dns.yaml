@@ -1,3 +1,4 @@
+# DNS errors in ziti tunnel and a router's built-in tunneler.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: tunnel
     severity: error
     program: tunnel
-    attempt: resolve names
+    operation: resolve DNS names
     texts:
       - failed to start DNS resolver. using dummy resolver # router/xgress_edge_tunnel/tunneler.go, from 0.33.0
       - {text: failed to start DNS resolver, file: router/xgress_edge_tunnel/tunneler.go, level: error} # until 0.32.2
@@ -42,31 +43,31 @@ signatures:
     steps:
       - do: Check the tunneler's `mode`; with `host` or `proxy`, no action is needed.
         command: 'sudo grep -A 4 "binding: *tunnel" /var/lib/ziti-router/config.yml'
-        machine: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host (paths are for a packaged router)
       - do: Find the process that is using port 53.
         command: sudo ss -lunp 'sport = :53'
-        machine: the tunneler's host
+        run-on: the tunneler's host
         if: {text: [address already in use]}
       - do: Move that process to a different address or port.
-        machine: the tunneler's host
-        danger: if it is the host's DNS server, do not simply stop it; name resolution fails while it is down.
+        run-on: the tunneler's host
+        warning: if it is the host's DNS server, do not simply stop it; name resolution fails while it is down.
         if: {text: [address already in use]}
       - do: >-
           If the default address cannot be used, set `resolver: udp://ADDRESS:53` to another local address and point
           the host's DNS at it.
-        machine: the tunneler's host
-        danger: never leave `resolver` empty in `tproxy` mode; the process crashes on the first service connection.
+        run-on: the tunneler's host
+        warning: never leave `resolver` empty in `tproxy` mode; the process crashes on the first service connection.
       - do: >-
           Add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` under `[Service]`, leaving the other lines
           unchanged.
         command: sudo systemctl edit ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host (paths are for a packaged router)
         if: {text: [permission denied]}
       - do: Restart the router, which does not retry automatically.
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
-        danger: restarting drops every connection through the tunneler and, on a router, those of its other clients.
-    beside: >-
+        run-on: the tunneler's host (paths are for a packaged router)
+        warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+    see-also: >-
       The router then repeatedly logs `dummy resolver does not store hostname/ip mappings`. An empty `resolver` in
       `tproxy` mode crashes the process at the first intercepted name or connection. `ziti tunnel` exits instead of
       continuing without DNS; see `tunnel-cannot-start`.
@@ -83,7 +84,7 @@ signatures:
     samples:
       match:
         - '{"file":"github.com/openziti/ziti/router/xgress_edge_tunnel/tunneler.go:71","func":"github.com/openziti/ziti/router/xgress_edge_tunnel.(*tunneler).Start","level":"info","mode":"host","msg":"creating interceptor","time":"2026-11-22T20:04:17.355Z"}'
-      other:
+      no-match:
         - '{"file":"github.com/openziti/ziti/router/xgress_edge_tunnel/tunneler.go:71","func":"github.com/openziti/ziti/router/xgress_edge_tunnel.(*tunneler).Start","level":"info","mode":"tproxy","msg":"creating interceptor","time":"2026-11-22T20:04:17.355Z"}'
 
   - id: tunnel-dummy-resolver
@@ -91,10 +92,10 @@ signatures:
     category: tunnel
     severity: info
     program: tunnel
-    attempt: resolve names
+    operation: resolve DNS names
     texts:
       - dummy resolver does not store hostname/ip mappings # tunnel/dns/dummy.go, from 0.33.0
-    normal: This is expected with `ziti tunnel host`, which does not intercept traffic.
+    harmless-note: This is expected with `ziti tunnel host`, which does not intercept traffic.
     meaning: >-
       The real resolver failed at startup, so services intercepted by hostname are unreachable through this router.
       The message repeats for every hostname and intercepted connection.
@@ -104,23 +105,23 @@ signatures:
     steps:
       - do: Find the resolver's startup error.
         command: sudo journalctl -u ziti-router | grep 'failed to start DNS resolver'
-        machine: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host (paths are for a packaged router)
       - do: Fix that error, which is usually a conflict on port 53.
         command: sudo ss -lunp 'sport = :53'
-        machine: the tunneler's host
+        run-on: the tunneler's host
       - do: Restart the router.
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
-        danger: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+        run-on: the tunneler's host (paths are for a packaged router)
+        warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
 
   - id: tunnel-dns-not-asked
     title: System resolver is not using the tunneler's DNS server
     category: tunnel
     severity: error
     program: tunnel
-    texts: # no attempt: why the test name was not found says nothing
+    texts: # no operation: the inner error adds nothing
       - 'system resolver test failed: %s' # tunnel/dns/dns_linux.go
-    normal: >-
+    harmless-note: >-
       This is harmless on a gateway that serves only other hosts. It is also expected on Windows and macOS before
       1.4.0, which ran this Linux-only test.
     harmless:
@@ -138,30 +139,30 @@ signatures:
     steps:
       - do: List the host's DNS servers.
         command: resolvectl status; cat /etc/resolv.conf
-        machine: the tunneler's host
+        run-on: the tunneler's host
       - do: >-
           Make the tunneler the first DNS server. Use `DNS=ADDRESS` under `[Resolve]` in /etc/systemd/resolved.conf,
           `nameserver ADDRESS` at the top of /etc/resolv.conf without systemd-resolved, or `dns: [ADDRESS]` for a
           container.
-        machine: the tunneler's host
-        danger: a wrong entry breaks DNS for the whole host. Back up the file, and test before you log out.
+        run-on: the tunneler's host
+        warning: a wrong entry breaks DNS for the whole host. Back up the file, and test before you log out.
       - do: If you use systemd-resolved, restart it.
         command: sudo systemctl restart systemd-resolved
-        machine: the tunneler's host
-        danger: DNS is briefly unavailable during the restart.
+        run-on: the tunneler's host
+        warning: DNS is briefly unavailable during the restart.
       - do: Confirm that the test name resolves to 19.65.28.94; the tunneler does not need a restart.
         command: getent hosts ziti-tunnel.resolver.test
-        machine: the tunneler's host
+        run-on: the tunneler's host
       - do: Keep a second DNS server for other names, which the tunneler does not resolve.
-        machine: the tunneler's host
+        run-on: the tunneler's host
       - do: >-
           To forward other names through the tunneler instead, set `dnsUpstream` (`--dnsUpstream` for `ziti tunnel`)
           and restart it.
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
-        danger: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+        run-on: the tunneler's host (paths are for a packaged router)
+        warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         versions: '>=1.7'
-    beside: >-
+    see-also: >-
       In 0.32 and earlier, routers wrap this error in `failed to start DNS resolver`, even though the resolver did
       start. The message's dhclient.conf advice applies only to hosts that use dhclient.
 
@@ -170,7 +171,7 @@ signatures:
     category: tunnel
     severity: critical
     program: tunnel
-    attempt: read the configuration
+    operation: load the configuration
     texts:
       - 'invalid dns service IP range %s: %s' # router/xgress_edge_tunnel/tunneler.go
     meaning: >-
@@ -182,11 +183,11 @@ signatures:
       - do: >-
           Set `dnsSvcIpRange` in the router's tunnel listener (`--dnsSvcIpRange` for `ziti tunnel`) to a CIDR such as
           `100.64.0.1/10`, or remove it.
-        machine: the tunneler's host
+        run-on: the tunneler's host
       - do: Start the tunneler.
         command: sudo systemctl start ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
-    beside: >-
+        run-on: the tunneler's host (paths are for a packaged router)
+    see-also: >-
       In 1.6.17 and earlier and in 2.0.0 to 2.0.1, `ziti tunnel` ignores this option when configuring the loopback
       interface (openziti/ziti#4137).
 
@@ -195,7 +196,7 @@ signatures:
     category: tunnel
     severity: info
     program: tunnel
-    attempt: resolve names
+    operation: resolve DNS names
     texts:
       - 'dns intercept IP range: %s - %s' # tunnel/intercept/iputils.go, from 0.33.0
     meaning: >-
@@ -207,12 +208,12 @@ signatures:
     steps:
       - do: If a real host in this range is unreachable, check whether its route shows `local` and `dev lo`.
         command: ip route get {.address}
-        machine: the tunneler's host
+        run-on: the tunneler's host
       - do: >-
           Set `dnsSvcIpRange` in the router's tunnel listener (`--dnsSvcIpRange` for `ziti tunnel`) to an unused
           range, then restart the tunneler.
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
-        danger: >-
+        run-on: the tunneler's host (paths are for a packaged router)
+        warning: >-
           restarting drops every connection through the tunneler and, on a router, those of its other clients. Update
           any firewall rules that refer to the old range.

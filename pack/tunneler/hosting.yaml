@@ -1,3 +1,4 @@
+# Hosting errors in ziti tunnel and a router's built-in tunneler.
 version: 1
 
 signatures:
@@ -6,11 +7,11 @@ signatures:
     category: tunnel
     severity: info
     program: tunnel
-    attempt: host a service
+    operation: host a service
     texts:
       - 'service is hostable but no compatible host config found. supported types: [%s, %s, %s]' # tunnel/intercept/svcpoll.go
     capture: [serviceId, serviceName]
-    normal: This is expected for services hosted by an SDK application.
+    harmless-note: This is expected for services hosted by an SDK application.
     meaning: The identity has Bind permission, but the tunneler cannot host a service without a host config.
     causes:
       - cause: The host config was never attached or was removed.
@@ -23,20 +24,20 @@ signatures:
         command: ziti edge create config {.config-name|a name for the config} host.v1 -f {.file|the JSON file}
       - do: Attach the config to the service; the tunneler picks it up automatically.
         command: ziti edge update service {serviceId} --configs {.old-config|the service's current configs},{.config-name|the new config's name}
-        danger: this replaces the service's config list. Include every existing config, or clients will lose access.
+        warning: this replaces the service's config list. Include every existing config, or clients will lose access.
       - do: >-
           If this identity should not host the service, remove its Bind permission by changing its role attributes or
           the policy.
         command: ziti edge list identity service-policies {.identity}
-        danger: changing the policy also affects every other identity and service that it covers.
-    beside: ziti-edge-tunnel logs this only at DEBUG level.
+        warning: changing the policy also affects every other identity and service that it covers.
+    see-also: ziti-edge-tunnel logs this only at DEBUG level.
 
   - id: tunnel-host-source-address-failed
     title: Tunneler cannot add routes for allowedSourceAddresses
     category: tunnel
     severity: error
     program: tunnel
-    attempt: host a service
+    operation: host a service
     texts:
       - 'failed to add local route for allowed source address ''%s'': %s' # tunnel/intercept/hosting.go
       - 'failed adding routes for allowed source addresses: %s' # tunnel/intercept/hosting.go
@@ -58,17 +59,17 @@ signatures:
           Add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` under `[Service]`. In a container, use `user:
           root` and `cap_add: [NET_ADMIN]`; run `ziti tunnel` as root.
         command: sudo systemctl edit ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host (paths are for a packaged router)
         if: {text: [operation not permitted]}
       - do: Restart the tunneler.
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
-        danger: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+        run-on: the tunneler's host (paths are for a packaged router)
+        warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         if: {text: [operation not permitted]}
       - do: Correct `allowedSourceAddresses` in `host.v1`, or remove it if the backend does not need client addresses.
         command: ziti edge list service configs {.service} -j
-        danger: if you remove it, also remove `sourceIp` from the intercept config, or those clients will be rejected.
-    beside: >-
+        warning: if you remove it, also remove `sourceIp` from the intercept config, or those clients will be rejected.
+    see-also: >-
       In text logs, `service` may be a pointer (0xc…); the preceding `Hosting newly available service` gives the name.
       Use `ziti edge list service terminators SERVICE` to see whether it is hosted.
 
@@ -77,7 +78,7 @@ signatures:
     category: tunnel
     severity: error
     program: tunnel
-    attempt: host a service
+    operation: host a service
     texts:
       - configuration specifies 'ForwardProtocol` with zero-lengh 'AllowedProtocols' # tunnel/intercept/hosting.go
       - configuration specifies 'ForwardAddress` with zero-lengh 'AllowedAddresses' # tunnel/intercept/hosting.go
@@ -108,8 +109,8 @@ signatures:
         command: ziti edge show config {.config|the config name} > config.json
       - do: Correct the file and apply it; the tunneler picks up the change automatically.
         command: ziti edge update config {.config|the config name} -f config.json
-        danger: this replaces the whole config for every service that uses it, so keep a copy of the original.
-    beside: >-
+        warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
+    see-also: >-
       In text logs, `service` may be a pointer (0xc…); the preceding `Hosting newly available service` gives the name.
 
   - id: tunnel-host-address-not-translated
@@ -117,7 +118,7 @@ signatures:
     category: tunnel
     severity: warning
     program: tunnel
-    attempt: connect to the server behind a service
+    operation: connect to a backend server
     texts:
       - failed to translate address %s # tunnel/intercept/hosting.go, from 1.6.1
     capture: [error]
@@ -134,15 +135,15 @@ signatures:
         command: ziti edge show config {.config|the config name} > config.json
       - do: Correct the rule and apply the file; the tunneler picks up the change automatically.
         command: ziti edge update config {.config|the config name} -f config.json
-        danger: this replaces the whole config for every service that uses it, so keep a copy of the original.
-    beside: A rule from IPv4 to IPv6 logs nothing, but connects to the wrong address.
+        warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
+    see-also: A rule from IPv4 to IPv6 logs nothing, but connects to the wrong address.
 
   - id: tunnel-host-identity-unknown
     title: Tunneler could not fetch its identity to host a service
     category: tunnel
     severity: error
     program: tunnel
-    attempt: host a service
+    operation: host a service
     texts:
       - error getting current identity information # tunnel/intercept/svcpoll.go
     capture: [service, error]
@@ -155,20 +156,20 @@ signatures:
     steps:
       - do: Check that the controller is reachable.
         command: curl -k https://{.controller|the controller's hostname}/edge/client/v1/version
-        machine: the tunneler's host
+        run-on: the tunneler's host
         stage: connect
       - do: Check whether the service has a terminator now.
         command: ziti edge list service terminators '{service}'
       - do: If it has none, restart `ziti tunnel` once the controller responds.
-        machine: the tunneler's host
-        danger: restarting drops all connections through the tunneler.
+        run-on: the tunneler's host
+        warning: restarting drops all connections through the tunneler.
 
   - id: tunnel-host-offer-failed
     title: Tunneler failed to bind a service
     category: tunnel
     severity: error
     program: tunnel
-    attempt: host a service
+    operation: host a service
     texts:
       - error listening for service # tunnel/intercept/svcpoll.go
     capture: [service, error]
@@ -183,16 +184,16 @@ signatures:
       - do: 'Check that the identity has `Bind: Y` for the service.'
         command: ziti edge policy-advisor identities {.identity} '{service}' -q
       - do: Restart `ziti tunnel` to retry the bind.
-        machine: the tunneler's host
-        danger: restarting drops all connections through the tunneler.
-    beside: Each failure is logged twice.
+        run-on: the tunneler's host
+        warning: restarting drops all connections through the tunneler.
+    see-also: Each failure is logged twice.
 
   - id: tunnel-host-health-checks-invalid
     title: Tunneler could not set up a service's health checks
     category: tunnel
     severity: warning
     program: tunnel
-    attempt: host a service
+    operation: host a service
     texts:
       - error setting up health checks # tunnel/intercept/svcpoll.go
       - invalid health check action %s # tunnel/health/checks.go
@@ -213,8 +214,8 @@ signatures:
         command: ziti edge show config {.config|the config name} > config.json
       - do: Correct the action and apply the file; the tunneler picks up the change automatically.
         command: ziti edge update config {.config|the config name} -f config.json
-        danger: this replaces the whole config for every service that uses it, so keep a copy of the original.
-    beside: >-
+        warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
+    see-also: >-
       The tunneler also removes any `allowedSourceAddresses`, so connections that use the client's source address
       fail.
 
@@ -223,11 +224,11 @@ signatures:
     category: tunnel
     severity: warning
     program: tunnel
-    attempt: check the server behind a service
+    operation: run a service health check
     texts:
       - health check failed # tunnel/health/health.go
     capture: [name, error]
-    normal: This is expected while the backend restarts, provided that a later check passes.
+    harmless-note: This is expected while the backend restarts, provided that a later check passes.
     retried: {subject: [name]}
     meaning: >-
       Depending on the host config, the tunneler marks its terminator as failed or raises its cost, so that other
@@ -239,26 +240,26 @@ signatures:
     steps:
       - do: Test the connection to the backend server.
         command: nc -vz {.address} {.port}
-        machine: the tunneler's host
+        run-on: the tunneler's host
         stage: connect
       - do: Start the backend server, or restore connectivity to it.
         stage: connect
       - do: If the backend is healthy, correct the health check in the service's host config.
         command: ziti edge list service configs {.service} -j
-    beside: '`ziti edge list terminators` shows precedence `failed` or a higher cost.'
+    see-also: '`ziti edge list terminators` shows precedence `failed` or a higher cost.'
 
   - id: tunnel-health-not-reported
     title: Tunneler could not report a health check result
     category: tunnel
     severity: warning
     program: tunnel
-    attempt: check the server behind a service
+    operation: run a service health check
     texts:
       - error sending health event # tunnel/health/health.go
       - error updating cost/precedence on service # tunnel/health/health.go
       - health check result dropped! # tunnel/health/health.go
     capture: [service, hostContext, isHealth, nextCost, nextPrecedence, error]
-    normal: Isolated occurrences are expected during restarts.
+    harmless-note: Isolated occurrences are expected during restarts.
     retried: {subject: [service]}
     meaning: >-
       The terminator's cost and precedence are stale, so dials may go to a failed backend or avoid one that has
@@ -271,15 +272,15 @@ signatures:
         command: ziti edge list service terminators '{service}'
       - do: If they are still wrong, restart the hosting tunneler.
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
-        danger: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+        run-on: the tunneler's host (paths are for a packaged router)
+        warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
 
   - id: tunnel-host-allowed-address-invalid
     title: Host config has an invalid wildcard in allowedAddresses
     category: tunnel
     severity: warning
     program: tunnel
-    attempt: connect to the server behind a service
+    operation: connect to a backend server
     texts:
       - failed to parse allowed address # tunnel/entities/service.go
     capture: [error]
@@ -294,20 +295,20 @@ signatures:
         command: ziti edge show config {.config|the config name} > config.json
       - do: Correct the entry and apply the file; the tunneler picks up the change automatically.
         command: ziti edge update config {.config|the config name} -f config.json
-        danger: this replaces the whole config for every service that uses it, so keep a copy of the original.
-    beside: Other invalid entries, such as 10.0.0.0/33, are silently treated as hostnames.
+        warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
+    see-also: Other invalid entries, such as 10.0.0.0/33, are silently treated as hostnames.
 
   - id: tunnel-hosted-server-dial-failed
     title: Hosting tunneler failed to connect to the backend server
     category: tunnel
     severity: error
     program: tunnel
-    attempt: connect to the server behind a service
+    operation: connect to a backend server
     texts:
       - {text: dial failed, file: tunnel/provider.go}
       - complete accept success failed # tunnel/provider.go
     capture: [service, error]
-    normal: An occasional `complete accept success failed` is expected when clients exit while connecting.
+    harmless-note: An occasional `complete accept success failed` is expected when clients exit while connecting.
     harmless:
       - {when: {msg: complete accept success failed}}
     retried: {subject: [service], success: [tunnel-server-reached]}
@@ -333,24 +334,24 @@ signatures:
     steps:
       - do: Test the connection to the backend server.
         command: nc -vz {.address} {.port}
-        machine: the tunneler's host
+        run-on: the tunneler's host
         stage: connect
       - do: If the test fails, start the server or open the firewall.
         stage: connect
       - do: Compare the address, port and protocol in `error` with the service's host config, and correct any mismatch.
         command: ziti edge list service configs '{service}' -j
-    beside: The client receives the same error after `rejected by application`.
+    see-also: The client receives the same error after `rejected by application`.
 
   - id: tunnel-session-not-prepared
     title: Tunneler could not prefetch a service session
     category: tunnel
     severity: info
     program: tunnel
-    attempt: intercept a service
+    operation: intercept a service
     texts:
       - failed to acquire network session # tunnel/provider.go
     capture: [error]
-    normal: This is harmless if connections succeed.
+    harmless-note: This is harmless if connections succeed.
     meaning: '`ziti tunnel proxy` still opens its port and retries on the first connection.'
     causes:
       - cause: The identity has no Dial permission or no edge router for the service.

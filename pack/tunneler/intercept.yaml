@@ -1,3 +1,4 @@
+# Intercept errors in ziti tunnel and a router's built-in tunneler.
 version: 1
 
 signatures:
@@ -6,11 +7,11 @@ signatures:
     category: tunnel
     severity: error
     program: tunnel
-    attempt: intercept a service
+    operation: intercept a service
     texts:
       - 'failed to intercept service: %s' # tunnel/intercept/svcpoll.go
     capture: [serviceId, serviceName]
-    normal: '`can not intercept services in host mode` is expected on tunnelers that only host.'
+    harmless-note: '`can not intercept services in host mode` is expected on tunnelers that only host.'
     harmless:
       - {when: {text: can not intercept services in host mode}}
     meaning: >-
@@ -33,14 +34,14 @@ signatures:
       - do: Fix the error at the end of the message.
       - do: Inspect the service's configs.
         command: ziti edge list service configs {serviceId} -j
-    beside: A router's built-in tunneler logs the same message.
+    see-also: A router's built-in tunneler logs the same message.
 
   - id: tunnel-intercept-rule-missing
     title: Tunneler could not add an intercept rule or route
     category: tunnel
     severity: error
     program: tunnel
-    attempt: intercept a service
+    operation: intercept a service
     texts:
       - {text: 'failed for service %s, intercepting proto: %s, cidr: %s, ports: %s:%s', level: debug} # tunnel/intercept/tproxy/tproxy_linux.go
       - failed to add local route %s # tunnel/intercept/tproxy/tproxy_linux.go
@@ -60,16 +61,16 @@ signatures:
     steps:
       - do: List the active intercept rules.
         command: sudo iptables -t mangle -S NF-INTERCEPT
-        machine: the tunneler's host
+        run-on: the tunneler's host
       - do: Compare them with the service's addresses and ports.
         command: ziti edge list service configs {.service} -j
       - do: >-
           If rules are missing, restart the tunneler to recreate them. This does not help with IPv6; for shared
           hostnames, upgrade to 1.6.18 or 2.0.1.
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
-        danger: restarting drops every connection through the tunneler and, on a router, those of its other clients.
-    beside: >-
+        run-on: the tunneler's host (paths are for a packaged router)
+        warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+    see-also: >-
       `Adding rule iptables -t mangle …` is logged before the attempt and does not indicate success. The shared
       hostname bug (openziti/ziti#3867) is fixed in 1.6.18, 2.0.1 and 2.1.0; the lost chain (openziti/ziti#1073) is
       still open.
@@ -79,7 +80,7 @@ signatures:
     category: tunnel
     severity: info
     program: tunnel
-    attempt: intercept a service
+    operation: intercept a service
     texts:
       - Adding rule iptables -t %s -A %s %s # tunnel/intercept/tproxy/tproxy_linux.go
     meaning: >-
@@ -91,19 +92,19 @@ signatures:
     steps:
       - do: If an unrelated host has become unreachable, check whether its route shows `local` and `dev lo`.
         command: ip route get {.address}
-        machine: the tunneler's host
+        run-on: the tunneler's host
       - do: Export the service's `intercept.v1` config to a file.
         command: ziti edge show config {.config|the config name} > config.json
       - do: Narrow its addresses and apply the file.
         command: ziti edge update config {.config|the config name} -f config.json
-        danger: this replaces the whole config for every service that uses it, so keep a copy of the original.
+        warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
 
   - id: tunnel-lan-clients-blocked
     title: Tunneler has no lanIf and did not open the firewall
     category: tunnel
     severity: info
     program: tunnel
-    attempt: set up interception
+    operation: set up interception
     texts:
       - no lan interface specified with '-lanIf'. please ensure firewall accepts intercepted service addresses # tunnel/intercept/tproxy/tproxy_linux.go
     meaning: >-
@@ -115,13 +116,13 @@ signatures:
     steps:
       - do: If LAN clients cannot connect through this gateway, check the INPUT chain's policy.
         command: sudo iptables -S INPUT
-        machine: the tunneler's host
+        run-on: the tunneler's host
       - do: >-
           Set `lanIf` (`--lanIf` for `ziti tunnel tproxy`) to the LAN interface and restart, so that the tunneler
           allows the service addresses.
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
-        danger: >-
+        run-on: the tunneler's host (paths are for a packaged router)
+        warning: >-
           restarting drops every connection through the tunneler and, on a router, those of its other clients. A
           mistyped interface prevents startup, so confirm the name with `ip -br link`.
 
@@ -130,11 +131,11 @@ signatures:
     category: tunnel
     severity: info
     program: tunnel
-    attempt: intercept a service
+    operation: intercept a service
     texts:
       - can not intercept services in host mode # tunnel/intercept/host/host.go
     capture: [serviceId, serviceName]
-    normal: This is expected on tunnelers that only host.
+    harmless-note: This is expected on tunnelers that only host.
     meaning: >-
       The identity can dial a service that has an intercept config, but `host` mode ignores it. Generated router
       configurations use this mode.
@@ -148,20 +149,20 @@ signatures:
           If this router should intercept traffic, first add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE`
           under `[Service]`.
         command: sudo systemctl edit ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
-        danger: without these capabilities, a `tproxy` router fails to start, taking its links and clients down.
+        run-on: the tunneler's host (paths are for a packaged router)
+        warning: without these capabilities, a `tproxy` router fails to start, taking its links and clients down.
       - do: "Set `mode: tproxy` in the router's tunnel listener and restart it."
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
-        danger: restarting drops every connection through the tunneler and, on a router, those of its other clients.
-    beside: This error is wrapped in `failed to intercept service`.
+        run-on: the tunneler's host (paths are for a packaged router)
+        warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+    see-also: This error is wrapped in `failed to intercept service`.
 
   - id: tunnel-intercept-address-unusable
     title: Tunneler cannot assign an intercept IP address to a hostname
     category: tunnel
     severity: error
     program: tunnel
-    attempt: intercept a service
+    operation: intercept a service
     texts:
       - 'invalid IP address or unresolvable hostname: %s' # tunnel/intercept/iputils.go
       - failed to get intercept IP address for %s # tunnel/intercept/interceptor.go
@@ -181,14 +182,14 @@ signatures:
     steps:
       - do: Compare the size of the range with the number of hostnames in use.
         command: sudo journalctl -u ziti-router | grep -E 'dns intercept IP range|to resolver'
-        machine: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host (paths are for a packaged router)
       - do: 'Enlarge `dnsSvcIpRange`, or use `resolver: udp://ADDRESS:53` for wildcards, then restart the tunneler.'
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
-        danger: >-
+        run-on: the tunneler's host (paths are for a packaged router)
+        warning: >-
           restarting drops every connection through the tunneler and, on a router, those of its other clients. Choose
           an unused range; real hosts inside it become unreachable.
-    beside: >-
+    see-also: >-
       This error is wrapped in `failed to intercept service`. Wildcard names get an address on their first query; if
       none is left, the query is REFUSED and nothing is logged.
 
@@ -197,7 +198,7 @@ signatures:
     category: tunnel
     severity: error
     program: tunnel
-    attempt: intercept a service
+    operation: intercept a service
     texts:
       - 'failed to create TCP listener for service: %s' # tunnel/intercept/tproxy/tproxy_linux.go
       - 'failed to create UDP listener for service: %s' # tunnel/intercept/tproxy/tproxy_linux.go
@@ -220,30 +221,30 @@ signatures:
     steps:
       - do: Check the service's capabilities and file descriptor limit.
         command: systemctl show ziti-router -p AmbientCapabilities -p LimitNOFILE
-        machine: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host (paths are for a packaged router)
         if: {not-text: [has no supported protocols]}
       - do: >-
           Under `[Service]`, add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` or raise `LimitNOFILE`, as
           needed.
         command: sudo systemctl edit ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host (paths are for a packaged router)
         if: {not-text: [has no supported protocols]}
       - do: Restart the tunneler.
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
-        danger: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+        run-on: the tunneler's host (paths are for a packaged router)
+        warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         if: {not-text: [has no supported protocols]}
       - do: Add `tcp` or `udp` to the service's `intercept.v1` config; no restart is needed.
         command: ziti edge list service configs {serviceId} -j
         if: {text: [has no supported protocols]}
-    beside: This error is wrapped in `failed to intercept service`.
+    see-also: This error is wrapped in `failed to intercept service`.
 
   - id: tunnel-proxy-port-not-opened
     title: Tunneler cannot open a service's proxy port
     category: tunnel
     severity: error
     program: tunnel
-    attempt: intercept a service
+    operation: intercept a service
     texts:
       - {text: 'alert: %s', file: tunnel/intercept/proxy/proxy.go} # from 1.7.0
       - unable to proxy service # tunnel/intercept/proxy/proxy.go, from 1.7.0
@@ -268,15 +269,15 @@ signatures:
     steps:
       - do: Find the process that is using the port.
         command: sudo ss -ltunp 'sport = :{.port}'
-        machine: the tunneler's host
+        run-on: the tunneler's host
       - do: Free the port, or change it in the `proxy.v1` config or the tunneler's service list.
-        machine: the tunneler's host
-        danger: applications that use the old port will fail until they are updated.
+        run-on: the tunneler's host
+        warning: applications that use the old port will fail until they are updated.
       - do: If you did not change the service's config, restart the tunneler to retry.
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
-        danger: restarting drops every connection through the tunneler and, on a router, those of its other clients.
-    beside: >-
+        run-on: the tunneler's host (paths are for a packaged router)
+        warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+    see-also: >-
       Routers send this alert to the controllers as an alert event instead of logging it. `failed to intercept
       service` gives the same reason.
 
@@ -285,14 +286,14 @@ signatures:
     category: tunnel
     severity: warning
     program: tunnel
-    attempt: intercept a service
+    operation: intercept a service
     texts:
       - 'error while accepting: %s' # tunnel/intercept/tproxy/tproxy_linux.go
       - {text: accept failed, file: tunnel/intercept/proxy/proxy.go}
       - failure while reading udp message. stopping UDP read loop # tunnel/intercept/tproxy/tproxy_linux.go
       - EOF detected. stopping UDP event loop # tunnel/udp_vconn/manager.go
     capture: [service, addr, error]
-    normal: This is harmless with `use of closed network connection`.
+    harmless-note: This is harmless with `use of closed network connection`.
     harmless:
       - {when: {text: use of closed network connection}}
       - {stop: 10s}
@@ -313,14 +314,14 @@ signatures:
         if: {text: [use of closed network connection]}
       - do: Compare the limit with the number of open descriptors.
         command: grep 'open files' /proc/{.pid|the process ID}/limits; sudo ls /proc/{.pid|the process ID}/fd | wc -l
-        machine: the tunneler's host
+        run-on: the tunneler's host
         if: {text: [too many open files]}
       - do: Raise `LimitNOFILE` under `[Service]`.
         command: sudo systemctl edit ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host (paths are for a packaged router)
         if: {text: [too many open files]}
       - do: Fix the logged error, then restart the tunneler.
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
-        danger: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+        run-on: the tunneler's host (paths are for a packaged router)
+        warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
         if: {not-text: [use of closed network connection]}

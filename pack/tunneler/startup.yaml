@@ -1,3 +1,4 @@
+# Startup errors in ziti tunnel and a router's built-in tunneler.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: tunnel
     severity: critical
     program: tunnel
-    attempt: start a tunneler
+    operation: start a tunneler
     texts:
       - {text: failed to start DNS resolver, file: ziti/tunnel/root.go, level: fatal} # from 0.31.1
       - {text: 'tproxy initialization failed: %s', level: info} # ziti/tunnel/run.go
@@ -22,19 +23,19 @@ signatures:
     steps:
       - do: Find the process that is using port 53.
         command: sudo ss -lunp 'sport = :53'
-        machine: the tunneler's host
+        run-on: the tunneler's host
         if: {text: [address already in use]}
       - do: Run the tunneler as root.
         command: sudo ziti tunnel tproxy -i {.identity}.json
-        machine: the tunneler's host
+        run-on: the tunneler's host
         if: {text: [permission denied, operation not permitted]}
       - do: Start the tunneler with a different resolver address.
         command: sudo ziti tunnel tproxy -i {.identity}.json --resolver udp://127.0.0.2:53
-        machine: the tunneler's host
+        run-on: the tunneler's host
         if: {text: [address already in use]}
       - do: Make that address the host's first DNS server.
-        machine: the tunneler's host
-        danger: >-
+        run-on: the tunneler's host
+        warning: >-
           a wrong entry breaks DNS for the whole host. Back up the settings, keep a second DNS server, and test with
           `getent hosts NAME` before you log out.
         if: {text: [address already in use]}
@@ -42,16 +43,16 @@ signatures:
           If you do not need interception, use `ziti tunnel host` or `ziti tunnel proxy`. Neither needs DNS, nor root
           for ports 1024 and above.
         command: ziti tunnel host -i {.identity}.json
-        machine: the tunneler's host
-    beside: For other resolver failures, see `tunnel-dns-server-not-started`.
+        run-on: the tunneler's host
+    see-also: For other resolver failures, see `tunnel-dns-server-not-started`.
 
   - id: tunnel-without-interception
     title: Tunneler failed to initialize an interceptor
     category: tunnel
     severity: critical
-    vague: true
+    symptom: true
     program: tunnel
-    attempt: set up interception
+    operation: set up interception
     texts:
       - failed to initialize an interceptor # ziti/tunnel/run.go
     meaning: >-
@@ -60,14 +61,14 @@ signatures:
     steps:
       - do: Run `tproxy` mode directly to see why it fails.
         command: ziti tunnel tproxy -i {.identity}.json
-        machine: the tunneler's host, as root
+        run-on: the tunneler's host, as root
 
   - id: tunnel-may-not-change-network
     title: Tunneler failed to initialize the tproxy interceptor
     category: tunnel
     severity: critical
     program: tunnel
-    attempt: set up interception
+    operation: set up interception
     texts:
       - unable to add %s to lo # tunnel/intercept/tproxy/tproxy_linux.go, from 0.33.0
       - 'failed to initialize tproxy interceptor: %s' # ziti/tunnel/tproxy.go
@@ -90,26 +91,26 @@ signatures:
     steps:
       - do: Check the router's user and capabilities.
         command: systemctl show ziti-router -p User -p AmbientCapabilities
-        machine: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host (paths are for a packaged router)
       - do: >-
           Add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` under `[Service]`; the second is for DNS on
           port 53.
         command: sudo systemctl edit ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host (paths are for a packaged router)
       - do: Start the router.
         command: sudo systemctl start ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host (paths are for a packaged router)
       - do: 'In a container, set `user: root` and `cap_add: [NET_ADMIN]`, then recreate it.'
         command: docker compose up -d
-        machine: the container host
-        danger: recreating the container destroys any router files that are not in a volume.
+        run-on: the container host
+        warning: recreating the container destroys any router files that are not in a volume.
       - do: If you use `ziti tunnel tproxy`, run it as root.
         command: sudo ziti tunnel tproxy -i {.identity}.json
-        machine: the tunneler's host
+        run-on: the tunneler's host
       - do: 'If the router does not need to intercept traffic, set `mode: host` in its tunnel listener and start it.'
-        machine: the tunneler's host
-        danger: applications that rely on this router's intercepts will lose access.
-    beside: >-
+        run-on: the tunneler's host
+        warning: applications that rely on this router's intercepts will lose access.
+    see-also: >-
       A router logs this in `error starting` and enters a restart loop under systemd, with its links and clients down.
       `ziti tunnel` prints it on the terminal.
 
@@ -118,7 +119,7 @@ signatures:
     category: tunnel
     severity: critical
     program: tunnel
-    attempt: set up interception
+    operation: set up interception
     texts:
       - 'tproxy: failed to initialize iptables handle' # tunnel/intercept/tproxy/tproxy_linux.go
       - 'failed to list iptables %s chains: %s' # tunnel/intercept/tproxy/tproxy_linux.go
@@ -142,31 +143,31 @@ signatures:
     steps:
       - do: Check whether iptables is installed, and which variant.
         command: iptables -V
-        machine: the tunneler's host
+        run-on: the tunneler's host
       - do: Install the `iptables` package. Its nft variant works, but nftables alone does not.
         command: sudo apt-get install iptables
-        machine: the tunneler's host
+        run-on: the tunneler's host
         if: {text: [executable file not found]}
       - do: >-
           Add `AmbientCapabilities=CAP_NET_ADMIN CAP_NET_BIND_SERVICE` under `[Service]`. In a container, use `user:
           root` and `cap_add: [NET_ADMIN]`.
         command: sudo systemctl edit ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host (paths are for a packaged router)
         if: {text: [permission denied, operation not permitted]}
       - do: If `iptables -V` shows `legacy`, run the tunneler as root or switch the host to the nft variant.
         command: sudo update-alternatives --set iptables /usr/sbin/iptables-nft
-        machine: the tunneler's host
-        danger: >-
+        run-on: the tunneler's host
+        warning: >-
           legacy rules from Docker, Kubernetes or a firewall stay active but become invisible and cannot be removed.
           Switch only if nothing else uses iptables, or reboot afterward.
       - do: Load the mangle table module on the host, not in the container.
         command: sudo modprobe iptable_mangle
-        machine: the host itself
+        run-on: the host itself
         if: {text: [Table does not exist]}
       - do: Start the tunneler.
         command: sudo systemctl start ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
-    beside: >-
+        run-on: the tunneler's host (paths are for a packaged router)
+    see-also: >-
       This error is wrapped in `error starting` (router), `failed to initialize tproxy interceptor` (`ziti tunnel
       tproxy`) or `tproxy initialization failed` (`ziti tunnel run`).
 
@@ -175,7 +176,7 @@ signatures:
     category: tunnel
     severity: critical
     program: tunnel
-    attempt: set up interception
+    operation: set up interception
     texts:
       - invalid lanIf '%s' # tunnel/intercept/tproxy/tproxy_linux.go
     capture: [error]
@@ -188,22 +189,22 @@ signatures:
     steps:
       - do: List the network interfaces.
         command: ip -br link
-        machine: the tunneler's host
+        run-on: the tunneler's host
       - do: Correct or remove `lanIf` in the router's tunnel listener options, or `--lanIf` for `ziti tunnel tproxy`.
-        machine: the tunneler's host
-        danger: >-
+        run-on: the tunneler's host
+        warning: >-
           without `lanIf`, LAN clients stay blocked until you allow the service addresses in the firewall yourself.
       - do: Start the tunneler.
         command: sudo systemctl start ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
-    beside: This error is wrapped in `error starting` (router) or `failed to initialize tproxy interceptor`.
+        run-on: the tunneler's host (paths are for a packaged router)
+    see-also: This error is wrapped in `error starting` (router) or `failed to initialize tproxy interceptor`.
 
   - id: tunnel-diverter-failed
     title: External tproxy diverter failed
     category: tunnel
     severity: error
     program: tunnel
-    attempt: set up interception
+    operation: set up interception
     texts:
       - 'failed to launch external tproxy diverter %s: %s' # tunnel/intercept/tproxy/tproxy_linux.go
       - 'diverter command failed. output: %s' # tunnel/intercept/tproxy/tproxy_linux.go
@@ -219,12 +220,12 @@ signatures:
     steps:
       - do: Run the diverter manually as the tunneler's user.
         command: '{.program} -V'
-        machine: the tunneler's host
+        run-on: the tunneler's host
       - do: 'To use iptables instead, set `mode: tproxy` and restart the tunneler.'
         command: sudo systemctl restart ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
-        danger: restarting drops every connection through the tunneler and, on a router, those of its other clients.
-    beside: >-
+        run-on: the tunneler's host (paths are for a packaged router)
+        warning: restarting drops every connection through the tunneler and, on a router, those of its other clients.
+    see-also: >-
       A failure to add an address is logged only at debug level. Compare the `diverter command succeeded` messages
       with the service's addresses.
 
@@ -233,7 +234,7 @@ signatures:
     category: tunnel
     severity: error
     program: tunnel
-    attempt: intercept a service
+    operation: intercept a service
     texts:
       - error decoding service config of type %s for service %s # tunnel/intercept/svcpoll.go
       - error loading dynamic service proxy configuration # tunnel/intercept/proxy/proxy.go, from 1.7.0
@@ -253,14 +254,14 @@ signatures:
           Correct the file and apply it. Tunnelers pick up the change automatically, except `ziti tunnel proxy`, which
           needs a restart.
         command: ziti edge update config {.config|the config name} -f config.json
-        danger: this replaces the whole config for every service that uses it, so keep a copy of the original.
+        warning: this replaces the whole config for every service that uses it, so keep a copy of the original.
 
   - id: tunnel-agent-not-started
     title: Tunneler failed to start its CLI agent
     category: tunnel
     severity: info
     program: tunnel
-    attempt: start a tunneler
+    operation: start a tunneler
     texts:
       - failed to start CLI agent # ziti/tunnel/root.go, from 1.7.0
       - failed to register agent log-level handlers # ziti/tunnel/root.go, from 2.1.0-pre1
@@ -274,7 +275,7 @@ signatures:
     category: tunnel
     severity: critical
     program: tunnel
-    attempt: read the configuration
+    operation: load the configuration
     texts:
       - failed to initialize proxy interceptor # ziti/tunnel/proxy.go
       - unsupported tunnel mode '%s' # router/xgress_edge_tunnel/tunneler.go
@@ -287,10 +288,10 @@ signatures:
         confirmed-by: [invalid argument, invalid port, invalid protocol]
     steps:
       - do: Correct the logged value. Specify proxied services as NAME:PORT, NAME:PORT:tcp or NAME:PORT:udp.
-        machine: the tunneler's host
+        run-on: the tunneler's host
       - do: Start the tunneler.
         command: sudo systemctl start ziti-router
-        machine: the tunneler's host (paths are for a packaged router)
+        run-on: the tunneler's host (paths are for a packaged router)
       - do: If the service name contains a colon, set its port in a `proxy.v1` config instead.
         versions: '>=1.7'
 
@@ -299,18 +300,18 @@ signatures:
     category: tunnel
     severity: info
     program: tunnel
-    attempt: start a tunneler
+    operation: start a tunneler
     texts:
       - 'loading identity: %s' # ziti/tunnel/root.go
     meaning: '`ziti tunnel` is loading an identity. In the middle of a log, this indicates a restart.'
 
   - id: story-tunnel-service-intercepted
-    was: [tunneler-service-set-up]
+    aliases: [tunneler-service-set-up]
     title: Tunneler is setting up a service intercept
     category: tunnel
     severity: info
     program: tunnel
-    attempt: intercept a service
+    operation: intercept a service
     texts:
       - {text: checking if we can intercept newly available service %s, level: info} # tunnel/intercept/svcpoll.go
     capture: [serviceId, serviceName]
@@ -319,12 +320,12 @@ signatures:
       intercept service` follows.
 
   - id: story-tunnel-service-hosted
-    was: [tunneler-service-set-up]
+    aliases: [tunneler-service-set-up]
     title: Tunneler started hosting a service
     category: tunnel
     severity: info
     program: tunnel
-    attempt: host a service
+    operation: host a service
     texts:
       - {text: Hosting newly available service, level: info} # tunnel/intercept/svcpoll.go
       - hosting service, waiting for connections # tunnel/provider.go
@@ -336,7 +337,7 @@ signatures:
     category: tunnel
     severity: info
     program: tunnel
-    attempt: carry data
+    operation: forward data
     texts:
       - tunnel started # tunnel/tunnel.go
       - 'tunnel closed: %s bytes sent; %s bytes received' # tunnel/tunnel.go
@@ -351,7 +352,7 @@ signatures:
     category: tunnel
     severity: info
     program: tunnel
-    attempt: resolve names
+    operation: resolve DNS names
     texts:
       - adding %s = %s to resolver # tunnel/dns/server.go
       - dns server running at %s # tunnel/dns/dns_linux.go

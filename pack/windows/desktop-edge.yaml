@@ -1,3 +1,4 @@
+# Ziti Desktop Edge for Windows.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: clients
     severity: error
     program: edge-tunnel
-    attempt: run a tunneler
+    operation: run a tunneler
     texts:
       - forcefully stopping ziti-edge-tunnel as it has been blocked for too long # desktop-edge-win/ZitiUpdateService/UpdateService.cs, from 2.4.1.0
     meaning: >-
@@ -20,28 +21,28 @@ signatures:
     steps:
       - do: Check that the tunneler has restarted.
         command: Get-Service ziti
-        machine: the client (PowerShell)
+        run-on: the client (PowerShell)
       - do: If this recurs, upgrade Ziti Desktop Edge to 2.5.1.1 or later, which waits a minute.
-        machine: the client
-        danger: upgrading restarts the tunneler and drops its connections.
+        run-on: the client
+        warning: upgrading restarts the tunneler and drops its connections.
       - do: >-
           If a slow host needs longer, raise `AlivenessChecksBeforeAction` (default 12). Real hangs then take longer
           to detect.
-        machine: the client
+        run-on: the client
       - do: If the tunneler's log stopped before it was killed, send a feedback bundle to the vendor.
-        machine: the client
-    beside: '`appears blocked and has been for N times` precedes this message.'
+        run-on: the client
+    see-also: '`appears blocked and has been for N times` precedes this message.'
 
   - id: windows-tunneler-down
     title: Windows tunneler service exited unexpectedly
     category: clients
     severity: critical
-    vague: true
+    symptom: true
     program: edge-tunnel
-    attempt: run a tunneler
+    operation: run a tunneler
     texts:
       - SERVICE IS DOWN and did not exit cleanly. # desktop-edge-win/ZitiUpdateService/UpdateService.cs
-    normal: >-
+    harmless-note: >-
       This is harmless if the service is still running and logging, which means that only the monitor's connection
       dropped.
     harmless:
@@ -57,12 +58,12 @@ signatures:
     steps:
       - do: Check whether the service is running.
         command: Get-Service ziti
-        machine: the client (PowerShell)
+        run-on: the client (PowerShell)
       - do: If it is stopped, start it.
         command: Start-Service ziti
-        machine: the client (PowerShell as administrator)
+        run-on: the client (PowerShell as administrator)
       - do: If it exits again, upgrade Ziti Desktop Edge and report the crash.
-    beside: After a restart, the tunneler logs `service begins`.
+    see-also: After a restart, the tunneler logs `service begins`.
 
   - id: windows-aliveness-check-missed
     title: Windows tunneler missed an aliveness check
@@ -73,14 +74,14 @@ signatures:
       - ziti-edge-tunnel aliveness check %s appears blocked and has been for %s times. AlivenessChecksBeforeAction:%s # desktop-edge-win/ZitiUpdateService/UpdateService.cs, from 2.5.1.1
     meaning: >-
       A few consecutive misses are normal on a busy host. A steadily rising count means that the tunneler is hung.
-    beside: If a limit is set, `forcefully stopping` follows.
+    see-also: If a limit is set, `forcefully stopping` follows.
 
   - id: windows-name-rules-not-set
     title: Tunneler could not update Windows NRPT DNS rules
     category: clients
     severity: warning
     program: edge-tunnel
-    attempt: resolve names
+    operation: resolve DNS names
     texts:
       - 'Add test NRPT rule: %s(err=%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c, older releases
       - Could not execute the command due to %s # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c
@@ -95,7 +96,7 @@ signatures:
       - 'Update symlink script: %s(err=%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c, older releases
       - get connection specific domains script failed # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c, older releases
       - get test nrpt rule script failed # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-scripts.c
-    normal: Isolated occurrences at startup or shutdown are harmless if service hostnames resolve.
+    harmless-note: Isolated occurrences at startup or shutdown are harmless if service hostnames resolve.
     harmless:
       - {times: 3, in: 1h}
       - {start: 1m}
@@ -110,20 +111,20 @@ signatures:
     steps:
       - do: List the NRPT rules.
         command: Get-DnsClientNrptRule
-        machine: the client (PowerShell)
+        run-on: the client (PowerShell)
       - do: >-
           If they are missing, have an administrator allow the tunneler's PowerShell commands, then restart the
           service.
         command: Restart-Service ziti
-        machine: the client (PowerShell as administrator)
-        danger: restarting drops all connections through the tunneler.
+        run-on: the client (PowerShell as administrator)
+        warning: restarting drops all connections through the tunneler.
 
   - id: tunneler-started-by-hand-on-windows
     title: Tunneler was not started as a Windows service
     category: clients
     severity: info
     program: edge-tunnel
-    attempt: start a tunneler
+    operation: start a tunneler
     texts:
       - 'StartServiceCtrlDispatcher failed (%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-service.c
     meaning: >-
@@ -132,14 +133,14 @@ signatures:
     steps:
       - do: Start the tunneler as a service.
         command: net start ziti
-        machine: the client, in an administrator terminal
+        run-on: the client, in an administrator terminal
 
   - id: tunneler-service-not-installed-on-windows
     title: Tunneler's Windows service could not be installed or removed
     category: clients
     severity: error
     program: edge-tunnel
-    attempt: start a tunneler
+    operation: start a tunneler
     texts:
       - 'OpenSCManager failed (%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-service.c
       - 'CreateService failed (%s)' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/windows-service.c
@@ -154,14 +155,14 @@ signatures:
         if: {text: [1072]}
     steps:
       - do: Run the command again from an administrator console.
-        machine: the client
+        run-on: the client
 
   - id: windows-tunneler-does-not-stop
     title: Ziti Desktop Edge timed out stopping the tunneler
     category: clients
     severity: error
     program: edge-tunnel
-    attempt: stop a program
+    operation: shut down
     texts:
       - Timout while trying to stop service! # desktop-edge-win/ZitiUpdateService/UpdateService.cs, until 2.1
       - Timeout while trying to stop service! # desktop-edge-win/ZitiUpdateService/UpdateService.cs
@@ -177,14 +178,14 @@ signatures:
     steps:
       - do: Check the service's status.
         command: Get-Service ziti
-        machine: the client (PowerShell)
+        run-on: the client (PowerShell)
       - do: If it is stuck in `StopPending`, kill the process; 2.2 and later do this automatically.
         command: Stop-Process -Name ziti-edge-tunnel -Force
-        machine: the client (PowerShell as administrator)
-        danger: this drops all connections through the tunneler.
+        run-on: the client (PowerShell as administrator)
+        warning: this drops all connections through the tunneler.
       - do: Start the service.
         command: Start-Service ziti
-        machine: the client (PowerShell as administrator)
+        run-on: the client (PowerShell as administrator)
 
   - id: windows-update-not-loaded
     title: Ziti Desktop Edge could not download an update
@@ -198,7 +199,7 @@ signatures:
       - 'DOWNLOAD URL not found at:' # desktop-edge-win/ZitiUpdateService/checkers/GithubCheck.cs
       - Unexpected error has occurred during the check for ZDE updates # desktop-edge-win/ZitiUpdateService/UpdateService.cs
       - Unexpected error in CheckUpdate # desktop-edge-win/ZitiUpdateService/UpdateService.cs
-    normal: This is expected while the host is offline, for example just after waking.
+    harmless-note: This is expected while the host is offline, for example just after waking.
     harmless:
       - {times: 3, in: 24h}
     meaning: The current version keeps running, and the update is retried later.
@@ -211,11 +212,11 @@ signatures:
     steps:
       - do: Check that the update server is reachable.
         command: Test-NetConnection get.openziti.io -Port 443
-        machine: the client (PowerShell)
+        run-on: the client (PowerShell)
         stage: connect
       - do: If the update is urgent, install it manually.
-        machine: the client
-        danger: upgrading restarts the tunneler and drops its connections.
+        run-on: the client
+        warning: upgrading restarts the tunneler and drops its connections.
 
   - id: windows-update-not-installed
     title: Ziti Desktop Edge failed to install an update
@@ -238,12 +239,12 @@ signatures:
     steps:
       - do: Find the reason in the monitor service's log.
         command: Get-Content 'C:\Program Files (x86)\NetFoundry Inc\Ziti Desktop Edge\logs\ZitiMonitorService\ZitiUpdateService.log' -Tail 60
-        machine: the client (PowerShell)
+        run-on: the client (PowerShell)
       - do: Reopen the UI from the Start menu; the tunneler runs without it.
-        machine: the client
+        run-on: the client
       - do: Install the new version manually.
-        machine: the client
-        danger: upgrading restarts the tunneler and drops its connections.
+        run-on: the client
+        warning: upgrading restarts the tunneler and drops its connections.
 
   - id: windows-window-not-started
     title: Ziti Desktop Edge UI did not start after an update
@@ -257,12 +258,12 @@ signatures:
       directories, usually left by an older version.
     steps:
       - do: Open Ziti Desktop Edge from the Start menu.
-        machine: the client
+        run-on: the client
       - do: Find the directory that contains ZitiDesktopEdge.exe.
         command: Get-ChildItem 'C:\Program Files (x86)\NetFoundry*' -Recurse -Filter ZitiDesktopEdge.exe
-        machine: the client (PowerShell)
+        run-on: the client (PowerShell)
       - do: Remove the leftover directory, which has no ZitiDesktopEdge.exe, so that future updates can launch the UI.
-        machine: the client
+        run-on: the client
 
   - id: windows-monitor-away
     title: Ziti Desktop Edge monitor service is offline
@@ -271,27 +272,27 @@ signatures:
     program: edge-tunnel
     texts:
       - the monitor service appears offline. # desktop-edge-win/DesktopEdge/MainWindow.xaml.cs
-    normal: This is expected for a few minutes after boot because the monitor starts with a delay.
+    harmless-note: This is expected for a few minutes after boot because the monitor starts with a delay.
     harmless:
       - {start: 3m}
     meaning: A running tunneler is unaffected, but the UI cannot start or stop it, and it is not monitored or updated.
     steps:
       - do: Check whether the monitor service is running.
         command: Get-Service ziti-monitor
-        machine: the client (PowerShell)
+        run-on: the client (PowerShell)
       - do: If it is stopped, start it.
         command: Start-Service ziti-monitor
-        machine: the client (PowerShell as administrator)
+        run-on: the client (PowerShell as administrator)
 
   - id: windows-identity-not-added
     title: Ziti Desktop Edge failed to enroll an identity
     category: clients
     severity: error
     program: edge-tunnel
-    attempt: enrol a device
+    operation: enroll an identity
     texts:
       - 'JWT is invalid?' # desktop-edge-win/DesktopEdge/MainWindow.xaml.cs
-      - {text: 'failed to enroll. %s', weak: true} # desktop-edge-win/ZitiDesktopEdge.Client/ServiceClient/DataClient.cs
+      - {text: 'failed to enroll. %s', generic: true} # desktop-edge-win/ZitiDesktopEdge.Client/ServiceClient/DataClient.cs
     meaning: The selected file is not a valid enrollment token, or the controller rejected it.
     causes:
       - cause: The file is truncated or is not a JWT.
@@ -300,7 +301,7 @@ signatures:
         check: read the tunneler service's log at that time.
     steps:
       - do: Find the controller's response in the tunneler's log.
-        machine: the client
+        run-on: the client
       - do: Ask the network administrator for a new enrollment token.
 
   - id: windows-address-not-reached
@@ -308,7 +309,7 @@ signatures:
     category: clients
     severity: error
     program: edge-tunnel
-    attempt: enrol a device
+    operation: enroll an identity
     texts:
       - 'TLS trust issue with URL:' # desktop-edge-win/DesktopEdge/Views/Controls/AddIdentityUrl.xaml.cs
       - 'Bunk URL or DNS resolution failed:' # desktop-edge-win/DesktopEdge/Views/Controls/AddIdentityUrl.xaml.cs
@@ -327,16 +328,16 @@ signatures:
         stage: connect
     steps:
       - do: Open the URL in a browser on the same host to see the DNS or certificate error.
-        machine: the client
+        run-on: the client
       - do: If the certificate is not trusted, enroll with a JWT instead.
-        machine: the client
+        run-on: the client
 
   - id: windows-settings-not-restored
     title: Tunneler could not restore identities after a Windows upgrade
     category: clients
     severity: error
     program: edge-tunnel
-    attempt: load an identity
+    operation: load an identity
     texts:
       - failed restoring backup files from # desktop-edge-win/ZitiUpdateService/utils/WindowsUpgradeBackup.cs
       - failed to copy backup file # desktop-edge-win/ZitiUpdateService/utils/WindowsUpgradeBackup.cs
@@ -346,22 +347,22 @@ signatures:
     steps:
       - do: Check that the files are still there; Windows deletes them after about ten days.
         command: Get-ChildItem C:\Windows.old\Windows\System32\config\systemprofile\AppData\Roaming\NetFoundry
-        machine: the client (PowerShell as administrator)
+        run-on: the client (PowerShell as administrator)
       - do: Copy the missing files back and restart the tunneler.
         command: robocopy C:\Windows.old\Windows\System32\config\systemprofile\AppData\Roaming\NetFoundry C:\Windows\System32\config\systemprofile\AppData\Roaming\NetFoundry /XC /XN /XO; Restart-Service ziti
-        machine: the client (PowerShell as administrator)
-        danger: restarting drops all connections through the tunneler.
+        run-on: the client (PowerShell as administrator)
+        warning: restarting drops all connections through the tunneler.
 
   - id: windows-bypass-route-not-renewed
     title: Tunneler failed to create an exclusion route
     category: clients
     severity: warning
     program: edge-tunnel
-    attempt: set up interception
+    operation: set up interception
     texts:
       - 'failed to create exclusion route[%s]: %s(%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tun.c
       - 'failed to create exclusion route: %s(%s' # ziti-tunnel-sdk-c/programs/ziti-edge-tunnel/netif_driver/windows/tun.c
-    normal: This is expected for a few minutes after a network change.
+    harmless-note: This is expected for a few minutes after a network change.
     retried: {limit: 30m}
     meaning: >-
       Exclusion routes keep controller and router traffic out of the tunnel, so this matters only if a service
@@ -373,8 +374,8 @@ signatures:
     steps:
       - do: Check whether another VPN owns the default route.
         command: Get-NetRoute -DestinationPrefix 0.0.0.0/0
-        machine: the client (PowerShell)
+        run-on: the client (PowerShell)
       - do: If the errors persist and services are slow or unreachable, restart the tunneler to recreate its routes.
         command: Restart-Service ziti
-        machine: the client (PowerShell as administrator)
-        danger: restarting drops all connections through the tunneler.
+        run-on: the client (PowerShell as administrator)
+        warning: restarting drops all connections through the tunneler.

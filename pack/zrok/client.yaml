@@ -1,3 +1,4 @@
+# zrok client errors.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: commands
     severity: error
     program: zrok
-    attempt: share with zrok
+    operation: share with zrok
     texts:
       - '[POST /enable][401] enableUnauthorized' # zrok, rest_client_zrok
     meaning: The zrok controller refused to create an environment. Nothing was changed locally.
@@ -19,38 +20,38 @@ signatures:
     steps:
       - do: Retry with the account token from the zrok web console, not a share token.
         command: zrok2 enable {.token|the account token}
-        machine: the zrok host
+        run-on: the zrok host
       - do: If the account is at its environment limit, delete unused environments.
-        machine: in the console
-        danger: deleting an environment removes all of its shares.
+        run-on: in the console
+        warning: deleting an environment removes all of its shares.
       - do: For a self-hosted instance, set the API endpoint first (`zrok config set` in 1.x).
         command: zrok2 config set apiEndpoint https://{.zrok}
-        machine: the zrok host
+        run-on: the zrok host
 
   - id: zrok-enable-failed
     title: zrok enable failed
     category: commands
     severity: error
-    vague: true
+    symptom: true
     program: zrok
-    attempt: share with zrok
+    operation: share with zrok
     texts:
       - there was a problem enabling your environment! # zrok/cmd/zrok2/enable.go
     meaning: No environment was created, and nothing was changed locally. The preceding line gives the reason.
     steps:
       - do: Check which API endpoint zrok is using.
         command: zrok2 status
-        machine: the zrok host
+        run-on: the zrok host
 
   - id: zrok-enabled-already
     title: zrok environment is already enabled
     category: commands
     severity: info
     program: zrok
-    attempt: share with zrok
+    operation: share with zrok
     texts:
       - you already have an enabled environment # zrok/cmd/zrok2/enable.go
-    normal: This is expected when a setup script runs twice.
+    harmless-note: This is expected when a setup script runs twice.
     meaning: This user already has an environment and can create shares.
     causes:
       - cause: A script or another application ran `enable` again.
@@ -59,18 +60,18 @@ signatures:
     steps:
       - do: Check that the environment works.
         command: zrok2 status; zrok2 overview
-        machine: the zrok host
+        run-on: the zrok host
       - do: If the zrok instance no longer lists it, disable it locally and enable it again.
         command: zrok2 disable && zrok2 enable {.token|the account token}
-        machine: the zrok host
-        danger: this deletes all of the environment's shares and accesses. Have the account token ready first.
+        run-on: the zrok host
+        warning: this deletes all of the environment's shares and accesses. Have the account token ready first.
 
   - id: zrok-client-not-accepted
     title: zrok client version check failed
     category: commands
     severity: error
     program: zrok
-    attempt: share with zrok
+    operation: share with zrok
     texts:
       - client version error accessing api endpoint '%s' # zrok/environment/env_v0_4/api.go, from 1.0.1
       - does not match any accepted patterns; please visit # zrok/controller/version.go
@@ -87,11 +88,11 @@ signatures:
     steps:
       - do: Check the client version and API endpoint.
         command: zrok2 version; zrok2 status
-        machine: the zrok host
+        run-on: the zrok host
       - do: Install a client with the same major version as the instance.
       - do: For a network error, check that the API is reachable.
         command: curl -sI https://api-v2.zrok.io
-        machine: the zrok host
+        run-on: the zrok host
         stage: connect
 
   - id: zrok-agent-not-running
@@ -99,7 +100,7 @@ signatures:
     category: commands
     severity: warning
     program: zrok
-    attempt: share with zrok
+    operation: share with zrok
     texts:
       - error connecting to agent # zrok/cmd/zrok2/agentStatus.go, from 1.0.1
       - error getting agent version # zrok/cmd/zrok2/agentVersion.go, from 1.0.1
@@ -112,14 +113,14 @@ signatures:
     steps:
       - do: Start the agent as the user who owns the shares, and leave it running (`zrok agent start` in 1.x).
         command: zrok2 agent start
-        machine: the zrok host
+        run-on: the zrok host
 
   - id: zrok-invitation-refused
     title: zrok invitation request failed
     category: commands
     severity: warning
     program: zrok
-    attempt: share with zrok
+    operation: share with zrok
     texts:
       - is not currently accepting new users # zrok/cmd/zrok2/invite.go
       - there was a problem creating an invitation! # zrok/cmd/zrok2/invite.go
@@ -128,14 +129,14 @@ signatures:
       - do: Ask the instance's administrator for an account or an invite token.
       - do: If you run the instance, create the account directly.
         command: zrok2 admin create account {.email} {.password}
-        machine: the zrok controller's host
+        run-on: the zrok controller's host
 
   - id: zrok-target-not-readable
     title: zrok share target is missing or invalid
     category: commands
     severity: warning
     program: zrok
-    attempt: share with zrok
+    operation: share with zrok
     texts:
       - invalid target endpoint URL # zrok/cmd/zrok2/util.go
       - backend mode expects a <target> # zrok/cmd/zrok2/util.go
@@ -143,19 +144,19 @@ signatures:
     steps:
       - do: To share a web server, give its port or URL.
         command: zrok2 share public 8080
-        machine: the zrok host
-        danger: a public share is open to anyone who has its URL.
+        run-on: the zrok host
+        warning: a public share is open to anyone who has its URL.
       - do: To share a directory, also set the backend mode.
         command: zrok2 share public --backend-mode web /{.path|the path to the directory}/{.folder|the directory}
-        machine: the zrok host
-        danger: anyone who has the URL can read every file in the directory.
+        run-on: the zrok host
+        warning: anyone who has the URL can read every file in the directory.
 
   - id: zrok-not-enabled
     title: zrok environment is not enabled
     category: tunnel
     severity: error
     program: zrok
-    attempt: share with zrok
+    operation: share with zrok
     texts:
       - unable to load environment; did you 'zrok2 enable'? # zrok/agent/agent.go, from 2.0.0
       - unable to load environment; did you 'zrok enable'? # zrok/cmd/zrok/accessPrivate.go, until 1.1.11
@@ -169,17 +170,17 @@ signatures:
     steps:
       - do: Check whether this user has a zrok environment directory.
         command: ls -d ~/.zrok2 ~/.zrok
-        machine: the zrok host, as the user who runs zrok
+        run-on: the zrok host, as the user who runs zrok
       - do: Enable zrok as that user, with the account token from the web console (`zrok enable TOKEN` in 1.x).
         command: zrok2 enable {.token|the account token}
-        machine: the zrok host
+        run-on: the zrok host
 
   - id: zrok-service-refused
     title: zrok controller rejected the request
     category: tunnel
     severity: error
     program: zrok
-    attempt: share with zrok
+    operation: share with zrok
     texts:
       - 'the zrok service returned an error: %s' # zrok/cmd/zrok2/enable.go
       - unable to create share # zrok/cmd/zrok2/createShare.go
@@ -213,38 +214,38 @@ signatures:
     steps:
       - do: Check the client version (`zrok version` in 1.x), and use one that matches the instance.
         command: zrok2 version
-        machine: the zrok host
+        run-on: the zrok host
         if: {text: ['[422]']}
       - do: Check the account's limits and that this environment is still listed (`zrok overview` in 1.x).
         command: zrok2 overview
-        machine: the zrok host
+        run-on: the zrok host
       - do: If a limit was reached, delete unused shares (`zrok release SHARE` in 1.x).
         command: zrok2 delete share {.share}
-        machine: the zrok host
-        danger: the deleted share's address stops working for its users.
+        run-on: the zrok host
+        warning: the deleted share's address stops working for its users.
       - do: Ask the share's owner to grant your account access (`zrok modify share` in 1.x).
         command: zrok2 modify share {.share} --add-access-grant {.your-email|your email address}
-        machine: the share owner's host
+        run-on: the share owner's host
         if: {text: [accessUnauthorized]}
       - do: If the account token was regenerated, update the environment (`zrok rebase accountToken TOKEN` in 1.x).
         command: zrok2 rebase accountToken {.token|the account token}
-        machine: the zrok host
+        run-on: the zrok host
       - do: If the environment is no longer listed, disable it locally (`zrok disable` in 1.x).
         command: zrok2 disable
-        machine: the zrok host
-        danger: >-
+        run-on: the zrok host
+        warning: >-
           this deletes all of the environment's shares and accesses, on the server too. You need the account token to
           enable zrok again, so have it ready.
       - do: Enable the environment again (`zrok enable TOKEN` in 1.x).
         command: zrok2 enable {.token|the account token}
-        machine: the zrok host
+        run-on: the zrok host
 
   - id: zrok-share-without-frontend
     title: 'zrok share creation failed: frontend or account not found'
     category: tunnel
     severity: error
     program: zrok
-    attempt: share with zrok
+    operation: share with zrok
     texts:
       - '[POST /share][404] shareNotFound' # zrok/rest_client_zrok/share (v1.1.11), until 1.1.11
     capture: [error]
@@ -261,21 +262,21 @@ signatures:
     steps:
       - do: List the frontends available to this account.
         command: zrok overview public-frontends
-        machine: the zrok host
+        run-on: the zrok host
       - do: >-
           Select one with `--frontend NAME`, or `Frontends: []string{"NAME"}` in the SDK. The hosted service's
           frontend is `public`.
         command: zrok share public --frontend public {.target}
-        machine: the zrok host
+        run-on: the zrok host
       - do: For a closed share, correct the email addresses in its access grants.
-        machine: the zrok host
+        run-on: the zrok host
 
   - id: zrok-compose-file-missing
     title: 'zrok container exited: a bind-mounted file is missing'
     category: tunnel
     severity: critical
     program: zrok
-    attempt: share with zrok
+    operation: share with zrok
     texts:
       - 'line %s: source: %s: is a directory' # zrok/docker/compose/zrok2-instance/entrypoint-init.bash, from 2.0.0
     meaning: >-
@@ -287,24 +288,24 @@ signatures:
     steps:
       - do: Stop the containers and remove the empty directory that Docker created.
         command: docker compose down; sudo rmdir {.path|the left-hand path of this mount in compose.yml}
-        machine: the container host
-        danger: do not add `-v`, which deletes the data volumes.
+        run-on: the container host
+        warning: do not add `-v`, which deletes the data volumes.
       - do: Clone the full repository and start from its Compose directory, copying your `.env` there first.
         command: git clone https://github.com/openziti/zrok && cd zrok/docker/compose/zrok2-instance && docker compose up -d
-        machine: the container host
-    beside: Compose also reports `service "…" didn't complete successfully`. See openziti/zrok#1260.
+        run-on: the container host
+    see-also: Compose also reports `service "…" didn't complete successfully`. See openziti/zrok#1260.
 
   - id: zrok-target-unreachable
     title: zrok cannot reach the share's target
     category: tunnel
     severity: error
     program: zrok
-    attempt: connect to the server behind a service
+    operation: connect to a backend server
     texts:
       - 'error proxying: %s' # zrok/endpoints/proxy/backend.go
       - 'error dialing ''%s'': %s' # zrok/endpoints/tcpTunnel/backend.go
     capture: [address, error]
-    normal: '`context canceled` only means that the visitor disconnected first.'
+    harmless-note: '`context canceled` only means that the visitor disconnected first.'
     harmless:
       - {when: {text: context canceled}}
     retried: {}
@@ -320,24 +321,24 @@ signatures:
     steps:
       - do: Check that the backend is listening on the target port.
         command: ss -ltn
-        machine: the zrok host
+        run-on: the zrok host
         stage: connect
       - do: Start the backend, or share the correct address. In a container, `localhost` is the container itself.
-        machine: the zrok host
-    beside: '`zrok access` logs the same message with `has no terminators` when the remote share is not running.'
+        run-on: the zrok host
+    see-also: '`zrok access` logs the same message with `has no terminators` when the remote share is not running.'
 
   - id: zrok-agent-share-not-restored
     title: zrok agent failed to restart a share
     category: tunnel
     severity: warning
     program: zrok
-    attempt: share with zrok
+    operation: share with zrok
     texts:
       - 'failed to restart public share ''%s'': %s (will retry)' # zrok/agent/agent.go, from 1.1.9
       - 'failed to restart private share ''%s'': %s (will retry)' # zrok/agent/agent.go, from 1.1.9
       - 'failed to restart private access ''%s'': %s (will retry)' # zrok/agent/agent.go, from 1.1.9
     capture: [target, error]
-    normal: This is expected at boot, before the network is up.
+    harmless-note: This is expected at boot, before the network is up.
     harmless:
       - {start: 5m}
     retried: {}
@@ -349,7 +350,7 @@ signatures:
     steps:
       - do: Wait a few minutes, then check whether the share is back (`zrok agent status` in 1.x).
         command: zrok2 agent status
-        machine: the zrok host
+        run-on: the zrok host
       - do: If it is not, recreate the share.
-        machine: the zrok host
-        danger: unless its name is reserved, the share gets a new address and existing links stop working.
+        run-on: the zrok host
+        warning: unless its name is reserved, the share gets a new address and existing links stop working.

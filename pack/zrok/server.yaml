@@ -1,3 +1,4 @@
+# zrok controller and frontend errors.
 version: 1
 
 signatures:
@@ -6,7 +7,7 @@ signatures:
     category: tunnel
     severity: error
     program: zrok
-    attempt: share with zrok
+    operation: share with zrok
     texts:
       - '%s][500] %sInternalServerError' # zrok/rest_client_zrok
     meaning: The request reached the zrok controller and failed there. The client is not at fault.
@@ -17,17 +18,17 @@ signatures:
         check: read the zrok controller's log.
     steps:
       - do: Retry in a few minutes.
-        machine: the zrok host
+        run-on: the zrok host
       - do: If you run the instance, read the zrok controller's log.
         command: sudo journalctl -u zrok2-controller --since '10 minutes ago'
-        machine: the host of the zrok service
+        run-on: the host of the zrok service
 
   - id: zrok-service-data-trouble
     title: zrok controller hit a database or OpenZiti API error
     category: tunnel
     severity: error
     program: zrok
-    attempt: answer a request
+    operation: handle a request
     texts:
       - 'error finding %s: %s' # zrok/controller
       - 'error committing %s: %s' # zrok/controller
@@ -45,7 +46,7 @@ signatures:
         check: review `ziti:` in the zrok controller's configuration.
     steps:
       - do: Check that the database and the OpenZiti controller are running.
-        machine: the host of the zrok service
+        run-on: the host of the zrok service
       - do: If both are up, troubleshoot the error at the end of the message.
 
   - id: zrok-frontend-not-started
@@ -53,7 +54,7 @@ signatures:
     category: tunnel
     severity: critical
     program: zrok
-    attempt: open a port
+    operation: listen on a port
     texts:
       - 'unable to create a listener: %s' # zrok/cmd
       - 'no certificate was configured for TLS' # zrok/rest_server_zrok
@@ -62,16 +63,16 @@ signatures:
     steps:
       - do: Check whether another process is using the port.
         command: sudo ss -ltnp
-        machine: the host of the zrok service
+        run-on: the host of the zrok service
       - do: Correct the address or certificates in the configuration, then restart zrok.
-        machine: the host of the zrok service
+        run-on: the host of the zrok service
 
   - id: zrok-controller-config-version
     title: zrok controller configuration version mismatch
     category: zrok
     severity: critical
     program: zrok
-    attempt: read the configuration
+    operation: load the configuration
     texts:
       - expecting configuration version '%s', your configuration is version '%s' # zrok/controller/config/config.go
     meaning: >-
@@ -83,17 +84,17 @@ signatures:
     steps:
       - do: Check the file's version and compare it with `etc/ctrl.yml` for your version in the zrok repository.
         command: grep -n '^v:' {.ctrl|zrok's controller configuration, such as /etc/zrok/ctrl.yml}
-        machine: the zrok controller's host
+        run-on: the zrok controller's host
       - do: Back up the file, migrate its settings, set `v:` to the expected version and restart the controller.
-        machine: the zrok controller's host
-        danger: do not change only `v:`; settings in the old format would be silently ignored.
+        run-on: the zrok controller's host
+        warning: do not change only `v:`; settings in the old format would be silently ignored.
 
   - id: zrok-frontend-config-version
     title: zrok frontend configuration version mismatch
     category: zrok
     severity: critical
     program: zrok
-    attempt: read the configuration
+    operation: load the configuration
     texts:
       - invalid configuration version '%s'; expected '%s' # zrok/endpoints/publicProxy/config.go
     meaning: The frontend does not support the file's `v:` value and cannot start, so all public shares are unreachable.
@@ -102,16 +103,16 @@ signatures:
     steps:
       - do: Check the file's version and compare it with `etc/frontend.yml` for your version in the zrok repository.
         command: grep -n '^v:' {.frontend|the frontend's configuration, such as /etc/zrok/frontend.yml}
-        machine: the zrok frontend's host
+        run-on: the zrok frontend's host
       - do: Back up the file, migrate any `oauth` section, set `v:` to the expected version and restart the frontend.
-        machine: the zrok frontend's host
+        run-on: the zrok frontend's host
 
   - id: zrok-not-bootstrapped
     title: zrok is not bootstrapped in this OpenZiti network
     category: zrok
     severity: critical
     program: zrok
-    attempt: start a controller
+    operation: start a controller
     texts:
       - expected 1 zrok proxy config type, found '%s' # zrok/controller/startup.go
     meaning: >-
@@ -125,8 +126,8 @@ signatures:
         command: ziti edge list config-types 'name="zrok.proxy.v1"'
       - do: If it is missing, bootstrap zrok (use `zrok2` in 2.0 and later).
         command: zrok admin bootstrap {.ctrl|zrok's controller configuration}
-        machine: the zrok controller's host
-        danger: >-
+        run-on: the zrok controller's host
+        warning: >-
           this creates identities and policies in whichever network the configuration names. It does not recover
           shares from a previous network.
 
@@ -135,22 +136,22 @@ signatures:
     category: zrok
     severity: warning
     program: zrok
-    attempt: start a controller
+    operation: start a controller
     texts:
       - missing public frontend for ziti id '%s'; please use # zrok/controller/bootstrap.go
       - found frontend entry for ziti identity '%s'; missing either public name or url template # zrok/controller/bootstrap.go
-    normal: This is expected on the first `zrok admin bootstrap`.
+    harmless-note: This is expected on the first `zrok admin bootstrap`.
     meaning: Public shares have no URL until a frontend is defined. Private shares work.
     steps:
       - do: Create the frontend with the command in the message, substituting your own domain.
-        machine: the zrok controller's host
+        run-on: the zrok controller's host
 
   - id: zrok-cannot-use-openziti
     title: zrok controller's OpenZiti management API request failed
     category: zrok
     severity: error
     program: zrok
-    attempt: call the controller's API
+    operation: call the controller's API
     texts:
       - error connecting to the ziti edge management api # zrok/controller/bootstrap.go
       - error getting automation client # zrok/controller/startup.go
@@ -174,17 +175,17 @@ signatures:
     steps:
       - do: Look up the endpoint and username that zrok uses, without exposing the password.
         command: grep -nE 'api_endpoint|username' {.ctrl|zrok's controller configuration, such as /etc/zrok/ctrl.yml}
-        machine: the zrok controller's host
+        run-on: the zrok controller's host
       - do: Test those credentials with the ziti CLI.
         command: ziti edge login {.api|the api_endpoint} -u {.user|the username}
-        machine: the zrok controller's host
+        run-on: the zrok controller's host
 
   - id: zrok-frontend-without-identity
     title: zrok frontend cannot find its identity
     category: zrok
     severity: critical
     program: zrok
-    attempt: load an identity
+    operation: load an identity
     texts:
       - error getting ziti identity '%s' from environment # zrok/endpoints/publicProxy/http.go
       - error opening identity '%s' from environment # zrok/controller/bootstrap.go
@@ -199,35 +200,35 @@ signatures:
     steps:
       - do: List the identities as the user who runs the frontend.
         command: ls -l ~/.zrok2/identities ~/.zrok/identities
-        machine: the zrok frontend's host
+        run-on: the zrok frontend's host
       - do: If another user has the identity, run the frontend as that user or copy `public.json` over.
-        machine: the zrok frontend's host
-        danger: the file contains a private key, so make it readable only by the frontend's user.
+        run-on: the zrok frontend's host
+        warning: the file contains a private key, so make it readable only by the frontend's user.
 
   - id: zrok-share-asked-for-not-open
     title: zrok frontend received a request for an unknown share
     category: zrok
     severity: info
     program: zrok
-    attempt: share with zrok
+    operation: share with zrok
     texts:
       - '%s -> service ''%s'' not found' # zrok/endpoints/publicProxy/http.go
       - '%s -> no proxy config for ''%s''' # zrok/endpoints/publicProxy/http.go
-    normal: This is constant on an internet-facing frontend, because visitors and crawlers keep using old URLs.
+    harmless-note: This is constant on an internet-facing frontend, because visitors and crawlers keep using old URLs.
     meaning: >-
       The visitor got a not-found page. If the share is active, the frontend has not discovered it yet or is not
       allowed to dial it.
     steps:
       - do: If the share should be active, check that it is listed and recreate it if not.
         command: zrok overview
-        machine: the sharing host
+        run-on: the sharing host
 
   - id: zrok-mail-not-sent
     title: zrok controller cannot send email
     category: zrok
     severity: error
     program: zrok
-    attempt: answer a request
+    operation: handle a request
     texts:
       - error sending verification email for '%s' # zrok/controller/invite.go
       - error sending reset password email for '%s' # zrok/controller/resetPasswordRequest.go
@@ -240,20 +241,20 @@ signatures:
       - cause: The mail server rejects the sender address.
     steps:
       - do: Correct the `email` and `registration` sections, then restart the zrok controller.
-        machine: the zrok controller's host
+        run-on: the zrok controller's host
       - do: Create accounts manually until email works.
         command: zrok admin create account {.email|the email address} {.password|a password}
-        machine: the zrok controller's host
+        run-on: the zrok controller's host
 
   - id: zrok-login-refused
     title: 'zrok console login failed: password mismatch'
     category: zrok
     severity: warning
     program: zrok
-    attempt: log in with a password
+    operation: authenticate with a password
     texts:
       - password mismatch for account '%s' # zrok/controller/login.go
-    normal: Occasional mistyped passwords are expected.
+    harmless-note: Occasional mistyped passwords are expected.
     retried: {}
     meaning: A login attempt used the wrong password for this account.
     causes:
@@ -267,7 +268,7 @@ signatures:
     category: zrok
     severity: warning
     program: zrok
-    attempt: share with zrok
+    operation: share with zrok
     texts:
       - limits error for user '%s' # zrok/controller/enable.go
       - cannot access limited share for '%s' # zrok/controller/access.go
@@ -276,17 +277,17 @@ signatures:
     steps:
       - do: Delete unused shares and environments, or wait for the limit's period to end.
         command: zrok overview
-        machine: the account owner's host
+        run-on: the account owner's host
       - do: If the limit is too low, raise it in the `limits` section and restart the zrok controller.
-        machine: the zrok controller's host
+        run-on: the zrok controller's host
 
   - id: zrok-command-failed
     title: zrok command failed
     category: zrok
     severity: error
-    vague: true
+    symptom: true
     program: zrok
-    attempt: share with zrok
+    operation: share with zrok
     texts:
       - unable to load configuration '%s' # zrok/cmd/zrok2/accessPublic.go
       - error loading frontend config '%s' # zrok/endpoints/publicProxy/config.go
@@ -308,14 +309,14 @@ signatures:
     meaning: The command exited with the error shown in parentheses.
     steps:
       - do: Fix the logged error, then retry the command.
-        machine: the zrok host
+        run-on: the zrok host
 
   - id: zrok-frontend-does-not-see-names
     title: zrok frontend is not receiving the original Host header
     category: zrok
     severity: error
     program: zrok
-    attempt: share with zrok
+    operation: share with zrok
     texts:
       - "-> service '127' not found" # zrok/endpoints/publicProxy/http.go
       - "-> service '192' not found" # zrok/endpoints/publicProxy/http.go
@@ -332,17 +333,17 @@ signatures:
       - do: >-
           Configure the reverse proxy to forward the header. For nginx, add `proxy_set_header Host $host;` to the
           frontend's block.
-        machine: the web server in front of zrok
+        run-on: the web server in front of zrok
       - do: Test the frontend directly with the share's hostname.
         command: 'curl -sI -H "Host: {.share|the share token}.{.domain|the domain of the shares}" http://127.0.0.1:8080'
-        machine: the zrok frontend's host
+        run-on: the zrok frontend's host
 
   - id: zrok-backend-mode-not-possible
     title: Invalid zrok backend mode or target
     category: zrok
     severity: error
     program: zrok
-    attempt: share with zrok
+    operation: share with zrok
     texts:
       - invalid backend mode '%s'; expected {%s} # zrok/cmd/zrok2/util.go
       - unexpected backend mode configuration for '%s' # zrok/cmd/zrok2/util.go
@@ -358,11 +359,11 @@ signatures:
     steps:
       - do: Create a private share (use `zrok` in 1.x), which users open with `zrok access private`.
         command: zrok2 share private --backend-mode tcpTunnel {.target|the address of the server, such as 127.0.0.1:25565}
-        machine: the zrok host
+        run-on: the zrok host
         if: {text: [tcpTunnel, udpTunnel, socks]}
       - do: List the backend modes that the command supports.
         command: zrok2 share public --help
-        machine: the zrok host
+        run-on: the zrok host
 
   - id: zrok-environment-not-removed
     title: zrok disable could not remove the environment from the server
@@ -381,15 +382,15 @@ signatures:
         if: {text: [disableInternalServerError]}
     steps:
       - do: If the environment is still listed, delete it.
-        machine: in the console
-        danger: deleting an environment removes all of its shares.
+        run-on: in the console
+        warning: deleting an environment removes all of its shares.
 
   - id: zrok-environment-of-other-release
     title: zrok environment version mismatch
     category: zrok
     severity: error
     program: zrok
-    attempt: share with zrok
+    operation: share with zrok
     texts:
       - got metadata version '%s', expected '%s' # zrok/environment/env_v0_4/root.go
       - no upgrade path available from version '%s' # zrok/environment/env_v0_4/root.go
@@ -400,15 +401,15 @@ signatures:
     steps:
       - do: List the installed versions and use the one that created the environment.
         command: which -a zrok zrok2; ls -d ~/.zrok ~/.zrok2
-        machine: the zrok host
+        run-on: the zrok host
 
   - id: zrok-agent-command-failed
     title: zrok agent command failed
     category: zrok
     severity: error
-    vague: true
+    symptom: true
     program: zrok
-    attempt: share with zrok
+    operation: share with zrok
     texts:
       - agent aborted # zrok/cmd/zrok2/agentStart.go
       - error creating agent # zrok/cmd/zrok2/agentStart.go
@@ -425,17 +426,17 @@ signatures:
     steps:
       - do: Check whether the agent is running.
         command: zrok2 agent status
-        machine: the zrok host
+        run-on: the zrok host
       - do: If it is not running, start it.
         command: zrok2 agent start
-        machine: the zrok host
+        run-on: the zrok host
 
   - id: zrok-visitor-login-failed
     title: zrok share OAuth login failed
     category: zrok
     severity: warning
     program: zrok
-    attempt: log in through an identity provider
+    operation: authenticate with an identity provider
     texts:
       - unauthorized email '%s' # zrok/endpoints/dynamicProxy/authOauth.go
       - '%s -> no oauth cfg for ''%s''' # zrok/endpoints/dynamicProxy/authOauth.go
@@ -446,7 +447,7 @@ signatures:
       - 'unable to refresh tokens: %s' # zrok/endpoints/dynamicProxy/providerOidc.go
       - invalid email address pattern glob '%s' # zrok/endpoints/dynamicProxy/authOauth.go
     capture: [error]
-    normal: This is expected for a visitor whose email address is not allowed.
+    harmless-note: This is expected for a visitor whose email address is not allowed.
     retried: {limit: 10m}
     meaning: A visitor could not authenticate to the share through Google, GitHub or another provider.
     causes:
@@ -457,9 +458,9 @@ signatures:
       - cause: The provider rejected the frontend's client ID or secret.
     steps:
       - do: Review the share's allowed email addresses, and recreate it if they are wrong.
-        machine: the sharing host
+        run-on: the sharing host
       - do: If no visitor can log in, check the frontend's `oauth` section.
-        machine: the zrok frontend's host
+        run-on: the zrok frontend's host
 
   - id: zrok-visitor-logs-in-again
     title: zrok share visitor was redirected to log in
@@ -470,7 +471,7 @@ signatures:
       - 'oauth session expired; re-login' # zrok/endpoints/dynamicProxy/authOauth.go
       - 'token validation failed; restarting auth flow' # zrok/endpoints/dynamicProxy/authOauth.go
       - 'unable to get ''%s'' cookie: %s' # zrok/endpoints/dynamicProxy/authOauth.go
-    normal: This is expected on a first visit and whenever a session expires.
+    harmless-note: This is expected on a first visit and whenever a session expires.
     meaning: The visitor's OAuth session was missing, invalid or expired.
 
   - id: zrok-share-stopped-working
@@ -478,7 +479,7 @@ signatures:
     category: zrok
     severity: error
     program: zrok
-    attempt: share with zrok
+    operation: share with zrok
     texts:
       - 'error running caddy backend: %s' # zrok/cmd/zrok2/sharePrivate.go
       - 'error running drive backend: %s' # zrok/cmd/zrok2/sharePrivate.go
@@ -490,7 +491,7 @@ signatures:
     meaning: The command is still running, but the share is unreachable.
     steps:
       - do: Fix the logged error, then restart the share.
-        machine: the sharing host
+        run-on: the sharing host
 
   - id: zrok-request-not-allowed
     title: zrok controller rejected a user's request
@@ -510,7 +511,7 @@ signatures:
       - not accepting invites; attempt from '%s' # zrok/controller/invite.go
       - password not valid for request '%s' # zrok/controller/register.go
       - missing email or password # zrok/controller/login.go
-    normal: This is expected when users request a name that is taken or a resource that they do not own.
+    harmless-note: This is expected when users request a name that is taken or a resource that they do not own.
     meaning: The user received an error; the controller itself is healthy.
 
   - id: zrok-no-traffic-measured
@@ -521,5 +522,5 @@ signatures:
     texts:
       - 'expected 2 results; got ''0''' # zrok/controller/limits/influxReader.go
       - 'expected 2 results; got ''%s'' (%s)' # zrok/controller/limits/influxReader.go
-    normal: This is expected for accounts and shares that were idle during the limit period.
+    harmless-note: This is expected for accounts and shares that were idle during the limit period.
     meaning: The limits check found no data and counted the account's usage as zero.

@@ -1,0 +1,12 @@
+# Captures that any signature can use as {shared: NAME}.
+version: 1
+
+captures:
+  peer: [peerId, peer.ID, target.ID, server-id, {field: peer, regex: '^\{\w+ (\S+) \S+\}$'}, {field: target, regex: '^\{\w+ (\S+) \S+\}$'}, {field: peer, regex: '^([^{}: ]+)$'}]
+  address: [address, peerAddr, peer.Address, target.Address, {field: error, regex: 'dialing peer (\S+?): '}, {field: error, regex: 'unable to dial (\S+?): '}, {field: msg, regex: 'unable to dial (\S+?): '}, {field: peer, regex: '((?:tls|tcp|dtls|ws|wss|transport):[^\s}]+)'}, {field: target, regex: '((?:tls|tcp|dtls|ws|wss|transport):[^\s}]+)'}]
+  crash: # the innermost OpenZiti functions in a stack trace, skipping the code that recovered the panic
+    - {field: frames, regex: '(?s)^(?:(?:.*\n)?(?:panic|runtime\.[^\n]*)\n)?(?:[^\n]+\n)*?(github\.com/(?:openziti|netfoundry)/[^\n]+(?:\ngithub\.com/(?:openziti|netfoundry)/[^\n]+)?)'}
+    - {field: msg, regex: '(?s)^.*\n(?:panic|runtime\.\w+)\([^\n]*\n[^\n]*\n(?:[^\n]*\n)*?(github\.com/(?:openziti|netfoundry)/[^\n]+)\('}
+    - {field: frames, regex: '(?m)^([a-tv-z][a-z0-9]*_\w+|u[a-uw-z][a-z0-9]*_\w+)$'} # C functions, except libuv's
+  why: # the panic value
+    - {field: msg, regex: '^(?:panic|fatal error): (?:runtime error: )?([^\n]{1,200})'}

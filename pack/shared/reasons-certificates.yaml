@@ -1,0 +1,398 @@
+# Reasons: certificate validation errors.
+version: 1
+
+reasons:
+  - id: unknown-authority
+    summary: certificate signed by unknown authority
+    owner: pki
+    texts:
+      - 'x509: certificate signed by unknown authority'
+      - unable to get local issuer certificate
+      - unable to get issuer certificate
+      - self-signed certificate
+      - self signed certificate
+      - self-signed certificate in certificate chain
+      - self signed certificate in certificate chain
+      - unable to verify the first certificate
+      - certificate signature failure
+      - certificate verify failed
+      - The certificate is not correctly signed by the trusted CA
+      - Certificate verification failed, e.g. CRL, CA or signature check failed
+      - The certificate chain was issued by an authority that is not trusted.
+    meaning: The peer's certificate does not chain to a CA that this node trusts.
+    see-also: >-
+      `remote error: tls: unknown certificate authority` is the reverse case, where the peer distrusts this node. A
+      bare `certificate verify failed` can also mean a date or hostname problem. If `openssl s_client` shows no
+      certificate, add `-alpn ziti-ctrl` for a controller, or `-alpn ziti-edge` or `-alpn ziti-link` for a router.
+    causes:
+      - cause: The identity or CA bundle predates a CA change.
+        check: compare `openssl s_client -connect HOST:PORT -showcerts` with the identity's `ca`.
+        stage: tls
+      - cause: The server does not send its intermediate certificate.
+        check: '`openssl s_client -showcerts` shows only one certificate.'
+        stage: tls
+      - cause: A proxy or antivirus product is intercepting TLS.
+        check: the certificate's issuer is a corporate CA or security product.
+        stage: tls
+      - cause: The address points to a different server, such as a public website.
+        check: look at the certificate's subject.
+        stage: tls
+    steps:
+      - do: Inspect the certificate chain served at this address.
+        command: openssl s_client -connect {.host}:{.port} -showcerts </dev/null
+        run-on: '{.at|the affected host}'
+        stage: tls
+      - do: If the wrong server responds, correct the address or exempt it from TLS inspection.
+        stage: tls
+      - do: >-
+          If the server sends only its leaf certificate, append the intermediate to its certificate file and restart
+          it.
+        run-on: the server
+        warning: back up the file first. Restarting drops the server's connections.
+        stage: tls
+      - do: If the CA has changed, append the new CA certificate to the identity's `ca` file.
+        run-on: '{.at|the affected host}'
+        warning: >-
+          copy the CA from the server's own files, not from the openssl output, which an attacker could have supplied.
+          Do not remove the old CA yet.
+        stage: tls
+
+  - id: certificate-expired
+    summary: peer's certificate has expired
+    owner: pki
+    texts:
+      - 'x509: certificate has expired or is not yet valid: current time %s is after %s'
+      - certificate has expired
+      - The certificate validity has expired
+    meaning: The peer's certificate, or a CA certificate in its chain, is past its expiry date.
+    see-also: A similar message containing `is before` is covered by `certificate-not-yet-valid`.
+    causes:
+      - cause: The certificate was not renewed.
+        check: run `openssl s_client -connect HOST:PORT </dev/null | openssl x509 -noout -dates`.
+        stage: tls
+      - cause: >-
+          The certificate was renewed, but the process has not reloaded it. Before 2.0.0, a controller never reloads a
+          web listener's own identity.
+        check: the file is newer than the process's start time.
+        stage: tls
+      - cause: An intermediate or root CA has expired.
+        check: review the dates of the whole chain with `-showcerts`.
+        stage: tls
+      - cause: The local clock is ahead.
+        check: compare `current time` in the error with the real time.
+    steps:
+      - do: Check the local clock, and correct it if it is ahead.
+        command: timedatectl
+        run-on: '{.at|the affected host}'
+        warning: a large clock change can expire API sessions on that host.
+      - do: Compare the certificate file's expiry date with the one in the error.
+        command: openssl x509 -noout -subject -dates -in {.cert-file|the certificate file}
+        run-on: the peer's host
+        stage: tls
+      - do: If the file has already been renewed, restart the process to load it.
+        command: sudo systemctl restart {.service}
+        run-on: the peer's host
+        warning: restarting drops all connections through this process.
+        stage: tls
+      - do: If the file has expired too, renew it with the same CA and restart the process.
+        run-on: the peer's host
+        warning: back up the old certificate and key first. Do not create a new CA; no peer would trust it.
+        stage: tls
+
+  - id: certificate-not-yet-valid
+    summary: certificate is not yet valid
+    owner: clock
+    texts:
+      - 'x509: certificate has expired or is not yet valid: current time %s is before %s'
+      - certificate is not yet valid
+      - The certificate validity starts in the future
+    meaning: >-
+      The certificate's start date is in the future according to this host, which almost always means that a clock is
+      wrong.
+    causes:
+      - cause: The local clock is behind, for example after a long power-off or on a device with no clock battery.
+        check: run `timedatectl`.
+      - cause: The issuer's clock was ahead when it signed the certificate.
+        check: the start date in the error really is in the future.
+    steps:
+      - do: Check the local clock.
+        command: timedatectl
+        run-on: '{.at|the affected host}'
+      - do: If it is behind, enable NTP time synchronization.
+        command: sudo timedatectl set-ntp true
+        run-on: '{.at|the affected host}'
+        warning: a large clock change can expire API sessions on that host.
+      - do: If it is correct, wait for the start date, or fix the issuer's clock and reissue the certificate.
+
+  - id: certificate-withdrawn
+    summary: peer's certificate was revoked
+    owner: pki
+    texts:
+      - {text: certificate revoked, at-end: true}
+      - The certificate has been revoked (is on a CRL)
+    meaning: The issuing CA has revoked the certificate that the peer presented.
+    see-also: >-
+      `remote error: tls: revoked certificate` and `alert certificate revoked` refer to this node's own certificate;
+      see `our-certificate-expired`.
+    causes:
+      - cause: The certificate was replaced, or its key was lost or compromised.
+    steps:
+      - do: Ask the CA's administrator why the certificate was revoked.
+        warning: do not bypass the revocation check; an attacker may have the key.
+      - do: Issue the peer a new certificate with a new key.
+        run-on: the peer's host
+
+  - id: name-mismatch
+    summary: hostname is not in the certificate's SANs
+    owner: pki
+    texts:
+      - 'x509: certificate is valid for %s, not %s'
+      - 'x509: cannot validate certificate for %s because it doesn''t contain any IP SANs'
+      - 'x509: certificate is not valid for any names, but wanted to match %s'
+      - 'x509: certificate relies on legacy Common Name field, use SANs instead'
+      - hostname mismatch
+      - IP address mismatch
+      - The certificate Common Name (CN) does not match with the expected CN
+      - The target principal name is incorrect.
+    meaning: The server's certificate is not valid for the hostname or IP address that was dialed.
+    see-also: >-
+      If `openssl s_client` shows no certificate, add `-alpn ziti-ctrl` for a controller, or `-alpn ziti-edge` or
+      `-alpn ziti-link` for a router.
+    causes:
+      - cause: The client dials the server by an IP address or alias.
+        check: compare the names in the error.
+        stage: tls
+      - cause: The advertised address changed after the certificate was issued.
+        check: review the server's configuration.
+        stage: tls
+      - cause: The address points to a different server or a proxy.
+        check: run `openssl s_client -connect HOST:PORT </dev/null | openssl x509 -noout -subject -ext subjectAltName`.
+        stage: tls
+    steps:
+      - do: List the certificate's SANs.
+        command: openssl s_client -connect {.host}:{.port} </dev/null | openssl x509 -noout -subject -ext subjectAltName
+        run-on: '{.at|the affected host}'
+        stage: tls
+      - do: If one of them resolves to this server, configure the client to dial that name.
+        run-on: '{.at|the affected host}'
+        stage: tls
+      - do: If none does, reissue the server's certificate with the dialed name and restart the server.
+        run-on: the server
+        warning: >-
+          keep all existing SANs, or other clients will reject the server. Back up the old files first; restarting
+          drops the server's connections.
+        stage: tls
+
+  - id: own-certificate-lacks-address
+    summary: configured address is not in its own certificate's SANs
+    owner: operator
+    texts:
+      - identity is not valid for provided host
+    meaning: >-
+      The server certificate is missing an address that this node advertises or listens on. A missing advertised
+      address prevents startup; any other makes clients reject the certificate.
+    causes:
+      - cause: The configured address changed after the certificate was issued.
+      - cause: The address is mistyped in the configuration.
+    steps:
+      - do: List the SANs of the certificate in `identity.server_cert`.
+        command: openssl x509 -noout -ext subjectAltName -in {.server-cert|the server certificate}
+        run-on: '{.at|the affected host}'
+      - do: If the configured address is wrong, correct it and start the process.
+        run-on: '{.at|the affected host}'
+      - do: If the address is correct, reissue the certificate to include it.
+        run-on: '{.at|the affected host}'
+        warning: keep all existing SANs, or peers that use them will fail. Back up the old certificate and key first.
+
+  - id: certificate-wrong-purpose
+    summary: certificate has an incompatible key usage or constraint
+    owner: pki
+    texts:
+      - 'x509: certificate specifies an incompatible key usage'
+      - 'x509: certificate is not authorized to sign other certificates'
+      - 'x509: too many intermediates for path length constraint'
+      - 'x509: a root or intermediate certificate is not authorized to sign for this name'
+      - unsuitable certificate purpose
+      - unsupported certificate purpose
+      - {text: invalid CA certificate, at-end: true}
+      - path length constraint exceeded
+    meaning: The certificate's key usage or CA constraints do not permit this use.
+    causes:
+      - cause: A client certificate is being used as a server certificate, or the reverse.
+        check: run `openssl x509 -noout -ext extendedKeyUsage,keyUsage,basicConstraints -in FILE`.
+        stage: tls
+      - cause: The certificate was signed by one that is not a CA.
+        check: the issuer's certificate shows `CA:FALSE`.
+        stage: tls
+        confirmed-by: [not authorized to sign other certificates, invalid CA certificate]
+      - cause: The chain has more intermediates than the CA's path length allows.
+        check: look at `pathlen` in the CA certificates.
+        stage: tls
+        confirmed-by: [path length constraint]
+    steps:
+      - do: Check the key usage and constraints of the peer's certificate.
+        command: openssl x509 -noout -ext extendedKeyUsage,keyUsage,basicConstraints -in {.file|the certificate file}
+        run-on: the peer's host
+        stage: tls
+      - do: If the peer is configured with the wrong file, correct the path and restart it.
+        run-on: the peer's host
+        warning: restarting drops all connections through this process.
+      - do: If the file is the intended one, reissue the certificate with the correct usage.
+        warning: back up the old certificate and key before replacing them.
+
+  - id: certificate-too-weak
+    summary: certificate uses an insecure algorithm or a weak key
+    owner: pki
+    texts:
+      - 'x509: cannot verify signature: insecure algorithm %s'
+      - EE certificate key too weak
+      - CA certificate key too weak
+      - CA signature digest algorithm too weak
+      - ca md too weak
+      - ee key too small
+    meaning: Current TLS libraries reject certificates that have short keys or obsolete signatures such as SHA-1.
+    causes:
+      - cause: The certificate or its CA was issued with outdated settings.
+        check: read `Signature Algorithm` and `Public-Key` in `openssl x509 -noout -text -in FILE`.
+        stage: tls
+    steps:
+      - do: Find the weak certificate in the chain.
+        command: openssl x509 -noout -text -in {.file|the certificate file}
+        stage: tls
+      - do: Reissue it with SHA-256 and either an EC key or an RSA key of at least 2048 bits.
+        warning: >-
+          replacing a CA means reissuing everything that it signed. Distribute the new CA everywhere before removing
+          the old one, or peers will be locked out.
+        stage: tls
+
+  - id: our-certificate-refused
+    summary: peer rejected its certificate
+    owner: pki
+    texts:
+      - 'remote error: tls: bad certificate'
+      - 'remote error: tls: unknown certificate authority'
+      - 'remote error: tls: unknown certificate'
+      - 'remote error: tls: unsupported certificate'
+      - tlsv1 alert unknown ca
+      - alert bad certificate
+      - alert certificate unknown
+      - alert unsupported certificate
+    meaning: The peer sent a TLS alert for this node's certificate. Only the peer's log records why.
+    causes:
+      - cause: This node is the server, and a browser, scanner or client does not trust it.
+        check: identify the remote address; a client logs `unknown authority`, an expiry or a hostname mismatch.
+        stage: tls
+      - cause: This node was enrolled in a different network or before a CA change.
+        check: run `openssl x509 -noout -issuer` on this node's certificate.
+        stage: tls
+      - cause: This node's certificate has expired.
+        check: run `openssl x509 -noout -enddate` on it.
+        stage: tls
+    steps:
+      - do: Check the remote address; an unknown client is probably a browser or scanner and can be ignored.
+      - do: If the peer is one of yours, find the reason in its log.
+        command: sudo journalctl -u {.service} --since "{.time}"
+        run-on: the peer's host
+      - do: Check the issuer and dates of this node's certificate.
+        command: openssl x509 -noout -subject -issuer -dates -in {.cert-file|the certificate file}
+        run-on: '{.at|the affected host}'
+        stage: tls
+
+  - id: our-certificate-expired
+    summary: peer rejected its certificate as expired or revoked
+    owner: self
+    texts:
+      - 'remote error: tls: expired certificate'
+      - 'remote error: tls: revoked certificate'
+      - alert certificate expired
+      - alert certificate revoked
+    meaning: The peer sent a TLS alert saying that this node's certificate is no longer valid.
+    causes:
+      - cause: The certificate was not renewed in time, for example because the node was offline.
+        check: run `openssl x509 -noout -dates` on this node's certificate.
+        stage: tls
+      - cause: The peer's clock is ahead.
+        check: run `timedatectl` on the peer.
+        if: {text: [expired]}
+    steps:
+      - do: Check the expiry date of this node's certificate.
+        command: openssl x509 -noout -subject -dates -in {.cert-file|the certificate file}
+        run-on: '{.at|the affected host}'
+        stage: tls
+      - do: If it is still valid, check the peer's clock.
+        command: timedatectl
+        run-on: the peer's host
+        if: {text: [expired]}
+      - do: Find out who revoked the certificate and why.
+        warning: do not re-enroll until you know the reason; the device may have been stolen.
+        if: {text: [revoked]}
+      - do: If a router's certificate has expired and it cannot connect to renew it, issue a new enrollment token.
+        command: ziti edge re-enroll edge-router {.name|the router name} -o {.file|a name for the token file}.jwt
+        warning: >-
+          this invalidates the router's certificate immediately. Once its control channel drops, the router is locked
+          out until you enroll it with the new token, valid for 3 hours.
+      - do: Back up the router's directory, including its certificates and key.
+        command: sudo cp -a /var/lib/ziti-router/. /var/lib/ziti-router-$(date +%F-%H%M)
+        run-on: the router's host
+      - do: Enroll the router with the new token.
+        command: sudo sh -c 'cd /var/lib/ziti-router && ziti router enroll config.yml --jwt /{.path|the directory of the token file}/{.file|the token file without .jwt}.jwt'
+        run-on: the router's host
+        warning: >-
+          this overwrites the router's certificates. Run it only in the service's working directory (shown for the
+          Linux package), or the certificate may be saved in the wrong place and the token spent.
+      - do: Restore ownership of the files to the service account and restart the router.
+        command: sudo chown -R --reference=/var/lib/ziti-router/ /var/lib/ziti-router/ && sudo systemctl restart ziti-router
+        run-on: the router's host
+        warning: restarting drops all connections through this router.
+
+  - id: client-certificate-missing
+    summary: client did not provide a certificate
+    owner: target
+    texts:
+      - 'tls: client didn''t provide a certificate'
+      - 'remote error: tls: certificate required'
+      - alert certificate required
+      - peer did not return a certificate
+    meaning: The server requires mutual TLS, but received no client certificate.
+    causes:
+      - cause: A browser, health check, scanner or curl connected to an OpenZiti port.
+        check: look at the remote address.
+      - cause: A load balancer or proxy is terminating TLS.
+        check: the remote address belongs to that device.
+        stage: tls
+      - cause: The client's identity has no certificate.
+        check: inspect its identity file.
+        stage: tls
+    steps:
+      - do: Check the remote address; scanners and health checks can be ignored.
+      - do: If it is a load balancer or proxy, switch it to TCP mode or TLS passthrough.
+        run-on: that device
+        warning: this change drops every connection through that device.
+      - do: Point health checks at a dedicated health check port.
+
+  - id: certificate-refused-by-macos
+    summary: macOS rejected the server's certificate
+    owner: pki
+    texts: # on macOS, Go uses the system verifier, which returns these errors
+      - certificate is not standards compliant
+      - certificate is not trusted
+    meaning: >-
+      macOS applies stricter certificate rules than other systems. `not standards compliant` means that the
+      certificate is valid for more than 825 days, or is missing the SAN or the `serverAuth` usage.
+    causes:
+      - cause: The certificate was created manually or with an outdated tool.
+        check: run `openssl x509 -noout -text -in FILE`.
+        stage: tls
+      - cause: The Mac does not trust the issuing CA.
+        stage: tls
+        confirmed-by: [certificate is not trusted]
+    steps:
+      - do: Check the certificate's validity period, SANs and extended key usage.
+        command: openssl s_client -connect {.host}:{.port} </dev/null 2>/dev/null | openssl x509 -noout -dates -ext subjectAltName,extendedKeyUsage
+        run-on: the Mac
+        stage: tls
+      - do: >-
+          Reissue the server's certificate with a validity of at most 825 days, the hostname as a SAN and `serverAuth`
+          usage.
+        run-on: the controller's host
+        stage: tls
