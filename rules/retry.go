@@ -251,7 +251,7 @@ func (j *retryJudge) settle(p *problem) {
 	p.status = diagnosis.Ongoing
 	if j.once && j.end.Sub(p.last) > p.patience(unrelatedGap) {
 		// The outcome is unknown if the log never records a success, or if retries stopped without one.
-		if len(j.sv.moments(j.success, nil)[j.node]) == 0 || p.last.Sub(p.from) > time.Minute {
+		if len(j.sv.moments(j.success, nil)[j.node]) == 0 || len(p.lines) > 3 && p.last.Sub(p.from) > time.Minute {
 			p.status = diagnosis.UnknownStatus
 		}
 	}
