@@ -83,8 +83,11 @@ func (n *Network) lend() {
 			}
 		}
 		if best != nil {
-			k.service = best.service
-			n.names.clients.join(best.who(), k.who())
+			if k.service = best.service; k.who() == "" {
+				k.by = best.who()
+			} else {
+				n.names.clients.join(best.who(), k.who())
+			}
 		}
 	}
 }
@@ -103,7 +106,7 @@ func (k *mark) same(other *mark) bool {
 
 func (k *mark) near(other *mark) time.Duration { return k.when().Sub(other.when()).Abs() }
 
-// who says who dialled, as far as a line tells: one of the names of a client; see names.clients.
+// who returns one of the names of the client that dialed, or "" if it is unknown; see names.clients.
 func (k *mark) who() string {
 	switch {
 	case k.at == "client":
@@ -115,7 +118,7 @@ func (k *mark) who() string {
 	case k.peer != "":
 		return "machine " + strings.ToLower(k.peer)
 	}
-	return ""
+	return k.by
 }
 
 // self is what a client is called by its own log.
