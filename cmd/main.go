@@ -11,7 +11,6 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
-	"runtime/debug"
 	"slices"
 	"strings"
 	"syscall"
@@ -54,7 +53,7 @@ var errTrouble = errors.New("trouble")
 // Main runs zlog with arguments and streams, and gives the exit code. pack holds rules.yaml and pack/*/*.yaml.
 func Main(args []string, in io.Reader, out, errOut io.Writer, pack fs.FS) int {
 	if os.Getenv("GOGC") == "" {
-		debug.SetGCPercent(200) // the pack alone would make the collector run twice before the first line is read
+		tuneGC()
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()

@@ -230,6 +230,17 @@ func TestDial_NodeHasOneName(t *testing.T) {
 	if !slices.Contains(d.Nodes, "er-b") || d.Remediation[0].Machine != "er-b" || !strings.Contains(d.Headline, "er-b") {
 		t.Errorf("nodes %q, first step on %q, headline %q; want er-b in each", d.Nodes, d.Remediation[0].Machine, d.Headline)
 	}
+
+	// The file name, which earlier versions used as the node's name, still works in flags and baselines.
+	if code, r := runJSON[diagnosis.Result](t, dir, "--node", "router-b"); code != 1 || r.Diagnoses[0].ID != d.ID {
+		t.Errorf("--node router-b: exit status %d, want 1 and %s", code, d.ID)
+	}
+	_, report, _ := zlog(t, "", dir, "-o", "json")
+	report = strings.NewReplacer(`"er-a"`, `"router-a"`, `"er-b"`, `"router-b"`, `"anna"`, `"client"`).Replace(report)
+	baseline := filepath.Join(dialLogs{"baseline.json": report}.write(t, ""), "baseline.json")
+	if code, out, _ := zlog(t, "", dir, "--baseline", baseline); code != 0 {
+		t.Errorf("with a baseline: exit status %d, want 0\n%s", code, out)
+	}
 }
 
 // circuitEvent returns a circuit event for the service sv1. An empty cause means that the circuit was created.

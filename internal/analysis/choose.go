@@ -1,6 +1,7 @@
 package analysis
 
 import (
+	"cmp"
 	"path"
 	"slices"
 	"strings"
@@ -9,11 +10,13 @@ import (
 	"zlog/rules"
 )
 
-// choose keeps what --only, --skip, --node and --ongoing ask for.
-func (a *Run) choose(r *diagnosis.Result) {
+// choose applies --only, --skip, --node, --ongoing and the accepted findings. aliases maps other names of nodes to
+// their names in r.
+func (a *Run) choose(r *diagnosis.Result, aliases map[string]string) {
+	node := cmp.Or(aliases[a.Node], a.Node)
 	kept := []diagnosis.Diagnosis{}
 	for _, d := range r.Diagnoses {
-		if wanted(d.ID, a.Only, a.Skip) && onNode(d.Nodes, a.Node) && !(a.Ongoing && !d.Current(r.Diagnoses)) {
+		if wanted(d.ID, a.Only, a.Skip) && onNode(d.Nodes, node) && !(a.Ongoing && !d.Current(r.Diagnoses)) {
 			kept = append(kept, d)
 		}
 	}
@@ -21,7 +24,7 @@ func (a *Run) choose(r *diagnosis.Result) {
 	r.Diagnoses = kept
 	r.Hidden.Files = []string{}
 	if a.Accepted != nil {
-		a.Accepted.Hide(r)
+		a.Accepted.WithAliases(aliases).Hide(r)
 	}
 	r.Signatures = a.Rules.WithAliases(r.Signatures)
 }

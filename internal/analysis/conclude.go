@@ -41,7 +41,7 @@ func (x *Reading) conclude(all []diagnosis.Source) *Outcome {
 	a.fit(r, story)
 	r.Story, r.Untold = brief(story, f.Diagnoses)
 	r.Zlog = diagnosis.Tool{Version: a.Version, Rules: diagnosis.Rules{Files: a.Rules.Files, Signatures: len(a.Rules.Signatures), Diagnoses: len(a.Rules.Diagnoses)}}
-	a.choose(r)
+	a.choose(r, story.Aliases())
 	x.appendEvidenceSources(r, out.Evidence)
 	events := 0
 	for i := range r.Sources {

@@ -183,3 +183,17 @@ func (s *stream) stem() string {
 	}
 	return s.root
 }
+
+// Aliases maps the file or host name of each node that was renamed to its router or identity name.
+func (s *Story) Aliases() map[string]string {
+	aliases := map[string]string{}
+	for _, n := range s.Nodes {
+		if n.Alias != "" {
+			aliases[n.Alias] = n.Name
+		}
+	}
+	for _, n := range s.Nodes {
+		delete(aliases, n.Name)
+	}
+	return aliases
+}

@@ -3,6 +3,7 @@ package diagnosis
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"path"
 	"regexp"
 	"slices"
@@ -151,6 +152,26 @@ func (a *Accepted) Baseline(file string, r *Result) {
 		l.groups[unknownGroup{u.Level, u.Template}] = true
 	}
 	a.lists = append(a.lists, l)
+}
+
+// WithAliases returns a copy of a whose baselines also apply to renamed nodes. aliases maps the name that a node may
+// have in a baseline to its name now.
+func (a *Accepted) WithAliases(aliases map[string]string) *Accepted {
+	c := *a
+	c.lists = slices.Clone(a.lists)
+	for i, l := range a.lists {
+		c.lists[i].nodes = maps.Clone(l.nodes)
+		for id, nodes := range l.nodes {
+			renamed := maps.Clone(nodes)
+			for node := range nodes {
+				if name := aliases[node]; name != "" {
+					renamed[name] = true
+				}
+			}
+			c.lists[i].nodes[id] = renamed
+		}
+	}
+	return &c
 }
 
 // Hide removes accepted findings from r and records them in r.Hidden. It does not modify the slices that r had.

@@ -147,7 +147,9 @@ func compose(pairs []pair, text string) message {
 	}
 	switch {
 	case msg == "" && err == "":
-		return message{main: text}
+		if msg = describeEvent(pairs); msg == "" {
+			return message{main: text}
+		}
 	case msg == "":
 		msg = err
 	case err != "" && !strings.Contains(msg, err):
@@ -157,4 +159,17 @@ func compose(pairs []pair, text string) message {
 		msg += ": " + cause
 	}
 	return message{strings.TrimSpace(Safe(msg)), append(more, long...), len(more)}
+}
+
+// describeEvent summarizes a circuit event, which has no message: "circuit failed: NO_PATH". It returns "" for any
+// other record.
+func describeEvent(pairs []pair) string {
+	fields := map[string]string{}
+	for _, p := range pairs {
+		fields[p.key] = p.value
+	}
+	if fields["circuit_id"] == "" || fields["event_type"] == "" {
+		return ""
+	}
+	return strings.TrimSuffix("circuit "+fields["event_type"]+": "+fields["failure_cause"], ": ")
 }

@@ -4,6 +4,7 @@ diagnoses:
   - id: dial-posture-refused
     title: Dial denied by a posture check
     headline: "Dials to {dial.services} are denied by a posture check"
+    resolved-headline: "Dials to {dial.services} were denied by a posture check"
     program: any
     kind: fault
     severity: error
@@ -35,6 +36,7 @@ diagnoses:
   - id: dial-second-factor-missing
     title: Dial denied by an MFA posture check
     headline: "Dials to {dial.services} are denied by an MFA posture check"
+    resolved-headline: "Dials to {dial.services} were denied by an MFA posture check"
     program: any
     kind: fault
     severity: error
@@ -61,6 +63,7 @@ diagnoses:
   - id: dial-not-offered
     title: No Dial policy grants the client access to the service
     headline: "No Dial policy grants {dial.client} access to service {dial.service}"
+    resolved-headline: "No Dial policy granted {dial.client} access to service {dial.service}"
     program: any
     kind: fault
     severity: error
@@ -110,6 +113,7 @@ diagnoses:
   - id: dial-no-policy
     title: Dial denied by service policy
     headline: "Dials to {dial.services} are denied by service policy"
+    resolved-headline: "Dials to {dial.services} were denied by service policy"
     program: any
     kind: fault
     severity: error
@@ -132,6 +136,7 @@ diagnoses:
   - id: dial-no-router
     title: Client has no usable edge router for the service
     headline: "Dials to {dial.services} fail: the client has no usable edge router"
+    resolved-headline: "Dials to {dial.services} failed: the client had no usable edge router"
     program: any
     kind: fault
     severity: error
@@ -161,6 +166,7 @@ diagnoses:
   - id: dial-no-session
     title: Client cannot create a session for the service
     headline: "Dials to {dial.services} fail: the client cannot create a session"
+    resolved-headline: "Dials to {dial.services} failed: the client could not create a session"
     program: any
     kind: fault
     severity: error
@@ -183,6 +189,7 @@ diagnoses:
   - id: dial-not-logged-in
     title: Dials fail because the client is not authenticated
     headline: "Dials to {dial.services} fail: the client is not authenticated"
+    resolved-headline: "Dials to {dial.services} failed: the client was not authenticated"
     program: any
     kind: fault
     severity: error
@@ -215,6 +222,7 @@ diagnoses:
   - id: dial-session-stale
     title: Dials fail with an invalid session
     headline: "Dials to {dial.services} fail with an invalid session"
+    resolved-headline: "Dials to {dial.services} failed with an invalid session"
     program: any
     kind: fault
     severity: error
@@ -237,6 +245,7 @@ diagnoses:
   - id: dial-router-not-allowed
     title: Client is not allowed to use its edge router for the service
     headline: "Dials to {dial.services} fail: the client is not allowed to use its edge router"
+    resolved-headline: "Dials to {dial.services} failed: the client was not allowed to use its edge router"
     program: any
     kind: fault
     severity: error
@@ -289,6 +298,7 @@ diagnoses:
   - id: dial-key-unknown-to-router
     title: Router does not have the controller's signing key
     headline: "Dials to {dial.services} fail: the router is missing the controller's signing key"
+    resolved-headline: "Dials to {dial.services} failed: the router was missing the controller's signing key"
     program: any
     kind: fault
     severity: error

@@ -433,7 +433,7 @@ signatures:
     capture:
       touches: {text: intercept no-policy nobody-hosts host-barred host-may-not host-left}
       kind: {text: The service}
-      did: {text: taken from}
+      did: {text: removed from}
       service: [{field: msg, regex: '\(removed\) - (.*):[^: ]+ =*$'}, {field: msg, regex: 'unavailable service: (.+)$'}, {field: msg, regex: '\. service (.+) was '}]
     normal: This is expected after a policy or service change.
     meaning: No policy now allows this identity to dial or bind the service.

@@ -432,6 +432,7 @@ diagnoses:
   - id: dial-circuits-fail
     title: Circuits for a service fail
     headline: "Circuits for {dial.subject} fail with {dial.cause}"
+    resolved-headline: "Circuits for {dial.subject} failed with {dial.cause}"
     program: any
     kind: fault
     severity: error

@@ -17,6 +17,7 @@ diagnoses:
   - id: dial-host-stopped
     title: 'Service has no terminators: its hosting tunneler is stopped'
     headline: "Service {dial.service} has no terminators: its hosting tunneler is stopped"
+    resolved-headline: "Service {dial.service} had no terminators: its hosting tunneler was stopped"
     program: any
     kind: fault
     severity: error
@@ -43,6 +44,7 @@ diagnoses:
   - id: dial-host-lacks-policy
     title: 'Service has no terminators: the hosting identity has no Bind policy'
     headline: "Service {dial.service} has no terminators: {dial.host} has no Bind policy"
+    resolved-headline: "Service {dial.service} had no terminators: {dial.host} had no Bind policy"
     program: any
     kind: fault
     severity: error
@@ -66,6 +68,7 @@ diagnoses:
   - id: dial-nobody-hosts
     title: Service has no terminators
     headline: "Service {dial.service} has no terminators"
+    resolved-headline: "Service {dial.service} had no terminators"
     program: any
     kind: fault
     severity: error
@@ -95,7 +98,8 @@ diagnoses:
 
   - id: dial-server-refuses
     title: Service's backend server is refusing connections
-    headline: "Service {dial.service} is down: its backend server refuses connections"
+    headline: "Dials to {dial.services} fail: the backend server refuses connections"
+    resolved-headline: "Dials to {dial.services} failed: the backend server refused connections"
     program: any
     kind: fault
     severity: error
@@ -122,7 +126,8 @@ diagnoses:
 
   - id: dial-server-name-unknown
     title: Hosting tunneler cannot resolve the backend server's hostname
-    headline: "Service {dial.service} is down: its backend hostname does not resolve"
+    headline: "Dials to {dial.services} fail: the backend hostname does not resolve"
+    resolved-headline: "Dials to {dial.services} failed: the backend hostname did not resolve"
     program: any
     kind: fault
     severity: error
@@ -147,7 +152,8 @@ diagnoses:
 
   - id: dial-server-silent
     title: Connections to the service's backend server time out
-    headline: "Service {dial.service} is down: connections to its backend server time out"
+    headline: "Dials to {dial.services} fail: connections to the backend server time out"
+    resolved-headline: "Dials to {dial.services} failed: connections to the backend server timed out"
     program: any
     kind: fault
     severity: error
@@ -173,6 +179,7 @@ diagnoses:
   - id: dial-egress-offline
     title: 'Service has no online terminators: its router is offline'
     headline: "Service {dial.service} is unreachable: its terminating router is offline"
+    resolved-headline: "Service {dial.service} was unreachable: its terminating router was offline"
     program: any
     kind: fault
     severity: error
@@ -198,6 +205,7 @@ diagnoses:
   - id: dial-egress-stopped
     title: Service's terminating router is stopped
     headline: "Service {dial.service} is unreachable: router {dial.egress} is stopped"
+    resolved-headline: "Service {dial.service} was unreachable: router {dial.egress} was stopped"
     program: any
     kind: fault
     severity: error
@@ -226,6 +234,7 @@ diagnoses:
   - id: dial-host-lost-router
     title: Hosting tunneler lost its edge router
     headline: "Service {dial.service} has no terminators: {dial.host} lost its edge router"
+    resolved-headline: "Service {dial.service} had no terminators: {dial.host} lost its edge router"
     program: any
     kind: fault
     severity: error
@@ -254,6 +263,7 @@ diagnoses:
   - id: dial-host-silent
     title: Hosting tunneler is not responding to dials
     headline: "Dials to {dial.services} time out at the hosting tunneler"
+    resolved-headline: "Dials to {dial.services} timed out at the hosting tunneler"
     program: any
     kind: fault
     severity: error
@@ -279,6 +289,7 @@ diagnoses:
   - id: dial-host-refuses
     title: Hosting application is rejecting dials
     headline: "Dials to {dial.services} are rejected by the hosting application"
+    resolved-headline: "Dials to {dial.services} were rejected by the hosting application"
     program: any
     kind: fault
     severity: error
@@ -301,6 +312,7 @@ diagnoses:
   - id: dial-address-not-allowed
     title: Service's host config does not allow the dialed address
     headline: "Host config of service {dial.service} does not allow the dialed address"
+    resolved-headline: "Host config of service {dial.service} did not allow the dialed address"
     program: any
     kind: fault
     severity: error
@@ -324,6 +336,7 @@ diagnoses:
   - id: dial-host-left
     title: Dials are routed to a stale terminator
     headline: "Dials to {dial.services} are routed to a stale terminator"
+    resolved-headline: "Dials to {dial.services} were routed to a stale terminator"
     program: any
     kind: fault
     severity: error
@@ -346,6 +359,7 @@ diagnoses:
   - id: dial-host-not-logged-in
     title: 'Service has no terminators: its hosting tunneler is not authenticated'
     headline: "Service {dial.service} has no terminators: {dial.host} is not authenticated"
+    resolved-headline: "Service {dial.service} had no terminators: {dial.host} was not authenticated"
     program: any
     kind: fault
     severity: error
@@ -373,6 +387,7 @@ diagnoses:
   - id: dial-host-barred
     title: Hosting identity is not authorized to bind the service
     headline: "Service {dial.service} has no terminators: {dial.host} is not allowed to bind it"
+    resolved-headline: "Service {dial.service} had no terminators: {dial.host} was not allowed to bind it"
     program: any
     kind: fault
     severity: error

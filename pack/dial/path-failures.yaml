@@ -4,13 +4,14 @@ diagnoses:
   - id: dial-no-path
     title: No route between the initiating and terminating routers
     headline: "Dials to {dial.services} fail: no route between the routers"
+    resolved-headline: "Dials to {dial.services} failed: no route between the routers"
     program: any
     kind: fault
     severity: error
     summary: >-
       Dials to {dial.services} have failed since {dial.since|the start of the logs} because there is no path from
       {dial.from|the initiating router} to {dial.to|the terminating router}. {dial.whom}
-    cause: Their link is down with no alternate path. Clients on other routers may be unaffected.
+    cause: Their link is down with no alternate path.
     remedy:
       - do: List the current links.
         command: ziti fabric list links
@@ -29,6 +30,7 @@ diagnoses:
   - id: dial-router-without-controller
     title: Client's edge router cannot reach a controller
     headline: "Dials to {dial.services} fail: the client's router cannot reach a controller"
+    resolved-headline: "Dials to {dial.services} failed: the client's router could not reach a controller"
     program: any
     kind: fault
     severity: error
@@ -36,11 +38,10 @@ diagnoses:
     summary: >-
       Dials to {dial.services} have failed since {dial.since|the start of the logs} because circuit requests from
       {dial.router|the initiating router} get no response. {dial.whom}
-    cause: >-
-      The router still accepts clients, but its control channel is down. Clients on other routers may be unaffected.
+    cause: The router still accepts clients, but its control channel is down.
     remedy:
       - do: Test connectivity to the controller's control port.
-        command: nc -vz -w 5 {dial.controller|the controller} 6262
+        command: nc -vz -w 5 "${CTRL:?the hostname of a controller}" 6262
         machine: '{dial.router|the initiating router}'
       - do: Restore access to that port at the firewall or provider. If the router does not reconnect, restart it.
         command: sudo systemctl restart ziti-router
@@ -59,6 +60,7 @@ diagnoses:
   - id: dial-routers-silent
     title: Router on the circuit path timed out
     headline: "Dials to {dial.services} fail: a router on the path did not confirm its route"
+    resolved-headline: "Dials to {dial.services} failed: a router on the path did not confirm its route"
     program: any
     kind: fault
     severity: error
@@ -82,6 +84,7 @@ diagnoses:
   - id: dial-egress-misconfigured
     title: Terminating router is misconfigured for the terminator
     headline: "Dials to {dial.services} fail: the terminator is misconfigured"
+    resolved-headline: "Dials to {dial.services} failed: the terminator was misconfigured"
     program: any
     kind: fault
     severity: error
@@ -104,6 +107,7 @@ diagnoses:
   - id: dial-link-forgotten-by-controller
     title: Controller lost track of an active router link
     headline: "Dials to {dial.services} fail: the controller lost track of a router link"
+    resolved-headline: "Dials to {dial.services} failed: the controller lost track of a router link"
     program: any
     kind: fault
     severity: error
@@ -133,6 +137,7 @@ diagnoses:
   - id: link-unsteady
     title: Router link is flapping
     headline: "Router link from {link.from} to {link.to} is flapping"
+    resolved-headline: "Router link from {link.from} to {link.to} was flapping"
     program: any
     kind: fault
     severity: warning
@@ -158,6 +163,7 @@ diagnoses:
   - id: link-down
     title: Router link is down
     headline: "Router link from {link.from} to {link.to} is down"
+    resolved-headline: "Router link from {link.from} to {link.to} was down"
     program: any
     kind: fault
     severity: error
