@@ -19,7 +19,7 @@ const (
 
 	// maxPendingDials is how many dial matches a source buffers before it waits for the earlier sources. The dial
 	// collector cannot be forked, because its limits apply across sources.
-	maxPendingDials = 20_000
+	maxPendingDials = 4_000
 )
 
 // job is the reading of one source.

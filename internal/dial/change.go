@@ -9,21 +9,21 @@ import (
 	"zlog/internal/event"
 )
 
-// change is a line that says that something on the way went, came or changed.
+// change is a line that reports that something on the path started, stopped or changed.
 type change struct {
 	in      *log
 	match   *event.Match
-	touches string // the steps that it can break, or the reasons for which one can fail after it
-	router  string // whom it is about, by id
-	service string // the only one that it is about
-	makes   string // a reason, and the more exact one that it becomes beside this line
-	says    string // what changed, if the line alone does not tell
+	touches string // the steps and reasons that it can cause to fail
+	router  string // the ID of the router that it concerns
+	service string // set if it concerns only one service
+	makes   string // a reason, and the more specific one that this line implies
+	says    string // a description, if the line does not speak for itself
 }
 
 const (
-	mostChanges = 2_000            // that are kept: the last ones
-	before      = 15 * time.Minute // the first failure, where no dial worked before it
-	noticed     = 2 * time.Minute  // after a change a dial may still have worked, on some router
+	maxChanges = 2_000            // the latest are kept
+	before     = 15 * time.Minute // how far to look back if no dial succeeded earlier
+	noticed    = 2 * time.Minute  // how long a change can take to reach every router
 )
 
 func (n *Network) addChange(l *log, m *event.Match) {
@@ -31,11 +31,14 @@ func (n *Network) addChange(l *log, m *event.Match) {
 	if m.Capture("touches") == "" {
 		return
 	}
-	if len(n.changes) >= 2*mostChanges {
-		n.changes = slices.Clone(n.changes[mostChanges:])
+	if len(n.changes) >= 2*maxChanges {
+		n.changes = slices.Clone(n.changes[maxChanges:])
 	}
 	kept := n.keeper.Keep(m)
-	c := &change{in: l, match: kept, touches: kept.Capture("touches"), router: kept.Capture("router"), service: kept.Capture("service"), makes: kept.Capture("makes")}
+	c := &change{
+		in: l, match: kept, touches: kept.Capture("touches"), router: kept.Capture("router"),
+		service: kept.Capture("service"), makes: kept.Capture("makes"),
+	}
 	if is := kept.Capture("version"); is != "" {
 		if was := l.release; was != "" && was != is {
 			c.says = "Version changed from " + was + " to " + is
@@ -56,10 +59,11 @@ func (n *Network) addChange(l *log, m *event.Match) {
 
 func (c *change) when(n *Network) time.Time { return n.at(c.in, c.match.Time) }
 
-// canCause says whether a change can be why the dials of a service fail at the step where they do.
+// canCause reports whether a change can explain the failing step of d.
 func (c *change) canCause(n *Network, d *Dial) bool {
 	about := strings.Fields(c.touches)
-	return (slices.Contains(about, d.Step) || slices.Contains(about, d.Why)) && (c.service == "" || n.names.services.name(c.service) == d.Service)
+	return (slices.Contains(about, d.Step) || slices.Contains(about, d.Why)) &&
+		(c.service == "" || n.names.services.name(c.service) == d.Service)
 }
 
 // changed finds the changes between the last success and the first failure that can affect the failing step.

@@ -7,19 +7,19 @@ import (
 	"time"
 )
 
-// Clocks of machines differ, and some logs have no date at all. Lines of two logs about one thing were written at nearly one time, so the
-// difference that most such pairs have is that of the clocks.
+// Clocks differ between hosts, and some logs have no dates. Two logs write their lines about one dial at nearly the
+// same moment, so the most common time difference between such lines is the offset between the clocks.
 
 const (
-	mostAlike = 40               // lines of a log about one thing that are compared
-	sameTime  = 2 * time.Second  // between two programs' lines about one dial
-	patience  = 35 * time.Second // after a client gives up, its router still waits
+	maxAlike = 40               // lines compared per log and subject
+	sameTime = 2 * time.Second  // between two processes' lines about one dial
+	patience = 35 * time.Second // how long a router keeps waiting after its client timed out
 
-	mostCentral  = 4         // logs that are compared with all others that tell of the same thing
-	mostCompared = 5_000_000 // pairs of lines in all
+	maxCentral  = 4         // logs per subject that are compared with all the others
+	maxCompared = 5_000_000 // pairs of lines in total
 )
 
-// about gives what a line is about that other logs' lines may be about, too, and how well that joins them.
+// about returns a subject that lines in other logs may share, and how reliably it pairs them.
 func (k *mark) about() (string, int) {
 	switch {
 	case k.circuit != "":
@@ -34,15 +34,15 @@ func (k *mark) about() (string, int) {
 	return "", 0
 }
 
-// difference is what two logs say about their clocks.
+// difference is an estimate of the offset between the clocks of two logs.
 type difference struct {
 	a, b   *log
-	ahead  time.Duration // b's clock less a's
+	ahead  time.Duration // b's clock minus a's
 	weight int
 }
 
-// date gives the times of logs that have a day but no year the year of the others, in which they are nearest to them. Logs that are read
-// to their end have it already; those that are followed may not.
+// date fills in the year of timestamps that lack one, from the other logs. Only followed logs need this; the parser
+// does it for logs that are read to the end.
 func (n *Network) date() {
 	for _, l := range n.order {
 		if last := len(l.marks) - 1; l.dated && last >= 0 && l.marks[last].time.Year() > 1970 {
@@ -64,7 +64,7 @@ func (n *Network) inYear(l *log, t time.Time) time.Time {
 	return inYear(t, n.year)
 }
 
-// inYear gives a time the year in which it is nearest to another.
+// inYear moves t to the year in which it is closest to near.
 func inYear(t, near time.Time) time.Time {
 	best := t
 	for year := near.Year() - 1; year <= near.Year()+1; year++ {
@@ -75,7 +75,7 @@ func inYear(t, near time.Time) time.Time {
 	return best
 }
 
-// align compares the logs' clocks.
+// align estimates the offsets between the logs' clocks.
 func (n *Network) align() {
 	n.date()
 	if len(n.order) < 2 {
@@ -89,12 +89,12 @@ func (n *Network) align() {
 			things[thing], weights[thing] = map[*log][]*mark{}, weight
 			order = append(order, thing)
 		}
-		if of := things[thing][k.in]; len(of) < mostAlike {
+		if of := things[thing][k.in]; len(of) < maxAlike {
 			things[thing][k.in] = append(of, k)
 		}
 	}
 	for _, l := range n.order {
-		for i := len(l.marks) - 1; i >= 0; i-- { // the last ones count
+		for i := len(l.marks) - 1; i >= 0; i-- { // prefer recent lines
 			k := l.marks[i]
 			if k.time.IsZero() {
 				continue
@@ -102,15 +102,15 @@ func (n *Network) align() {
 			if thing, weight := k.about(); thing != "" {
 				note(thing, weight, k)
 			}
-			if k.at == "egress-router" && k.ok && k.service != "" { // a host has no circuit
+			if k.at == "egress-router" && k.ok && k.service != "" { // a host logs no circuit IDs
 				note("service "+k.service, 1, k)
 			}
 		}
 	}
-	votes, left := map[[2]*log]map[int64]*vote{}, mostCompared
+	votes, left := map[[2]*log]map[int64]*vote{}, maxCompared
 	for _, thing := range order {
 		logs := slices.SortedFunc(maps.Keys(things[thing]), func(a, b *log) int { return cmp.Compare(a.order, b.order) })
-		for i, a := range logs[:min(len(logs), mostCentral)] {
+		for i, a := range logs[:min(len(logs), maxCentral)] {
 			for _, b := range logs[i+1:] {
 				as, bs := things[thing][a], things[thing][b]
 				if left -= len(as) * len(bs); left > 0 {
@@ -122,11 +122,11 @@ func (n *Network) align() {
 	n.spread(differences(votes))
 }
 
-// vote is how many pairs of lines have one difference.
+// vote counts the pairs of lines with about the same time difference.
 type vote struct {
 	weight int
 	first  time.Duration
-	more   time.Duration // than the first, in all
+	more   time.Duration // sum of the deviations from first
 	count  int
 }
 
@@ -141,7 +141,8 @@ func compare(votes map[[2]*log]map[int64]*vote, a, b *log, as, bs []*mark, weigh
 	for _, x := range as {
 		for _, y := range bs {
 			d := y.time.Sub(x.time)
-			for _, at := range []int64{int64(d.Round(slot) / slot), int64((d+slot/2).Round(slot)/slot) + 1<<40} { // two rows of slots, so that no pair is parted by a border
+			// Two staggered sets of slots, so that a slot boundary cannot split the vote.
+			for _, at := range []int64{int64(d.Round(slot) / slot), int64((d+slot/2).Round(slot)/slot) + 1<<40} {
 				v := of[at]
 				if v == nil {
 					v = &vote{first: d}
@@ -155,7 +156,7 @@ func compare(votes map[[2]*log]map[int64]*vote, a, b *log, as, bs []*mark, weigh
 	}
 }
 
-// differences gives what each two logs say, the surest first.
+// differences returns the best estimate for each pair of logs, the most reliable first.
 func differences(votes map[[2]*log]map[int64]*vote) []difference {
 	var out []difference
 	for pair, of := range votes {
@@ -183,7 +184,7 @@ func (n *Network) spread(ds []difference) {
 	}
 	for {
 		var root *log
-		for _, d := range ds { // of those that nothing joins yet
+		for _, d := range ds { // start with a pair that is not aligned yet
 			if !d.a.compared && !d.b.compared {
 				if root = d.a; !root.dated {
 					root = d.b
@@ -233,12 +234,12 @@ func useMajorityClock(group []*log) {
 	}
 }
 
-// at gives a time of a log's on the common clock, as far as that is known.
+// at converts a time in l to the common clock.
 func (n *Network) at(l *log, t time.Time) time.Time {
 	return n.inYear(l, t).Add(-l.ahead)
 }
 
-// when gives a line's time on the common clock, zero if its log's clock has no day and no other log tells.
+// when returns the time of a mark on the common clock. It is zero if the log has no dates and could not be aligned.
 func (k *mark) when() time.Time {
 	if k.time.IsZero() || !k.in.dated && !k.in.compared {
 		return time.Time{}

@@ -8,7 +8,7 @@ import (
 	"zlog/internal/event"
 )
 
-func TestWhoIsConcerned(t *testing.T) {
+func TestScope_NamesWhoIsAffected(t *testing.T) {
 	const path = "path no-path"
 	others := func(from, to int, more ...string) (out []*event.Match) {
 		for i := from; i < to; i++ {
@@ -36,7 +36,7 @@ func TestWhoIsConcerned(t *testing.T) {
 	}
 }
 
-func TestAnotherReleaseIsAChange(t *testing.T) {
+func TestChanges_NewVersion(t *testing.T) {
 	start := func(line int, clock, version string) *event.Match {
 		return changes("router", line, at(clock), "touches path", "version "+version)
 	}
@@ -48,8 +48,7 @@ func TestAnotherReleaseIsAChange(t *testing.T) {
 	}
 }
 
-// TestAChangeIsNamedIfItCanBeTheCause: a policy can be why a policy refuses, a renewed certificate or another service's cannot.
-func TestAChangeIsNamedIfItCanBeTheCause(t *testing.T) {
+func TestChanges_OnlyPlausibleCausesAreNamed(t *testing.T) {
 	logs := Logs{Node: func(source, _ string) string { return source }}
 	for name, c := range map[string]struct {
 		captures []string
@@ -72,7 +71,7 @@ func changes(source string, number int, t time.Time, captures ...string) *event.
 	return line(source, number, t, EffectChange, captures...)
 }
 
-func TestAClientThatLacksWhatOthersUseIsTold(t *testing.T) {
+func TestFacts_ClientLacksServiceThatOthersUse(t *testing.T) {
 	client := func(source string) []*event.Match {
 		return []*event.Match{line(source, 1, at("07:00:00"), EffectName, "starts yes"),
 			line(source, 2, at("07:00:01"), EffectName, "role client", "sees yes", "service wiki", "self client", "client "+source)}

@@ -258,10 +258,10 @@ func rank(step string) int {
 
 // judgeUnsure handles failures of which no line names the step.
 func (n *Network) judgeUnsure(d *Dial, failures []*mark) {
-	detail := []string{"unanswered", "unknown", "route-error", "route-timeout", "host-silent", "host-refused"}
-	last := failures[0]
+	vagueness := map[string]int{"unanswered": 3, "unknown": 2, "route-error": 1, "route-timeout": 1}
+	last := failures[0] // the latest of the most specific ones
 	for _, k := range failures {
-		if i := slices.Index(detail, k.why); i < 0 || i >= min(slices.Index(detail, last.why), len(detail)-2) {
+		if vagueness[k.why] <= vagueness[last.why] {
 			last = k
 		}
 	}

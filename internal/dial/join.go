@@ -92,13 +92,13 @@ func (n *Network) lend() {
 	}
 }
 
-// same says whether two failures may be of one dial.
+// same reports whether two failures may belong to one dial.
 func (k *mark) same(other *mark) bool {
 	conn, its := k.capture("conn"), other.capture("conn")
 	if conn != "" && its != "" && conn != its {
 		return false
 	}
-	if k.why == "unanswered" { // the client gave up first
+	if k.why == "unanswered" { // the client timed out first
 		return conn == its && other.at == "ingress-router"
 	}
 	return k.near(other) <= sameTime && k.why == other.why
@@ -121,16 +121,16 @@ func (k *mark) who() string {
 	return k.by
 }
 
-// self is what a client is called by its own log.
+// self returns the name of a client that is known only by its log.
 func (l *log) self() string { return "log " + l.source + " " + l.stream }
 
-// meet finds out which names of clients stand for one.
+// meet merges the names that refer to the same client, and sets the client of each mark.
 func (n *Network) meet() {
 	circuits := map[string]string{}
 	for _, l := range n.order {
 		if l.client != "" {
 			n.names.clients.join(l.self(), "name "+l.client)
-			n.names.clients.join(l.self(), "machine "+strings.ToLower(l.client)) // most are named after it
+			n.names.clients.join(l.self(), "machine "+strings.ToLower(l.client)) // identities are often named after their host
 		}
 		for _, k := range l.marks {
 			if k.peer != "" && k.clientID != "" {
@@ -153,7 +153,7 @@ func (n *Network) meet() {
 	}
 }
 
-// inOrder sorts lines by the common clock; those without a time come last, by log and line.
+// inOrder sorts marks by the common clock. Those without a time come last, by log and line.
 func inOrder(ks []*mark) {
 	slices.SortStableFunc(ks, func(a, b *mark) int {
 		x, y := a.when(), b.when()

@@ -11,26 +11,26 @@ import (
 	"zlog/internal/textutil"
 )
 
-// link is a link between two routers over time.
+// link is the history of a link between two routers.
 type link struct {
 	from, to string
 	downs    []*down
 }
 
-// down is a time at which a link was lost, as one log tells of it.
+// down is an outage of a link, as one log reports it.
 type down struct {
-	at, until time.Time // zero if the log does not say that the routers are joined again
+	at, until time.Time // until is zero if the log shows no recovery
 	match     *event.Match
-	cut       int // connections that ended with it
+	cut       int // circuits that were dropped
 }
 
-// What of links is kept, and when one that comes back each time is trouble all the same.
+// Limits on the history of links, and the thresholds for reporting one.
 const (
-	mostLinks = 2_000
-	mostDowns = 50
-	oneDown   = 90 * time.Second // in which all who tell of one loss do so
-	unsteady  = 4                // losses within an hour
-	brief     = time.Minute      // a link that is back so soon was not missed
+	maxLinks = 2_000
+	maxDowns = 50
+	oneDown  = 90 * time.Second // reports within this time are about the same outage
+	unsteady = 4                // outages within an hour
+	brief    = time.Minute      // shorter outages are not reported on their own
 )
 
 func (n *Network) addLink(l *log, m *event.Match) {
@@ -40,7 +40,7 @@ func (n *Network) addLink(l *log, m *event.Match) {
 	}
 	k := n.links[id]
 	if k == nil {
-		if len(n.links) >= mostLinks {
+		if len(n.links) >= maxLinks {
 			return
 		}
 		k = &link{}
@@ -53,7 +53,7 @@ func (n *Network) addLink(l *log, m *event.Match) {
 			k.from, k.to = cmp.Or(n.intern(m.Capture("router")), l.router), cmp.Or(n.intern(m.Capture("to")), l.router)
 			n.pairs[k.pair()] = append(n.pairs[k.pair()], k)
 		}
-		for _, other := range n.pairs[k.pair()] { // another link between the two does as well
+		for _, other := range n.pairs[k.pair()] { // any link between the two routers ends the outage
 			if d := other.last(m.Source); d != nil && d.until.IsZero() {
 				d.until = m.Time
 			}
@@ -65,13 +65,13 @@ func (n *Network) addLink(l *log, m *event.Match) {
 	case last != nil && m.Time.Sub(last.at) <= oneDown:
 	default:
 		k.downs = append(k.downs, &down{at: m.Time, match: n.keeper.Keep(m)})
-		if len(k.downs) > 2*mostDowns {
-			k.downs = slices.Clone(k.downs[mostDowns:])
+		if len(k.downs) > 2*maxDowns {
+			k.downs = slices.Clone(k.downs[maxDowns:])
 		}
 	}
 }
 
-// last gives the last loss that a log tells of, nil if it tells of none.
+// last returns the latest outage that a source reports, or nil.
 func (k *link) last(source string) *down {
 	for _, d := range slices.Backward(k.downs) {
 		if d.match.Source == source {
@@ -81,10 +81,10 @@ func (k *link) last(source string) *down {
 	return nil
 }
 
-// pair names the two routers that a link joins, whichever built it.
+// pair returns the routers of a link, regardless of which one dialed it.
 func (k *link) pair() [2]string { return [2]string{min(k.from, k.to), max(k.from, k.to)} }
 
-// losses gives the times at which a link was lost, each once: those of the log that tells of most.
+// losses returns each outage once, using the source that reports the most.
 func (k *link) losses() []*down {
 	by := map[string][]*down{}
 	var best []*down
@@ -97,7 +97,7 @@ func (k *link) losses() []*down {
 	return best
 }
 
-// LostLinks gives matches that say which links are lost again and again until the end of the logs, and which one was missed when.
+// LostLinks returns the facts about links that are flapping at the end of the logs, and about longer outages.
 func (n *Network) LostLinks(logs Logs) []*event.Match {
 	var out []*event.Match
 	for _, id := range slices.Sorted(maps.Keys(n.links)) {
@@ -122,7 +122,7 @@ func (n *Network) LostLinks(logs Logs) []*event.Match {
 	return out
 }
 
-// often gives the first of the losses with which a link became unsteady, -1 if it is not.
+// often returns the index of the outage at which a link began to flap, or -1 if it is not flapping.
 func often(all []*down) int {
 	first := len(all) - unsteady
 	if first < 0 || all[len(all)-1].at.Sub(all[first].at) > time.Hour {
@@ -134,7 +134,7 @@ func often(all []*down) int {
 	return first
 }
 
-// lost gives a match that tells of some losses of a link: which it was, when, who noticed, and what it cut off.
+// lost returns a fact about some outages of a link: its routers, the times and the circuits that were dropped.
 func (n *Network) lost(name string, logs Logs, k *link, all []*down) *event.Match {
 	n.join()
 	first, last := all[0], all[len(all)-1]
@@ -150,9 +150,13 @@ func (n *Network) lost(name string, logs Logs, k *link, all []*down) *event.Matc
 			}
 		}
 	})
-	known := map[string]string{"from": n.routerName(k.from), "to": n.routerName(k.to), "times": strconv.Itoa(len(all)), "since": from.UTC().Format("15:04"), "now": "yes"}
+	known := map[string]string{
+		"from": n.routerName(k.from), "to": n.routerName(k.to),
+		"times": strconv.Itoa(len(all)), "since": from.UTC().Format("15:04"), "now": "yes",
+	}
 	if !last.until.IsZero() {
-		known["now"], known["until"], known["for"] = "no", n.at(n.logOf(last.match), last.until).UTC().Format("15:04"), last.until.Sub(last.at).Round(time.Second).String()
+		known["now"], known["until"] = "no", n.at(n.logOf(last.match), last.until).UTC().Format("15:04")
+		known["for"] = last.until.Sub(last.at).Round(time.Second).String()
 	}
 	if cut > 0 {
 		known["cut"] = textutil.Count(cut, "circuit was", "circuits were") + " dropped."

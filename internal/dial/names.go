@@ -7,13 +7,13 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// names knows things by their names and by their ids.
+// names resolves the different ways in which logs refer to services, routers and clients.
 type names struct {
 	services, routers pairs
 	clients           sets // see mark.who
 }
 
-// pairs joins names and ids.
+// pairs maps between names and IDs.
 type pairs struct{ nameOf, idOf map[string]string }
 
 func newPairs() pairs { return pairs{map[string]string{}, map[string]string{}} }
@@ -24,7 +24,7 @@ func (p pairs) join(name, id string) {
 	}
 }
 
-// name gives the name of what is called by its name or its id.
+// name returns the name for an ID. Any other argument is returned unchanged.
 func (p pairs) name(called string) string {
 	if name, known := p.nameOf[called]; known {
 		return name
@@ -32,7 +32,7 @@ func (p pairs) name(called string) string {
 	return called
 }
 
-// sets joins what several names stand for. Of each set one name stands for all.
+// sets is a union-find structure over names.
 type sets map[string]string
 
 func (s sets) find(x string) string {

@@ -45,7 +45,7 @@ func joined(ms ...*event.Match) *Network {
 	return n
 }
 
-func TestAtWhichStepDialsFail(t *testing.T) {
+func TestDial_FailingStep(t *testing.T) {
 	refused := []*event.Match{
 		fails("client", 1, at("08:00:00"), "client", "unsure host-refused", "service billing", "circuit c1"),
 		fails("client", 2, at("08:05:00"), "client", "unsure host-refused", "service billing", "circuit c2"),

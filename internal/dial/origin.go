@@ -59,11 +59,11 @@ func (n *Network) addConnection(l *log, m *event.Match) {
 func (n *Network) traceOrigin(d *Dial) {
 	switch d.Why {
 	case "nobody-hosts", "host-left":
-		if !n.blameHost(d) && !n.blameRouters(d, true) && !n.blameHostConnection(d) && !n.blameBind(d) && !n.mayHaveHostLog(d) {
+		if !n.blameHostingSide(d) && !n.blameBind(d) && !n.mayHaveHostLog(d) {
 			d.Step, d.Missing = "", append(d.Missing, hostLog(d))
 		}
 	case "host-silent":
-		_ = n.blameHost(d) || n.blameRouters(d, true) || n.blameHostConnection(d)
+		n.blameHostingSide(d)
 	case "routers-silent", "route-timeout":
 		n.blameRouters(d, true)
 	case "router-gone":
@@ -107,6 +107,12 @@ func (n *Network) downDuring(d *Dial, l *log, c *connection) bool {
 	}
 	last := d.lastFailure().until()
 	return !last.IsZero() && !n.at(l, c.lost.Time).After(last) && n.at(l, c.restored).After(last)
+}
+
+// blameHostingSide reports whether the hosting tunneler or its routers are down. A host loses its router connection in
+// either case, so that is checked last.
+func (n *Network) blameHostingSide(d *Dial) bool {
+	return n.blameHost(d) || n.blameRouters(d, true) || n.blameHostConnection(d)
 }
 
 // blameHost reports whether a hosting tunneler is stopped or not authenticated.
@@ -199,7 +205,8 @@ func (l *log) dialed(d *Dial) bool {
 func (n *Network) mayHaveHostLog(d *Dial) bool {
 	return n.hostOf(d.Service) != nil || slices.ContainsFunc(n.order, func(l *log) bool {
 		isTunneler := l.client != "" || l.started || len(l.sees) > 0
-		return isTunneler && l.offered[d.Service] == nil && !l.dialed(d) && (l.sees[d.Service] || len(l.hosts) == 0 && !l.intercepts)
+		isClient := l.offered[d.Service] != nil || l.dialed(d)
+		return isTunneler && !isClient && (l.sees[d.Service] || len(l.hosts) == 0 && !l.intercepts)
 	})
 }
 
