@@ -22,11 +22,11 @@ import (
 var needsReason = map[string]map[string]string{
 	"os/exec":   {"cmd": "--store-command and the pager, without a shell", "internal/follow": "--on-finding, without a shell", "internal/collect": "the fixed read-only commands of zlog collect"},
 	"syscall":   {"cmd": "signals, and what the operating system said", "internal/follow": "inode numbers and process groups", "internal/collect": "stops the commands that it started"},
-	"unsafe":    {"parser": "a record's text lent from the read buffer", "redact": "a line lent from it"},
-	"net/url":   {"redact": "texts only", "report": "texts only", "internal/logstore": "addresses of stores"},
+	"unsafe":    {"parser": "a record's text lent from the read buffer", "internal/redact": "a line lent from it"},
+	"net/url":   {"internal/redact": "texts only", "internal/report": "texts only", "internal/logstore": "addresses of stores"},
 	"net":       {"internal/logstore": "dials the store that --from names"},
 	"net/http":  {"internal/logstore": "asks the store that --from names"},
-	"net/netip": {"cmd": "recognizes loopback addresses", "redact": "texts only", "internal/evidence": "compares IP SANs"},
+	"net/netip": {"cmd": "recognizes loopback addresses", "internal/redact": "texts only", "internal/evidence": "compares IP SANs"},
 }
 
 // TestNothingReachesOut: the code imports the network in one package, no plugins, unsafe only where a reason is given, and starts programs in one place.
@@ -70,7 +70,7 @@ func TestTheStoreIsOpenedInOnePlace(t *testing.T) {
 		}
 	}
 	for where, n := range opened {
-		if want := map[string]int{"cmd/store_flags.go store.Open(": 1, "store/store.go newClient(": 1}[where]; n != want {
+		if want := map[string]int{"cmd/store.go store.Open(": 1, "internal/logstore/store.go newClient(": 1}[where]; n != want {
 			t.Errorf("%s: %d times, want %d", where, n, want)
 		}
 	}

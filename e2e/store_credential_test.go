@@ -43,10 +43,10 @@ func TestWhatAStoreIsShown(t *testing.T) {
 		"no shell":                    {args: []string{"--store-command", "printf $HOME;id"}, want: "Bearer $HOME;id"},
 		"a command that fails":        {args: []string{"--store-command", "false"}, want: "--store-command: false: exit status 1"},
 		"a command that is not there": {args: []string{"--store-command", "no-such-command-here"}, want: "no-such-command-here"},
-		"a command that says nothing": {args: []string{"--store-command", "true"}, want: "want one line: a token, or name:password"},
-		"a command of two lines":      {args: []string{"--store-command", "cat " + two}, want: "want one line: a token, or name:password"},
-		"a file that others can read": {args: []string{"--store-netrc", open}, want: "others can read it; chmod 600"},
-		"a file without the machine":  {args: []string{"--store-netrc", other}, want: "nothing for machine 127.0.0.1"},
+		"a command that says nothing": {args: []string{"--store-command", "true"}, want: "expected one line with a token"},
+		"a command of two lines":      {args: []string{"--store-command", "cat " + two}, want: "expected one line with a token"},
+		"a file that others can read": {args: []string{"--store-netrc", open}, want: "restrict it with chmod 600"},
+		"a file without the machine":  {args: []string{"--store-netrc", other}, want: "no entry for machine 127.0.0.1"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			for _, v := range []string{"ZLOG_STORE_TOKEN", "ZLOG_STORE_USER", "ZLOG_STORE_PASSWORD"} {
@@ -69,7 +69,7 @@ func TestWhatAStoreIsShown(t *testing.T) {
 				t.Errorf("shown %q, want %q; said: %s", shown, c.want, text)
 			case !header && c.want != "" && (asked > 0 || !strings.Contains(text, c.want)):
 				t.Errorf("asked %d times, said: %s; want %q", asked, text, c.want)
-			case c.want == "" && (shown != "" || !strings.Contains(text, "has no line with the label")):
+			case c.want == "" && (shown != "" || !strings.Contains(text, "has no logs with the label")):
 				t.Errorf("shown %q, said: %s", shown, text)
 			}
 		})
