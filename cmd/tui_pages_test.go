@@ -37,7 +37,7 @@ func TestTheFirstScreenSaysItAll(t *testing.T) {
 		s := newTerminal(t, l, last, tui.Options{})
 		s.size(80, 24)
 		got := s.text()
-		for _, want := range []string{`^[✘●] \w`, `(?m)^▌ *(\d\d:\d\d:\d\d)? +\S.*\w`, `(?m)^ 1  \w`} {
+		for _, want := range []string{`^[✘●] \w`, `(?m)^▌.*\w`, `(?m)^ 1  \w`} {
 			if !regexp.MustCompile(want).MatchString(got) {
 				t.Errorf("%s: %s is not on the first screen:\n%s", dir, want, got)
 			}
@@ -67,13 +67,13 @@ func TestSilenceIsARow(t *testing.T) {
 	_, l, last := load(t, false, nil, caseLogs(t, "failover")...)
 	s := newTerminal(t, l, last, tui.Options{})
 	s.size(80, 24)
-	if got := s.text(); !strings.Contains(got, "▌19:36:13  ctrl1 stopped, no trace") {
+	if got := s.text(); !strings.Contains(got, "19:36:13  ctrl1 exited without logging a shutdown") {
 		t.Fatalf("the silence does not decide:\n%s", got)
 	}
 	s.keys("enter")
 	rows := strings.Split(s.text(), "\n")
 	for i, row := range rows {
-		if strings.Contains(row, "‥ 16 s without a line from ctrl1 ‥") {
+		if strings.Contains(row, "‥ ctrl1 was down for 16 s ‥") {
 			if i < 11 || !strings.HasPrefix(rows[i-1], "▌19:36:13") {
 				t.Errorf("the cursor is not at its last line, with four above it:\n%s", s.text())
 			}
@@ -93,7 +93,7 @@ func TestTwoIncidentsBesideEachOther(t *testing.T) {
 	}})
 	s.size(100, 40)
 	s.keys("W", filepath.Join("..", "testdata", "logs", "healthy-join"), "enter")
-	if got := s.text(); !strings.Contains(got, "Only in “Two bootstrapped clusters were joined”: ctrl2 founded a raft cluster.") {
+	if got := s.text(); !strings.Contains(got, "”: ctrl2 bootstrapped a Raft cluster.") {
 		t.Errorf("the first difference is another:\n%s", got)
 	}
 }

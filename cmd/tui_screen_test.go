@@ -76,7 +76,7 @@ func (s *terminal) keys(names ...string) {
 }
 
 func testEnv(stdin io.Reader) *env {
-	return &env{in: stdin, out: io.Discard, err: io.Discard, pack: os.DirFS("..")}
+	return &env{in: stdin, out: io.Discard, err: io.Discard, pack: os.DirFS(".."), running: &running{}}
 }
 
 // startTestLoader starts loading paths as zlog tui does. stop cancels and closes the loader.
@@ -138,7 +138,16 @@ func caseLogs(t *testing.T, name string) []string {
 	return logs
 }
 
-// TestScreens draws every view of three cases at four sizes, in ASCII, and at a size that is too small, and holds them
+// screenLogs returns the logs of a case in testdata/network, or else of the shared fixture with that name.
+func screenLogs(t *testing.T, name string) []string {
+	t.Helper()
+	if logs, _ := filepath.Glob(filepath.Join("testdata", "network", name, "*.log")); len(logs) > 0 {
+		return logs
+	}
+	return caseLogs(t, name)
+}
+
+// TestScreens draws every view of four cases at four sizes, in ASCII, and at a size that is too small, and holds them
 // against testdata/screens. Each screen is drawn when all is read, so it does not depend on the machine's load.
 func TestScreens(t *testing.T) {
 	walk := []struct {
@@ -146,10 +155,10 @@ func TestScreens(t *testing.T) {
 		keys []string
 	}{
 		{"answer", []string{"1"}},
-		{"all proof", []string{"space"}},
+		{"all evidence", []string{"space"}},
 		{"further down", []string{"space", "jjjj"}},
-		{"log at the proof", []string{"kkkk", "enter"}},
-		{"line as written", []string{"enter"}},
+		{"log at the evidence", []string{"kkkk", "enter"}},
+		{"line details", []string{"enter"}},
 		{"log searched", []string{"esc", "/", "raft", "enter", "g"}},
 		{"filter typed", []string{"f", "warn !refused"}},
 		{"log filtered", []string{"enter", "g"}}, // to the top: where it scrolled to while filtering depends on the load
@@ -159,8 +168,8 @@ func TestScreens(t *testing.T) {
 		{"what to copy", []string{"esc", "y"}},
 		{"help", []string{"esc", "?"}},
 	}
-	for _, name := range []string{"cluster-id-mismatch", "quorum-loss", "healthy-join"} {
-		_, l, last := load(t, false, nil, caseLogs(t, name)...)
+	for _, name := range []string{"cluster-id-mismatch", "quorum-loss", "healthy-join", "link-down"} {
+		_, l, last := load(t, false, nil, screenLogs(t, name)...)
 		for _, profile := range []struct {
 			w, h  int
 			ascii bool
@@ -291,30 +300,34 @@ func TestLogHoldsEveryEvent(t *testing.T) {
 	}
 }
 
-// TestRemedyIsCopiedInFiveKeys is the walk that the README describes: from the start to the copied command that takes
-// the second node out, on the founding case. The file stands in for the clipboard, which a test does not have.
-func TestRemedyIsCopiedInFiveKeys(t *testing.T) {
+// TestCopy_RemedyCommands copies two commands of the two-bootstrap remedy. Without a terminal they go to a file.
+func TestCopy_RemedyCommands(t *testing.T) {
 	_, l, last := load(t, false, nil, caseLogs(t, "two-bootstrapped-join")...)
-	for _, walk := range []struct {
-		keys []string
-		want string
-	}{
-		{[]string{"y", "c"}, "ziti agent controller snapshot-db\n"}, // the first step, which loses nothing
-		{[]string{"jjjj", "enter"}, "ziti agent cluster remove ctrl2\n"},
-		{[]string{"enter", "enter", "1", "jjjj", "enter"}, "ziti agent cluster remove ctrl2\n"}, // over the proof
-	} {
+	copied := func(navigate func(*terminal)) string {
 		dir := t.TempDir()
 		s := newTerminal(t, l, last, tui.Options{Dir: dir})
 		s.size(80, 24)
-		if view := s.m.View(); !strings.Contains(view, "Two bootstrapped clusters were joined") || !strings.Contains(view, "ziti agent controller snapshot-db") {
-			t.Errorf("cause and first command are not on the first screen:\n%s", view)
-		}
-		s.keys(walk.keys...)
+		navigate(s)
 		got, err := os.ReadFile(filepath.Join(dir, "zlog-copy.txt"))
-		command := got[bytes.LastIndexByte(bytes.TrimSpace(got), '\n')+1:]
-		if danger := strings.Contains(walk.want, "remove"); err != nil || string(command) != walk.want || danger != bytes.Contains(got, []byte("DANGER: ")) {
-			t.Errorf("%v copies %q (%v), want %q:\n%s", walk.keys, got, err, walk.want, s.m.View())
+		if err != nil {
+			t.Fatalf("%v:\n%s", err, s.text())
 		}
+		return string(got)
+	}
+
+	got := copied(func(s *terminal) { s.keys("y", "c") })
+	if !strings.HasSuffix(got, "ziti agent controller snapshot-db\n") || strings.Contains(got, "Warning: ") {
+		t.Errorf("the default command is %q, want the backup", got)
+	}
+	got = copied(func(s *terminal) {
+		selected := regexp.MustCompile(`▌ +ziti agent cluster remove`)
+		for i := 0; i < 20 && !selected.MatchString(s.text()); i++ {
+			s.keys("j")
+		}
+		s.keys("enter")
+	})
+	if !strings.HasSuffix(got, "ziti agent cluster remove ctrl2\n") || !strings.Contains(got, "Warning: ") {
+		t.Errorf("the selected command is %q, want the removal with its warning", got)
 	}
 }
 

@@ -217,8 +217,7 @@ func (b *builder) quote(lead string, l *summary.Line, context string) []string {
 	if l.Source != "" {
 		text = report.Quote(l.Text, context)
 	}
-	sharesSource := func(n diagnosis.Node) bool { return n.Name != l.Node && slices.Contains(n.Sources, l.Source) }
-	if l.Node != "" && slices.ContainsFunc(b.m.result.Nodes, sharesSource) {
+	if nodes := b.m.result.Nodes; l.Source != "" && l.Node != "" && len(nodes) > 1 && !strings.Contains(lead, l.Node) {
 		text = l.Node + ": " + text
 	}
 	if l.Count > 1 {

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -60,7 +61,7 @@ func (p *filesPage) draw(m *Model, w, h int) []string {
 		case s.Unparsed > 0 || len(s.Gaps) > 0 || s.CutBytes > 0:
 			sign, style = m.g.warning, m.st.warning
 		}
-		right := " " + fit(clean(s.Node), m.nodeWidth()) + " " + plural(s.Lines, "line")
+		right := " " + fit(clean(s.Node), m.nodeWidth()) + fmt.Sprintf(" %15s", plural(s.Lines, "line"))
 		left := style.Render(fit(sign, 2)) + " "
 		room := w - 1 - width(left) - width(right)
 		out = append(out, m.line(left+fit(tail(m.source(s.Name), room), room)+right, i == p.cur, w))

@@ -88,7 +88,7 @@ func (m *Model) laneName() int { return max(m.nodeWidth(), len("incident")) }
 func (m *Model) roleWidth() int {
 	switch {
 	case m.w >= 100:
-		return 18
+		return 20
 	case m.w >= 72:
 		return 10
 	}
@@ -135,9 +135,10 @@ func (s *strip) at(col int) time.Time {
 // middle gives the moment that a column stands for.
 func (s *strip) middle(col int) time.Time { return s.at(col).Add(s.at(col+1).Sub(s.at(col)) / 2) }
 
-// ofCluster gives the lanes of the cluster that the chosen finding is about, where the logs are of several.
+// ofCluster returns the lanes sorted by name. With several clusters, it returns only those of the selected finding.
 func (m *Model) ofCluster() []diagnosis.Lane {
-	all, d := m.result.Timeline.Lanes, m.answer.d
+	byName := func(a, b diagnosis.Lane) int { return strings.Compare(a.Node, b.Node) }
+	all, d := slices.SortedFunc(slices.Values(m.result.Timeline.Lanes), byName), m.answer.d
 	if len(m.result.Clusters) < 2 || d == nil || d.Cluster == "" {
 		return all
 	}
@@ -208,7 +209,7 @@ func (m *Model) drawStrip(w, room int) []string {
 		role := ""
 		for i := range states {
 			if states[i].Node == l.Node && states[i].Role != "unknown" {
-				if role = states[i].Role; side > 10 {
+				if role = states[i].RoleName(); side > 10 {
 					role = roleText(&states[i])
 				}
 			}

@@ -255,7 +255,7 @@ func roleText(s *diagnosis.State) string {
 	if s.Term != "" && s.Role != "stopped" && s.Role != "gone" {
 		return s.Role + ", term " + clean(s.Term)
 	}
-	return s.Role
+	return s.RoleName()
 }
 
 // stateFacts describes a node's state, most important first: what is down, any doubt about its role, then what is up.

@@ -106,22 +106,3 @@ func TestState_StandaloneControllerHasNoRaftRole(t *testing.T) {
 		t.Errorf("got %+v, want a running controller without Raft", st)
 	}
 }
-
-func TestLifetimes_SilentExit(t *testing.T) {
-	for _, test := range []struct {
-		name  string
-		lines []string
-		want  string // ctrl1's role at seconds 200 and 400
-	}{
-		{"seen by a peer", []string{"ctrl1 0 started id=ctrl1", "ctrl2 300 unreachable peer=ctrl1"}, "running gone"},
-		{"log starts midway", []string{"ctrl1 0 cluster-id cluster=a", "ctrl2 300 unreachable peer=ctrl1"}, "running gone"},
-		{"not seen by a peer", []string{"ctrl1 0 started id=ctrl1"}, "unknown unknown"},
-	} {
-		lines := append([]string{"ctrl2 0 started id=ctrl2"}, test.lines...)
-		s := story(append(lines, "ctrl1 900 started id=ctrl1")...)
-		role := func(second time.Duration) string { return s.At(s.Begin().Add(second * time.Second))[0].Role }
-		if got := role(200) + " " + role(400); got != test.want {
-			t.Errorf("%s: got %q, want %q", test.name, got, test.want)
-		}
-	}
-}

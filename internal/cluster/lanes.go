@@ -83,11 +83,11 @@ var reignEndings = map[string]string{
 	"unseen":       "according to a follower's log",
 }
 
-// dead gives the nodes whose logs stop, and whose ports their peers find closed from then on.
+// dead returns the nodes whose logs end and whose peers get connection refused from then on.
 func (s *Story) dead() map[string]bool {
 	out := map[string]bool{}
 	for _, f := range s.Facts {
-		if f.Signature == "fact:killed" && f.Capture("how") == "none" {
+		if f.Signature == "fact:killed" && f.Capture("away") == "to the end" {
 			out[f.Node] = true
 		}
 	}

@@ -113,6 +113,13 @@ func (c *campaign) end(t time.Time) campaign {
 	return *c
 }
 
+// settledBy reports whether the node had found a leader by t. Raft does not name the leader when a candidate reverts to
+// follower, but a follower without one starts another election within seconds.
+func (c *campaign) settledBy(t time.Time) bool {
+	const maxElectionTimeout = 30 * time.Second
+	return !c.calm.Before(c.to) && t.Sub(c.calm) > maxElectionTimeout
+}
+
 func (s *Story) campaigns(n *Node) []campaign {
 	var out []campaign
 	var c *campaign
@@ -121,6 +128,9 @@ func (s *Story) campaigns(n *Node) []campaign {
 	for _, m := range n.telling {
 		switch m.Effect {
 		case effect.SteppedDown, effect.LostLeader, effect.BecameCandidate, effect.Leaderless:
+			if c != nil && m.Effect != effect.Leaderless && c.settledBy(m.At) {
+				out, c = append(out, c.end(m.At)), nil
+			}
 			if c == nil {
 				c = &campaign{from: m.At}
 				if d, err := time.ParseDuration(m.Capture("elapsed")); err == nil && m.Effect == effect.Leaderless {
@@ -160,7 +170,7 @@ func (s *Story) campaigns(n *Node) []campaign {
 		}
 	}
 	if c != nil && started {
-		if !raftless {
+		if !raftless && !c.settledBy(n.Last) {
 			c.to = later(c.to, n.Last)
 		}
 		out = append(out, c.end(c.to))

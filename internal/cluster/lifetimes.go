@@ -16,6 +16,9 @@ type lifetime struct {
 // maxStartup is the longest time between the first line of a process and the line that identifies it.
 const maxStartup = time.Minute
 
+// detectionDelay is how long peers may take to notice an exit. Within it, the last line is the better estimate.
+const detectionDelay = 5 * time.Second
+
 // lifetimes returns the processes of n in order. Unlike n.Runs, it includes a process that was already running when the
 // log started and then exited silently.
 func (s *Story) lifetimes(n *Node) []lifetime {
@@ -33,10 +36,10 @@ func (s *Story) lifetimes(n *Node) []lifetime {
 		if l.How != NoTrace {
 			continue
 		}
-		if lost := s.lostByPeer(n, l.To, next); !lost.IsZero() {
-			l.To = later(l.To, lost)
-		} else {
+		if lost := s.lostByPeer(n, l.To, next); lost.IsZero() {
 			l.exitUnknown = next.Sub(l.To) > time.Minute
+		} else if lost.Sub(l.To) > detectionDelay {
+			l.To = lost
 		}
 	}
 	return all

@@ -21,6 +21,17 @@ type State struct {
 	Line      int    `json:"line"`
 }
 
+// RoleName returns Role as it is shown to users.
+func (s *State) RoleName() string {
+	switch s.Role {
+	case "gone":
+		return "down"
+	case "waiting":
+		return "uninitialized"
+	}
+	return s.Role
+}
+
 // Link is the state of one of a node's connections.
 type Link struct {
 	Kind LinkKind `json:"kind"`

@@ -53,7 +53,7 @@ func States(w io.Writer, states []diagnosis.State, at, begin, end time.Time, wid
 func stateTable(states []diagnosis.State) [][]string {
 	rows := [][]string{{"NODE", "TYPE", "STATE", "VOTER", "TERM", "INDEX", "VERSION", "ADDRESS"}}
 	for _, s := range states {
-		kind, role, voter, index := "", s.Role, "", ""
+		kind, role, voter, index := "", s.RoleName(), "", ""
 		if s.Kind != diagnosis.UnknownKind {
 			kind = string(s.Kind)
 		}

@@ -179,7 +179,7 @@ signatures:
       state: {text: removed}
       remote: [{field: msg, regex: '\(removed\) - (.*):[^: ]+ =*$'}, {field: msg, regex: 'unavailable service: (.+)$'}]
     normal: After a change to the service or its policies.
-    meaning: If the tunneler was hosting this service, it has stopped.
+    meaning: The service was deleted or the identity lost access to it. The tunneler no longer hosts or intercepts it.
     samples:
       match:
         - '(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:608 on_event() =============== service event (removed) - billing:sv1 ==============='

@@ -1,0 +1,28 @@
+package cmd
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"zlog/internal/report"
+)
+
+// TestTimelineAndState_Golden holds the text of both commands for a network with routers and for a cluster.
+func TestTimelineAndState_Golden(t *testing.T) {
+	for _, name := range []string{"link-down", "quorum-loss"} {
+		t.Run(name, func(t *testing.T) {
+			_, _, u := load(t, false, nil, screenLogs(t, name)...)
+			var b strings.Builder
+			if err := report.Timeline(&b, u.Result.Nodes, u.Story, 120); err != nil {
+				t.Fatal(err)
+			}
+			begin, end := u.Result.Timeline.From.Time, u.Result.Timeline.To.Time
+			at := begin.Add(end.Sub(begin) * 2 / 3)
+			if err := report.States(&b, u.States(at), at, begin, end, 120); err != nil {
+				t.Fatal(err)
+			}
+			golden(t, filepath.Join("testdata", "screens", name+"-timeline.txt"), filepath.ToSlash(b.String()))
+		})
+	}
+}
