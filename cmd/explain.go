@@ -16,6 +16,7 @@ import (
 	"zlog/internal/report"
 	"zlog/parser"
 	"zlog/rules"
+	"zlog/rules/ruletest"
 )
 
 const (
@@ -63,7 +64,7 @@ problem together, its diagnosis follows. Without arguments, or with -, lines are
 // explainLines explains each line of the input, and then what the lines show together. In JSON there is one object per
 // line of input.
 func (e *env) explainLines(ctx context.Context, set *rules.Set, in io.Reader, format string) error {
-	read := lineReader(ctx, nil)
+	read := ruletest.Reader(ctx, nil)
 	scanner := bufio.NewScanner(in)
 	scanner.Buffer(nil, maxExplainedBytes)
 	var lines, ids []string

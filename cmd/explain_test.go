@@ -9,11 +9,12 @@ import (
 	"testing"
 
 	"zlog/internal/report"
+	"zlog/rules/ruletest"
 )
 
 // TestWhatWasPastedBadlyIsExplained: people copy a part of a line, with quotes around it, another time in front, or cut in the middle.
 func TestWhatWasPastedBadlyIsExplained(t *testing.T) {
-	set, read := packSet(t), lineReader(t.Context(), nil)
+	set, read := packSet(t), ruletest.Reader(t.Context(), nil)
 	for text, want := range map[string]string{
 		`"[  12.004]   ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:2228 enroll_cb() enrollment failed: CONTROLLER_UNAVAILABLE(-7)"`: "enroll-controller-unreachable",
 		`2026-11-22 19:00:01 gw3 WARN: failed to chown /srv/ziti to ziti-controller:ziti-controller`:                              "package-data-owner-not-changed",

@@ -12,6 +12,7 @@ import (
 	"zlog/internal/fileio"
 	"zlog/internal/textutil"
 	"zlog/rules"
+	"zlog/rules/catalog"
 	"zlog/rules/export"
 )
 
@@ -139,20 +140,20 @@ func (f *ruleFilter) flags(c *cobra.Command) {
 }
 
 // rows gives the rules that meet the filter.
-func (f *ruleFilter) rows(set *rules.Set) ([]ruleRow, error) {
+func (f *ruleFilter) rows(set *rules.Set) ([]catalog.Entry, error) {
 	if f.severity != "" {
 		if _, err := diagnosis.ParseSeverity(f.severity); err != nil {
 			return nil, fmt.Errorf("--severity: %w", err)
 		}
 	}
-	all := ruleRows(set)
-	if err := knownValue("--kind", f.kind, all, func(r ruleRow) string { return r.Kind }); err != nil {
+	all := catalog.Rules(set)
+	if err := knownValue("--kind", f.kind, all, func(r catalog.Entry) string { return r.Kind }); err != nil {
 		return nil, err
 	}
-	if err := knownValue("--category", f.category, all, func(r ruleRow) string { return r.Category }); err != nil {
+	if err := knownValue("--category", f.category, all, func(r catalog.Entry) string { return r.Category }); err != nil {
 		return nil, err
 	}
-	rows := []ruleRow{}
+	rows := []catalog.Entry{}
 	for _, r := range all {
 		if f.waking && !wakes(set, r) {
 			continue
@@ -166,7 +167,7 @@ func (f *ruleFilter) rows(set *rules.Set) ([]ruleRow, error) {
 
 // wakes says whether a rule by itself is a reason to wake somebody: a diagnosis that is no mere information, or a signature
 // of an error that no healthy cluster writes. Warnings are for zlog to weigh: a sound join writes a dozen kinds of them.
-func wakes(set *rules.Set, r ruleRow) bool {
+func wakes(set *rules.Set, r catalog.Entry) bool {
 	if sig := set.Signature(r.ID); r.Kind == "signature" {
 		return r.Severity.Rank() >= diagnosis.Error.Rank() && sig.Normal == "" && len(sig.When) > 0
 	}

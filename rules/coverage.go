@@ -114,6 +114,9 @@ func (sig *Signature) Searchable() string {
 			all = append(all, l.Text)
 		}
 	}
+	for _, t := range sig.Texts {
+		all = append(all, t.Text)
+	}
 	return strings.Join(append(all, sig.Category), " ")
 }
 

@@ -68,7 +68,7 @@ func FuzzDraft(f *testing.F) {
 		if fail != nil {
 			return
 		}
-		if _, fail := Load([]File{{Name: "draft.yaml", Text: string(draft)}}, nil); fail != nil && !strings.Contains(fail.Error(), "no plain text") {
+		if _, fail := Load([]File{{Name: "draft.yaml", Text: string(draft)}}, nil); fail != nil && !strings.Contains(fail.Error(), "no literal text") {
 			t.Fatalf("%v\n%s", fail, draft)
 		}
 	})
@@ -77,8 +77,8 @@ func FuzzDraft(f *testing.F) {
 func TestWhatADraftLeavesOpenIsSaid(t *testing.T) {
 	const rule = `signatures: [{id: site-one, title: %s, category: site, severity: error, when: [{msg: some text}], steps: [{do: Look.}]%s}]`
 	for text, want := range map[string]string{
-		fmt.Sprintf(rule, "TODO what it says", ", finding: true"): "a.yaml:1:36: rule \"site-one\": still to be written: TODO what it says",
-		fmt.Sprintf(rule, "One", ""):                              "a.yaml:1:14: rule \"site-one\": its steps appear only in zlog explain, because it is not a finding; set finding: true, or finding: false to silence this warning",
+		fmt.Sprintf(rule, "TODO what it says", ", finding: true"): "a.yaml:1:36: rule \"site-one\": replace the placeholder \"TODO what it says\"",
+		fmt.Sprintf(rule, "One", ""):                              "a.yaml:1:14: rule \"site-one\": only \"zlog explain\" shows these steps; add \"finding: true\" to report matches, or \"finding: false\"",
 		fmt.Sprintf(rule, "One", ", finding: false"):              "",
 	} {
 		if got := load(t, text).Unfinished.Error(); got != want {

@@ -77,39 +77,39 @@ func TestExplain(t *testing.T) {
 		want    string
 	}{
 		{"every step that holds names its line", []*event.Match{seen("lost", "n1", 0, "peer", "p"), seen("late", "n1", 20)}, "", `for good holds true
-  met: see lost on node as first by n1.log:1
-  met: no back on node, where peer is $first.peer, within 0s to 10s of first
-  met: see late on node, within 0s to 30s of first by n1.log:21
+  met: see lost at node as first by n1.log:1
+  met: absent back at node, where peer is $first.peer, within 0s to 10s of first
+  met: see late at node, within 0s to 30s of first by n1.log:21
 often holds false
-  failed: see lost on node, 3 times in 1m [seen 1 times on 1 nodes, which is not enough in 1m] by n1.log:1
+  failed: see lost at node, 3 times in 1m [too few matches: 1 line on 1 node; the window is 1m] by n1.log:1
 `},
 		{"what must not be there is shown", []*event.Match{seen("lost", "n1", 0, "peer", "p"), seen("back", "n1", 5, "peer", "p")}, "", `for good holds false
-  met: see lost on node as first by n1.log:1
-  failed: no back on node, where peer is $first.peer, within 0s to 10s of first [it must not be there, but it is] by n1.log:6
-  not reached: see late on node, within 0s to 30s of first
+  met: see lost at node as first by n1.log:1
+  failed: absent back at node, where peer is $first.peer, within 0s to 10s of first [this must be absent, but was found] by n1.log:6
+  not reached: see late at node, within 0s to 30s of first
 often holds false
-  failed: see lost on node, 3 times in 1m [seen 1 times on 1 nodes, which is not enough in 1m] by n1.log:1
+  failed: see lost at node, 3 times in 1m [too few matches: 1 line on 1 node; the window is 1m] by n1.log:1
 `},
 		{"the nearest miss says how far off it is", []*event.Match{seen("lost", "n1", 0, "peer", "p"), seen("late", "n2", 10), seen("late", "n1", 42)}, "", `for good holds false
-  met: see lost on node as first by n1.log:1
-  met: no back on node, where peer is $first.peer, within 0s to 10s of first
-  failed: see late on node, within 0s to 30s of first near n2.log:11 (on n2, but node is n1) near n1.log:43 (12s too late)
+  met: see lost at node as first by n1.log:1
+  met: absent back at node, where peer is $first.peer, within 0s to 10s of first
+  failed: see late at node, within 0s to 30s of first near n2.log:11 (on n2, but node is n1) near n1.log:43 (12s too late)
 often holds false
-  failed: see lost on node, 3 times in 1m [seen 1 times on 1 nodes, which is not enough in 1m] by n1.log:1
+  failed: see lost at node, 3 times in 1m [too few matches: 1 line on 1 node; the window is 1m] by n1.log:1
 `},
 		{"missing lines make it not assessable", []*event.Match{seen("lost", "n1", 0, "peer", "p")}, "n1.log has a gap", `for good holds false
-  met: see lost on node as first by n1.log:1
-  not assessable: no back on node, where peer is $first.peer, within 0s to 10s of first [n1.log has a gap]
-  not reached: see late on node, within 0s to 30s of first
+  met: see lost at node as first by n1.log:1
+  not assessable: absent back at node, where peer is $first.peer, within 0s to 10s of first [n1.log has a gap]
+  not reached: see late at node, within 0s to 30s of first
 often holds false
-  failed: see lost on node, 3 times in 1m [seen 1 times on 1 nodes, which is not enough in 1m] by n1.log:1
+  failed: see lost at node, 3 times in 1m [too few matches: 1 line on 1 node; the window is 1m] by n1.log:1
 `},
 		{"nothing at all", nil, "", `for good holds false
-  failed: see lost on node as first [no line matched lost]
-  not reached: no back on node, where peer is $first.peer, within 0s to 10s of first
-  not reached: see late on node, within 0s to 30s of first
+  failed: see lost at node as first [no line matched lost]
+  not reached: absent back at node, where peer is $first.peer, within 0s to 10s of first
+  not reached: see late at node, within 0s to 30s of first
 often holds false
-  failed: see lost on node, 3 times in 1m [no line matched lost]
+  failed: see lost at node, 3 times in 1m [no line matched lost]
 `},
 	} {
 		t.Run(c.name, func(t *testing.T) {

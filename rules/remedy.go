@@ -25,10 +25,12 @@ type Todo struct {
 
 // Recipe is a list of steps that several remedies share.
 type Recipe struct {
-	ID    string        `yaml:"id"`
-	Title string        `yaml:"title"`
-	Once  bool          `yaml:"once"` // insert it at most once per remedy
-	Steps Later[[]Todo] `yaml:"steps"`
+	ID       string        `yaml:"id"`
+	Title    string        `yaml:"title"`
+	Summary  string        `yaml:"summary"`  // when to use the procedure, and what it does
+	Requires []string      `yaml:"requires"` // what must be true before the first step
+	Once     bool          `yaml:"once"`     // setup: inserted once per remedy, and listed first by "rules show"
+	Steps    Later[[]Todo] `yaml:"steps"`
 
 	pos position
 }
@@ -54,9 +56,14 @@ func (s *Set) Reasons() []*Reason {
 	return out
 }
 
-// Todos gives what is to do as rules say it: names in braces stay, but in commands, which somebody may run.
+// Todos expands steps without a log to take values from.
 func (s *Set) Todos(list []Todo) []diagnosis.Step {
-	out := (&situation{set: s}).flat(list, map[string]bool{})
+	return withPlaceholders((&situation{set: s}).flat(list, map[string]bool{}))
+}
+
+// withPlaceholders prepares unfilled steps for display. Placeholders stay in prose, and become shell variables in
+// commands so that these are safe to paste.
+func withPlaceholders(out []diagnosis.Step) []diagnosis.Step {
 	for i := range out {
 		st := &out[i]
 		st.Do, st.Machine, st.Danger = asWritten(st.Do), asWritten(st.Machine), asWritten(st.Danger)

@@ -21,7 +21,6 @@ recipes:
           If `ziti agent` finds no process, open a shell in the service's mount namespace and continue there; the 1.x
           package uses a private /tmp.
         command: sudo nsenter --target "$(systemctl show -p MainPID --value ziti-controller)" --mount
-        run-on: the same host
         versions: <2.0
 
   - id: recipe-after-crash
@@ -47,6 +46,10 @@ recipes:
 
   - id: recipe-copy-data
     title: Back up all of a controller's data
+    summary: >-
+      Take an online database snapshot and, optionally, an offline copy from which the whole node can be restored.
+    requires:
+      - Have space for a copy of the data directory on another disk.
     steps:
       - recipe: recipe-copy-model
         with: {node: '{node|the affected host}'}
@@ -73,6 +76,13 @@ recipes:
 
   - id: recipe-fresh-data
     title: Reset a controller that is not a cluster member and add it
+    summary: >-
+      Stop the controller, move its data aside, start it uninitialized and add it to the cluster, which sends it the
+      current data. Anything that exists only on this controller will be lost.
+    requires:
+      - >-
+        Confirm that the cluster has a leader, and that `ziti agent cluster list` does not list this controller. If it
+        is listed, use `zlog rules show recipe-rejoin-node` instead.
     steps:
       - do: '{do|Stop the controller.}'
         command: sudo systemctl stop ziti-controller
@@ -81,10 +91,15 @@ recipes:
         impact: stop
         member: '{node}'
       - recipe: recipe-start-fresh
-        with: {node: '{node|the affected host}', address: "{address|the controller's address, such as tls:host:6262}", other: '{other|a healthy member}'}
+        with: {node: '{node|the affected host}', address: "{address|its advertised address, such as tls:host:6262}", other: '{other|a healthy member}'}
 
   - id: recipe-start-fresh
     title: Reset a stopped, non-member controller and add it to the cluster
+    summary: >-
+      Move the controller's data aside, start it uninitialized and add it to the cluster, which sends it the current
+      data.
+    requires:
+      - Confirm that the controller is stopped, and that `ziti agent cluster list` on the leader does not list it.
     steps:
       - do: If the configuration has a `db:` line, remove it.
         command: sudo grep -n '^db:' "${CONFIG:?the configuration file}"
@@ -111,13 +126,18 @@ recipes:
         run-on: '{node|the affected host}'
         warning: do not initialize it, even though its log suggests that; this would bootstrap a second cluster.
       - recipe: recipe-add-member
-        with: {address: "{address|the controller's address, such as tls:host:6262}", other: '{other|a healthy member}'}
+        with: {address: "{address|its advertised address, such as tls:host:6262}", other: '{other|a healthy member}'}
 
   - id: recipe-add-member
     title: Add an uninitialized controller to a cluster
+    summary: Add the controller from an existing member, which sends it the current data.
+    requires:
+      - >-
+        Confirm that the new controller is running and has never been initialized. `zlog preflight` checks this from its
+        log.
     steps:
       - do: '{do|Add the controller to the cluster.}'
-        command: ziti agent cluster add {address|the controller's address, such as tls:host:6262}
+        command: ziti agent cluster add {address|its advertised address, such as tls:host:6262}
         run-on: '{other|a healthy member}, as root'
         warning: >-
           if the cluster has only one voter, add the controller with `--voter=false` first and repeat without the flag
@@ -130,6 +150,15 @@ recipes:
 
   - id: recipe-rejoin-node
     title: Reset a cluster member and rejoin it
+    summary: >-
+      Remove the controller from the cluster, move its data aside, start it uninitialized and add it back. It then
+      receives the current data from the leader. Anything that exists only on this controller will be lost.
+    requires:
+      - Back up the database on this controller and on the leader with `ziti agent controller snapshot-db`.
+      - Find the data directory, which is `cluster.dataDir` (`raft.dataDir` in older versions) in the configuration.
+      - >-
+        Note the controller's ID and address in `ziti agent cluster list`, because they are no longer listed after its
+        removal.
     steps:
       - do: >-
           Remove {node|the controller} from the cluster, after confirming with `ziti agent cluster list` that another
@@ -144,10 +173,16 @@ recipes:
         member: '{node}'
       - recipe: recipe-agent
       - recipe: recipe-fresh-data
-        with: {do: Stop the controller once it is no longer listed as a voter., node: '{node|the node}', address: "{address|the member's listed address}", other: '{other|a healthy member}'}
+        with: {do: Stop the controller once it is no longer listed as a voter., node: '{node|the affected host}', address: "{address|the address that was listed for it}", other: '{other|a healthy member}'}
 
   - id: recipe-restore-cluster
     title: Restore a backup to a cluster that has a leader
+    summary: Restore the backup on the leader, which replaces the data on every member and restarts each one.
+    requires:
+      - >-
+        Confirm that the cluster has a leader. If it does not, use `zlog rules show recipe-recover-without-quorum`
+        instead.
+      - Copy the backup to the leader.
     steps:
       - recipe: recipe-copy-model
         with: {node: the leader}
@@ -184,6 +219,13 @@ recipes:
 
   - id: recipe-restore-alone
     title: Restore a backup when no cluster member is usable
+    summary: >-
+      Stop every member, reset one controller and restore the backup to it, which creates a cluster of one. Afterward,
+      add each of the others with `zlog rules show recipe-fresh-data`.
+    requires:
+      - Copy a database backup of this cluster to the controller that you will restore first.
+      - >-
+        Plan for an outage: clients cannot authenticate until the restore is complete.
     steps:
       - do: Stop and disable the controller so that it cannot start with its old data, even after a reboot.
         command: sudo systemctl disable --now ziti-controller
@@ -228,6 +270,15 @@ recipes:
 
   - id: recipe-recover-without-quorum
     title: Recover a cluster that has permanently lost quorum
+    summary: >-
+      Rebuild the cluster from the surviving member that has the newest data, then reset the other controllers and add
+      them back.
+    requires:
+      - >-
+        Confirm that a majority of the voters cannot be brought back. Restarting them restores quorum without losing
+        data.
+      - >-
+        Plan for an outage: clients cannot authenticate until recovery is complete.
     steps:
       - do: >-
           If the missing members cannot be recovered, back up each surviving member. Type `DB_DIR` and `RAFT_INDEX`
@@ -275,6 +326,10 @@ recipes:
 
   - id: recipe-model-from-snapshot
     title: Recover a single controller's database from a Raft snapshot
+    summary: >-
+      Replace a lost ctrl-ha.db with the newest Raft snapshot. The controller then replays the Raft log from that point.
+    requires:
+      - Confirm that the data directory still contains raft.db and the snapshots directory.
     steps:
       - do: List the snapshots with their dates, and stop the controller.
         command: sudo ls -lR "${DATADIR:?the cluster.dataDir path}/snapshots" && sudo systemctl stop ziti-controller
@@ -307,6 +362,11 @@ recipes:
 
   - id: recipe-restart-each
     title: Perform a rolling restart of a cluster
+    summary: Restart one controller at a time so that the cluster keeps quorum.
+    requires:
+      - >-
+        Confirm that `ziti agent cluster list` on the leader shows every voter as connected. With fewer than three
+        voters, writes fail during each restart.
     steps:
       - do: Restart the controllers one at a time, leaving the leader until last.
         command: sudo systemctl restart ziti-controller
@@ -320,12 +380,16 @@ recipes:
 
   - id: recipe-controller-certificate
     title: Reissue a controller's server certificate
+    summary: Issue a new server certificate from the same CA, install it and restart the controller.
+    requires:
+      - Locate the CA that signed the current certificate, including its private key.
+      - Note the current SANs and SPIFFE ID, which `openssl x509 -noout -ext subjectAltName -in FILE` prints.
     steps:
       - do: Back up the current certificate.
         command: sudo cp -an "${CERT:?the identity.server_cert path}" "$CERT.old"
         run-on: '{node|the affected host}'
       - do: Reissue the certificate with the same CA, SANs and SPIFFE ID.
-        command: ziti pki create server --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the CA that signed the old certificate}" --key-file "${KEY_NAME:?the name of that CA's key}" --dns "${DNS_NAMES:?its comma-separated hostnames}" --ip "${IP_ADDRESSES:?its comma-separated addresses}" --spiffe-id controller/{id|the ID shown by ziti agent cluster list} --allow-overwrite
+        command: ziti pki create server --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the CA that signed the old certificate}" --key-file "${KEY_NAME:?the name of the server key under that CA}" --dns "${DNS_NAMES:?its comma-separated hostnames}" --ip "${IP_ADDRESSES:?its comma-separated addresses}" --spiffe-id controller/{id|the ID shown by ziti agent cluster list} --allow-overwrite
         run-on: the host that holds the CA
         warning: >-
           peers will reject a certificate with a new CA or a different SPIFFE ID. This overwrites any server.cert and
@@ -341,6 +405,12 @@ recipes:
 
   - id: recipe-enrol-router
     title: Re-enroll a router
+    summary: >-
+      Issue a new enrollment token and use it to replace the certificates of the router, which keeps its ID and
+      policies.
+    requires:
+      - Log in as an administrator with `ziti edge login`.
+      - Confirm that you have root access to the router's host that does not depend on this router.
     steps:
       - do: Issue a new enrollment token for the router.
         command: ziti edge re-enroll edge-router {router|the ID or name} -o router.jwt

@@ -1,0 +1,180 @@
+package report
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
+	"zlog/rules"
+)
+
+// Procedure writes a recipe: what it achieves, its prerequisites and its steps.
+func Procedure(w io.Writer, proc *rules.Procedure, o TextOptions) error {
+	p := newPage(o)
+	p.ruleTitle(proc.Title, proc.ID, textutil.Count(len(proc.Steps), "step", "steps"))
+	p.ruleText(proc.Summary)
+	if len(proc.Requires)+len(proc.Setup) > 0 {
+		p.head("Before you start", "")
+		for _, text := range proc.Requires {
+			p.para(span{"  - ", bold}, sentence(text), plain)
+		}
+		for _, s := range proc.Setup {
+			p.step("  - ", s, map[string]bool{})
+		}
+	}
+	p.stepList("Steps", proc.Steps)
+	if slices.ContainsFunc(proc.Steps, func(s diagnosis.Step) bool { return s.Versions != "" }) {
+		p.blank()
+		p.para(in(0), "Add --ziti-version VERSION to show only the steps for your version.", dim)
+	}
+	return p.flush(w, o)
+}
+
+// Rule writes the definitions of the diagnosis and the signature with the given ID; either may be absent.
+func Rule(w io.Writer, set *rules.Set, id string, o TextOptions) error {
+	p := newPage(o)
+	if d := set.Diagnosis(id); d != nil {
+		p.diagnosisRule(set, d)
+	}
+	if s := set.Signature(id); s != nil {
+		p.signatureRule(set, s)
+	}
+	return p.flush(w, o)
+}
+
+func (p *page) signatureRule(set *rules.Set, s *rules.Signature) {
+	p.ruleTitle(s.Title, s.ID, "signature", string(s.Severity), s.Category, disabledLabel(s.Enabled))
+	p.ruleText(s.Meaning.Get(), s.Normal, s.Remedy.Get())
+	if s.Defect != nil {
+		p.ruleText(s.Defect.Sentence(""))
+	}
+	var causes []diagnosis.Rival
+	for _, c := range s.Causes.Get() {
+		check := c.Check
+		c.Check = ""
+		causes = append(causes, diagnosis.Rival{Cause: c.String(), Tell: check})
+	}
+	p.causeList("Possible causes", causes, true)
+	p.stepList("Steps", set.Todos(s.Steps.Get()))
+	p.ruleSection("See also", s.Beside.Get())
+	p.verbatim("References", s.References)
+
+	p.head("Definition", "")
+	p.property("Program", s.Program)
+	p.property("Versions", s.Versions.String())
+	p.property("Operation", s.Attempt)
+	for i := range s.When {
+		p.property("When", s.When[i].String())
+	}
+	for i := range s.Unless {
+		p.property("Unless", s.Unless[i].String())
+	}
+	for _, t := range s.Texts {
+		p.property("Text", t.Text)
+	}
+	p.property("Frames", s.Frames...)
+	p.property("Panic", s.Panic)
+	for _, c := range s.Capture {
+		p.property("Capture", c.String())
+	}
+	p.property("Effect", string(s.Effect))
+	p.property("Used by", set.UsedBy(s.ID)...)
+	p.definedIn(s.Files(), s.Position())
+	p.verbatim("Lines that must match", s.Lines.Get().Match)
+	p.verbatim("Lines that must not match", s.Lines.Get().Other)
+}
+
+func (p *page) diagnosisRule(set *rules.Set, d *rules.Diagnosis) {
+	p.ruleTitle(d.Title, d.ID, "diagnosis", string(d.Severity), d.Kind, disabledLabel(d.Enabled))
+	p.ruleText(d.Summary, d.Cause)
+	p.stepList("Steps", set.Todos(d.Remedy.Get()))
+	var checks []diagnosis.Step
+	for _, c := range d.Confirm.Get() {
+		checks = append(checks, set.Todos([]rules.Todo{{Do: "Look for " + c.Expect, Command: c.Command}})...)
+	}
+	p.stepList("To confirm", checks)
+	p.causeList("Alternative explanations", d.Rivals.Get(), true)
+	p.ruleSection("Prevention", d.Prevention)
+	p.verbatim("References", d.References)
+
+	p.head("Definition", "")
+	p.property("Explains", d.Explains...)
+	p.property("Suppresses", d.Hides...)
+	p.property("Evidence", d.Shows...)
+	for i := range d.Over {
+		p.property("Resolved by", d.Over[i].String())
+	}
+	p.definedIn(d.Files(), d.Position())
+	for i := range d.When {
+		p.variantTitle(&d.When[i], i+1, "")
+		for j := range d.When[i].Steps {
+			p.para(span{"  - ", plain}, d.When[i].Steps[j].String(), plain)
+		}
+	}
+}
+
+// ruleTitle writes a title, and below it the attributes that are not empty.
+func (p *page) ruleTitle(title string, attributes ...string) {
+	p.blank()
+	p.para(in(0), title, bold)
+	p.para(in(2), strings.Join(slices.DeleteFunc(attributes, func(a string) bool { return a == "" }), " · "), dim)
+}
+
+// ruleText writes texts as one paragraph, unless they are all empty.
+func (p *page) ruleText(texts ...string) {
+	if words := strings.Fields(strings.Join(texts, " ")); len(words) > 0 {
+		p.blank()
+		p.para(in(2), strings.Join(words, " "), plain)
+	}
+}
+
+// ruleSection writes a titled paragraph, unless it is empty.
+func (p *page) ruleSection(title, text string) {
+	if text != "" {
+		p.head(title, "")
+		p.para(in(2), strings.Join(strings.Fields(text), " "), plain)
+	}
+}
+
+// verbatim writes titled lines without wrapping them, so that they can be copied.
+func (p *page) verbatim(title string, texts []string) {
+	if len(texts) > 0 {
+		p.head(title, "")
+	}
+	for _, text := range texts {
+		for line := range strings.Lines(text) {
+			p.line(in(2), span{strings.TrimSuffix(line, "\n"), plain})
+		}
+	}
+}
+
+// property writes a label and its values, unless there are none.
+func (p *page) property(label string, values ...string) {
+	if text := strings.Join(values, ", "); text != "" {
+		p.para(span{fmt.Sprintf("  %-13s", label), dim}, text, plain)
+	}
+}
+
+// definedIn writes where a rule is defined. position is in the last of the files.
+func (p *page) definedIn(files []string, position string) {
+	p.property("Defined in", append(slices.Clone(files[:len(files)-1]), position)...)
+}
+
+func (p *page) variantTitle(v *rules.Way, number int, result string) {
+	title := fmt.Sprintf("Variant %d (%s)", number, v.Confidence) + result
+	if v.Name != "" {
+		title += ": " + v.Name
+	}
+	p.blank()
+	p.para(in(0), title, bold)
+}
+
+func disabledLabel(enabled *bool) string {
+	if enabled != nil && !*enabled {
+		return "disabled"
+	}
+	return ""
+}

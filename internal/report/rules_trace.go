@@ -1,0 +1,155 @@
+package report
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+	"zlog/internal/textutil"
+	"zlog/rules"
+)
+
+// DiagnosisTrace writes why a diagnosis is or is not in r, and how each step of its variants was evaluated.
+func DiagnosisTrace(w io.Writer, set *rules.Set, x *rules.Explanation, r *diagnosis.Result, o TextOptions) error {
+	p := newPage(o)
+	p.ruleTitle(x.Diagnosis.Title, x.Diagnosis.ID, "diagnosis")
+	p.ruleText(traceOutcome(set, x, r))
+	for _, v := range x.Ways {
+		result := " did not match"
+		if v.Holds {
+			result = " matched"
+		}
+		p.variantTitle(v.Way, v.Number, result)
+		for i := range v.Steps {
+			p.tracedStep(&v.Steps[i])
+		}
+	}
+	return p.flush(w, o)
+}
+
+// traceOutcome returns a sentence that says whether the traced diagnosis was reported, and if not, why.
+func traceOutcome(set *rules.Set, x *rules.Explanation, r *diagnosis.Result) string {
+	id := x.Diagnosis.ID
+	for _, d := range r.Diagnoses {
+		if d.ID != id {
+			continue
+		}
+		text := fmt.Sprintf("Reported with role %s and confidence %s.", d.Role, d.Confidence)
+		if len(d.Nodes) > 0 {
+			text += " It affects " + textutil.And(d.Nodes) + "."
+		}
+		if d.ExplainedBy != "" {
+			text += " It is a consequence of " + d.ExplainedBy + "."
+		}
+		return text
+	}
+	if !slices.ContainsFunc(x.Ways, func(v rules.SeenWay) bool { return v.Holds }) {
+		return "Not reported: no variant matched."
+	}
+	for _, d := range r.Diagnoses {
+		if other := set.Diagnosis(d.ID); other != nil && slices.Contains(other.Hides, id) {
+			return "Not reported: it is suppressed by " + d.ID + "."
+		}
+	}
+	if x.Diagnosis.Vague {
+		return "Not reported: it is a symptom, and another finding names the cause."
+	}
+	return "Not reported: it is disabled, or suppressed by a diagnosis that was not reported either."
+}
+
+var (
+	markPassed = span{"  ✔ ", green}
+	markFailed = span{"  ✘ ", red}
+)
+
+func (p *page) tracedStep(s *rules.StepReport) {
+	mark, text := markPassed, s.Step.String()
+	switch s.State {
+	case rules.Missing:
+		mark = markFailed
+	case rules.Unreached:
+		mark, text = span{"  · ", dim}, text+" (not evaluated)"
+	case rules.Unassessed:
+		mark, text = span{"  ? ", yellow}, text+" (not enough data)"
+	}
+	p.para(mark, text, plain)
+	if s.Why != "" {
+		p.para(in(6), s.Why, plain)
+	}
+	for _, m := range s.By {
+		p.tracedMatch(m)
+	}
+	for _, miss := range s.Misses {
+		p.tracedMatch(miss.Match)
+		for _, why := range miss.Why {
+			p.para(span{"        Rejected: ", plain}, why, plain)
+		}
+	}
+}
+
+// tracedMatch writes the location of a match and its message. For a fact, it writes the captured values.
+func (p *page) tracedMatch(m *event.Match) {
+	where := m.Node
+	if !m.At.IsZero() {
+		where += " " + m.At.UTC().Format("2006-01-02T15:04:05.000Z")
+	}
+	if m.Source != "" {
+		where += fmt.Sprintf(" %s:%d", m.Source, m.Line)
+	}
+	if m.Count > 1 {
+		where += fmt.Sprintf(" ×%d", m.Count)
+	}
+	text := Message(m.Text)
+	if _, isFact := m.Fact(); isFact {
+		text = m.Signature
+		for _, c := range m.Captures {
+			text += " " + c.Key + "=" + c.Value
+		}
+	}
+	p.locatedLine(6, strings.TrimSpace(where), text)
+}
+
+// locatedLine writes a location and, below it, a message that is clipped to the page.
+func (p *page) locatedLine(indent int, where, text string) {
+	p.line(in(indent), span{where, dim})
+	p.line(in(indent+2), span{textutil.Clip(textutil.Escape(text), max(p.width-indent-2, 40)), plain})
+}
+
+// SignatureTrace writes the lines that matched a signature, and the conditions that similar lines failed.
+func SignatureTrace(w io.Writer, result *rules.Inspection, o TextOptions) error {
+	p := newPage(o)
+	sig := result.Signature
+	p.ruleTitle(sig.Title, sig.ID, "signature")
+	if result.Hits == 0 {
+		p.ruleText("No line matched.")
+	} else {
+		p.ruleText(sig.Meaning.Get(), sig.Normal)
+		p.head(textutil.Count(result.Hits, "line", "lines")+" matched", "")
+	}
+	for _, s := range result.First {
+		p.locatedLine(2, fmt.Sprintf("%s:%d", s.Source, s.Line), Message(s.Text))
+	}
+	if len(result.Near) > 0 {
+		p.head("Near misses", "")
+	}
+	for _, s := range result.Near {
+		where := fmt.Sprintf("%s:%d", s.Source, s.Line)
+		if s.Alike > 1 {
+			where += fmt.Sprintf(" and %d similar", s.Alike-1)
+		}
+		p.locatedLine(2, where, Message(s.Text))
+		for _, condition := range s.Held {
+			p.para(markPassed, condition, plain)
+		}
+		for _, condition := range s.Failed {
+			p.para(markFailed, condition, plain)
+		}
+		if s.Unless != "" {
+			p.para(markFailed, "excluded by unless: "+s.Unless, plain)
+		}
+	}
+	return p.flush(w, o)
+}

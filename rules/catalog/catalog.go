@@ -1,0 +1,143 @@
+// Package catalog lists and searches rules.
+package catalog
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/sahilm/fuzzy"
+
+	"zlog/internal/diagnosis"
+	"zlog/rules"
+)
+
+// Entry summarizes one rule or recipe.
+type Entry struct {
+	Kind     string             `json:"kind"` // signature, diagnosis or recipe
+	ID       string             `json:"id"`
+	Severity diagnosis.Severity `json:"severity"`
+	Category string             `json:"category"` // for a diagnosis: fault, transient or client
+	Title    string             `json:"title"`
+	AliasOf  string             `json:"alias_of,omitempty"` // for an entry under a former ID, the current ID
+
+	text string // the searchable text
+}
+
+// Contains reports whether the entry's searchable text contains s, ignoring case.
+func (e Entry) Contains(s string) bool {
+	return strings.Contains(strings.ToLower(e.text), strings.ToLower(s))
+}
+
+// Rules returns the diagnoses and then the signatures in set, each sorted by ID.
+func Rules(set *rules.Set) []Entry {
+	var entries []Entry
+	for _, d := range set.Diagnoses {
+		entries = append(entries, Entry{"diagnosis", d.ID, d.Severity, d.Kind, d.Title, "", d.Searchable()})
+	}
+	for _, s := range set.Signatures {
+		entries = append(entries, Entry{"signature", s.ID, s.Severity, s.Category, s.Title, "", s.Searchable()})
+	}
+	return entries
+}
+
+// Recipes returns the recipes in set, sorted by ID.
+func Recipes(set *rules.Set) []Entry {
+	var entries []Entry
+	for _, r := range set.Recipes() {
+		text := strings.Join([]string{r.ID, r.Title, r.Summary}, " ")
+		entries = append(entries, Entry{"recipe", r.ID, diagnosis.Info, "procedure", r.Title, "", text})
+	}
+	return entries
+}
+
+// WithAliases appends a copy of each signature's entry under each of its former IDs.
+func WithAliases(set *rules.Set, entries []Entry) []Entry {
+	for _, e := range entries {
+		if e.Kind == "signature" {
+			e.AliasOf = e.ID
+			for _, e.ID = range set.Was(e.AliasOf)[1:] {
+				entries = append(entries, e)
+			}
+		}
+	}
+	return entries
+}
+
+// Search returns up to limit rules and recipes that match query, best first. If query is a log line that a signature
+// explains, that signature comes first. read parses such a line.
+func Search(set *rules.Set, query string, read rules.Reader, limit int) []Entry {
+	entries, words := append(Rules(set), Recipes(set)...), strings.Fields(query)
+	found := matchWords(entries, words)
+	if len(found) == 0 {
+		found = matchLetters(entries, strings.Join(words, ""))
+	}
+	found = found[:min(len(found), max(limit, 0))]
+	if m := set.Interpret(query, read).Meaning; m != nil && m.Signature != nil && len(words) > 1 {
+		explains := func(e Entry) bool { return e.Kind == "signature" && e.ID == m.Signature.ID }
+		found = slices.Insert(slices.DeleteFunc(found, explains), 0, entries[slices.IndexFunc(entries, explains)])
+	}
+	return append([]Entry{}, found...)
+}
+
+// matchWords returns the entries that contain the largest number of the words. A word in the ID ranks above one in the
+// title, and that above one elsewhere.
+func matchWords(entries []Entry, words []string) []Entry {
+	type hit struct {
+		Entry
+		score int
+	}
+	var hits []hit
+	best := 1
+	for _, e := range entries {
+		matched, score := 0, 0
+		for _, word := range words {
+			if weight := wordWeight(e, strings.ToLower(word)); weight > 0 {
+				matched, score = matched+1, score+weight
+			}
+		}
+		if matched > best {
+			best, hits = matched, nil
+		}
+		if matched == best {
+			hits = append(hits, hit{e, score})
+		}
+	}
+	slices.SortStableFunc(hits, func(a, b hit) int { return b.score - a.score })
+	found := make([]Entry, len(hits))
+	for i, h := range hits {
+		found[i] = h.Entry
+	}
+	return found
+}
+
+func wordWeight(e Entry, word string) int {
+	switch {
+	case strings.Contains(e.ID, word):
+		return 3
+	case strings.Contains(strings.ToLower(e.Title), word):
+		return 2
+	case e.Contains(word):
+		return 1
+	}
+	return 0
+}
+
+// matchLetters returns the entries whose ID and title contain the letters in order or, failing that, whose text does.
+func matchLetters(entries []Entry, letters string) []Entry {
+	names, texts := make([]string, len(entries)), make([]string, len(entries))
+	for i, e := range entries {
+		names[i], texts[i] = e.ID+" "+e.Title, e.text
+	}
+	var found []Entry
+	for _, candidates := range [][]string{names, texts} {
+		for _, m := range fuzzy.Find(letters, candidates) { // sorted by score
+			if m.Score > 0 {
+				found = append(found, entries[m.Index])
+			}
+		}
+		if len(found) > 0 {
+			break
+		}
+	}
+	return found
+}
