@@ -192,7 +192,7 @@ diagnoses:
           do not remove, reset or initialize a member, which can prolong the outage or lose data. Do not start a
           controller that was removed from the cluster.
       - do: If all are running but have no leader, test each control port from the other hosts and fix the network.
-        command: nc -vz -w 5 "${PEER_HOST:?another controller's hostname}" "${PEER_PORT:?its ctrl.options.advertiseAddress port}"
+        command: nc -vz -w 5 "${PEER_HOST:?the hostname of another controller}" "${PEER_PORT:?its ctrl.options.advertiseAddress port}"
         run-on: each controller's host
       - do: >-
           If at least half of the voters are permanently lost, recover from the member with the newest data. The

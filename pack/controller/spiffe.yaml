@@ -269,7 +269,7 @@ diagnoses:
         command: sudo openssl x509 -noout -subject -ext subjectAltName -in "${CERT:?the identity.cert path}"
         run-on: '{node}'
       - do: If the paths are correct, reissue the certificate with the same ID in both fields.
-        command: ziti pki create client --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the CA that signed the old certificate}" --key-file "${KEY_NAME:?the name of the controller's key under that CA}" --client-name "${NODE_ID:?the ID}" --client-file "$NODE_ID-reissued" --spiffe-id "controller/$NODE_ID"
+        command: ziti pki create client --pki-root "${PKI_ROOT:?the PKI directory}" --ca-name "${CA_NAME:?the CA that signed the old certificate}" --key-file "${KEY_NAME:?the name of the controller key under that CA}" --client-name "${NODE_ID:?the ID}" --client-file "$NODE_ID-reissued" --spiffe-id "controller/$NODE_ID"
         run-on: the host that holds the CA
         warning: keep the ID shown in `ziti agent cluster list`, or the cluster will reject this member.
       - do: Back up the old certificate, then replace it with the new one and its full chain.

@@ -137,7 +137,7 @@ diagnoses:
         command: journalctl -u ziti-router -o cat | grep 'starting reconnection process' | tail -20
         run-on: '{node}'
       - do: Set HOST to the controller's address and measure packet loss.
-        command: ping -c 100 -i 0.2 "${HOST:?the controller's hostname}"
+        command: ping -c 100 -i 0.2 "${HOST:?the controller hostname}"
         run-on: '{node}'
       - do: Check whether the controller logged a reason for closing the connection.
         command: journalctl -u ziti-controller --since '1 hour ago'
