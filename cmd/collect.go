@@ -23,8 +23,8 @@ func collectCommand(e *env) *cobra.Command {
 		Use:   "collect",
 		Short: "Gather logs, configurations and certificates, then diagnose them",
 		Long: "Gathers logs, configurations, certificates and member lists into one archive, then diagnoses it. " +
-			"It runs read-only commands through your own journalctl, docker, podman, ssh and kubectl, and never reads " +
-			"key files, databases or environment files.\n\n" +
+			"It runs read-only commands through your own journalctl, docker, podman, ssh and kubectl, and never " +
+			"reads key files, databases or environment files.\n\n" +
 			"The archive is not redacted. To share it, run zlog bundle on it.\n\n" +
 			"Exit status: 0 no problems found, 1 problems found, 2 error or incomplete collection.",
 		Example: `  sudo zlog collect

@@ -49,7 +49,8 @@ func (w *walk) evidence(name string, kind evidence.Kind, r io.Reader) {
 		case err != nil:
 			file.Err = fmt.Errorf("read %s: %w", name, err)
 		case int64(len(data)) > kind.MaxBytes():
-			file.Err = fmt.Errorf("%s: larger than %d MiB, the limit for this type of file (%s); provide a smaller file",
+			file.Err = fmt.Errorf(
+				"%s: larger than %d MiB, the limit for this type of file (%s); provide a smaller file",
 				name, kind.MaxBytes()>>20, kind)
 		default:
 			file.Data = UTF8(data)
@@ -66,7 +67,8 @@ func (w *walk) evidence(name string, kind evidence.Kind, r io.Reader) {
 // tapEvidence passes the lines of a configuration or a list to Raw's caller, without their secrets.
 func (w *walk) tapEvidence(file EvidenceFile) {
 	skip := func(notice string) {
-		w.sources = append(w.sources, diagnosis.Source{Name: file.Name, Gaps: []diagnosis.Gap{}, Evidence: true, Notice: notice})
+		w.sources = append(w.sources,
+			diagnosis.Source{Name: file.Name, Gaps: []diagnosis.Gap{}, Evidence: true, Notice: notice})
 	}
 	switch {
 	case file.Kind == evidence.KindCollection || file.Kind == evidence.KindSummary:

@@ -200,7 +200,8 @@ func describeAll(set *rules.Set, failed []evidence.Outcome) *diagnosis.Diagnosis
 		}
 		for _, c := range o.Cited {
 			cited := diagnosis.Evidence{
-				Source: c.Source, Line: c.Line, Node: c.Node, Signature: "evidence:" + string(c.Kind), Text: c.Text, Count: 1,
+				Source: c.Source, Line: c.Line, Node: c.Node, Signature: "evidence:" + string(c.Kind), Text: c.Text,
+				Count: 1,
 			}
 			if len(d.Evidence) < maxCitations && !slices.Contains(d.Evidence, cited) {
 				d.Evidence = append(d.Evidence, cited)
@@ -234,11 +235,13 @@ func mayExplain(rule *rules.Diagnosis, d *diagnosis.Diagnosis) bool {
 }
 
 // explainFindings makes cause the root cause of the findings that its rule explains, and gives it their timing.
-func explainFindings(cause *diagnosis.Diagnosis, rule *rules.Diagnosis, failed []evidence.Outcome, findings []diagnosis.Diagnosis) {
+func explainFindings(cause *diagnosis.Diagnosis, rule *rules.Diagnosis, failed []evidence.Outcome,
+	findings []diagnosis.Diagnosis) {
 	subjects := append(slices.Clone(failed), evidence.Outcome{Nodes: cause.Nodes})
 	for i := range findings {
 		d := &findings[i]
-		if !mayExplain(rule, d) || !slices.ContainsFunc(subjects, func(o evidence.Outcome) bool { return concerns(d, &o) }) {
+		if !mayExplain(rule, d) || !slices.ContainsFunc(subjects,
+			func(o evidence.Outcome) bool { return concerns(d, &o) }) {
 			continue
 		}
 		if d.Role == diagnosis.RootCause || d.Role == diagnosis.Contributing {
@@ -255,7 +258,8 @@ func explainFindings(cause *diagnosis.Diagnosis, rule *rules.Diagnosis, failed [
 }
 
 // quoteLogLines adds the latest log lines that a rule accounts for, unless the finding already quotes some.
-func quoteLogLines(d *diagnosis.Diagnosis, rule *rules.Diagnosis, failed []evidence.Outcome, result *diagnosis.Result, story *cluster.Story) {
+func quoteLogLines(d *diagnosis.Diagnosis, rule *rules.Diagnosis, failed []evidence.Outcome, result *diagnosis.Result,
+	story *cluster.Story) {
 	var quoted []diagnosis.Evidence
 	var previous *event.Match
 	count := 0

@@ -50,7 +50,8 @@ func (s *Story) Bootstraps() []*event.Match {
 				shown = m
 			case effect.Configured:
 				// After a restart, the member list of a controller that has stayed alone is the only trace.
-				if members := servers(m.Capture("servers")); shown == nil && len(members) == 1 && members[0].id == n.ID {
+				if members := servers(m.Capture("servers")); shown == nil && len(members) == 1 &&
+					members[0].id == n.ID {
 					shown = m
 				}
 			}
@@ -93,14 +94,17 @@ func (n *Node) waited() bool {
 			waits, member = false, false
 		case m.Effect == effect.Waiting:
 			waits = !member
-		case m.Effect == effect.BecameLeader, m.Effect == effect.BecameCandidate, m.Effect == effect.LogShort, m.Effect == effect.Replicating,
-			m.Effect == effect.BecameFollower && m.Capture("leader") != "", m.Effect == effect.SeesLeader, m.Effect == effect.Leads:
+		case m.Effect == effect.BecameLeader, m.Effect == effect.BecameCandidate, m.Effect == effect.LogShort,
+			m.Effect == effect.Replicating,
+			m.Effect == effect.BecameFollower &&
+				m.Capture("leader") != "", m.Effect == effect.SeesLeader, m.Effect == effect.Leads:
 			waits, member = false, true
 		}
 	}
 	if last := lastRun(n); waits && last != nil {
 		for _, st := range n.streams {
-			if l := len(st.applied); l > 0 && st.applied[l-1].index > ownIndex && !st.applied[l-1].at().Add(-n.Offset).Before(last.From) {
+			if l := len(st.applied); l > 0 && st.applied[l-1].index > ownIndex &&
+				!st.applied[l-1].at().Add(-n.Offset).Before(last.From) {
 				return false
 			}
 		}
@@ -126,7 +130,7 @@ func (n *Node) holding() holding {
 		case effect.Blank:
 			h = holding{blank: m}
 		case effect.Configured:
-			if len(servers(m.Capture("servers"))) > 0 && h.joined == nil && h.own == nil { // keep the earlier bootstrap line
+			if len(servers(m.Capture("servers"))) > 0 && h.joined == nil && h.own == nil {
 				h.own = m
 			}
 		case effect.LogShort, effect.BecameFollower:
@@ -146,7 +150,8 @@ func (s *Story) copied(n *Node, members []*Node) bool {
 		return false
 	}
 	for _, o := range members {
-		if has, known := o.lastIndex(o.Last); o.State == "leader" && known && has >= had && s.hadToDo(o, n) && !s.strangers(o, n) {
+		if has, known := o.lastIndex(o.Last); o.State == "leader" && known && has >= had && s.hadToDo(o, n) &&
+			!s.strangers(o, n) {
 			return true
 		}
 	}
@@ -190,7 +195,8 @@ func checkIDs(j *Node, members []*Node) diagnosis.Check {
 	}
 	for _, m := range members {
 		if m.ID == j.ID {
-			return cite(c.Problem("preflight-new-id", "%s and %s both have the ID %s.", j.Name, m.Name, j.ID), startOf(j))
+			return cite(c.Problem("preflight-new-id", "%s and %s both have the ID %s.", j.Name, m.Name, j.ID),
+				startOf(j))
 		}
 	}
 	return cite(c.OK("No other controller in the logs has the ID %s.", j.ID), startOf(j))
@@ -224,16 +230,19 @@ func checkVersions(j *Node, members []*Node) diagnosis.Check {
 	c := diagnosis.CheckVersion
 	known := slices.DeleteFunc(slices.Clone(members), func(m *Node) bool { return m.Version == "" })
 	if j.Version == "" || len(known) == 0 {
-		return c.Unknown("preflight-compare-versions", "The logs do not show the versions of both %s and a member.", j.Name)
+		return c.Unknown("preflight-compare-versions", "The logs do not show the versions of both %s and a member.",
+			j.Name)
 	}
 	for _, m := range known {
 		if m.Version != j.Version {
-			return cite(c.Problem("preflight-same-version", "%s runs %s, but %s runs %s. The cluster would become read-only.",
+			return cite(c.Problem("preflight-same-version",
+				"%s runs %s, but %s runs %s. The cluster would become read-only.",
 				j.Name, j.Version, m.Name, m.Version), startOf(j))
 		}
 	}
 	if j.Version == "v0.0.0" {
-		return cite(c.Unknown("preflight-compare-versions", "All controllers are local builds that report v0.0.0."), startOf(j))
+		return cite(c.Unknown("preflight-compare-versions", "All controllers are local builds that report v0.0.0."),
+			startOf(j))
 	}
 	return cite(c.OK("All controllers run %s.", j.Version), startOf(j))
 }
@@ -249,7 +258,8 @@ func (s *Story) checkAddress(j *Node, members []*Node) diagnosis.Check {
 	}
 	for _, m := range members {
 		if j.Address != "" && slices.Contains(m.Addresses, j.Address) {
-			return cite(c.Problem("preflight-new-address", "%s and %s both advertise %s.", j.Name, m.Name, j.Address), startOf(j))
+			return cite(c.Problem("preflight-new-address", "%s and %s both advertise %s.", j.Name, m.Name, j.Address),
+				startOf(j))
 		}
 	}
 	for _, m := range s.Matches {
@@ -263,7 +273,8 @@ func (s *Story) checkAddress(j *Node, members []*Node) diagnosis.Check {
 // meets returns a later connection to j from the node whose dial failed.
 func (s *Story) meets(failed *event.Match, j *Node) *event.Match {
 	for _, m := range s.Matches {
-		if m.Effect == effect.PeerConnected && m.Node == failed.Node && m.At.After(failed.At) && m.Capture("peer") == j.ID {
+		if m.Effect == effect.PeerConnected && m.Node == failed.Node && m.At.After(failed.At) &&
+			m.Capture("peer") == j.ID {
 			return m
 		}
 	}
@@ -274,7 +285,8 @@ func (s *Story) checkCertificates(j *Node) diagnosis.Check {
 	c := diagnosis.CheckCertificates
 	for _, m := range s.Matches {
 		if m.Effect == effect.Unreachable && m.Capture("why") == "certificate" {
-			return cite(c.Problem("preflight-diagnose", "%s rejected the certificate at %s.", m.Node, m.Capture("address")), m)
+			return cite(c.Problem("preflight-diagnose", "%s rejected the certificate at %s.", m.Node,
+				m.Capture("address")), m)
 		}
 	}
 	for _, m := range s.Matches {
@@ -282,7 +294,8 @@ func (s *Story) checkCertificates(j *Node) diagnosis.Check {
 			return cite(c.OK("A TLS handshake between %s and a peer has succeeded.", j.Name), m)
 		}
 	}
-	return c.Unknown("preflight-provide-files", "The logs do not show whether %s and the members trust each other.", j.Name)
+	return c.Unknown("preflight-provide-files", "The logs do not show whether %s and the members trust each other.",
+		j.Name)
 }
 
 func (s *Story) checkHealth(members []*Node) diagnosis.Check {

@@ -3,17 +3,22 @@ package cluster
 import "testing"
 
 func TestPreflight_PicksOnlyAWaitingController(t *testing.T) {
-	founder := []string{"a 0 started id=ctrl1", "a 1 founded", "a 2 became-leader", "a 3 waiting"} // it says so until it has an administrator
+	founder := []string{"a 0 started id=ctrl1", "a 1 founded", "a 2 became-leader",
+		"a 3 waiting"} // it says so until it has an administrator
 	for _, x := range []struct {
 		name, want string
 		lines      []string
 	}{
 		{"a founder", "", founder},
-		{"a founder of its own cluster beside it", "", append([]string{"c 0 started id=ctrl3", "c 1 founded", "c 2 became-leader"}, founder...)},
-		{"a member", "", append([]string{"b 0 started id=ctrl2", "b 1 blank", "b 2 waiting", "b 3 became-follower leader=ctrl1"}, founder...)},
+		{"a founder of its own cluster beside it", "",
+			append([]string{"c 0 started id=ctrl3", "c 1 founded", "c 2 became-leader"}, founder...)},
+		{"a member", "", append([]string{"b 0 started id=ctrl2", "b 1 blank", "b 2 waiting",
+			"b 3 became-follower leader=ctrl1"}, founder...)},
 		{"one that waits", "ctrl2", append([]string{"b 0 started id=ctrl2", "b 1 blank", "b 2 waiting"}, founder...)},
-		{"one that waited and was stopped", "ctrl2", append([]string{"b 0 started id=ctrl2", "b 1 blank", "b 2 waiting", "b 9 stopping"}, founder...)},
-		{"a member that was emptied and waits", "ctrl2", append([]string{"b 0 started id=ctrl2", "b 1 configured servers={Suffrage:Voter~ID:ctrl2~Address:x}", "b 5 stopped",
+		{"one that waited and was stopped", "ctrl2",
+			append([]string{"b 0 started id=ctrl2", "b 1 blank", "b 2 waiting", "b 9 stopping"}, founder...)},
+		{"a member that was emptied and waits", "ctrl2", append([]string{"b 0 started id=ctrl2",
+			"b 1 configured servers={Suffrage:Voter~ID:ctrl2~Address:x}", "b 5 stopped",
 			"b 6 started id=ctrl2", "b 7 blank", "b 8 waiting"}, founder...)},
 	} {
 		joiner, checks := story(x.lines...).Preflight("")
@@ -29,14 +34,17 @@ func TestPreflight_PicksOnlyAWaitingController(t *testing.T) {
 // A former member must be reset before it rejoins, unless it may hold the only copy of some data.
 func TestPreflight_AdvisesResetOnlyIfTheLeaderHasTheData(t *testing.T) {
 	both := "servers={Suffrage:Voter~ID:ctrl1~Address:tls:a:1}{Suffrage:Voter~ID:ctrl2~Address:tls:b:1}"
-	old := []string{"b 0 started id=ctrl2", "b 1 configured " + both, "b 2 applied index=40 type=Create", "b 3 applied index=41 type=Update", "b 4 became-follower leader=ctrl1"}
-	leader := []string{"a 0 started id=ctrl1", "a 1 configured " + both, "a 2 applied index=40 type=Create", "a 3 applied index=41 type=Update", "a 4 became-leader"}
+	old := []string{"b 0 started id=ctrl2", "b 1 configured " + both, "b 2 applied index=40 type=Create",
+		"b 3 applied index=41 type=Update", "b 4 became-follower leader=ctrl1"}
+	leader := []string{"a 0 started id=ctrl1", "a 1 configured " + both, "a 2 applied index=40 type=Create",
+		"a 3 applied index=41 type=Update", "a 4 became-leader"}
 	for _, x := range []struct {
 		name, want string
 		lines      []string
 	}{
 		{"the leader has all", "preflight-reset-member", append(append([]string{}, old...), leader...)},
-		{"the leader lacks the last change", "preflight-keep-data", append(append([]string{}, old...), "a 0 started id=ctrl1", "a 1 configured "+both, "a 2 applied index=40 type=Create", "a 4 became-leader")},
+		{"the leader lacks the last change", "preflight-keep-data", append(append([]string{}, old...),
+			"a 0 started id=ctrl1", "a 1 configured "+both, "a 2 applied index=40 type=Create", "a 4 became-leader")},
 		{"nobody leads", "preflight-keep-data", append(append([]string{}, old...), leader[:4]...)},
 		{"no other log is here", "preflight-keep-data", old},
 		{"it founded a cluster", "preflight-keep-data", append([]string{"b 1 founded"}, append(old, leader...)...)},
@@ -56,9 +64,11 @@ func TestBootstraps(t *testing.T) {
 		want  int
 	}{
 		{"both bootstrapped", []string{"b 0 started id=ctrl2", "b 1 blank", "b 2 founded"}, 2},
-		{"restarted alone", []string{"b 0 started id=ctrl2", "b 1 configured servers={Suffrage:Voter~ID:ctrl2~Address:x}"}, 2},
+		{"restarted alone", []string{"b 0 started id=ctrl2",
+			"b 1 configured servers={Suffrage:Voter~ID:ctrl2~Address:x}"}, 2},
 		{"reset afterward", []string{"b 0 started id=ctrl2", "b 1 founded", "b 5 started id=ctrl2", "b 6 blank"}, 1},
-		{"elected later", []string{"b 0 started id=ctrl2", "b 1 blank", "b 4 became-follower leader=ctrl1", "b 9 became-leader"}, 1},
+		{"elected later", []string{"b 0 started id=ctrl2", "b 1 blank", "b 4 became-follower leader=ctrl1",
+			"b 9 became-leader"}, 1},
 	} {
 		if got := story(append(test.lines, first...)...).Bootstraps(); len(got) != test.want {
 			t.Errorf("%s: got %d bootstrapped controllers, want %d", test.name, len(got), test.want)

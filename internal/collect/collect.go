@@ -83,7 +83,8 @@ func (o *Options) Validate() error {
 		}
 	}
 	for _, config := range o.Configs {
-		if !strings.HasPrefix(config, "/") || !strings.HasSuffix(config, ".yml") && !strings.HasSuffix(config, ".yaml") {
+		if !strings.HasPrefix(config, "/") || !strings.HasSuffix(config, ".yml") &&
+			!strings.HasSuffix(config, ".yaml") {
 			return fmt.Errorf("--config %q: want the absolute path of a .yml or .yaml file", config)
 		}
 	}

@@ -34,14 +34,16 @@ func TestRun_RealSSHAndJournal(t *testing.T) {
 
 	c.wantMissed(t, "anything", "Connection refused", true)
 	c.wantMissed(t, "pki/both.pem", "private key file", false)
-	for _, name := range []string{"config.yml", "members.txt", "edge-routers.json", "_pki/combined.pem", "pki/a b_.pem"} {
+	for _, name := range []string{"config.yml", "members.txt", "edge-routers.json", "_pki/combined.pem",
+		"pki/a b_.pem"} {
 		c.file(t, name)
 	}
 	log := c.file(t, "ctrl2/ziti-controller/ziti-controller.log")
 	if got, want := strings.Count(log, "\n"), strings.Count(sampleLog(t, "ctrl2"), "\n"); got != want {
 		t.Errorf("the log has %d lines, want %d", got, want)
 	}
-	if opened := machines["ctrl1"].read("opened"); strings.Contains(opened, "both.pem") || strings.Contains(opened, ".env") {
+	if opened := machines["ctrl1"].read("opened"); strings.Contains(opened, "both.pem") ||
+		strings.Contains(opened, ".env") {
 		t.Errorf("a key or environment file was opened:\n%s", opened)
 	}
 	if got := c.Manifest.Versions["ctrl1/ziti-controller"]; got != "v1.1.9" {
@@ -69,7 +71,8 @@ func TestQuote_ShellSeesTheSameWords(t *testing.T) {
 
 func TestOptions_RejectsUnsafeNames(t *testing.T) {
 	for _, opt := range []Options{
-		{Hosts: []string{"-oProxyCommand=x"}}, {Hosts: []string{"a;b"}}, {Hosts: []string{"a b"}}, {Hosts: []string{""}},
+		{Hosts: []string{"-oProxyCommand=x"}}, {Hosts: []string{"a;b"}}, {Hosts: []string{"a b"}},
+		{Hosts: []string{""}},
 		{Kube: true, Namespace: "--raw"}, {Kube: true, Context: "$(x)"}, {Namespace: "ziti"},
 		{Configs: []string{"-n.yml"}}, {Configs: []string{"/etc/ziti/server.key"}},
 	} {
@@ -99,7 +102,8 @@ func TestRun_PermissionDenied(t *testing.T) {
 	c.wantMissed(t, "combined.pem", "try --sudo", false)
 	c.file(t, "members.txt")
 	result := c.diagnose(t)
-	limited := slices.ContainsFunc(result.NotAssessable, func(u diagnosis.Unassessed) bool { return u.ID == diagnosis.NotCollected })
+	limited := slices.ContainsFunc(result.NotAssessable,
+		func(u diagnosis.Unassessed) bool { return u.ID == diagnosis.NotCollected })
 	if result.Verdict != diagnosis.NotAssessable || !limited {
 		t.Errorf("verdict = %s, limits = %+v", result.Verdict, result.NotAssessable)
 	}
@@ -134,7 +138,8 @@ func TestRun_HungCommandDoesNotStopTheRest(t *testing.T) {
 	}
 	m := newMachine(t).local()
 	m.controller(packageConfig, "ctrl1")
-	m.program("journalctl", `case "$1" in *controller*) trap "" TERM; printf 'complete\npartial'; `+require(t, "sleep")+` 1000 ;; esac`)
+	m.program("journalctl", `case "$1" in *controller*) trap "" TERM; printf 'complete\npartial'; `+require(t,
+		"sleep")+` 1000 ;; esac`)
 	c := collect(t, Options{Timeout: 3 * time.Second})
 	c.wantMissed(t, "the log", "timed out", true)
 	c.file(t, "config.yml")
@@ -152,7 +157,8 @@ func TestRun_LargeLogKeepsTheLatestLines(t *testing.T) {
 	m.journal("ctrl1", log.String())
 	c := collect(t, Options{MaxLogBytes: 10_000})
 	c.wantMissed(t, "the log", "--max-log", true)
-	if got := c.file(t, "ziti-controller.log"); len(got) > 10_000 || len(got) < 5_000 || !strings.Contains(got, "line 499") {
+	if got := c.file(t, "ziti-controller.log"); len(got) > 10_000 || len(got) < 5_000 ||
+		!strings.Contains(got, "line 499") {
 		t.Errorf("kept %d bytes:\n%s", len(got), got)
 	}
 }
@@ -177,7 +183,8 @@ func TestRun_Containers(t *testing.T) {
 	m.write("one", sampleLog(t, "ctrl1"))
 	m.write("two", sampleLog(t, "ctrl2"))
 	m.program("docker", `case "$1" in
-ps) printf '%s\n' "one openziti/ziti-controller:1.1.9 running" "two registry.example:5000/openziti/ziti-controller exited" \
+ps) printf '%s\n' "one openziti/ziti-controller:1.1.9 running" \
+  "two registry.example:5000/openziti/ziti-controller exited" \
   "--privileged openziti/ziti-router running" "db postgres:16 running" "gone openziti/ziti-host running" ;;
 logs) [ "$4" != gone ] || { echo "Error response from daemon: No such container: gone" >&2; exit 1; }; show "$4" >&2 ;;
 exec) [ "$2" = one ] && shift 2 && exec "$@" ;;
@@ -185,7 +192,8 @@ cp) exec `+require(t, "tar")+` -cf - -C "$ROOT" ".${2#two:}" ;;
 esac`)
 	m.program("podman", `exec docker "$@"`)
 	c := collect(t, Options{})
-	for _, name := range []string{"docker/one/one.log", "docker/one/members.txt", "docker/two/config.yml", "two/certs/ziti-controller/_pki/combined.pem"} {
+	for _, name := range []string{"docker/one/one.log", "docker/one/members.txt", "docker/two/config.yml",
+		"two/certs/ziti-controller/_pki/combined.pem"} {
 		c.file(t, name)
 	}
 	c.wantMissed(t, "a container", "not valid", true)
@@ -204,13 +212,15 @@ esac`)
 func kubeMachine(t *testing.T) *machine {
 	m := newMachine(t).local()
 	m.controller("/etc/ziti/ziti-controller.yaml", "ctrl1")
-	log := "[pod/ctrl1-0/ziti-controller] " + strings.ReplaceAll(strings.TrimSpace(sampleLog(t, "ctrl1")), "\n", "\n[pod/ctrl1-0/ziti-controller] ")
+	log := "[pod/ctrl1-0/ziti-controller] " + strings.ReplaceAll(strings.TrimSpace(sampleLog(t, "ctrl1")), "\n",
+		"\n[pod/ctrl1-0/ziti-controller] ")
 	lines := strings.SplitAfter(log+"\n", "\n")
 	m.write("previous", strings.Join(lines[:20], ""))
 	m.write("current", strings.Join(lines[20:], ""))
 	m.write("pods", `{"items": [
 {"metadata": {"name": "ctrl1-0"},
- "spec": {"containers": [{"name": "proxy"}, {"name": "ziti-controller", "env": [{"name": "ZITI_PWD", "value": "hush"}]}]},
+ "spec": {"containers": [{"name": "proxy"},
+  {"name": "ziti-controller", "env": [{"name": "ZITI_PWD", "value": "hush"}]}]},
  "status": {"containerStatuses": [{"name": "ziti-controller", "restartCount": 2, "state": {"running": {}}}]}},
 {"metadata": {"name": "router-0"}, "spec": {"containers": [{"name": "ziti-router"}]},
  "status": {"containerStatuses": [{"name": "ziti-router", "state": {"waiting": {"reason": "ContainerCreating"}}}]}},
@@ -229,7 +239,8 @@ esac`)
 func TestRun_Kubernetes(t *testing.T) {
 	m := kubeMachine(t)
 	c := collect(t, Options{Kube: true, Namespace: "ziti"})
-	for _, name := range []string{"ctrl1-0.log", "ctrl1-0.log.1", "ctrl1-0/ziti-controller.yaml", "ctrl1-0/members.txt"} {
+	for _, name := range []string{"ctrl1-0.log", "ctrl1-0.log.1", "ctrl1-0/ziti-controller.yaml",
+		"ctrl1-0/members.txt"} {
 		c.file(t, name)
 	}
 	c.wantMissed(t, "the log", "waiting to start", true)
@@ -266,7 +277,8 @@ func TestWriteArchive_FullDisk(t *testing.T) {
 	}
 	defer full.Close()
 	kubeMachine(t)
-	if err := collect(t, Options{Kube: true, Namespace: "ziti"}).WriteArchive(t.Context(), full); !errors.Is(err, syscall.ENOSPC) {
+	if err := collect(t, Options{Kube: true, Namespace: "ziti"}).WriteArchive(t.Context(), full); !errors.Is(err,
+		syscall.ENOSPC) {
 		t.Errorf("error = %v", err)
 	}
 }
@@ -274,8 +286,9 @@ func TestWriteArchive_FullDisk(t *testing.T) {
 func TestParseSince(t *testing.T) {
 	now := time.Date(2026, 3, 2, 12, 0, 0, 0, time.UTC)
 	for text, want := range map[string]time.Duration{
-		"90m": 90 * time.Minute, "2d": 48 * time.Hour, "2026-03-02 11:30": 30 * time.Minute, "2026-03-02T12:00:00+01:00": time.Hour,
-		"yesterday": 0,
+		"90m": 90 * time.Minute, "2d": 48 * time.Hour, "2026-03-02 11:30": 30 * time.Minute,
+		"2026-03-02T12:00:00+01:00": time.Hour,
+		"yesterday":                 0,
 	} {
 		if got, err := ParseSince(text, now); got != want || (err != nil) != (want == 0) {
 			t.Errorf("%s: got %v, %v", text, got, err)

@@ -137,7 +137,8 @@ func exitStatus(err error) int {
 }
 
 var (
-	deniedMessage  = regexp.MustCompile(`(?i)permission denied($|[^(]{2})|not permitted|insufficient permissions|not seeing messages`)
+	deniedMessage = regexp.MustCompile(
+		`(?i)permission denied($|[^(]{2})|not permitted|insufficient permissions|not seeing messages`)
 	missingCommand = regexp.MustCompile(`(?i)command not found|executable file not found`)
 )
 

@@ -103,7 +103,8 @@ func (m *machine) journal(hostname, log string) {
 			at.UnixMicro(), i+1, 1, hostname, line)
 	}
 	m.write("journal/export", export.String())
-	convert := exec.Command(require(m.t, "systemd-journal-remote"), "--output="+m.path("journal/system.journal"), m.path("journal/export"))
+	convert := exec.Command(require(m.t, "systemd-journal-remote"), "--output="+m.path("journal/system.journal"),
+		m.path("journal/export"))
 	if out, err := convert.CombinedOutput(); err != nil {
 		m.t.Fatalf("%v\n%s", err, out)
 	}
@@ -132,8 +133,9 @@ events: {q: {handler: {url: "amqp://user:hush2@broker"}}} # hush3
 `, "NAME", name))
 	key := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
 	template := &x509.Certificate{
-		SerialNumber: big.NewInt(1), Subject: pkix.Name{CommonName: name}, NotAfter: time.Date(2200, 1, 1, 0, 0, 0, 0, time.UTC),
-		URIs: []*url.URL{{Scheme: "spiffe", Host: "example", Path: "/controller/" + name}},
+		SerialNumber: big.NewInt(1), Subject: pkix.Name{CommonName: name},
+		NotAfter: time.Date(2200, 1, 1, 0, 0, 0, 0, time.UTC),
+		URIs:     []*url.URL{{Scheme: "spiffe", Host: "example", Path: "/controller/" + name}},
 	}
 	der, err := x509.CreateCertificate(nil, template, template, key.Public(), key)
 	if err != nil {
@@ -195,8 +197,10 @@ func startSSH(t *testing.T, machines map[string]*machine) (config string) {
 			continue
 		}
 		m.program("login", `cd "$ROOT"; PATH="$ROOT/bin"; eval "$SSH_ORIGINAL_COMMAND"`)
-		m.write("sshd_config", fmt.Sprintf("ListenAddress 127.0.0.1:%d\nHostKey %s\nAuthorizedKeysFile %[2]s.pub\nStrictModes no\n"+
-			"PasswordAuthentication no\nKbdInteractiveAuthentication no\nPidFile none\nForceCommand %s\n", port, key, m.path("bin/login")))
+		m.write("sshd_config", fmt.Sprintf("ListenAddress 127.0.0.1:%d\nHostKey %s\n"+
+			"AuthorizedKeysFile %[2]s.pub\nStrictModes no\n"+
+			"PasswordAuthentication no\nKbdInteractiveAuthentication no\nPidFile none\nForceCommand %s\n", port, key,
+			m.path("bin/login")))
 		server := exec.Command(sshd, "-D", "-e", "-f", m.path("sshd_config"))
 		stderr, _ := server.StderrPipe()
 		if err := server.Start(); err != nil {
@@ -217,7 +221,8 @@ func startSSH(t *testing.T, machines map[string]*machine) (config string) {
 			t.Fatalf("sshd did not start: %s", line)
 		}
 	}
-	client.write("config", fmt.Sprintf("%sHost *\n  HostName 127.0.0.1\n  IdentityFile %s\n  IdentitiesOnly yes\n  IdentityAgent none\n"+
+	client.write("config", fmt.Sprintf("%sHost *\n  HostName 127.0.0.1\n"+
+		"  IdentityFile %s\n  IdentitiesOnly yes\n  IdentityAgent none\n"+
 		"  HostKeyAlias test\n  UserKnownHostsFile %s\n", &text, key, client.path("known_hosts")))
 	client.write("known_hosts", "test "+client.read("key.pub"))
 	return client.path("config")

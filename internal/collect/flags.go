@@ -19,7 +19,8 @@ func ParseSince(text string, now time.Time) (time.Duration, error) {
 			return time.Duration(days) * 24 * time.Hour, nil
 		}
 	}
-	for _, layout := range []string{time.RFC3339, time.DateTime, "2006-01-02 15:04", "2006-01-02T15:04", time.DateOnly} {
+	for _, layout := range []string{time.RFC3339, time.DateTime, "2006-01-02 15:04", "2006-01-02T15:04",
+		time.DateOnly} {
 		if t, err := time.Parse(layout, text); err == nil {
 			return now.Sub(t), nil
 		}

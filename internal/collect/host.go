@@ -205,10 +205,12 @@ func (h *host) findContainers(ctx context.Context, engine string, seen map[strin
 		name, _, _ := strings.Cut(fields[0], ",") // linked containers have several names
 		switch {
 		case !validName.MatchString(name) || strings.ContainsAny(name, "/:"):
-			h.miss(ctx, evidence.Missed{Target: h.name, What: "a container", Reason: "its name is not valid", Required: true})
+			h.miss(ctx, evidence.Missed{Target: h.name, What: "a container", Reason: "its name is not valid",
+				Required: true})
 		case !seen[name]:
 			seen[name] = true
-			containers = append(containers, h.container(engine, name, programOf(fields[1]), strings.EqualFold(fields[2], "running")))
+			containers = append(containers,
+				h.container(engine, name, programOf(fields[1]), strings.EqualFold(fields[2], "running")))
 		}
 	}
 	return containers, nil

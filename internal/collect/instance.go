@@ -74,7 +74,8 @@ func (in *instance) collectLog(ctx context.Context, source logSource) (found boo
 		if data, _, err = in.spool(ctx, cmd); err == nil || errors.Is(err, errTooLarge) {
 			in.miss(ctx, evidence.Missed{
 				Target: in.dir, What: "all of " + source.what, Command: cmd.String(), Required: true,
-				Reason: "it exceeds " + formatSize(in.MaxLogBytes) + ", so only the latest lines were kept; raise --max-log",
+				Reason: "it exceeds " + formatSize(in.MaxLogBytes) +
+					", so only the latest lines were kept; raise --max-log",
 			})
 			err = nil
 		}
@@ -165,7 +166,8 @@ func (in *instance) collectEvidence(ctx context.Context) error {
 	in.progress(in.dir, "collected the configuration")
 	certificates, keys := config.CertificatePaths()
 	for _, name := range keys {
-		in.miss(ctx, evidence.Missed{Target: in.dir, What: name, Reason: "it is a private key file, which is never read"})
+		in.miss(ctx, evidence.Missed{Target: in.dir, What: name,
+			Reason: "it is a private key file, which is never read"})
 	}
 	for _, name := range certificates {
 		in.collectCertificate(ctx, name)

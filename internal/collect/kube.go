@@ -71,7 +71,8 @@ func (c *collector) findPods(ctx context.Context) []*instance {
 			in := c.podInstance(p)
 			switch {
 			case in == nil:
-				c.miss(ctx, evidence.Missed{Target: target, What: "a pod", Reason: "its name is not valid", Required: true})
+				c.miss(ctx, evidence.Missed{Target: target, What: "a pod", Reason: "its name is not valid",
+					Required: true})
 			case !slices.ContainsFunc(instances, func(other *instance) bool { return other.dir == in.dir }):
 				instances = append(instances, in)
 			}

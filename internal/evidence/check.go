@@ -199,7 +199,8 @@ func (r *Report) logOf(n *Node) *diagnosis.Node {
 		func(l *diagnosis.Node) bool {
 			// One configuration and one log in a directory belong together, unless they contradict each other.
 			unnamed := r.set.inCollection(n.Source) || genericName().MatchString(stem(n.Source))
-			return alone && (l.ID == "" || n.ID == "" || l.ID == n.ID) && (l.Address == "" || n.Advertise.host() == "") &&
+			return alone && (l.ID == "" || n.ID == "" || l.ID == n.ID) &&
+				(l.Address == "" || n.Advertise.host() == "") &&
 				slices.ContainsFunc(l.Sources, func(s string) bool {
 					return dirOf(s) == dirOf(n.Source) && (unnamed || genericName().MatchString(stem(s)))
 				})

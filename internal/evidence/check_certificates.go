@@ -27,7 +27,8 @@ func (id *Identity) chains() []presented {
 			chains = append(chains, presented{l, "server", id.CA.certificates()})
 		}
 	}
-	if leaf := id.Client.leaf(); leaf != nil && (id.Server.leaf() == nil || id.Server.leaf().Fingerprint != leaf.Fingerprint) {
+	if leaf := id.Client.leaf(); leaf != nil &&
+		(id.Server.leaf() == nil || id.Server.leaf().Fingerprint != leaf.Fingerprint) {
 		chains = append(chains, presented{id.Client, "client", id.CA.certificates()})
 	}
 	return chains
@@ -183,7 +184,8 @@ func (r *Report) checkSANs(n *Node, id *Identity) {
 	o.Cited = append(o.Cited, citeCertificate(leaf, n.Name, "SANs="+strings.Join(leaf.Hosts, ", ")))
 	if len(uncovered) > 0 {
 		o.Mentions = append(o.Mentions, uncovered...)
-		o.fail("host", textutil.And(uncovered), "file", leaf.file(), "sans", textutil.And(leaf.Hosts), "path", id.Server.absolutePath())
+		o.fail("host", textutil.And(uncovered), "file", leaf.file(), "sans", textutil.And(leaf.Hosts), "path",
+			id.Server.absolutePath())
 	}
 	r.add(o)
 }
@@ -216,7 +218,8 @@ func (r *Report) checkSPIFFEID(n *Node) {
 // peers returns the other clustered controllers, except those that the member lists place in another cluster.
 func (r *Report) peers(n *Node) []*Node {
 	return slices.DeleteFunc(slices.Clone(r.Nodes), func(p *Node) bool {
-		if p == n || !n.clustered() || !p.clustered() || p.Advertise.Value == n.Advertise.Value && !n.Advertise.variable() {
+		if p == n || !n.clustered() || !p.clustered() || p.Advertise.Value == n.Advertise.Value &&
+			!n.Advertise.variable() {
 			return true
 		}
 		together := func(l *MemberList) bool { return l.find(n.is) != nil && l.find(p.is) != nil }
@@ -244,7 +247,8 @@ func (r *Report) checkDuplicateIDs() {
 			}
 			o := n.outcome(DuplicateID, p.citeID(), p.cite(p.Advertise), n.citeID(), n.cite(n.Advertise))
 			o.Nodes = append(o.Nodes, p.Name)
-			o.fail("shared", n.meshID(), "other", p.Name, "address", n.Advertise.Value, "other-address", p.Advertise.Value)
+			o.fail("shared", n.meshID(), "other", p.Name, "address", n.Advertise.Value, "other-address",
+				p.Advertise.Value)
 			r.add(o)
 			break
 		}
@@ -327,7 +331,8 @@ func (r *Report) checkTrustWithoutConfigs() {
 		// A controller can also have a web certificate under another root, so prefer a chain that reaches a bundle.
 		trusted := slices.IndexFunc(chains[id], func(chain *certificateFile) bool {
 			return slices.ContainsFunc(bundles, func(bundle *certificateFile) bool {
-				return pathToAnchor(leafOf(chain.Certificates), chain.Certificates, bundle.Certificates, anyCertificate) != nil
+				return pathToAnchor(leafOf(chain.Certificates), chain.Certificates, bundle.Certificates,
+					anyCertificate) != nil
 			})
 		})
 		anchored = anchored || trusted >= 0
@@ -341,7 +346,8 @@ func (r *Report) checkTrustWithoutConfigs() {
 			identity.CA = &Location{Certificates: own.Certificates}
 		}
 		inferred.Nodes = append(inferred.Nodes, &Node{Name: id, ID: id, Config: &Config{
-			Kind: diagnosis.Controller, Cluster: &ClusterSection{}, Advertise: Setting{Value: id}, Identities: []*Identity{identity},
+			Kind: diagnosis.Controller, Cluster: &ClusterSection{}, Advertise: Setting{Value: id},
+			Identities: []*Identity{identity},
 		}})
 	}
 	if anchored {
@@ -360,7 +366,8 @@ func (n *Node) verifyChains(verifiers []*Node) (o Outcome, rejecting []*Node) {
 			if (v.Kind == diagnosis.Controller || chain.role == "server") &&
 				pathToAnchor(leaf, chain.Certificates, bundle, anyCertificate) == nil {
 				rejecting, names = append(rejecting, v), append(names, v.Name)
-				o.Cited = append(o.Cited, citeCertificate(bundle[0], v.Name, "(first of "+strconv.Itoa(len(bundle))+" in the CA bundle)"))
+				o.Cited = append(o.Cited,
+					citeCertificate(bundle[0], v.Name, "(first of "+strconv.Itoa(len(bundle))+" in the CA bundle)"))
 			}
 		}
 		if len(rejecting) == 0 {

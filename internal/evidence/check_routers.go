@@ -22,7 +22,8 @@ func (r *Report) checkFingerprints() {
 	}
 	for _, file := range r.set.certificates {
 		// Without a configuration, a client certificate is recognized by having no DNS or IP SANs.
-		if leaf := leafOf(file.Certificates); !file.Used && !leaf.CA && len(leaf.Hosts) == 0 && nodes[leaf.CommonName] == nil {
+		if leaf := leafOf(file.Certificates); !file.Used && !leaf.CA && len(leaf.Hosts) == 0 &&
+			nodes[leaf.CommonName] == nil {
 			clients[leaf.CommonName] = append(clients[leaf.CommonName], leaf)
 		}
 	}
@@ -35,11 +36,13 @@ func (r *Report) checkFingerprints() {
 		if n := nodes[router.ID]; n != nil {
 			name = n.Name
 		}
-		o := Outcome{Check: Fingerprint, Nodes: []string{name}, Mentions: []string{router.ID, router.Name}, Cited: []Citation{
-			citeCertificate(leaves[0], name, "SHA-1 fingerprint="+leaves[0].Fingerprint),
-			{router.Position, KindRouters, name, "id=" + router.ID + " fingerprint=" + router.Fingerprints[0]},
-		}}
-		if !slices.ContainsFunc(leaves, func(c *Certificate) bool { return slices.Contains(router.Fingerprints, c.Fingerprint) }) {
+		o := Outcome{Check: Fingerprint, Nodes: []string{name}, Mentions: []string{router.ID, router.Name},
+			Cited: []Citation{
+				citeCertificate(leaves[0], name, "SHA-1 fingerprint="+leaves[0].Fingerprint),
+				{router.Position, KindRouters, name, "id=" + router.ID + " fingerprint=" + router.Fingerprints[0]},
+			}}
+		if !slices.ContainsFunc(leaves,
+			func(c *Certificate) bool { return slices.Contains(router.Fingerprints, c.Fingerprint) }) {
 			o.fail("node", name, "router", router.Name, "id", router.ID, "file", leaves[0].file())
 		}
 		r.add(o)
@@ -84,7 +87,8 @@ func (r *Report) offlineRouters(routerIDs []string, terminators []Terminator) Ou
 	for _, id := range routerIDs {
 		router, _ := r.set.routers.get(id)
 		o.Nodes, o.Mentions = append(o.Nodes, router.Name), append(o.Mentions, id, router.Name)
-		o.Cited = append(o.Cited, Citation{router.Position, KindRouters, router.Name, "name=" + router.Name + " isOnline=false"})
+		o.Cited = append(o.Cited, Citation{router.Position, KindRouters, router.Name,
+			"name=" + router.Name + " isOnline=false"})
 	}
 	slices.SortFunc(terminators, func(a, b Terminator) int { return strings.Compare(a.ServiceName, b.ServiceName) })
 	var services []string

@@ -1,6 +1,7 @@
 package evidence_test
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -21,16 +22,19 @@ type checkCase struct {
 const withDB = "db: /srv/ziti/old.db\nidentity:"
 
 func memberCases() []checkCase {
-	leaderElected := files{"east.log": logLine("info", "entering leader state", `"leader":"Node at tls:east:6262 [Leader]",`)}
+	leaderElected := files{"east.log": logLine("info", "entering leader state",
+		`"leader":"Node at tls:east:6262 [Leader]",`)}
 	return []checkCase{
-		{"two leaders", files{"a.txt": members("east leader", "west nonvoter"), "b.txt": members("west leader", "east nonvoter")},
+		{"two leaders", files{"a.txt": members("east leader", "west nonvoter"),
+			"b.txt": members("west leader", "east nonvoter")},
 			evidence.SeparateClusters, "west"},
 		{"unrelated clusters", files{"a.txt": members("east leader"), "b.txt": members("west leader")}, "", ""},
 		{"unrelated clusters with the same IDs", files{
 			"a.txt": members("east leader", "west"),
 			"b.txt": strings.ReplaceAll(members("east", "north leader"), "quarry", "staging"),
 		}, "", ""},
-		{"only the leader differs", files{"a.txt": members("east leader", "west"), "b.txt": members("east", "west leader")}, "", ""},
+		{"only the leader differs", files{"a.txt": members("east leader", "west"),
+			"b.txt": members("east", "west leader")}, "", ""},
 
 		{"voter down in the leader's list", files{"east-members.txt": members("east leader", "west", "north down")},
 			evidence.VoterDisconnected, "north"},
@@ -41,11 +45,13 @@ func memberCases() []checkCase {
 		{"list named after two members", files{"east-west.txt": members("east leader", "west", "north down")}, "", ""},
 		{"non-voter down", files{"east.txt": members("east leader", "west", "north nonvoter down")}, "", ""},
 
-		{"mixed versions", files{"m.txt": members("east leader v1.6.9", "west v1.6.12")}, evidence.MixedVersions, "west"},
+		{"mixed versions", files{"m.txt": members("east leader v1.6.9", "west v1.6.12")}, evidence.MixedVersions,
+			"west"},
 		{"no leader", files{"m.txt": members("east", "west down", "north down")}, evidence.NoLeader, "east"},
-		{"no leader, as JSON", files{"m.json": `{"data":[{"address":"tls:a:1","connected":true,"id":"east","leader":false,` +
-			`"version":"v1.1.9","voter":true}]}` + "\n╭──╮\n╰──╯\n"}, evidence.NoLeader, "east"},
-		{"logs show an election", leaderElected.with(files{"m.txt": members("east", "west down", "north down")}), "", ""},
+		{"no leader, as JSON", files{"m.json": `{"data":[{"address":"tls:a:1","connected":true,` +
+			`"id":"east","leader":false,"version":"v1.1.9","voter":true}]}` + "\n╭──╮\n╰──╯\n"}, evidence.NoLeader, "east"},
+		{"logs show an election", leaderElected.with(files{"m.txt": members("east", "west down", "north down")}), "",
+			""},
 		{"uninitialized controller", files{"west.txt": members()}, "", ""},
 	}
 }
@@ -54,31 +60,41 @@ func configCases() []checkCase {
 	east, west := controllerConfig("east"), controllerConfig("west")
 	raft := west.edit("west.yml", "cluster:\n", "raft:\n")
 	split := func(version string) files {
-		return files{"east.txt": members("east leader "+version, "west nonvoter "+version), "west.txt": members("west leader " + version)}
+		return files{"east.txt": members("east leader "+version, "west nonvoter "+version),
+			"west.txt": members("west leader " + version)}
 	}
 	return []checkCase{
-		{"joining controller has db", west.edit("west.yml", "identity:", withDB).with(refusedJoin), evidence.SelfBootstrap, "west"},
-		{"minClusterSize 1", raft.edit("west.yml", "raft:\n", "raft:\n  minClusterSize: 1\n").with(refusedJoin), evidence.SelfBootstrap, "west"},
+		{"joining controller has db", west.edit("west.yml", "identity:", withDB).with(refusedJoin),
+			evidence.SelfBootstrap, "west"},
+		{"minClusterSize 1", raft.edit("west.yml", "raft:\n", "raft:\n  minClusterSize: 1\n").with(refusedJoin),
+			evidence.SelfBootstrap, "west"},
 		{"minClusterSize unset in 1.1", raft.with(split("v1.1.9")), evidence.SelfBootstrap, "west"},
-		{"minClusterSize 3", raft.edit("west.yml", "raft:\n", "raft:\n  minClusterSize: 3\n").with(refusedJoin), "", ""},
+		{"minClusterSize 3", raft.edit("west.yml", "raft:\n", "raft:\n  minClusterSize: 3\n").with(refusedJoin), "",
+			""},
 		{"first controller has db", east.edit("east.yml", "identity:", withDB).with(west, refusedJoin), "", ""},
 		{"established member has db", west.edit("west.yml", "identity:", withDB).with(refusedJoin,
 			files{"m.txt": members("north leader", "west")}), "", ""},
 		{"db without a failed join", west.edit("west.yml", "identity:", withDB), "", ""},
 
-		{"raft section in 1.6", raft.with(files{"m.txt": members("east leader", "west")}), evidence.SectionIgnored, "west"},
-		{"cluster section and db in 1.3", west.edit("west.yml", "identity:", withDB).with(files{"m.txt": members("west leader v1.3.3")}),
+		{"raft section in 1.6", raft.with(files{"m.txt": members("east leader", "west")}), evidence.SectionIgnored,
+			"west"},
+		{"cluster section and db in 1.3",
+			west.edit("west.yml", "identity:", withDB).with(files{"m.txt": members("west leader v1.3.3")}),
 			evidence.SectionIgnored, "west"},
 		{"raft section, version unknown", raft, "", ""},
 		{"raft section in a local build", raft.with(files{"m.txt": members("west leader v0.0.0")}), "", ""},
 
 		{"no dataDir", west.edit("west.yml", "dataDir", "datadir"), evidence.SettingMissing, "west"},
-		{"no advertiseAddress", west.edit("west.yml", "advertiseAddress", "newListener"), evidence.SettingMissing, "west"},
-		{"standalone", west.edit("west.yml", "cluster:\n  dataDir", "db").edit("west.yml", "advertiseAddress", "x"), "", ""},
-		{"settings from a YAML anchor", west.edit("west.yml", "cluster:\n  dataDir: /srv/ziti/raft", "x: &x {dataDir: /d}\ncluster:\n  <<: *x"), "", ""},
+		{"no advertiseAddress", west.edit("west.yml", "advertiseAddress", "newListener"), evidence.SettingMissing,
+			"west"},
+		{"standalone", west.edit("west.yml", "cluster:\n  dataDir", "db").edit("west.yml", "advertiseAddress", "x"), "",
+			""},
+		{"settings from a YAML anchor", west.edit("west.yml", "cluster:\n  dataDir: /srv/ziti/raft",
+			"x: &x {dataDir: /d}\ncluster:\n  <<: *x"), "", ""},
 
 		{"API address has another port", west.edit("west.yml", "1280\nweb:", "443\nweb:"), evidence.APIAddress, "west"},
-		{"no edge-client bind point", west.edit("west.yml", "edge-client", "edge-management"), evidence.APIAddress, "west"},
+		{"no edge-client bind point", west.edit("west.yml", "edge-client", "edge-management"), evidence.APIAddress,
+			"west"},
 		{"API address is a variable", west.edit("west.yml", "1280\nweb:", "${PORT}\nweb:"), "", ""},
 		{"no edge section", west.edit("west.yml", "edge:", "other:"), "", ""},
 	}
@@ -88,34 +104,44 @@ func certificateCases() []checkCase {
 	east, west, ca := controller("east"), controller("west"), signer(root, "east")
 	alternate := east.with(server("east", sans("localhost"))).
 		edit("east.yml", "  key:", "  alt_server_certs:\n    - server_cert: /srv/public.pem\n  key:")
-	webIdentity := east.edit("east.yml", "    apis:", "    identity: {server_cert: web.pem, ca: web-ca.pem}\n    apis:").
+	webIdentity := east.edit("east.yml", "    apis:",
+		"    identity: {server_cert: web.pem, ca: web-ca.pem}\n    apis:").
 		with(files{"web-ca.pem": otherRoot.pem()})
-	inline := "server_cert: |\n    pem:" + strings.ReplaceAll(server("east", expired)["east-server.pem"], "\n", "\n    ")
+	inline := "server_cert: |\n    pem:" + strings.ReplaceAll(server("east", expired)["east-server.pem"], "\n",
+		"\n    ")
 	noConfigs := files{"east.yml": "", "west.yml": ""}
 	oldCA := signer(root, "east", expired)
 	return []checkCase{
 		{"healthy cluster and router", east.with(west, router(), dated), "", ""},
 
 		{"host not in SANs", east.with(server("east", sans("old.quarry.example"))), evidence.HostNotInSANs, "east"},
-		{"router host not in SANs", router().edit("gate.yml", "gate.quarry", "port.quarry"), evidence.HostNotInSANs, "gate"},
-		{"wildcard covers one label only", east.with(server("east", sans("*.example"))), evidence.HostNotInSANs, "east"},
-		{"web host not in its own identity", webIdentity.with(files{"web.pem": issue(otherRoot, "web", "", sans("x.example")).pem()}),
+		{"router host not in SANs", router().edit("gate.yml", "gate.quarry", "port.quarry"), evidence.HostNotInSANs,
+			"gate"},
+		{"wildcard covers one label only", east.with(server("east", sans("*.example"))), evidence.HostNotInSANs,
+			"east"},
+		{"web host not in its own identity",
+			webIdentity.with(files{"web.pem": issue(otherRoot, "web", "", sans("x.example")).pem()}),
 			evidence.HostNotInSANs, "east"},
 		{"wildcard", east.with(server("east", sans("*.Quarry.example"))), "", ""},
 		{"IP SAN", east.with(server("east", sans("2001:db8::7"))).
 			edit("east.yml", "east.quarry.example:1280", `"[2001:db8::7]:1280"`).
 			edit("east.yml", "east.quarry.example", "[2001:db8::7]"), "", ""},
-		{"alternate certificate", alternate.with(files{"public.pem": issue(otherRoot, "p", "", sans("east.quarry.example")).pem()}), "", ""},
+		{"alternate certificate", alternate.with(files{"public.pem": issue(otherRoot, "p", "",
+			sans("east.quarry.example")).pem()}), "", ""},
 		{"alternate certificate not provided", alternate, "", ""},
-		{"host is a variable", east.with(server("east", sans("localhost"))).edit("east.yml", "east.quarry.example", "$HOST"), "", ""},
+		{"host is a variable", east.with(server("east", sans("localhost"))).edit("east.yml", "east.quarry.example",
+			"$HOST"), "", ""},
 		{"server certificate not provided", east.with(files{"east-server.pem": ""}), "", ""},
 
 		{"expired leaf", east.with(server("east", expired), dated), evidence.Expired, "east"},
 		{"expired leaf alone", server("east", expired).with(dated), evidence.Expired, "east"},
-		{"expired inline leaf", east.edit("east.yml", "server_cert: pki/east-server.pem", inline).with(dated, files{"east-server.pem": ""}),
+		{"expired inline leaf", east.edit("east.yml", "server_cert: pki/east-server.pem", inline).with(dated,
+			files{"east-server.pem": ""}),
 			evidence.Expired, "east"},
-		{"expired intermediate", east.with(files{"east-server.pem": leaf(oldCA, "east").chain()}, dated), evidence.Expired, "east"},
-		{"expired root", east.with(files{"east-ca.pem": issue(nil, "Quarry Root", "", authority, expired).pem()}, dated), evidence.Expired, "east"},
+		{"expired intermediate", east.with(files{"east-server.pem": leaf(oldCA, "east").chain()}, dated),
+			evidence.Expired, "east"},
+		{"expired root", east.with(files{"east-ca.pem": issue(nil, "Quarry Root", "", authority, expired).pem()},
+			dated), evidence.Expired, "east"},
 		{"leaf not yet valid", east.with(server("east", notYetValid), dated), evidence.NotYetValid, "east"},
 		{"unused expired CA in the bundle", east.with(dated, files{
 			"east-ca.pem": issue(nil, "Old Root", "", authority, expired).pem() + root.pem()}), "", ""},
@@ -125,9 +151,12 @@ func certificateCases() []checkCase {
 
 		{"no SPIFFE ID", east.with(server("east", spiffe(""))), evidence.SPIFFEID, "east"},
 		{"malformed SPIFFE ID", controller("east", spiffe("spiffe://quarry.example/east")), evidence.SPIFFEID, "east"},
-		{"SPIFFE ID of another node", controller("east", spiffe("spiffe://quarry.example/controller/x")), evidence.SPIFFEID, "east"},
-		{"standalone without a SPIFFE ID", controller("east", spiffe("")).edit("east.yml", "cluster:\n  dataDir", "db"), "", ""},
-		{"separate web root", webIdentity.with(west, files{"web.pem": issue(otherRoot, "web", "", sans("east.quarry.example")).pem()}), "", ""},
+		{"SPIFFE ID of another node", controller("east", spiffe("spiffe://quarry.example/controller/x")),
+			evidence.SPIFFEID, "east"},
+		{"standalone without a SPIFFE ID", controller("east", spiffe("")).edit("east.yml", "cluster:\n  dataDir", "db"),
+			"", ""},
+		{"separate web root", webIdentity.with(west,
+			files{"web.pem": issue(otherRoot, "web", "", sans("east.quarry.example")).pem()}), "", ""},
 
 		{"same ID at two addresses", east.with(west, files{
 			"west-client.pem": leaf(ca, "east", sans(), renewed).chain(),
@@ -135,16 +164,23 @@ func certificateCases() []checkCase {
 		}), evidence.DuplicateID, "west"},
 		{"two copies of one configuration", east.with(files{"east-old.yml": east["east.yml"]}), "", ""},
 
-		{"different root with the same name", east.with(controller("north"), controllerUnder(otherRoot, "west")), evidence.Untrusted, "west"},
-		{"intermediate missing from the chain", east.with(west, files{"west-server.pem": leaf(signer(root, "west"), "west").pem()}),
+		{"different root with the same name", east.with(controller("north"), controllerUnder(otherRoot, "west")),
 			evidence.Untrusted, "west"},
-		{"router does not trust its controller", east.with(router(), files{"gate.cas": otherRoot.pem()}), evidence.Untrusted, "east"},
-		{"different roots, no configurations", east.with(controllerUnder(otherRoot, "west"), noConfigs), evidence.Untrusted, "west"},
-		{"same root, no configurations", east.with(west, noConfigs, files{"a-web.pem": leaf(signer(otherRoot, "web"), "east").chain()}), "", ""},
+		{"intermediate missing from the chain",
+			east.with(west, files{"west-server.pem": leaf(signer(root, "west"), "west").pem()}),
+			evidence.Untrusted, "west"},
+		{"router does not trust its controller", east.with(router(), files{"gate.cas": otherRoot.pem()}),
+			evidence.Untrusted, "east"},
+		{"different roots, no configurations", east.with(controllerUnder(otherRoot, "west"), noConfigs),
+			evidence.Untrusted, "west"},
+		{"same root, no configurations",
+			east.with(west, noConfigs, files{"a-web.pem": leaf(signer(otherRoot, "web"), "east").chain()}), "", ""},
 		{"intermediates as anchors", east.with(west, files{"east-ca.pem": signer(root, "west").pem()}), "", ""},
-		{"only the trust domains differ", east.with(controller("west", spiffe("spiffe://other.example/controller/west"))), "", ""},
+		{"only the trust domains differ",
+			east.with(controller("west", spiffe("spiffe://other.example/controller/west"))), "", ""},
 		{"certificates in another node's directory", files{
-			"a/config.yml": east["east.yml"], "b/config.yml": strings.ReplaceAll(east["east.yml"], "east.quarry", "west.quarry"),
+			"a/config.yml":          east["east.yml"],
+			"b/config.yml":          strings.ReplaceAll(east["east.yml"], "east.quarry", "west.quarry"),
 			"a/pki/east-server.pem": east["east-server.pem"], "a/pki/east-client.pem": east["east-client.pem"],
 		}, "", ""},
 	}
@@ -155,17 +191,21 @@ func routerCases() []checkCase {
 	lists := func(total int, terminators ...string) files {
 		return files{
 			"terminators.json": entityList(total, terminators...),
-			"routers.json":     entityList(3, edgeRouter("pier", false), edgeRouter("dock", false), edgeRouter("quay", true)),
+			"routers.json": entityList(3, edgeRouter("pier", false), edgeRouter("dock", false),
+				edgeRouter("quay", true)),
 		}
 	}
 	return []checkCase{
 		{"fingerprint differs", router().with(enrolled(stale)), evidence.Fingerprint, "gate"},
-		{"fingerprint differs, no configuration", router().with(enrolled(stale), files{"gate.yml": ""}), evidence.Fingerprint, "gate"},
+		{"fingerprint differs, no configuration", router().with(enrolled(stale), files{"gate.yml": ""}),
+			evidence.Fingerprint, "gate"},
 		{"fingerprint matches", router().with(enrolled(current)), "", ""},
-		{"renewal awaits verification", router().with(enrolled(stale + ", " + strings.Replace(current, `"f`, `"unverifiedF`, 1))), "", ""},
+		{"renewal awaits verification",
+			router().with(enrolled(stale + ", " + strings.Replace(current, `"f`, `"unverifiedF`, 1))), "", ""},
 		{"only the server certificate", router().with(enrolled(stale), files{"gate.cert": ""}), "", ""},
 
-		{"all terminators offline", lists(2, terminator("payroll", "pier"), terminator("payroll", "dock")), evidence.OfflineRouters, "pier"},
+		{"all terminators offline", lists(2, terminator("payroll", "pier"), terminator("payroll", "dock")),
+			evidence.OfflineRouters, "pier"},
 		{"one terminator online", lists(2, terminator("payroll", "pier"), terminator("payroll", "quay")), "", ""},
 		{"partial list", lists(11, terminator("payroll", "pier")), "", ""},
 		{"unlisted router", lists(2, terminator("payroll", "pier"), terminator("payroll", "transit")), "", ""},
@@ -244,7 +284,8 @@ func TestChecks_EveryCheckHasACaseAndADiagnosis(t *testing.T) {
 func TestChecks_DifferentTrustDomainsAreInformation(t *testing.T) {
 	input := controller("east").with(controller("west", spiffe("spiffe://other.example/controller/west")))
 	result := analyze(t, input.write(t)).Result
-	if len(result.Diagnoses) != 1 || result.Diagnoses[0].ID != string(evidence.TrustDomains) || result.Verdict != diagnosis.Healthy {
+	if len(result.Diagnoses) != 1 || result.Diagnoses[0].ID != string(evidence.TrustDomains) ||
+		result.Verdict != diagnosis.Healthy {
 		t.Errorf("verdict = %s, diagnoses = %+v", result.Verdict, result.Diagnoses)
 	}
 }
@@ -255,10 +296,12 @@ func TestChecks_FailureExplainsLogFinding(t *testing.T) {
 		t.Fatalf("got %+v, want a cause and its consequence", result.Diagnoses)
 	}
 	cause, consequence := result.Diagnoses[0], result.Diagnoses[1]
-	if cause.ID != string(evidence.Expired) || consequence.Role != diagnosis.Consequence || consequence.ExplainedBy != cause.ID {
+	if cause.ID != string(evidence.Expired) || consequence.Role != diagnosis.Consequence ||
+		consequence.ExplainedBy != cause.ID {
 		t.Errorf("got %s, then %s (%s)", cause.ID, consequence.ID, consequence.Role)
 	}
-	if !slices.ContainsFunc(cause.Evidence, func(e diagnosis.Evidence) bool { return strings.HasSuffix(e.Source, "east.log") }) {
+	if !slices.ContainsFunc(cause.Evidence,
+		func(e diagnosis.Evidence) bool { return strings.HasSuffix(e.Source, "east.log") }) {
 		t.Errorf("the log is not cited: %+v", cause.Evidence)
 	}
 }
@@ -279,8 +322,39 @@ func TestChecks_PassRulesOutCause(t *testing.T) {
 		ids = append(ids, excluded.ID)
 	}
 	// Trust is not ruled out, because no peer's CA bundle was provided.
-	if want := []string{string(evidence.Expired), string(evidence.NotYetValid), string(evidence.HostNotInSANs)}; !slices.Equal(ids, want) {
+	if want := []string{string(evidence.Expired), string(evidence.NotYetValid),
+		string(evidence.HostNotInSANs)}; !slices.Equal(ids, want) {
 		t.Errorf("ruled out %v, want %v", ids, want)
+	}
+}
+
+func TestCircuitEvents_RepeatedFailuresNameTheService(t *testing.T) {
+	for _, test := range []struct {
+		name   string
+		events []string // circuit ID and event type
+		fails  bool
+	}{
+		{"three failures", []string{"a created", "b failed", "c failed", "d failed"}, true},
+		{"two failures", []string{"a created", "b failed", "c failed"}, false},
+		{"retries of one circuit", []string{"a failed", "a failed", "a failed"}, false},
+		{"last retry succeeded", []string{"a failed", "b failed", "c failed", "c created"}, false},
+		{"later circuit succeeded", []string{"a failed", "b failed", "c failed", "d created"}, false},
+	} {
+		var events string
+		for i, e := range test.events {
+			id, kind, _ := strings.Cut(e, " ")
+			cause := map[string]string{"failed": `,"failure_cause":"ROUTER_ERR_DIAL_TIMED_OUT"`}[kind]
+			events += fmt.Sprintf(`{"namespace":"fabric.circuits","event_type":%q,"circuit_id":%q,`+
+				`"timestamp":"2026-05-04T12:00:%02dZ","service_id":"s-payroll",`+
+				`"terminator_id":"t-payroll-quay"%s}`+"\n",
+				kind, id, 5*i, cause)
+		}
+		input := files{"events.json": events, "terminators.json": entityList(1, terminator("payroll", "quay"))}
+		result := analyze(t, input.write(t)).Result
+		if failed := result.Verdict == diagnosis.Problem; failed != test.fails ||
+			failed && !strings.Contains(result.Diagnoses[0].Summary, " payroll") {
+			t.Errorf("%s: verdict = %s, diagnoses = %+v", test.name, result.Verdict, result.Diagnoses)
+		}
 	}
 }
 
@@ -298,7 +372,8 @@ func TestChecks_ReferenceTime(t *testing.T) {
 		{"collection", manifest("2026-05-09T00:00:00Z").with(dated), true},
 	} {
 		outcome := analyze(t, server("east", expired).with(test.files).write(t))
-		if outcome.Evidence.TimeSource != test.source || (len(failures(outcome.Result)) > 0) != test.expired || !outcome.Result.CheckedAt.IsZero() {
+		if outcome.Evidence.TimeSource != test.source || (len(failures(outcome.Result)) > 0) != test.expired ||
+			!outcome.Result.CheckedAt.IsZero() {
 			t.Errorf("%s: judged by the %s: %+v", test.source, outcome.Evidence.TimeSource, outcome.Result.Diagnoses)
 		}
 	}

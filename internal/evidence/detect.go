@@ -69,7 +69,8 @@ func Detect(name string, head []byte) Kind {
 		return detectJSON(head)
 	case yamlStart().MatchString(first[0]) && isConfig(ext, head):
 		return KindConfig
-	case bytes.Contains(head, []byte("-----BEGIN ")) && (pemPreamble().MatchString(first[0]) || KindByName(name) == KindCertificates):
+	case bytes.Contains(head, []byte("-----BEGIN ")) &&
+		(pemPreamble().MatchString(first[0]) || KindByName(name) == KindCertificates):
 		return detectPEM(head)
 	}
 	for _, line := range first {

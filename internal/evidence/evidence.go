@@ -42,7 +42,8 @@ type Set struct {
 // Add parses a UTF-8 file of the given kind. If it returns an error, the set is unchanged.
 func (s *Set) Add(name string, kind Kind, data []byte) error {
 	if s.files++; s.files > maxFiles {
-		return fmt.Errorf("%s: more than %d configurations, certificates and lists; provide those of one network", name, maxFiles)
+		return fmt.Errorf("%s: more than %d configurations, certificates and lists; provide those of one network", name,
+			maxFiles)
 	}
 	s.linked = false
 	var err error

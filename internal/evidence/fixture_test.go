@@ -265,19 +265,21 @@ func members(rows ...string) string {
 			version = "<not connected>"
 		}
 		table += fmt.Sprintf("│ %s │ tls:%s.quarry.example:6262 │ %t │ %t │ %s │ %t │\n", id, id,
-			!strings.Contains(row, "nonvoter"), strings.Contains(row, "leader"), version, !strings.Contains(row, "down"))
+			!strings.Contains(row, "nonvoter"), strings.Contains(row, "leader"), version,
+			!strings.Contains(row, "down"))
 	}
 	return table + "╰──╯\n"
 }
 
 func entityList(total int, rows ...string) string {
-	return fmt.Sprintf("{\n\"data\": [\n%s\n],\n\"meta\": {\"pagination\": {\"limit\": 10, \"offset\": 0, \"totalCount\": %d}}\n}\n",
+	return fmt.Sprintf("{\n\"data\": [\n%s\n],\n"+
+		"\"meta\": {\"pagination\": {\"limit\": 10, \"offset\": 0, \"totalCount\": %d}}\n}\n",
 		strings.Join(rows, ",\n"), total)
 }
 
 func terminator(service, router string) string {
-	return fmt.Sprintf(`{"id": "t-%[1]s-%[2]s", "binding": "edge", "serviceId": "s-%[1]s", "service": {"name": "%[1]s"}, `+
-		`"routerId": "r-%[2]s", "router": {"name": "%[2]s"}}`, service, router)
+	return fmt.Sprintf(`{"id": "t-%[1]s-%[2]s", "binding": "edge", "serviceId": "s-%[1]s", `+
+		`"service": {"name": "%[1]s"}, "routerId": "r-%[2]s", "router": {"name": "%[2]s"}}`, service, router)
 }
 
 func edgeRouter(name string, online bool) string {

@@ -127,7 +127,8 @@ func TestDetect_LeavesOtherFilesAlone(t *testing.T) {
 func secrets() files {
 	key := routerClient.keyPEM()
 	return faulty().
-		edit("east.yml", "key: pki/east.key", "key: |\n    pem:"+strings.ReplaceAll(strings.TrimSpace(key), "\n", "\n    ")).
+		edit("east.yml", "key: pki/east.key",
+			"key: |\n    pem:"+strings.ReplaceAll(strings.TrimSpace(key), "\n", "\n    ")).
 		edit("east.yml", "edge:", `# password: hush1
 shared: &shared hush2
 events:

@@ -95,7 +95,8 @@ func (j *join) recordFailure(name diagnosis.CheckName, o Outcome) {
 func (j *join) recordFailures(name diagnosis.CheckName, nodes []*Node, checks ...Check) bool {
 	before := len(j.checks)
 	for _, o := range j.Outcomes {
-		concerned := nodes == nil || slices.ContainsFunc(nodes, func(n *Node) bool { return slices.Contains(o.Nodes, n.Name) })
+		concerned := nodes == nil ||
+			slices.ContainsFunc(nodes, func(n *Node) bool { return slices.Contains(o.Nodes, n.Name) })
 		if o.Failed && concerned && slices.Contains(checks, o.Check) {
 			j.recordFailure(name, o)
 		}
@@ -128,7 +129,8 @@ func (j *join) checkUninitialized() {
 		}
 		member = &Position{list.Source, row.Line}
 		if len(list.voters()) == 1 || len(j.Bootstrapped()) > 1 {
-			j.record(c.Problem("preflight-keep-data", "%s is already initialized and has its own cluster.", name), *member)
+			j.record(c.Problem("preflight-keep-data", "%s is already initialized and has its own cluster.", name),
+				*member)
 			return
 		}
 	}
@@ -138,7 +140,8 @@ func (j *join) checkUninitialized() {
 	case member != nil:
 		j.record(c.OK("%s is already a member of the cluster.", name), *member)
 	default:
-		j.record(c.Unknown("preflight-list-joiner", "The input does not show whether %s is still uninitialized.", name), Position{})
+		j.record(c.Unknown("preflight-list-joiner", "The input does not show whether %s is still uninitialized.", name),
+			Position{})
 	}
 }
 
@@ -159,10 +162,12 @@ func (j *join) checkConfig() {
 	case o.Failed:
 		j.recordFailure(diagnosis.CheckNoBootstrap, o)
 	case known:
-		j.record(diagnosis.CheckNoBootstrap.OK("%s is not configured to bootstrap its own cluster.", n.Name), o.Cited[0].Position)
+		j.record(diagnosis.CheckNoBootstrap.OK("%s is not configured to bootstrap its own cluster.", n.Name),
+			o.Cited[0].Position)
 	case n.clustered():
 		j.record(diagnosis.CheckNoBootstrap.Unknown("preflight-min-cluster-size",
-			"If %s runs 1.1, it bootstraps its own cluster unless raft.minClusterSize is 2 or more.", n.Name), o.Cited[0].Position)
+			"If %s runs 1.1, it bootstraps its own cluster unless raft.minClusterSize is 2 or more.", n.Name),
+			o.Cited[0].Position)
 	}
 	at, valid := j.passed(SettingMissing, n)
 	switch {
@@ -171,7 +176,8 @@ func (j *join) checkConfig() {
 		j.record(diagnosis.CheckConfig.OK("%s has the settings that clustering requires.", n.Name), at)
 	default:
 		j.record(diagnosis.CheckConfig.Problem("preflight-enable-clustering",
-			"%s is configured to run standalone and cannot join a cluster.", n.Name), Position{n.Source, max(n.DB.Line, 1)})
+			"%s is configured to run standalone and cannot join a cluster.", n.Name),
+			Position{n.Source, max(n.DB.Line, 1)})
 	}
 }
 
@@ -202,7 +208,8 @@ func (j *join) checkID() {
 			n.Name, holder.ID, holder.Address), at)
 	case j.recordFailures(c, []*Node{n}, DuplicateID):
 	case n.ID == "" || len(j.lists) == 0 && len(peers) == 0:
-		j.record(c.Unknown("preflight-provide-files", "The input does not show whether the ID of %s is unique.", n.Name), Position{})
+		j.record(c.Unknown("preflight-provide-files", "The input does not show whether the ID of %s is unique.",
+			n.Name), Position{})
 	case len(j.lists) > 0:
 		j.record(c.OK("No other member has the ID %s.", n.meshID()), j.lists[0].Position)
 	default:
@@ -213,9 +220,11 @@ func (j *join) checkID() {
 	leaf := n.Identities[0].Client.leaf()
 	switch same := slices.IndexFunc(peers, func(p *Node) bool { return p.ID == n.ID }); {
 	case leaf == nil || len(peers) == 0:
-		j.record(c.Unknown("preflight-provide-files", "Comparing common names takes the certificates of %s and a member.", n.Name), Position{})
+		j.record(c.Unknown("preflight-provide-files",
+			"Comparing common names requires the certificates of %s and a member.", n.Name), Position{})
 	case same >= 0:
-		j.record(c.Problem("preflight-new-id", "%s and %s both have the common name %s.", n.Name, peers[same].Name, n.ID), leaf.Position)
+		j.record(c.Problem("preflight-new-id", "%s and %s both have the common name %s.", n.Name, peers[same].Name,
+			n.ID), leaf.Position)
 	default:
 		j.record(c.OK("No other provided certificate has the common name %s.", n.ID), leaf.Position)
 	}
@@ -241,14 +250,16 @@ func (j *join) checkVersion() {
 			n.Name, n.Version, other.ID, other.Version), at)
 	case release(n.Version) > 0 && version > 0:
 		j.record(c.OK("All controllers run %s.", n.Version), at)
-	case n.Clustered() && (version >= clusterSectionSince && n.Cluster == nil || version > 0 && version < clusterSectionSince && n.Raft == nil):
+	case n.Clustered() && !(&Node{Config: n.Config, Version: other.Version}).clustered():
 		section := cmp.Or(n.Cluster, n.Raft)
 		j.record(c.Problem("preflight-same-version", "The cluster runs %s, which ignores the %s section that %s has.",
 			other.Version, section.Name, n.Name), Position{n.Source, section.Line})
 	case version > 0:
-		j.record(c.Unknown("preflight-compare-versions", "The cluster runs %s, and the version of %s is unknown.", other.Version, n.Name), at)
+		j.record(c.Unknown("preflight-compare-versions", "The cluster runs %s, and the version of %s is unknown.",
+			other.Version, n.Name), at)
 	default:
-		j.record(c.Unknown("preflight-compare-versions", "The input does not show the versions of both %s and a member.", n.Name), at)
+		j.record(c.Unknown("preflight-compare-versions",
+			"The input does not show the versions of both %s and a member.", n.Name), at)
 	}
 }
 
@@ -256,7 +267,8 @@ func (j *join) checkAddress() {
 	c, n := diagnosis.CheckReachable, j.node
 	for _, p := range j.Controllers() {
 		if p != n && p.Name != n.Name && n.Advertise.host() != "" && p.Advertise.Value == n.Advertise.Value {
-			j.record(c.Problem("preflight-new-address", "%s and %s both advertise %s.", n.Name, p.Name, n.Advertise.Value),
+			j.record(c.Problem("preflight-new-address", "%s and %s both advertise %s.", n.Name, p.Name,
+				n.Advertise.Value),
 				Position{p.Source, p.Advertise.Line})
 			return
 		}
@@ -285,7 +297,8 @@ func (j *join) checkCertificates() {
 		j.record(c.OK("The certificates are valid, and %s and the members trust each other's CA.", n.Name), at)
 	default:
 		j.record(c.Unknown("preflight-provide-files",
-			"Checking trust takes the configurations, certificates and CA bundles of %s and a member.", n.Name), Position{})
+			"Checking trust requires the configurations, certificates and CA bundles of %s and a member.", n.Name),
+			Position{})
 	}
 
 	c = diagnosis.CheckSANs
@@ -295,7 +308,8 @@ func (j *join) checkCertificates() {
 		j.record(c.OK("The server certificate of %s covers its advertised address.", n.Name), at)
 	default:
 		j.record(c.Unknown("preflight-provide-files",
-			"The input does not show whether the server certificate of %s covers its advertised address.", n.Name), Position{})
+			"The input does not show whether the server certificate of %s covers its advertised address.", n.Name),
+			Position{})
 	}
 }
 
@@ -311,11 +325,13 @@ func (j *join) checkCluster() {
 		return
 	}
 	for _, list := range j.lists {
-		if leader := list.leader(); leader != nil && list.find(func(m Member) bool { return m.Voter && !m.Connected }) == nil {
+		if leader := list.leader(); leader != nil &&
+			list.find(func(m Member) bool { return m.Voter && !m.Connected }) == nil {
 			j.record(c.OK("The cluster has a leader, %s, and all voters are connected.", j.memberName(*leader)),
 				Position{list.Source, leader.Line})
 			return
 		}
 	}
-	j.record(c.Unknown("preflight-list-members", "Checking the cluster's health takes the leader's member list."), Position{})
+	j.record(c.Unknown("preflight-list-members", "Checking the cluster's health requires the leader's member list."),
+		Position{})
 }

@@ -21,18 +21,22 @@ func TestPreflight_WithoutLogs(t *testing.T) {
 	}{
 		{"ready", ready, ""},
 		{"db beside cluster", ready.edit("west.yml", "identity:", withDB), diagnosis.CheckNoBootstrap},
-		{"1.1 without minClusterSize", ready.edit("west.yml", "cluster:", "raft:").edit("east.yml", "cluster:", "raft:").
-			edit("east-members.txt", "v1.6.9", "v1.1.9"), diagnosis.CheckNoBootstrap},
+		{"1.1 without minClusterSize",
+			ready.edit("west.yml", "cluster:", "raft:").edit("east.yml", "cluster:", "raft:").
+				edit("east-members.txt", "v1.6.9", "v1.1.9"), diagnosis.CheckNoBootstrap},
 		{"standalone", ready.edit("west.yml", "cluster:\n  dataDir", "db"), diagnosis.CheckConfig},
 		{"no dataDir", ready.edit("west.yml", "dataDir", "dir"), diagnosis.CheckConfig},
 		{"ID of a member", ready.with(copied), diagnosis.CheckUniqueID},
 		{"different root", ready.with(controllerUnder(otherRoot, "west")), diagnosis.CheckCertificates},
 		{"expired", ready.with(server("west", expired), dated), diagnosis.CheckCertificates},
 		{"host not in SANs", ready.with(server("west", sans("localhost"))), diagnosis.CheckSANs},
-		{"newer version", ready.with(files{"east-members.txt": members("east leader", "west nonvoter v2.0.1")}), diagnosis.CheckVersion},
+		{"newer version", ready.with(files{"east-members.txt": members("east leader", "west nonvoter v2.0.1")}),
+			diagnosis.CheckVersion},
 		{"section of an older version", ready.edit("west.yml", "cluster:", "raft:"), diagnosis.CheckVersion},
-		{"voter down", ready.with(files{"east-members.txt": members("east leader", "south", "north down")}), diagnosis.CheckClusterHealth},
-		{"no leader", ready.with(files{"east-members.txt": members("east", "north down")}), diagnosis.CheckClusterHealth},
+		{"voter down", ready.with(files{"east-members.txt": members("east leader", "south", "north down")}),
+			diagnosis.CheckClusterHealth},
+		{"no leader", ready.with(files{"east-members.txt": members("east", "north down")}),
+			diagnosis.CheckClusterHealth},
 	} {
 		result, err := preflight.Run(analyze(t, test.files.write(t)), "")
 		if err != nil || result.Joiner != "west" {
@@ -63,7 +67,8 @@ func TestPreflight_TwoBootstrappedControllers(t *testing.T) {
 		"east-members.txt": members("east leader"), "west-members.txt": members("west leader"),
 	})
 	outcome := analyze(t, input.write(t))
-	for joiner, want := range map[string]diagnosis.CheckName{"": diagnosis.CheckJoiner, "west": diagnosis.CheckUninitialized} {
+	for joiner, want := range map[string]diagnosis.CheckName{"": diagnosis.CheckJoiner,
+		"west": diagnosis.CheckUninitialized} {
 		result, err := preflight.Run(outcome, joiner)
 		if err != nil || !slices.ContainsFunc(result.Checks, func(c diagnosis.Check) bool {
 			return c.Name == want && c.State == diagnosis.CheckProblem

@@ -110,7 +110,8 @@ func (s *Set) assignCertificates() {
 			if l.Value == "" {
 				continue
 			}
-			files := best(candidates[claim{c, l.Value}], func(f *certificateFile) int { return commonSuffix(f.Source, l.Value) })
+			files := best(candidates[claim{c, l.Value}],
+				func(f *certificateFile) int { return commonSuffix(f.Source, l.Value) })
 			files = best(files, func(f *certificateFile) int { return commonDirs(f.Source, c.Source) })
 			l.Certificates = nil
 			if len(files) == 1 {
@@ -146,7 +147,8 @@ func (s *Set) claimsOn(file *certificateFile, claims []claim) []claim {
 	return slices.DeleteFunc(claims, func(c claim) bool {
 		host := c.config.host()
 		named := ContainsWord(c.path, leaf.CommonName) && !genericName().MatchString(leaf.CommonName)
-		return !named && !leaf.covers(host) && firstLabel(host) != leaf.CommonName && stem(c.config.Source) != leaf.CommonName
+		return !named && !leaf.covers(host) && firstLabel(host) != leaf.CommonName &&
+			stem(c.config.Source) != leaf.CommonName
 	})
 }
 
@@ -167,7 +169,8 @@ func (s *Set) ownerOf(list *MemberList, names map[string][]string) string {
 		}
 		// In "ctrl-2.txt", the ID ctrl-2 wins over the ID ctrl.
 		longest := best(matches, func(id string) int { return len(id) })
-		if len(longest) == 1 && !slices.ContainsFunc(matches, func(id string) bool { return !strings.Contains(longest[0], id) }) {
+		if len(longest) == 1 && !slices.ContainsFunc(matches,
+			func(id string) bool { return !strings.Contains(longest[0], id) }) {
 			return longest[0]
 		}
 		if len(matches) > 0 {
@@ -230,7 +233,8 @@ func (c *Config) host() string {
 }
 
 // genericName matches the names of files and certificates that do not identify a node.
-var genericName = lazyRegexp(`(?i)^(ziti[-_])?(edge[-_])?(config|controller|ctrl|router|server|client|journal)([-_]config)?$`)
+var genericName = lazyRegexp(
+	`(?i)^(ziti[-_])?(edge[-_])?(config|controller|ctrl|router|server|client|journal)([-_]config)?$`)
 
 // ContainsWord reports whether text contains word, delimited by anything but letters and digits.
 func ContainsWord(text, word string) bool {

@@ -147,7 +147,8 @@ func eachRow(data []byte, required []string, visit func(row gjson.Result, line i
 		counted = offset
 		for _, field := range required {
 			if !row.Get(field).Exists() {
-				err = &lineError{line, fmt.Sprintf("a row has no %q field; provide the unmodified output of the ziti CLI", field)}
+				err = &lineError{line,
+					fmt.Sprintf("a row has no %q field; provide the unmodified output of the ziti CLI", field)}
 				return false
 			}
 		}

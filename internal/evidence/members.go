@@ -44,7 +44,8 @@ func (s *Set) addMembers(name string, data []byte) error {
 func parseMemberJSON(name string, data []byte) ([]*MemberList, error) {
 	list := &MemberList{Position: Position{name, 1}}
 	_, err := eachRow(data, []string{"id", "address", "voter"}, func(row gjson.Result, line int) {
-		list.Members = append(list.Members, newMember(line, func(field string) string { return row.Get(field).String() }))
+		list.Members = append(list.Members,
+			newMember(line, func(field string) string { return row.Get(field).String() }))
 	})
 	if err != nil {
 		return nil, err

@@ -48,7 +48,8 @@ func (r *Report) Names() []string {
 // Summary returns a JSON file from which the same checks yield the same outcomes, or nil if there is no evidence.
 func (r *Report) Summary(alias Aliases) []byte {
 	s := r.set
-	if len(s.configs)+len(s.certificates)+len(s.memberLists)+len(s.terminators.Rows)+len(s.routers.Rows)+len(s.collections) == 0 {
+	rows := len(s.terminators.Rows) + len(s.routers.Rows)
+	if len(s.configs)+len(s.certificates)+len(s.memberLists)+len(s.collections)+rows == 0 {
 		return nil
 	}
 	// Encoding and decoding makes a deep copy that has none of the unexported fields.
@@ -78,7 +79,8 @@ func (r *Report) Summary(alias Aliases) []byte {
 	for _, c := range out.Collections {
 		c.Versions, c.Files = nil, nil
 		for i, m := range c.Missed {
-			c.Missed[i] = Missed{Target: a.Text(m.Target), What: a.Text(m.What), Reason: a.Text(m.Reason), Required: m.Required}
+			c.Missed[i] = Missed{Target: a.Text(m.Target), What: a.Text(m.What), Reason: a.Text(m.Reason),
+				Required: m.Required}
 		}
 	}
 	data, _ = json.MarshalIndent(out, "", "  ")

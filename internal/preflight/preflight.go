@@ -99,6 +99,10 @@ func checkJoiner(o *analysis.Outcome, joiner *evidence.Node) []diagnosis.Check {
 		if weight(logs) > weight(files) || weight(logs) == weight(files) && joiner.Source == "" {
 			files = logs
 		}
+		// The steps after the first repair a controller that has already bootstrapped.
+		if name == diagnosis.CheckNoBootstrap && len(files) == 1 && checks[0].State == diagnosis.CheckOK {
+			files[0].Steps = files[0].Steps[:min(1, len(files[0].Steps))]
+		}
 		checks = append(checks, files...)
 	}
 	return checks

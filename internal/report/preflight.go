@@ -32,7 +32,8 @@ func Preflight(w io.Writer, r *diagnosis.Preflight, o TextOptions) error {
 
 	p.line()
 	marks := map[string]span{
-		diagnosis.CheckOK: {"  ✔ ", green}, diagnosis.CheckProblem: {"  ✘ ", red}, diagnosis.CheckUnknown: {"  ? ", yellow},
+		diagnosis.CheckOK: {"  ✔ ", green}, diagnosis.CheckProblem: {"  ✘ ", red},
+		diagnosis.CheckUnknown: {"  ? ", yellow},
 	}
 	var steps []diagnosis.Step
 	for _, c := range r.Checks {

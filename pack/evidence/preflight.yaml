@@ -52,7 +52,8 @@ recipes:
   - id: preflight-new-id
     title: Give the joining controller a unique ID
     steps:
-      - do: "Issue new certificates for {node|the joining controller}, with a unique common name and a matching SPIFFE ID."
+      - do: >-
+          Issue new certificates for {node|the joining controller}, with a unique common name and a matching SPIFFE ID.
         command: zlog rules show recipe-controller-certificate
         danger: Use the cluster's root CA, or the members will reject the certificates.
 
@@ -79,7 +80,8 @@ recipes:
   - id: preflight-same-version
     title: Install the cluster's version
     steps:
-      - do: "Install the version that the cluster runs. Its section is named cluster in 1.4.0 and later, and raft before."
+      - do: >-
+          Install the version that the cluster runs. Its section is named cluster in 1.4.0 and later, and raft before.
         machine: "{node|the joining controller}"
 
   - id: preflight-min-cluster-size
