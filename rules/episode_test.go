@@ -135,7 +135,8 @@ func TestEpisodes_Endings(t *testing.T) {
 			[]string{"refused 1h 1h8s 2s", "connected 1h9s", "refused 1h20m 1h20m8s 2s", "connected 1h20m9s"}, ""},
 		{"a success line ends an outage", []string{"refused 1h 2h 30s", "connected 2h1m"}, "refused over 1h-2h1m"},
 		{"silence ends a line that repeats", []string{"refused 1h 2h 30s"}, "refused over 1h-2h"},
-		{"a much later success does not date the end", []string{"refused 1h 2h 30s", "connected 9h"}, "refused over 1h-2h"},
+		{"a much later success does not date the end",
+			[]string{"refused 1h 2h 30s", "connected 9h"}, "refused over 1h-2h"},
 		{"backoff does not end an episode",
 			[]string{"refused 1h", "refused 1h1m", "refused 1h3m", "refused 1h7m"}, "refused over 1h-1h7m"},
 		{"open at the end of the log", []string{"refused 9h58m 10h 10s"}, "refused ongoing 9h58m"},
@@ -168,7 +169,8 @@ func TestEpisodes_Recurrence(t *testing.T) {
 		{"a nightly restart of a peer", []string{"refused 2h 240h 24h"}, ""},
 		{"nightly failures that a success line ends", []string{"no-server 2h 240h 24h", "served 2h1m 240h 24h"}, ""},
 		{"rare requests that never succeed",
-			[]string{"served 1h", "no-server 100h", "no-server 170h", "no-server 200h"}, "no-server ongoing 100h persistent"},
+			[]string{"served 1h", "no-server 100h", "no-server 170h", "no-server 200h"},
+			"no-server ongoing 100h persistent"},
 		{"rare failures between successes",
 			[]string{"served 1h 240h 10h", "no-server 100h", "no-server 170h", "no-server 200h"}, ""},
 		{"a lasting rise", []string{"lost 10h", "connected 10h1m", "lost 170h 239h 1h", "connected 170h1m 240h 1h"},
@@ -230,15 +232,18 @@ func TestEpisodes_PeerRestartExplainsFailures(t *testing.T) {
 }
 
 func TestEpisodes_BriefFailuresAreSummarized(t *testing.T) {
-	lines := logLines(t, "lost 1h", "refused 1h1s 1h30s 5s", "connected 1h40s", "refused 3h 3h10s 5s", "noisy 5h", "other 10h")
+	lines := logLines(t, "lost 1h", "refused 1h1s 1h30s 5s", "connected 1h40s",
+		"refused 3h 3h10s 5s", "noisy 5h", "other 10h")
 	got := diagnoseLines(t, lines, nil).Interruptions
-	if got == nil || got.Count != 2 || got.Longest() != 40*time.Second || !slices.Equal(got.Signatures, []string{"lost", "refused"}) {
+	if got == nil || got.Count != 2 || got.Longest() != 40*time.Second ||
+		!slices.Equal(got.Signatures, []string{"lost", "refused"}) {
 		t.Errorf("interruptions = %+v, want 2 of lost and refused, the longest 40s", got)
 	}
 }
 
 func TestPersistent_OnlySuccessEndsAnOccurrence(t *testing.T) {
 	at := func(h int) time.Time { return episodeStart.Add(time.Duration(h) * time.Hour) }
+	const over, ongoing, unknown = diagnosis.Over, diagnosis.Ongoing, diagnosis.UnknownStatus
 	failures := failuresOf(logLines(t, "misconfigured 1h", "misconfigured 10h"))
 	for name, tc := range map[string]struct {
 		successes  []time.Time
@@ -246,10 +251,10 @@ func TestPersistent_OnlySuccessEndsAnOccurrence(t *testing.T) {
 		end        int
 		want       []diagnosis.Status
 	}{
-		"both recover":           {[]time.Time{at(2), at(11)}, true, 50, []diagnosis.Status{diagnosis.Over, diagnosis.Over}},
-		"no success in the log":  {nil, true, 50, []diagnosis.Status{diagnosis.Ongoing}},
-		"success is not logged":  {nil, false, 50, []diagnosis.Status{diagnosis.UnknownStatus, diagnosis.UnknownStatus}},
-		"the last one is recent": {nil, false, 11, []diagnosis.Status{diagnosis.UnknownStatus, diagnosis.Ongoing}},
+		"both recover":           {[]time.Time{at(2), at(11)}, true, 50, []diagnosis.Status{over, over}},
+		"no success in the log":  {nil, true, 50, []diagnosis.Status{ongoing}},
+		"success is not logged":  {nil, false, 50, []diagnosis.Status{unknown, unknown}},
+		"the last one is recent": {nil, false, 11, []diagnosis.Status{unknown, ongoing}},
 	} {
 		var got []diagnosis.Status
 		for _, o := range persistent(failures, tc.successes, tc.observable, at(tc.end)) {

@@ -48,7 +48,8 @@ func (s *solver) findLifecycles() map[string]*lifecycle {
 			l.addIdle(cmp.Or(stopped[m.Node], m.At.Add(-m.Silence)), m.At)
 			delete(stopped, m.Node)
 		default:
-			if kind := s.nodes[m.Node].Kind; m.Silence >= minSleep && (kind == diagnosis.Tunneler || kind == diagnosis.Client) {
+			kind := s.nodes[m.Node].Kind
+			if m.Silence >= minSleep && (kind == diagnosis.Tunneler || kind == diagnosis.Client) {
 				l.addIdle(m.At.Add(-m.Silence), m.At)
 			}
 		}

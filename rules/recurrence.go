@@ -139,7 +139,8 @@ func (j *retryJudge) slow(episodes []episode) ([]problem, []episode) {
 		return []problem{{episode: merged(chain), pattern: diagnosis.Periodic, count: len(chain), period: period}}, rest
 	}
 	if i := j.rising(episodes); i >= 0 {
-		return []problem{{episode: merged(episodes[i:]), pattern: diagnosis.Rising, count: len(episodes) - i}}, episodes[:i]
+		rise := problem{episode: merged(episodes[i:]), pattern: diagnosis.Rising, count: len(episodes) - i}
+		return []problem{rise}, episodes[:i]
 	}
 	return nil, episodes
 }
@@ -255,7 +256,7 @@ func (p *problem) sentence(captures []string) string {
 	case diagnosis.Persistent:
 		return fmt.Sprintf("The failure recurred %d times in %s with no success in between%s.", p.count, span, subject)
 	case diagnosis.Widespread:
-		return fmt.Sprintf("There were %d separate failures in %s, far more than in the rest of the log.", p.count, span)
+		return fmt.Sprintf("There were %d separate failures in %s, far more than usual.", p.count, span)
 	case diagnosis.Rising:
 		return fmt.Sprintf("The failure recurred %d times in %s, far more often than before%s.", p.count, span, subject)
 	case diagnosis.Periodic:
@@ -263,7 +264,8 @@ func (p *problem) sentence(captures []string) string {
 		if (p.period - day).Abs() <= 10*time.Minute {
 			when = "daily at " + p.from.UTC().Format("15:04") + " UTC"
 		}
-		return fmt.Sprintf("The failure recurred %s, %d times, which suggests a scheduled job%s.", when, p.count, subject)
+		return fmt.Sprintf("The failure recurred %s, %d times, which suggests a scheduled job%s.",
+			when, p.count, subject)
 	}
 	return ""
 }

@@ -103,8 +103,8 @@ func BenchmarkTell_ManyBootstrapFiles(b *testing.B) {
 				builder := NewBuilder()
 				for i := range files {
 					at := longLogStart.Add(time.Duration(i) * time.Second)
-					builder.Add(&event.Match{Signature: "bootstrap", Effect: effect.Founded, Source: fmt.Sprint("ctrl1.log.", i),
-						Line: 1, Time: at, Last: at, Count: 1})
+					builder.Add(&event.Match{Signature: "bootstrap", Effect: effect.Founded,
+						Source: fmt.Sprint("ctrl1.log.", i), Line: 1, Time: at, Last: at, Count: 1})
 				}
 				builder.Tell()
 			}

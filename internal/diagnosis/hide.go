@@ -226,12 +226,11 @@ func (a *Accepted) hideDiagnoses(all []Diagnosis, h *Hidden) []Diagnosis {
 		}
 		d.Explains = slices.DeleteFunc(slices.Clone(d.Explains), isHidden)
 	}
-	slices.SortStableFunc(kept, func(a, b Diagnosis) int { return roleOrder[a.Role] - roleOrder[b.Role] })
+	if len(hidden) > 0 {
+		Rank(kept)
+	}
 	return kept
 }
-
-// roleOrder is the order of roles in a report.
-var roleOrder = map[Role]int{RootCause: 0, Contributing: 1, Consequence: 2, Transient: 3}
 
 // acceptingFiles returns, for each diagnosis, the file that accepts it or its cause, or "".
 func (a *Accepted) acceptingFiles(all []Diagnosis) []string {

@@ -2,6 +2,7 @@ package diagnosis
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"time"
 )
@@ -26,17 +27,22 @@ func section(d *Diagnosis, all []Diagnosis) int {
 		return infoSection
 	case !d.Current(all):
 		return earlierSection
-	case d.Status == UnknownStatus && d.Severity != Critical && !d.Last.IsZero() &&
-		slices.ContainsFunc(all, func(o Diagnosis) bool { return o.Status == Ongoing && o.Last.Sub(d.Last.Time) > 24*time.Hour }):
+	case d.Status == UnknownStatus && d.Severity != Critical && slices.ContainsFunc(all, d.longBefore):
 		return dormantSection
 	}
 	return currentSection
 }
 
-// impact weighs a past incident by its severity and duration. A brief critical incident outweighs hours of warnings.
+// longBefore reports whether d was last seen more than a day before o, which is ongoing.
+func (d *Diagnosis) longBefore(o Diagnosis) bool {
+	return o.Status == Ongoing && !d.Last.IsZero() && o.Last.Sub(d.Last.Time) > 24*time.Hour
+}
+
+// impact weighs a past incident by its severity and by the geometric mean of its duration and its number of lines, so
+// that a dense outage outweighs a few failures spread over hours. Critical incidents outweigh all others.
 func impact(d *Diagnosis) float64 {
-	weight := map[Severity]float64{Warning: 1, Error: 4, Critical: 100}
-	return weight[d.Severity] * (d.Duration() + 5*time.Minute).Minutes()
+	weight := map[Severity]float64{Warning: 1, Error: 4, Critical: 1e6}
+	return weight[d.Severity] * math.Sqrt((d.Duration()+5*time.Minute).Minutes()*float64(max(1, d.Count)))
 }
 
 // Rank sorts findings into report order: current problems, earlier incidents by impact, information, consequences and

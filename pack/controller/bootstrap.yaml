@@ -32,7 +32,7 @@ diagnoses:
       - cause: The certificates have different root CAs.
         check: the TLS handshake would fail before cluster IDs are compared.
     references: ["https://github.com/openziti/ziti/issues/4104"]
-    explains: [not-initialized, member-removal-without-effect]
+    explains: [not-initialized, member-removal-without-effect, removed-member-still-running]
     suppresses: [divergent-state, two-bootstrapped-clusters-joined, join-unreachable, failover, duplicate-controller-id]
     evidence: [agent-op-failed, cluster-id-initialized, cluster-no-leader, incoming-conn-error, peer-of-another-cluster]
     resolved-by:

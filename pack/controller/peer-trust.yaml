@@ -321,7 +321,7 @@ diagnoses:
       - cause: A client is logging in for the first time.
         check: there would be a single `bad certificate` error from an address that is not a controller.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/bootstrapping/certificates"]
-    explains: [not-initialized]
+    explains: [not-initialized, quorum-loss]
     suppresses: [join-unreachable]
     evidence: [cert-unknown-authority, cert-bad-remote, peer-cert-unknown-authority, cluster-peer-not-connected, incoming-conn-error]
     when:
