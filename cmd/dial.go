@@ -44,7 +44,8 @@ func dialCommand(e *env) *cobra.Command {
 		if service == "" && len(args) > 0 && !exists(args[0]) {
 			service, args = args[0], args[1:]
 		}
-		if i := slices.IndexFunc(args, func(a string) bool { return !exists(a) && !strings.ContainsAny(a, "*?[") }); i >= 0 {
+		missing := func(path string) bool { return !exists(path) && !strings.ContainsAny(path, "*?[") }
+		if i := slices.IndexFunc(args, missing); i >= 0 {
 			return fmt.Errorf("%s: no such file or directory; usage: zlog dial [SERVICE] PATH...", args[i])
 		}
 		a, sources, bad, err := e.open(cc, in, args)

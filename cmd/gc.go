@@ -11,7 +11,7 @@ const (
 	// With the default of 100, loading the rules alone would trigger two collections.
 	smallHeapGCPercent = 200
 	// Above largeHeap of live data, tripling the heap costs more in memory than it saves in time.
-	largeHeapGCPercent = 50
+	largeHeapGCPercent = 40
 	largeHeap          = 48 << 20
 )
 

@@ -46,7 +46,8 @@ func (n *Network) addChange(l *log, m *event.Match) {
 		l.release = is
 	}
 	if kind := kept.Capture("kind"); kind != "" {
-		c.says = strings.TrimSuffix(kind+" "+cmp.Or(kept.Capture("name"), c.service), " ") + " was " + kept.Capture("did")
+		subject := strings.TrimSpace(kind + " " + cmp.Or(kept.Capture("name"), c.service))
+		c.says = subject + " was " + kept.Capture("did")
 		if strings.HasSuffix(c.says, " from") {
 			c.says += " " + cmp.Or(n.nameOf(l), "a tunneler")
 		}
@@ -120,7 +121,8 @@ func (n *Network) refine(d *Dial) {
 			d.known["egress"], d.proof = c.router, []*event.Match{c.match}
 		}
 		if c.match.Capture("kind") != "" {
-			d.known["changed"] = "At " + c.when(n).UTC().Format("15:04") + " " + strings.ToLower(c.says[:1]) + c.says[1:] + "."
+			d.known["changed"] = "At " + c.when(n).UTC().Format("15:04") + " " +
+				strings.ToLower(c.says[:1]) + c.says[1:] + "."
 		}
 	}
 }

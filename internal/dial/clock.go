@@ -109,7 +109,9 @@ func (n *Network) align() {
 	}
 	votes, left := map[[2]*log]map[int64]*vote{}, maxCompared
 	for _, thing := range order {
-		logs := slices.SortedFunc(maps.Keys(things[thing]), func(a, b *log) int { return cmp.Compare(a.order, b.order) })
+		logs := slices.SortedFunc(maps.Keys(things[thing]), func(a, b *log) int {
+			return cmp.Compare(a.order, b.order)
+		})
 		for i, a := range logs[:min(len(logs), maxCentral)] {
 			for _, b := range logs[i+1:] {
 				as, bs := things[thing][a], things[thing][b]
@@ -163,7 +165,8 @@ func differences(votes map[[2]*log]map[int64]*vote) []difference {
 		var best difference
 		for _, v := range of {
 			d := v.first + v.more/time.Duration(v.count)
-			if cmp.Or(cmp.Compare(v.weight, best.weight), cmp.Compare(best.ahead.Abs(), d.Abs()), cmp.Compare(best.ahead, d)) > 0 {
+			smaller := cmp.Or(cmp.Compare(best.ahead.Abs(), d.Abs()), cmp.Compare(best.ahead, d))
+			if cmp.Or(cmp.Compare(v.weight, best.weight), smaller) > 0 {
 				best = difference{pair[0], pair[1], d, v.weight}
 			}
 		}
@@ -172,7 +175,7 @@ func differences(votes map[[2]*log]map[int64]*vote) []difference {
 		}
 	}
 	slices.SortFunc(out, func(a, b difference) int {
-		return cmp.Or(cmp.Compare(b.weight, a.weight), cmp.Compare(a.a.order, b.a.order), cmp.Compare(a.b.order, b.b.order))
+		return cmp.Or(cmp.Compare(b.weight, a.weight), a.a.order-b.a.order, a.b.order-b.b.order)
 	})
 	return out
 }

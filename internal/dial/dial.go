@@ -118,7 +118,8 @@ func countDials(marks []*mark) int {
 		}
 		counts[k.place()] += k.dials
 	}
-	n := max(counts["client"], counts["ingress-router"], counts["controller"], counts["events"], counts["egress-router"])
+	n := max(counts["client"], counts["ingress-router"], counts["controller"], counts["events"],
+		counts["egress-router"])
 	if n == 0 {
 		return max(counts["host"], counts["server"])
 	}
@@ -243,7 +244,9 @@ func (n *Network) judge(d *Dial) {
 		n.judgeUnsure(d, recent)
 	} else {
 		d.Step, d.Why, _ = strings.Cut(best, " ")
-		d.tells = slices.DeleteFunc(slices.Clone(recent), func(k *mark) bool { return k.step != d.Step || k.why != d.Why })
+		d.tells = slices.DeleteFunc(slices.Clone(recent), func(k *mark) bool {
+			return k.step != d.Step || k.why != d.Why
+		})
 	}
 	n.traceOrigin(d)
 	n.changed(d)
@@ -283,7 +286,8 @@ func (n *Network) judgeUnsure(d *Dial, failures []*mark) {
 	case d.Why == "route-error", d.Why == "route-timeout":
 		d.Missing = append(d.Missing, routerLog(n.names.routers.name(last.capture("egress")), "the terminating router"))
 	default:
-		d.Missing = append(d.Missing, routerLog(last.in.ingress, "the client's edge router")+", at the time of the dial")
+		router := routerLog(last.in.ingress, "the client's edge router")
+		d.Missing = append(d.Missing, router+", at the time of the dial")
 		if !slices.ContainsFunc(n.order, func(l *log) bool { return l.places["controller"] }) {
 			d.Missing = append(d.Missing, "the log from each controller")
 		}

@@ -72,7 +72,8 @@ func (n *Network) Facts(logs Logs) []*event.Match {
 				continue
 			}
 			c := n.captures(d)
-			key := strings.Join([]string{d.Why, c["server"], c["from"], c["to"], c["host"], c["check"], c["cause"]}, "\x00")
+			place := []string{d.Why, c["server"], c["from"], c["to"], c["host"], c["check"], c["cause"]}
+			key := strings.Join(place, "\x00")
 			if d.Step == "egress-router" {
 				key += c["egress"]
 			}
@@ -102,7 +103,8 @@ func (d *Dial) explained() bool {
 	if d.Step != "" {
 		return d.Step != none
 	}
-	return d.Why == "nobody-hosts" || d.Why == "host-left" || len(d.tells) > 0 && d.tells[0].event || d.known["cause"] != ""
+	fromEvents := len(d.tells) > 0 && d.tells[0].event || d.known["cause"] != ""
+	return d.Why == "nobody-hosts" || d.Why == "host-left" || fromEvents
 }
 
 // maxNamedServices is how many services a fact names before it counts the rest.
@@ -222,7 +224,8 @@ func (n *Network) rest(name string, logs Logs, on func(yield func(*event.Match))
 		m.LastAt = m.At.Add(m.Last.Sub(m.Time))
 		f.Because = append(f.Because, m)
 		if len(f.Because) == 1 {
-			f.Node, f.Source, f.Line, f.Time, f.At, f.Last, f.LastAt = m.Node, m.Source, m.Line, m.Time, m.At, m.Last, m.LastAt
+			f.Node, f.Source, f.Line = m.Node, m.Source, m.Line
+			f.Time, f.At, f.Last, f.LastAt = m.Time, m.At, m.Last, m.LastAt
 		}
 		if m.At.Before(f.At) {
 			f.Time, f.At = m.Time, m.At

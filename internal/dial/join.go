@@ -72,7 +72,9 @@ func (n *Network) lend() {
 	byTime := func(a, b *mark) int { return a.when().Compare(b.when()) }
 	slices.SortStableFunc(known, byTime)
 	for _, k := range open {
-		from, _ := slices.BinarySearchFunc(known, k.when().Add(-patience), func(x *mark, t time.Time) int { return x.when().Compare(t) })
+		from, _ := slices.BinarySearchFunc(known, k.when().Add(-patience), func(x *mark, t time.Time) int {
+			return x.when().Compare(t)
+		})
 		var best *mark
 		for _, x := range known[from:] {
 			if x.when().After(k.when().Add(sameTime)) {
@@ -130,7 +132,7 @@ func (n *Network) meet() {
 	for _, l := range n.order {
 		if l.client != "" {
 			n.names.clients.join(l.self(), "name "+l.client)
-			n.names.clients.join(l.self(), "machine "+strings.ToLower(l.client)) // identities are often named after their host
+			n.names.clients.join(l.self(), "machine "+strings.ToLower(l.client)) // often its hostname too
 		}
 		for _, k := range l.marks {
 			if k.peer != "" && k.clientID != "" {

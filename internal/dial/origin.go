@@ -289,7 +289,8 @@ func (n *Network) blameRouters(d *Dial, requireAll bool) bool {
 		outages = append(outages, n.outageOf(d, name, n.logsOfRouter(name)))
 	}
 	for _, l := range n.order {
-		if l.router == "" && slices.ContainsFunc(d.all, func(k *mark) bool { return k.in == l && k.at == "egress-router" }) {
+		terminates := func(k *mark) bool { return k.in == l && k.at == "egress-router" }
+		if l.router == "" && slices.ContainsFunc(d.all, terminates) { // a router whose ID is unknown
 			if o := n.outageOf(d, n.nameOf(l), []*log{l}); o.offline() {
 				outages = append(outages, o)
 			}

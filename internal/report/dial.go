@@ -97,7 +97,8 @@ func (t *text) dialStatus(d *diagnosis.Dial) string {
 		}
 		parts = append(parts, failed)
 	case d.Failed > 0:
-		parts = append(parts, textutil.Thousands(d.Failed)+" of "+textutil.Count(d.Dials, "dial", "dials")+" failed earlier")
+		dials := textutil.Count(d.Dials, "dial", "dials")
+		parts = append(parts, textutil.Thousands(d.Failed)+" of "+dials+" failed earlier")
 	case d.Dials > 0 && d.Diagnosis == nil:
 		parts = append(parts, textutil.Count(d.Dials, "dial", "dials")+", no failures")
 	}
@@ -131,7 +132,9 @@ func (t *text) dialEvidence(title string, lines []diagnosis.Evidence, status, co
 
 func changesNotIn(changes, evidence []diagnosis.Evidence) []diagnosis.Evidence {
 	return slices.DeleteFunc(slices.Clone(changes), func(c diagnosis.Evidence) bool {
-		return slices.ContainsFunc(evidence, func(e diagnosis.Evidence) bool { return e.Source == c.Source && e.Line == c.Line })
+		return slices.ContainsFunc(evidence, func(e diagnosis.Evidence) bool {
+			return e.Source == c.Source && e.Line == c.Line
+		})
 	})
 }
 
