@@ -26,7 +26,8 @@ func (n *Network) describeScope(d *Dial) {
 	if len(unaffected) == 0 || len(affected) == 0 {
 		return
 	}
-	others := textutil.Count(len(unaffected), "other client", "other clients")
+	working := slices.DeleteFunc(successes, func(k *mark) bool { return !unaffected[k.by] })
+	others := textutil.Count(countClients(working), "other client", "other clients")
 	if len(failingRouters) == 1 && len(affected) > 1 {
 		for l := range failingRouters {
 			if !workingRouters[l] {
@@ -40,12 +41,26 @@ func (n *Network) describeScope(d *Dial) {
 		d.whom = others + " can still dial the service."
 		return
 	}
-	if len(affected) == 1 {
+	if countClients(d.failing) == 1 {
 		client := cmp.Or(n.failingClient(d), "one client")
 		d.whom = fmt.Sprintf("Only %s is affected; %s can dial the service.", client, others)
 		return
 	}
-	d.whom = fmt.Sprintf("%d clients are affected; %s can dial the service.", len(affected), others)
+	d.whom = fmt.Sprintf("%d clients are affected; %s can dial the service.", countClients(d.failing), others)
+}
+
+// countClients returns the number of clients behind some dials. Routers and hosts may know a client by different names,
+// so it counts at each step separately and returns the highest count.
+func countClients(marks []*mark) int {
+	seen, counts, most := map[[2]string]bool{}, map[string]int{}, 0
+	for _, k := range marks {
+		if key := [2]string{k.at, k.by}; k.by != "" && !seen[key] {
+			seen[key] = true
+			counts[k.at]++
+			most = max(most, counts[k.at])
+		}
+	}
+	return most
 }
 
 // clientsAndRouters returns the clients and the initiating routers of some dials.

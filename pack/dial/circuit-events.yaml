@@ -82,7 +82,7 @@ signatures:
       No identity or router is hosting the service. The hosting tunneler may be stopped, disconnected from its edge
       router or missing a Bind policy.
     steps:
-      - do: Check that the hosting tunneler is running.
+      - do: Check that ziti-edge-tunnel is running.
         command: systemctl status ziti-edge-tunnel
         machine: the hosting tunneler
       - do: Check that its identity has Bind access.
@@ -254,7 +254,7 @@ signatures:
     steps:
       - do: Check that the service has another terminator.
         command: ziti edge list service terminators {service-id|the service}
-      - do: If not, check that the hosting tunneler is running.
+      - do: If not, check that ziti-edge-tunnel is running.
         command: systemctl status ziti-edge-tunnel
         machine: the hosting tunneler
     samples:
@@ -444,8 +444,8 @@ diagnoses:
       - do: Add the logs from the controller, the terminating router and the hosting tunneler.
         command: zlog dial {dial.service} *.log
     confirm:
-      - command: ziti fabric list circuits
-        expect: no circuits for the service
+      - command: zlog dial {dial.service|the service} events.json
+        expect: the latest circuits in a fresh event log still fail
     rivals:
       - cause: Later circuits succeeded on another controller.
         tell: its event stream would show them.

@@ -5,7 +5,7 @@ recipes:
     title: List a service's terminators
     steps:
       - do: List the service's terminators. An empty list means that it is not hosted.
-        command: ziti edge list terminators 'service.name="{service|the name}"'
+        command: ziti edge list service terminators {service|the name or ID of the service}
 
   - id: recipe-see-access
     title: Check an identity's access to a service
@@ -81,7 +81,7 @@ diagnoses:
     remedy:
       - recipe: recipe-see-hosts
         with: {service: '{dial.service}'}
-      - do: Check that the hosting tunneler is running.
+      - do: Check that ziti-edge-tunnel is running.
         command: systemctl status ziti-edge-tunnel
         machine: '{dial.host|the hosting tunneler}'
       - do: If it is running, check that its identity has Bind access.
@@ -345,7 +345,7 @@ diagnoses:
       no longer connected to its router. {dial.whom}
     cause: The controller was not notified but should detect this within minutes. Delete the terminator if it remains.
     remedy:
-      - {recipe: recipe-see-hosts, with: {service: "{dial.service}"}}
+      - {recipe: recipe-see-hosts, with: {service: '{dial.service}'}}
     confirm:
       - command: ziti edge list terminators
         expect: a terminator whose hosting application is not running

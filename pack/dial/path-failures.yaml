@@ -93,7 +93,7 @@ diagnoses:
       backend server. {dial.whom}
     cause: The terminator uses a binding or address that the router is not configured for.
     remedy:
-      - {recipe: recipe-see-hosts, with: {service: "{dial.service}"}}
+      - {recipe: recipe-see-hosts, with: {service: '{dial.service}'}}
     confirm:
       - command: ziti edge list terminators
         expect: a binding that is missing from the router's config
