@@ -76,7 +76,7 @@ func TestHTMLSaysWhatItLeavesOut(t *testing.T) {
 		d.Evidence = append(d.Evidence, d.Evidence[0])
 	}
 	out := pageOf(t, p)
-	for _, want := range []string{"Showing 60 of 61 message types", "Showing 25 of 40 lines of evidence", "16 of 20 nodes are drawn"} {
+	for _, want := range []string{"Showing 60 of 61 message types", "Showing 25 of 40 lines of evidence", "Showing 16 of 20 nodes"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("the page does not say %q", want)
 		}

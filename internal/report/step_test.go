@@ -27,8 +27,10 @@ func TestEveryFormatShowsEachStepWhole(t *testing.T) {
 		name  string
 		write func(io.Writer, *diagnosis.Result) error
 	}{
-		{"text", func(w io.Writer, r *diagnosis.Result) error { return Text(w, r, TextOptions{}) }},
-		{"text at 40 columns", func(w io.Writer, r *diagnosis.Result) error { return Text(w, r, TextOptions{Width: 40}) }},
+		{"text", func(w io.Writer, r *diagnosis.Result) error { return Text(w, r, TextOptions{Verbose: true}) }},
+		{"text at 40 columns", func(w io.Writer, r *diagnosis.Result) error {
+			return Text(w, r, TextOptions{Width: 40, Verbose: true})
+		}},
 		{"html", func(w io.Writer, r *diagnosis.Result) error { return HTML(w, Page{Result: r}) }},
 		{"markdown", func(w io.Writer, r *diagnosis.Result) error { return Markdown(w, Page{Result: r}) }},
 		{"sarif", func(w io.Writer, r *diagnosis.Result) error { return SARIF(w, Page{Result: r}) }},
@@ -42,7 +44,11 @@ func TestEveryFormatShowsEachStepWhole(t *testing.T) {
 				}
 				got := flat(b.String())
 				for _, s := range steps {
-					for _, want := range []string{s.Do, s.Command, s.Machine, s.Danger, s.Versions} {
+					versions := s.Releases()
+					if c.name == "json" {
+						versions = s.Versions
+					}
+					for _, want := range []string{strings.TrimSuffix(s.Do, "."), s.Command, s.Machine, s.Danger, versions} {
 						if !strings.Contains(got, flat(want)) {
 							t.Errorf("%q is missing", want)
 						}
