@@ -28,7 +28,7 @@ func TestStepsFitTheInstallation(t *testing.T) {
 		{"compose", "journalctl -u ziti-router -o cat --since '10 minutes ago' | grep 'a; b'", "docker compose logs --since 10m ziti-router 2>&1 | grep 'a; b'"},
 		{"compose", "sudo ls -l /var/lib/ziti-router/", "docker compose exec ziti-router ls -l /ziti-router/"},
 		{"compose", "sudo systemctl edit ziti-router", ""},
-		{"kubernetes", "sudo systemctl restart ziti-router", `kubectl -n "${NAMESPACE:?the namespace}" rollout restart deployment/ziti-router`},
+		{"kubernetes", "sudo systemctl restart ziti-router", `kubectl -n "${MY_NAMESPACE:?the namespace}" rollout restart deployment/ziti-router`},
 		{"kubernetes", "sudo ss -ltnp", ""},
 		{"windows", "sudo systemctl restart ziti-edge-tunnel", "Restart-Service ziti"},
 		{"windows", "nc -vz -w 5 10.0.0.5 5432", "Test-NetConnection 10.0.0.5 -Port 5432"},

@@ -58,7 +58,7 @@ verbs:
   - {verb: "ziti router enroll", min: 1, max: 1, flags: [--jwt]}
   - {verb: "ziti router run", min: 1, max: 1}
   - {verb: "ziti pki create ca", flags: [--trust-domain]}
-  - {verb: "ziti pki create client", flags: [--pki-root, --ca-name, --key-file, --client-name, --spiffe-id, --allow-overwrite]}
+  - {verb: "ziti pki create client", flags: [--pki-root, --ca-name, --key-file, --client-file, --client-name, --spiffe-id, --allow-overwrite]}
   - {verb: "ziti pki create server", flags: [--pki-root, --ca-name, --key-file, --server-file, --spiffe-id, --dns, --ip, --allow-overwrite]}
   - {verb: "ziti version"}
   - {verb: "ziti", flags: [--version]}
