@@ -5,7 +5,7 @@ recipes:
     title: List a service's terminators
     steps:
       - do: List the service's terminators. An empty list means that it is not hosted.
-        command: ziti edge list service terminators {service|the name or ID of the service}
+        command: ziti edge list terminators 'service.name="{service|the service}" or service.id="{service|the service}"'
 
   - id: recipe-see-access
     title: Check an identity's access to a service
