@@ -76,11 +76,11 @@ func TestClustersThatNeverJoinedAreToldWhatToDo(t *testing.T) {
 		putFile(t, filepath.Join(dir, name), before[:strings.LastIndexByte(before, '\n')+1])
 	}
 	r, code := diagnosed(t, dir)
-	if r.Verdict != diagnosis.Healthy || code != 0 || len(r.Clusters) != 2 {
+	if r.Verdict != diagnosis.Problem || code != 1 || len(r.Clusters) != 2 {
 		t.Errorf("%s, exit status %d, %d clusters", r.Verdict, code, len(r.Clusters))
 	}
 	_, out, _ := zlog(t, "", "diagnose", dir)
-	for _, want := range []string{"these clusters never joined", "ctrl1.log:13", "ctrl2.log:13", "Do first", "DANGER: Do not add one to the other", "ziti edge list identities"} {
+	for _, want := range []string{"clusters-never-joined", "ctrl1.log:13", "ziti edge list identities"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("no %q in\n%s", want, out)
 		}

@@ -87,6 +87,9 @@ func (u *unwrapper) findQuoted(line []byte) int {
 		if kind == kindUnknown || kind == kindDump && (isRecord || hasMessage && e.level() >= event.LevelWarning) {
 			continue
 		}
+		if hasMessage && e.index("level") >= 0 && u.isSentence(e.text) {
+			continue // a message may repeat what a remote client sent, which must not pass for a record
+		}
 		if at, _ := format.In(lent(line[:f.start])); at > 0 || at == 0 && !bytes.HasSuffix(line[:f.start], []byte("=")) {
 			return -1 // the quotation is part of a record that begins earlier
 		}
@@ -103,6 +106,17 @@ func (u *unwrapper) findQuoted(line []byte) int {
 	return slices.IndexFunc(e.fields, func(f envelopeField) bool {
 		return string(f.key) == e.key && (f.quote != 0 || e.key != "")
 	})
+}
+
+// isSentence reports whether the record in text follows free text, rather than nothing or a known wrapper.
+func (u *unwrapper) isSentence(text []byte) bool {
+	text, _, _ = bytes.Cut(bytes.TrimSpace(withoutColours(text)), []byte("\n"))
+	if u.stamps.look(text).kind != kindUnknown {
+		return false
+	}
+	probe := u.freshProbe()
+	k := probe.unwrap(text, &probe.stamps, &wrapped{})
+	return k == wrapPrefix || k == wrapQuoted
 }
 
 // isErrorKey reports whether a key holds details of a record, which may quote another program's log line or a stack.
@@ -273,11 +287,13 @@ func (u *unwrapper) relayed(line []byte, s *shape, w *wrapped) bool {
 	if s.text != &format.Golog && s.text != &format.Hclog {
 		return false
 	}
-	if h, _ := s.text.Cut(lent(line)); h.Level >= event.LevelWarning {
+	h, _ := s.text.Cut(lent(line))
+	if h.Level >= event.LevelWarning {
 		return false
 	}
 	if n, payload := u.prefixes.find(&u.stamps, line); n > 0 {
-		if u.innermost(payload) == kindUnknown {
+		// At most the name of a task may come between the level and the record.
+		if n > h.End && len(bytes.Fields(line[h.End:n])) > 1 || u.innermost(payload) == kindUnknown {
 			return false
 		}
 		u.relaying = true

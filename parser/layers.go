@@ -90,16 +90,21 @@ func (u *unwrapper) innermost(p []byte) kind {
 	case s.kind != kindUnknown || len(p) <= shortestRecord || u.depth+1 >= maxLayers:
 		return kindUnknown
 	}
-	if u.probe == nil {
-		u.probe = u.child()
-	}
-	probe := u.probe
-	probe.sticky, probe.prefixes.shapes, probe.envelope.learned = wrapNone, nil, false
+	probe := u.freshProbe()
 	var w wrapped
 	if probe.unwrap(p, &probe.stamps, &w) == wrapNone {
 		return kindUnknown
 	}
 	return probe.innermost(w.payload)
+}
+
+// freshProbe returns an unwrapper for the next layer that remembers nothing of earlier lines.
+func (u *unwrapper) freshProbe() *unwrapper {
+	if u.probe == nil {
+		u.probe = u.child()
+	}
+	u.probe.sticky, u.probe.prefixes.shapes, u.probe.envelope.learned = wrapNone, nil, false
+	return u.probe
 }
 
 // child returns an unwrapper for the next layer.
