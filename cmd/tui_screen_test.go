@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -319,15 +320,20 @@ func TestCopy_RemedyCommands(t *testing.T) {
 	if !strings.HasSuffix(got, "ziti agent controller snapshot-db\n") || strings.Contains(got, "Warning: ") {
 		t.Errorf("the default command is %q, want the backup", got)
 	}
+
+	steps := last.Result.Diagnoses[0].Remediation
+	risky := slices.IndexFunc(steps, func(s diagnosis.Step) bool { return s.Command != "" && s.Danger != "" })
+	if risky < 0 {
+		t.Fatal("the remedy has no command with a warning")
+	}
 	got = copied(func(s *terminal) {
-		selected := regexp.MustCompile(`▌ +ziti agent cluster remove`)
-		for i := 0; i < 20 && !selected.MatchString(s.text()); i++ {
+		for i := 0; i < 20 && !strings.Contains(s.text(), fmt.Sprintf("▌%d  ", risky+1)); i++ {
 			s.keys("j")
 		}
 		s.keys("enter")
 	})
-	if !strings.HasSuffix(got, "ziti agent cluster remove ctrl2\n") || !strings.Contains(got, "Warning: ") {
-		t.Errorf("the selected command is %q, want the removal with its warning", got)
+	if !strings.HasSuffix(got, steps[risky].Command+"\n") || !strings.Contains(got, "Warning: ") {
+		t.Errorf("copied %q, want the command of step %d with its warning", got, risky+1)
 	}
 }
 

@@ -201,7 +201,7 @@ func (s *session) walk(filter string) {
 	s.press("f" + filter + "\r")
 	s.wait("1 term")
 	s.press("\x13") // Ctrl-S
-	s.wait("saved in")
+	s.wait("saved to")
 	s.resize(120, 40)
 	s.wait("filter " + filter)
 	s.press("1")
@@ -221,7 +221,7 @@ func TestScreenOnATerminal(t *testing.T) {
 		t.Error("the command was not copied through the terminal")
 	}
 	s.press("r")
-	s.wait("report saved in")
+	s.wait("report saved to")
 	s.press("\x03")
 	s.end()
 }
@@ -258,7 +258,7 @@ func TestMouseOnATerminal(t *testing.T) {
 	s.press("\x1b[<0;10;8M\x1b[<0;10;8m") // a row
 	s.wait("line 1 of 681")
 	s.press("\x1b[<0;10;8M\x1b[<0;10;8m") // and again
-	s.wait("The line as written")
+	s.wait("Line details")
 	s.press("\x03")
 	s.end()
 	if !strings.Contains(s.raw(), "\x1b[?1002h") || !strings.Contains(s.raw(), "\x1b[?1002l") {
