@@ -31,7 +31,10 @@ archives:
       - CHANGELOG.md
       - DESIGN.md
       - docs/**
-      - pack/shared/{attempts,recipes}.yaml # the examples that docs/rules.md links to
+      - rules.yaml # the rule docs link to this and the next three
+      - pack/shared/*.yaml
+      - pack/dial/trace.yaml
+      - pack/redaction/statements.txt
       - {src: .release/completions/*, dst: completions, strip_parent: true}
       - {src: .release/man/*, dst: man, strip_parent: true}
 

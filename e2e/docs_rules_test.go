@@ -15,32 +15,73 @@ import (
 	"zlog/rules/export"
 )
 
-func rulesDoc(t *testing.T) string {
+var fence = regexp.MustCompile("(?ms)^```(\\w*)\n(.*?)^```$")
+
+// checkPage fails unless the page at path has the text want. With -update, it writes want instead.
+func checkPage(t *testing.T, path, want string) {
 	t.Helper()
-	data, err := os.ReadFile("docs/rules.md")
+	if readText(t, path) == want {
+		return
+	}
+	if !*updateScripts {
+		t.Fatalf("%s is out of date; run go test ./e2e -run TestRuleDocs -update and review the diff", path)
+	}
+	saveFile(t, path, want)
+}
+
+func saveFile(t *testing.T, path, text string) {
+	t.Helper()
+	if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// replayPage follows a page in the current directory and returns it with the actual output in its console blocks.
+// A block in a language that is listed in files is saved under that name.
+func replayPage(t *testing.T, page string, files map[string]string) string {
+	t.Helper()
+	return fence.ReplaceAllStringFunc(page, func(block string) string {
+		m := fence.FindStringSubmatch(block)
+		if name := files[m[1]]; name != "" {
+			saveFile(t, name, m[2])
+		}
+		if m[1] != "console" {
+			return block
+		}
+		prompt, _, _ := strings.Cut(m[2], "\n")
+		args, target, redirected := strings.Cut(strings.TrimPrefix(prompt, "$ zlog "), " > ")
+		_, out, errOut := zlog(t, "", strings.Fields(args)...)
+		if redirected {
+			saveFile(t, target, out)
+			out = ""
+		}
+		return "```console\n" + prompt + "\n" + out + errOut + "```"
+	})
+}
+
+func TestRuleDocs_Tutorial(t *testing.T) {
+	path, err := filepath.Abs("docs/first-rule.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	return string(data)
+	t.Chdir(t.TempDir())
+	checkPage(t, path, replayPage(t, readText(t, path), map[string]string{"json": "ctrl1.log", "yaml": "zlog.rules.yaml"}))
+	if code, out, _ := zlog(t, "", "ctrl1.log"); code != 1 || !strings.Contains(out, "site-audit-quota") {
+		t.Errorf("after the tutorial: exit %d\n%s", code, out)
+	}
 }
 
-var fence = regexp.MustCompile("(?ms)^```(\\w*)\n(.*?)^```$")
-
-func TestEveryExampleOfTheRulesPageWorks(t *testing.T) {
+func TestRuleDocs_ReferenceExamples(t *testing.T) {
 	seen := map[string]int{}
-	for i, m := range fence.FindAllStringSubmatch(rulesDoc(t), -1) {
+	for i, m := range fence.FindAllStringSubmatch(readText(t, "docs/rules.md"), -1) {
 		seen[m[1]]++
 		switch m[1] {
 		case "yaml":
 			t.Run(fmt.Sprint("example ", i+1), func(t *testing.T) {
 				file := filepath.Join(t.TempDir(), "zlog.rules.yaml")
-				if err := os.WriteFile(file, []byte(m[2]), 0o600); err != nil {
-					t.Fatal(err)
-				}
-				for _, sub := range []string{"check", "test"} {
-					if code, out, errOut := zlog(t, "", "rules", sub, file); code != 0 {
-						t.Errorf("rules %s: exit %d\n%s%s", sub, code, out, errOut)
-					}
+				saveFile(t, file, m[2])
+				if code, out, errOut := zlog(t, "", "rules", "test", file); code != 0 || errOut != "" {
+					t.Errorf("exit %d\n%s%s", code, out, errOut)
 				}
 			})
 		case "zlogignore":
@@ -54,97 +95,57 @@ func TestEveryExampleOfTheRulesPageWorks(t *testing.T) {
 	}
 }
 
-func TestTheRulesPageNamesEveryFactAndEffect(t *testing.T) {
-	doc := rulesDoc(t)
-	rows := map[string]bool{}
-	for _, m := range regexp.MustCompile("(?m)^\\| `([a-z-]+)` \\| ").FindAllStringSubmatch(doc, -1) {
-		rows[m[1]] = true
-	}
-	for _, f := range slices.Concat(cluster.Facts, dial.Facts) {
-		if !rows[f] {
-			t.Errorf("no row for fact %s", f)
+func TestRuleDocs_ReferenceListsFactsAndEffects(t *testing.T) {
+	page := readText(t, "docs/rules.md")
+	compare := func(heading, pattern string, want []string) {
+		_, section, _ := strings.Cut(page, "\n### "+heading+"\n")
+		section, _, _ = strings.Cut(section, "\n#")
+		_, table, _ := strings.Cut(section, "\n|")
+		var got []string
+		for _, m := range regexp.MustCompile(pattern).FindAllStringSubmatch(table, -1) {
+			got = append(got, m[1])
 		}
-		delete(rows, f)
+		slices.Sort(got)
+		slices.Sort(want)
+		if want = slices.Compact(want); !slices.Equal(got, want) {
+			t.Errorf("%s:\n got %v\nwant %v", heading, got, want)
+		}
 	}
-	for f := range rows {
-		t.Errorf("a row for %s, which is no fact", f)
-	}
-	_, effects, _ := strings.Cut(doc, "### Effects")
-	effects, _, _ = strings.Cut(effects, "\n## ")
-	named := map[string]bool{}
-	for _, m := range regexp.MustCompile("`([a-z-]+)`").FindAllStringSubmatch(effects, -1) {
-		named[m[1]] = true
-	}
-	used := map[string]bool{}
+	compare("Facts", "(?m)^\\| `([a-z-]+)` \\| ", slices.Concat(cluster.Facts, dial.Facts))
+	var effects []string
 	for _, s := range builtInPack(t).Signatures {
-		used[string(s.Effect)] = true
-		if s.Effect != "" && !named[string(s.Effect)] {
-			t.Errorf("effect %s of %s is not on the page", s.Effect, s.ID)
+		if s.Effect != "" {
+			effects = append(effects, string(s.Effect))
 		}
 	}
-	for e := range named {
-		if !used[e] {
-			t.Errorf("effect %s is on the page, but no signature of the pack has it", e)
-		}
-	}
+	compare("Effects", "`([a-z-]+)`", effects)
 }
 
-// TestTheRulesPageShowsWhatIsExported runs the commands of the page's console blocks.
-func TestTheRulesPageShowsWhatIsExported(t *testing.T) {
-	doc := rulesDoc(t)
-	ran := 0
-	shown := fence.ReplaceAllStringFunc(doc, func(block string) string {
-		m := fence.FindStringSubmatch(block)
-		if m[1] != "console" {
-			return block
-		}
-		ran++
-		command, _, _ := strings.Cut(m[2], "\n")
-		_, out, errOut := zlog(t, "", strings.Fields(strings.TrimPrefix(command, "$ zlog "))...)
-		return "```console\n" + command + "\n" + out + errOut + "```"
-	})
-	if ran < 3 {
-		t.Errorf("only %d commands", ran)
-	}
-	if shown == doc {
-		return
-	}
-	if !*updateScripts {
-		t.Fatal("the page shows something else than is printed; run go test ./e2e -run TestTheRulesPage -update, and look at the difference")
-	}
-	if err := os.WriteFile("docs/rules.md", []byte(shown), 0o644); err != nil {
-		t.Fatal(err)
-	}
-}
-
-// TestTheRulesPageCountsWhatTravels holds the numbers that the page gives.
-func TestTheRulesPageCountsWhatTravels(t *testing.T) {
+func TestRuleDocs_Export(t *testing.T) {
 	set := builtInPack(t)
-	signatures, ways := 0, 0
+	signatures := 0
 	for _, sig := range set.Signatures {
 		if travels(t, set, export.Options{To: "logql"}, sig.ID) != nil {
 			signatures++
 		}
 	}
-	whole, all := 0, 0
+	diagnoses, variants, allVariants := 0, 0, 0
 	for _, dg := range set.Diagnoses {
-		data, losses, err := export.Write(set, export.Options{To: "logql", Skip: true}, func(k, id string) bool { return k == "diagnosis" && id == dg.ID })
-		ways += strings.Count("\n\n"+string(data), "\n\n# diagnosis ")
-		all += len(dg.When)
+		only := func(kind, id string) bool { return kind == "diagnosis" && id == dg.ID }
+		data, losses, err := export.Write(set, export.Options{To: "logql", Skip: true}, only)
+		variants += strings.Count("\n\n"+string(data), "\n\n# diagnosis ")
+		allVariants += len(dg.When)
 		if err == nil && len(losses) == 0 {
-			whole++
+			diagnoses++
 		}
 	}
-	says := fmt.Sprintf("%d of %d signatures and %d of %d diagnoses travel whole (%d of their %d ways)", signatures, len(set.Signatures), whole, len(set.Diagnoses), ways, all)
-	doc := rulesDoc(t)
-	if strings.Contains(doc, says) {
-		return
+	const path = "docs/rules-export.md"
+	const format = "%d of %d signatures and %d of %d diagnoses export completely (%d of their %d variants)"
+	counts := regexp.MustCompile(strings.ReplaceAll(regexp.QuoteMeta(format), "%d", `\d+`))
+	page := replayPage(t, readText(t, path), nil)
+	if !counts.MatchString(page) {
+		t.Fatalf("%s does not say how many rules can be exported", path)
 	}
-	said := regexp.MustCompile(`\d+ of \d+ signatures and \d+ of \d+ diagnoses travel whole \(\d+ of their \d+ ways\)`)
-	if !*updateScripts || !said.MatchString(doc) {
-		t.Fatalf("the page does not say: %s; run go test ./e2e -run TestTheRulesPage -update", says)
-	}
-	if err := os.WriteFile("docs/rules.md", []byte(said.ReplaceAllString(doc, says)), 0o644); err != nil {
-		t.Fatal(err)
-	}
+	checkPage(t, path, counts.ReplaceAllString(page,
+		fmt.Sprintf(format, signatures, len(set.Signatures), diagnoses, len(set.Diagnoses), variants, allVariants)))
 }

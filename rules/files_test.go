@@ -76,13 +76,8 @@ func TestADisabledDiagnosisIsNotMade(t *testing.T) {
 	}
 }
 
-// An entry that only adds an effect to a signature of another built-in file needs no samples of its own.
-func TestSamplesOfTheBuiltInPackCountAcrossItsFiles(t *testing.T) {
-	files := []File{{Name: "base.yaml", Text: basePack, Builtin: true},
-		{Name: "rules.yaml", Text: "signatures: [{id: peer-lost, effect: peer-disconnected}]", Builtin: true}}
-	if _, err := Load(files, facts); err != nil {
-		t.Error(err)
-	}
+func TestLoad_OnlyBuiltinSignaturesNeedSamples(t *testing.T) {
+	files := []File{{Name: "base.yaml", Text: basePack, Builtin: true}}
 	bare := "signatures: [{id: site-one, title: One, category: site, severity: info, when: [{msg: some text}]}]"
 	if _, err := Load(append(files, File{Name: "own.yaml", Text: bare}), facts); err != nil {
 		t.Errorf("a file of a user's own: %v", err)

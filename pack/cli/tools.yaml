@@ -353,6 +353,6 @@ signatures:
       trailing slash.
     steps:
       - do: Look up the issuer that the identity provider announces.
-        command: curl -s {.url|the provider's URL}/.well-known/openid-configuration | jq .issuer
+        command: curl -s {.url|the provider URL}/.well-known/openid-configuration | jq .issuer
       - do: Compare it with the signer's `issuer` and `externalAuthUrl`, and correct those.
         command: ziti edge list ext-jwt-signers -j

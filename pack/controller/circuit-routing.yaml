@@ -172,7 +172,7 @@ signatures:
       - do: >-
           If the router is offline or the error persists, test its connection to the controller address under `ctrl:`
           in its configuration.
-        command: nc -vz {.controller|the controller's hostname} {.port}
+        command: nc -vz {.controller|the controller hostname} {.port}
         run-on: the router's host
     see-also: >-
       The dial then fails with `timeout creating routes`. The same message after `rerouting circuit` refers to a

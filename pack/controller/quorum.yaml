@@ -351,7 +351,7 @@ diagnoses:
         command: nc -vz -w 5 {link.address.host|the hostname} {link.address.port|the port}
         run-on: '{node}'
       - do: Test the reverse direction. If both succeed, the network has recovered.
-        command: nc -vz -w 5 {node.address.host|the first controller's hostname} {node.address.port|the port}
+        command: nc -vz -w 5 {node.address.host|the hostname of the first controller} {node.address.port|the port}
         run-on: '{link.peer}'
       - do: Fix the firewall rule, route or ARP entry for the failing direction. The cluster recovers automatically.
         warning: >-

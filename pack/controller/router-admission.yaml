@@ -258,7 +258,7 @@ signatures:
         command: systemctl status ziti-router
         run-on: the router's host
       - do: Test connectivity to the controller address under `ctrl:` in the router's config file.
-        command: nc -vz {.controller|the controller's hostname} {.port}
+        command: nc -vz {.controller|the controller hostname} {.port}
         run-on: the router's host
       - do: If many routers timed out in the same second, check for high load, a full disk or a suspend.
         command: uptime; df -h

@@ -1,3 +1,4 @@
+# Diagnoses of dials that fail on a policy, a posture check or MFA.
 version: 1
 
 diagnoses:
@@ -19,11 +20,11 @@ diagnoses:
     confirm:
       - command: ziti edge list posture-checks
         expect: the client's value is not among the allowed values
-    rivals:
+    alternatives:
       - cause: No Dial policy grants access.
-        tell: the error would not name a posture check.
+        check: the error would not name a posture check.
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/posture-checks/overview"]
-    shows: [router-denied-access, sdk-code-service-unavailable, client-dial-failed, sdk-code-conn-closed]
+    evidence: [router-denied-access, sdk-code-service-unavailable, client-dial-failed, sdk-code-conn-closed]
     when:
       - {confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: posture, given: "!"}}]}
       - name: reported value not logged
@@ -47,17 +48,17 @@ diagnoses:
     remedy:
       - do: Submit a new TOTP code for the identity, in the desktop app or with the CLI.
         command: ziti-edge-tunnel submit_mfa -i {dial.file|the identity file} -c {dial.code|the TOTP code}
-        machine: the client
+        run-on: the client
       - do: If MFA prompts are too frequent, increase the posture check's timeout.
         command: ziti edge list posture-checks
     confirm:
       - command: ziti edge list posture-checks
         expect: a posture check of type MFA
-    rivals:
+    alternatives:
       - cause: A different posture check is failing.
-        tell: the error would name a process, OS or domain.
+        check: the error would name a process, OS or domain.
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/posture-checks/overview"]
-    shows: [client-dial-failed, sdk-code-conn-closed]
+    evidence: [client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: mfa}}]}]
 
   - id: dial-not-offered
@@ -78,13 +79,13 @@ diagnoses:
           within seconds.
         command: ziti edge list service-policies
     confirm:
-      - command: ziti edge policy-advisor identities {dial.client|the client's identity} {dial.service|the service}
+      - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
         expect: '`Dial: N`'
-    rivals:
+    alternatives:
       - cause: The client has not refreshed its services since the policy was added.
-        tell: 'the policy advisor would show `Dial: Y`.'
+        check: 'the policy advisor would show `Dial: Y`.'
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]
-    shows: [client-dial-failed, sdk-code-conn-closed]
+    evidence: [client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: likely, steps: [{see: "fact:dial-fails", as: dial, where: {why: "not-offered|not-permitted"}}]}]
 
   - id: client-not-offered-service
@@ -102,11 +103,11 @@ diagnoses:
       - do: If the client needs the service, add the identity or one of its role attributes to a Dial policy for it.
         command: ziti edge list service-policies
     confirm:
-      - command: ziti edge policy-advisor identities {lack.client|the client's identity} {lack.one|the service}
+      - command: ziti edge policy-advisor identities {lack.client|the client identity} {lack.one|the service}
         expect: '`Dial: N`'
-    rivals:
+    alternatives:
       - cause: The client is not meant to have access.
-        tell: its users do not need the service.
+        check: its users do not need the service.
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]
     when: [{confidence: possible, steps: [{see: "fact:service-not-offered", as: lack}]}]
 
@@ -124,13 +125,13 @@ diagnoses:
     remedy:
       - {recipe: recipe-see-access, with: {client: "{dial.client}", service: "{dial.service}"}}
     confirm:
-      - command: ziti edge policy-advisor identities {dial.client|the client's identity} {dial.service|the service}
+      - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
         expect: '`Dial: N`'
-    rivals:
+    alternatives:
       - cause: The router has not received the policy yet.
-        tell: 'the policy advisor would show `Dial: Y`, and dials would soon succeed.'
+        check: 'the policy advisor would show `Dial: Y`, and dials would soon succeed.'
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]
-    shows: [router-denied-access, client-dial-failed, sdk-code-conn-closed]
+    evidence: [router-denied-access, client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: no-policy}}]}]
 
   - id: dial-no-router
@@ -140,7 +141,7 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    needs: [connect to an edge router, call the controller's API]
+    depends-on: [connect to an edge router, call the controller's API]
     summary: >-
       Dials to {dial.services} have failed since {dial.since|the start of the logs} because {dial.client|the client} is
       not connected to an edge router that it can use for them. {dial.whom}
@@ -149,18 +150,18 @@ diagnoses:
       router in common.
     remedy:
       - do: List the routers that the client can use for the service, and their status.
-        command: ziti edge policy-advisor identities {dial.client|the client's identity} {dial.service}
+        command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service}
       - do: Test connectivity to one of those routers.
         command: nc -vz -w 5 {dial.ingress|the router} 3022
-        machine: the client
+        run-on: the client
     confirm:
-      - command: ziti edge policy-advisor identities {dial.client|the client's identity} {dial.service|the service}
+      - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
         expect: no common routers, or none that are online
-    rivals:
+    alternatives:
       - cause: The client's network blocks access to the routers.
-        tell: the policy advisor would show common routers online.
+        check: the policy advisor would show common routers online.
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]
-    shows: [sdk-code-gateway-unavailable, client-edge-router-lost, client-edge-router-unreachable, client-dial-failed, sdk-code-conn-closed]
+    evidence: [sdk-code-gateway-unavailable, client-edge-router-lost, client-edge-router-unreachable, client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: no-router}}]}]
 
   - id: dial-no-session
@@ -177,13 +178,13 @@ diagnoses:
     remedy:
       - {recipe: recipe-see-access, with: {client: "{dial.client}", service: "{dial.service}"}}
     confirm:
-      - command: ziti edge policy-advisor identities {dial.client|the client's identity} {dial.service|the service}
+      - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
         expect: '`Dial: N`'
-    rivals:
+    alternatives:
       - cause: A posture check is failing.
-        tell: 'the policy advisor would show `Dial: Y`.'
+        check: 'the policy advisor would show `Dial: Y`.'
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]
-    shows: [sdk-code-service-unavailable, client-dial-failed, sdk-code-conn-closed]
+    evidence: [sdk-code-service-unavailable, client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {step: client-session, why: no-session}}]}]
 
   - id: dial-not-logged-in
@@ -205,11 +206,11 @@ diagnoses:
     confirm:
       - command: ziti edge list identities
         expect: the identity is missing or disabled
-    rivals:
+    alternatives:
       - cause: The client cannot reach the controller.
-        tell: the client's log would show connection errors, and the identity would be valid.
+        check: the client's log would show connection errors, and the identity would be valid.
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authentication/authentication-policies"]
-    shows: [client-login-refused, login-identity-disabled, client-dial-failed, sdk-code-conn-closed]
+    evidence: [client-login-refused, login-identity-disabled, client-dial-failed, sdk-code-conn-closed]
     when:
       - name: identity disabled
         confidence: certain
@@ -233,13 +234,13 @@ diagnoses:
     remedy:
       - do: If dials still fail after a minute, restart the client.
     confirm:
-      - command: ziti edge policy-advisor identities {dial.client|the client's identity} {dial.service|the service}
+      - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
         expect: '`Dial: Y`'
-    rivals:
+    alternatives:
       - cause: The client's Dial access was revoked.
-        tell: 'the policy advisor would show `Dial: N`.'
+        check: 'the policy advisor would show `Dial: N`.'
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
-    shows: [client-dial-failed, sdk-code-conn-closed]
+    evidence: [client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: stale-session}}]}]
 
   - id: dial-router-not-allowed
@@ -257,15 +258,15 @@ diagnoses:
       service.
     remedy:
       - do: List the edge routers common to the identity and the service.
-        command: ziti edge policy-advisor identities {dial.client|the client's identity} {dial.service}
+        command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service}
     confirm:
-      - command: ziti edge policy-advisor identities {dial.client|the client's identity} {dial.service|the service}
+      - command: ziti edge policy-advisor identities {dial.client|the client identity} {dial.service|the service}
         expect: the router is not one of the common routers
-    rivals:
+    alternatives:
       - cause: The client's session predates a policy change.
-        tell: dials would succeed after restarting the client.
+        check: dials would succeed after restarting the client.
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]
-    shows: [client-dial-failed, sdk-code-conn-closed]
+    evidence: [client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: router-not-allowed}}]}]
 
   - id: dial-never-left-client
@@ -283,15 +284,15 @@ diagnoses:
     remedy:
       - do: Check that the hostname resolves to a tunneler address, usually starting with 100.64.
         command: nslookup {dial.name|the hostname being dialed}
-        machine: the client
+        run-on: the client
       - do: Compare the hostname and port with the service's intercept config.
         command: ziti edge list configs
     confirm:
       - command: getent hosts {dial.name|the hostname being dialed}
         expect: no address starting with 100.64 on the client
-    rivals:
+    alternatives:
       - cause: No user has tried to connect.
-        tell: ask the device's users.
+        check: ask the device's users.
     references: ["https://netfoundry.io/docs/openziti/how-to-guides/tunnelers/linux/linux-tunnel-troubleshooting"]
     when: [{confidence: possible, steps: [{see: "fact:dial-fails", as: dial, where: {why: not-caught}}]}]
 
@@ -311,18 +312,18 @@ diagnoses:
     remedy:
       - do: Restart the controllers one at a time, waiting for each to rejoin.
         command: sudo systemctl restart ziti-controller
-        machine: each controller's host
-        danger: never restart two at once; a majority of voters must stay up to preserve quorum.
-        takes: stop
+        run-on: each controller's host
+        warning: never restart two at once; a majority of voters must stay up to preserve quorum.
+        impact: stop
       - do: Check when the next renewal is due, and repeat the restarts after each one until a fix is released.
         command: systemctl list-timers 'ziti*'
-        machine: each controller's host
+        run-on: each controller's host
     confirm:
       - command: sudo journalctl -u ziti-controller | grep 'reloading identity configuration'
         expect: a controller logs the reload shortly before the first failed dial
-    rivals:
+    alternatives:
       - cause: A controller has just joined the cluster.
-        tell: the errors would stop within a minute.
+        check: the errors would stop within a minute.
     references: ["https://github.com/openziti/ziti/issues/4116"]
-    shows: [client-dial-failed, sdk-code-conn-closed, defect-ziti-4116]
+    evidence: [client-dial-failed, sdk-code-conn-closed, defect-ziti-4116]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: key-unknown}}]}]

@@ -1,7 +1,8 @@
+# Messages that link names to IDs, and changes that can break a dial.
 version: 1
 
 signatures:
-  # Who is who, and who sees what
+  # Names, IDs and the services that each client can see.
   - id: dial-service-seen
     title: Service became available to a tunneler
     category: dial
@@ -12,11 +13,11 @@ signatures:
       sees: {text: "yes"}
       service: {field: msg, regex: '\(added\) - (.*):[^: ]+ =*$'}
       service-id: {field: msg, regex: '\(added\) - .*:([^: ]+) =*$'}
-    normal: This is a routine message.
+    harmless-note: This is a routine message.
     meaning: The identity now has Dial or Bind access to the service.
     samples:
       match: ['(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:635 on_event() =============== service event (added) - billing:sv1 ===============']
-      other: ['(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:608 on_event() =============== service event (removed) - billing:sv1 ===============']
+      no-match: ['(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:608 on_event() =============== service event (removed) - billing:sv1 ===============']
 
   - id: dial-service-withdrawn
     title: Service was removed from a tunneler
@@ -28,11 +29,11 @@ signatures:
       sees: {text: "no"}
       service: {field: msg, regex: '\(removed\) - (.*):[^: ]+ =*$'}
       service-id: {field: msg, regex: '\(removed\) - .*:([^: ]+) =*$'}
-    normal: This is expected after a policy or service change.
+    harmless-note: This is expected after a policy or service change.
     meaning: The service is no longer in this identity's service list.
     samples:
       match: ['(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:608 on_event() =============== service event (removed) - billing:sv1 ===============']
-      other: ['(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:635 on_event() =============== service event (added) - billing:sv1 ===============']
+      no-match: ['(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:635 on_event() =============== service event (added) - billing:sv1 ===============']
 
   - id: dial-service-intercepted
     title: Tunneler started intercepting a service
@@ -47,13 +48,13 @@ signatures:
       sees: {text: "yes"}
       service: [serviceName, {field: msg, regex: 'for service\[(.*)\]'}]
       service-id: serviceId
-    normal: This is a routine message.
+    harmless-note: This is a routine message.
     meaning: Applications on this host can now connect to the service.
     samples:
       match:
         - '(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:999 on_service() starting intercepting for service[billing]'
         - '{"level":"info","msg":"checking if we can intercept newly available service billing","serviceId":"sv1","serviceName":"billing","time":"2026-04-02T08:00:00.000Z"}'
-      other: ['(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1014 on_service() hosting server_address[tcp:10.1.1.5:5432] service[billing]']
+      no-match: ['(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1014 on_service() hosting server_address[tcp:10.1.1.5:5432] service[billing]']
 
   - id: dial-service-hosted
     title: Tunneler started hosting a service
@@ -70,14 +71,14 @@ signatures:
       service-id: serviceId
       egress: routerId
       server: {field: msg, regex: 'server_address\[(?:\w+:)?(.*?)\]'}
-    normal: This is a routine message.
+    harmless-note: This is a routine message.
     meaning: The tunneler is binding the service so that clients can dial it.
     samples:
       match:
         - '(9)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1014 on_service() hosting server_address[tcp:10.1.1.5:5432] service[billing]'
         - '{"level":"info","msg":"Hosting newly available service","serviceId":"sv1","serviceName":"billing","time":"2026-04-02T08:00:00.000Z"}'
         - '{"level":"info","msg":"created terminator","routerId":"rb","service":"billing","serviceId":"sv1","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}'
-      other: ['(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:999 on_service() starting intercepting for service[billing]']
+      no-match: ['(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:999 on_service() starting intercepting for service[billing]']
 
   - id: dial-router-named
     title: Controller logged a router's name and ID
@@ -88,13 +89,13 @@ signatures:
       - {routerName: {exists: true}, routerId: {exists: true}, msg: data model subscription started}
       - {routerName: {exists: true}, routerId: {exists: true}, msg: broker detected}
     capture: {router: routerName, router-id: routerId}
-    normal: This is a routine message.
+    harmless-note: This is a routine message.
     meaning: zlog uses this message to map router IDs to names.
     samples:
       match:
         - '{"level":"info","msg":"data model subscription started","routerId":"ra","routerName":"er-a","time":"2026-04-02T08:00:00.000Z"}'
         - '{"level":"info","msg":"broker detected edge router with id ra connecting","routerId":"ra","routerName":"er-a","time":"2026-04-02T08:00:00.000Z"}'
-      other: ['{"level":"info","msg":"data model subscription request received","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"info","msg":"data model subscription request received","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-router-started
     title: Router started
@@ -103,11 +104,11 @@ signatures:
     effect: dial-name
     when: [{msg: {is: starting ziti router}}]
     capture: {self: {text: router}, router-id: routerId}
-    normal: This is a routine message.
+    harmless-note: This is a routine message.
     meaning: The startup message identifies the router by its ID.
     samples:
       match: ['{"level":"info","msg":"starting ziti router","routerId":"ra","time":"2026-04-02T08:00:00.000Z","version":"v2.0.3"}']
-      other: ['{"level":"info","msg":"starting ziti-controller","nodeId":"ctrl1","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"info","msg":"starting ziti-controller","nodeId":"ctrl1","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-client-named
     title: Tunneler logged its identity and edge router
@@ -124,14 +125,14 @@ signatures:
       ingress: {field: msg, regex: '\((.*?)\) new channel'}
       connection: {field: msg, regex: '\) new channel', text: edge-router}
       connection-id: {field: msg, regex: '^ch\[(\d+)\]'}
-    normal: This is a routine message.
+    harmless-note: This is a routine message.
     meaning: zlog uses this message to identify the client and its router.
     samples:
       match:
         - '(77)[        1.000]    INFO ziti-sdk:channel.c:356 new_ziti_channel() ch[0] (er-a) new channel for ztx[0] identity[anna]'
         - '(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1042 on_ziti_event() ziti_ctx[anna] connected to controller'
         - '(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1209 on_ziti_event() ztx[/opt/ids/anna.json/anna] authorization successful: (null)'
-      other: ['(77)[        1.000]    INFO ziti-sdk:channel.c:846 hello_reply_cb() ch[0] connected. EdgeRouter version: v2.0.3']
+      no-match: ['(77)[        1.000]    INFO ziti-sdk:channel.c:846 hello_reply_cb() ch[0] connected. EdgeRouter version: v2.0.3']
 
   - id: dial-client-started
     title: Tunneler started
@@ -142,13 +143,13 @@ signatures:
       - {msg: {prefix: Ziti C SDK version}}
       - {msg: {prefix: "loading identity: "}}
     capture: {starts: {text: "yes"}}
-    normal: This is a routine message.
+    harmless-note: This is a routine message.
     meaning: The tunneler logs every available service after startup, so it has no access to any that are not listed.
     samples:
       match:
         - '(77)[        0.000]    INFO ziti-sdk:utils.c:169 ziti_log_init() Ziti C SDK version 1.18.7 @abc(HEAD) starting at (2026-04-02T08:00:00.000)'
         - '{"level":"info","msg":"loading identity: /ids/anna.json","time":"2026-04-02T08:00:00.000Z"}'
-      other: ['(77)[        0.020]    INFO tunnel-sdk:ziti_tunnel.c:63 create_tunneler_ctx() Ziti Tunneler SDK (v1.18.7)']
+      no-match: ['(77)[        0.020]    INFO tunnel-sdk:ziti_tunnel.c:63 create_tunneler_ctx() Ziti Tunneler SDK (v1.18.7)']
 
   - id: dial-program-ended
     title: Tunneler stopped
@@ -159,15 +160,15 @@ signatures:
       - {msg: {prefix: "received signal: "}}
       - {msg: {regex: '^=+ service ends =+$'}, hint: " service ends "}
     capture: {ends: {text: "yes"}}
-    normal: This is expected when the tunneler or its host is shut down.
+    harmless-note: This is expected when the tunneler or its host is shut down.
     meaning: The tunneler cannot dial or host services until it restarts.
     samples:
       match:
         - '(9)[      900.100]    WARN ziti-edge-tunnel:ziti-edge-tunnel.c:1165 on_exit_signal() received signal: Terminated'
         - '[2026-04-02T08:00:00.000Z]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:3553 stop_tunnel_and_cleanup() ============================ service ends =================================='
-      other: ['(9)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:446 load_id_cb() identity[/ids/db1.json] loaded']
+      no-match: ['(9)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:446 load_id_cb() identity[/ids/db1.json] loaded']
 
-  # What changes on the way. `touches` are the steps that it can break, or the reasons for which a dial can fail after it.
+  # Changes on the path. `touches` lists the stages that a change can break, or the failures that it can cause.
   - id: dial-link-lost
     title: Router link went down
     category: dial
@@ -177,13 +178,13 @@ signatures:
       - {msg: {is: link fault}, func: {contains: "(*faultHandler)"}}
       - {msg: {is: link closed}, func: {contains: "(*closeHandler).HandleClose"}, linkId: {exists: true}}
     capture: {touches: {text: path}, link: linkId, router: routerId}
-    normal: This is expected when either router restarts.
+    harmless-note: This is expected when either router restarts.
     meaning: Circuits cannot use the link until it is re-established.
     samples:
       match:
         - '{"func":"github.com/openziti/ziti/controller/handler_ctrl.(*faultHandler).handleFaultedLink","level":"info","linkId":"l1","msg":"link fault","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}'
         - '{"func":"github.com/openziti/ziti/router/handler_link.(*closeHandler).HandleClose","level":"info","linkId":"l1","msg":"link closed","routerId":"rb","time":"2026-04-02T08:00:00.000Z"}'
-      other: ['{"level":"info","linkId":"l1","msg":"accepted new link","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"info","linkId":"l1","msg":"accepted new link","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-link-up
     title: Router link was established
@@ -195,14 +196,14 @@ signatures:
       - {msg: {is: router reported link added}}
       - {msg: {is: link registered}}
     capture: {link: [linkId, newLinkId], up: {text: "yes"}, router: routerId, to: [destRouterId, destId, dest]}
-    normal: This is a routine message.
+    harmless-note: This is a routine message.
     meaning: Circuits can now use the link.
     samples:
       match:
         - '{"destId":"rb","level":"info","linkId":"l1","msg":"accepted new link","time":"2026-04-02T08:00:00.000Z"}'
         - '{"destRouterId":"rb","level":"info","linkId":"l1","msg":"router reported link added","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}'
         - '{"dest":"rb","dialed":true,"level":"info","msg":"link registered","newLinkId":"l1","time":"2026-04-02T08:00:00.000Z"}'
-      other: ['{"level":"info","linkId":"l1","msg":"link closed","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"info","linkId":"l1","msg":"link closed","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-link-cut
     title: Circuit was removed after a link failure
@@ -211,11 +212,11 @@ signatures:
     effect: dial-change
     when: [{msg: {is: "error rerouting circuit, removing"}, linkId: {exists: true}}]
     capture: {link: linkId, cut: {text: "yes"}}
-    normal: This is expected when a router restarts.
+    harmless-note: This is expected when a router restarts.
     meaning: The controller could not reroute the circuit to an alternate path.
     samples:
       match: ['{"circuitId":"c1","error":"can''t route from ra -\u003e rb","level":"error","linkId":"l1","msg":"error rerouting circuit, removing","time":"2026-04-02T08:00:00.000Z"}']
-      other: ['{"circuitId":"c1","level":"info","linkId":"l1","msg":"circuit uses link","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"circuitId":"c1","level":"info","linkId":"l1","msg":"circuit uses link","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-link-forgotten
     title: Controller handled a stale disconnect for a reconnected router
@@ -230,14 +231,14 @@ signatures:
       connection: {text: router}
       connection-id: routerId
       state: {text: up}
-    normal: This is harmless if the controller still lists all of the router's links.
+    harmless-note: This is harmless if the controller still lists all of the router's links.
     meaning: >-
       The router reconnected before the controller noticed that the old control channel had closed. The controller may
       drop links that are still up.
     references: ["https://github.com/openziti/ziti/issues/4196", "https://github.com/openziti/ziti/issues/4198"]
     samples:
       match: ['{"level":"info","msg":"edge router [ra] disconnect event, but channels do not match and existing channel is still open, ignoring","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
-      other: ['{"level":"info","msg":"edge router [ra] disconnect event, router rtx removed","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"info","msg":"edge router [ra] disconnect event, router rtx removed","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-router-lost
     title: Router disconnected from a controller
@@ -251,11 +252,11 @@ signatures:
       connection: {text: router}
       connection-id: routerId
       state: {text: down}
-    normal: This is expected when the router restarts.
+    harmless-note: This is expected when the router restarts.
     meaning: The controller cannot route circuits through the router until it reconnects.
     samples:
       match: ['{"level":"warning","msg":"disconnected","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
-      other: ['{"level":"info","msg":"accepted new router connection","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"info","msg":"accepted new router connection","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-program-started
     title: Component on the dial path started
@@ -269,14 +270,14 @@ signatures:
     capture:
       touches: {text: intercept client-login client-session ingress-router controller path egress-router host}
       version: [version, {field: msg, regex: 'version (\S+)'}]
-    normal: This is a routine message.
+    harmless-note: This is a routine message.
     meaning: The controller, router or tunneler may now have a different version or config.
     samples:
       match:
         - '{"level":"info","msg":"starting ziti router","routerId":"ra","time":"2026-04-02T08:00:00.000Z","version":"v2.0.3"}'
         - '{"level":"info","msg":"starting ziti-controller","nodeId":"ctrl1","time":"2026-04-02T08:00:00.000Z","version":"v2.0.3"}'
         - '(77)[        0.000]    INFO ziti-sdk:utils.c:169 ziti_log_init() Ziti C SDK version 1.18.7 @abc(HEAD) starting at (2026-04-02T08:00:00.000)'
-      other: ['(77)[        0.020]    INFO tunnel-sdk:ziti_tunnel.c:63 create_tunneler_ctx() Ziti Tunneler SDK (v1.18.7)']
+      no-match: ['(77)[        0.020]    INFO tunnel-sdk:ziti_tunnel.c:63 create_tunneler_ctx() Ziti Tunneler SDK (v1.18.7)']
 
   - id: dial-router-certificate-renewed
     title: Router certificate was renewed
@@ -287,13 +288,13 @@ signatures:
       - {msg: {is: enrollment extension done}}
       - {msg: {is: enrollment certificate response sent}}
     capture: {touches: {text: no-router no-controller no-answer no-path router-gone}, router: routerId, kind: {text: The certificate of a router}, name: routerName, did: {text: renewed}}
-    normal: This is expected a week before the old certificate expires.
+    harmless-note: This is expected a week before the old certificate expires.
     meaning: Clients, routers and controllers receive the new certificate when they next connect.
     samples:
       match:
         - '{"channel":"ctrl","level":"info","msg":"enrollment extension done","newFingerprint":"ab12","time":"2026-04-02T08:00:00.000Z"}'
         - '{"channel":"ra","level":"info","msg":"enrollment certificate response sent","routerId":"ra","routerName":"er-a","time":"2026-04-02T08:00:00.000Z"}'
-      other: ['{"level":"info","msg":"waiting 8520h0m0s to renew certificates","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"info","msg":"waiting 8520h0m0s to renew certificates","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-certificate-reloaded
     title: Process reloaded its identity certificates
@@ -305,12 +306,12 @@ signatures:
       touches: {text: client-login client-session key-unknown stale-session no-router no-controller no-answer no-path router-gone}
       kind: {text: The certificate of a controller or router}
       did: {text: renewed}
-    normal: This is expected after a certificate renewal.
+    harmless-note: This is expected after a certificate renewal.
     meaning: The process now presents the new certificate. A controller also signs tokens with its key.
     references: ["https://github.com/openziti/ziti/issues/4116"]
     samples:
       match: ['{"level":"info","msg":"reloading identity configuration","time":"2026-04-02T08:00:00.000Z"}']
-      other: ['{"level":"error","msg":"could not reload identity configuration: tls: private key does not match public key","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"error","msg":"could not reload identity configuration: tls: private key does not match public key","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-client-certificate-renewed
     title: Tunneler's identity certificate was renewed
@@ -319,13 +320,13 @@ signatures:
     effect: dial-change
     when: [{msg: successfully verified extended cert}]
     capture: {touches: {text: client-login client-session stale-session no-router host-not-logged-in}, kind: {text: The certificate of an identity}, did: {text: renewed}}
-    normal: This is expected a few weeks before the old certificate expires.
+    harmless-note: This is expected a few weeks before the old certificate expires.
     meaning: The tunneler now authenticates with the new certificate.
     samples:
       match: ['(77)[      120.250]    INFO ziti-sdk:ziti.c:2365 cert_verify_cb() ztx[0] successfully verified extended cert. good until 2027-04-02 08:00']
-      other: ['(77)[      120.250]    INFO ziti-sdk:ziti.c:2449 ztx_check_cert_extension() ztx[0] renewing identity certificate exp[2026-04-20 08:00]']
+      no-match: ['(77)[      120.250]    INFO ziti-sdk:ziti.c:2449 ztx_check_cert_extension() ztx[0] renewing identity certificate exp[2026-04-20 08:00]']
 
-  # A controller's event stream, if it has the type entityChange: a policy's change leaves no other line there.
+  # entityChange events, which are the controller's only record of a policy change.
   - id: dial-policy-changed
     title: Service policy changed
     category: dial
@@ -338,11 +339,11 @@ signatures:
       name: [finalState.name, initialState.name]
       did: eventType
       by: metadata.author.name
-    normal: This is expected when an administrator updates access.
+    harmless-note: This is expected when an administrator updates access.
     meaning: The change can affect which identities can dial or bind a service.
     samples:
       match: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"updated","metadata":{"author":{"type":"identity","id":"a1","name":"anna"}},"entityType":"servicePolicies","isParentEvent":false,"initialState":{"id":"p1","name":"billing-dial"},"finalState":{"id":"p1","name":"billing-dial","policyType":"Dial"}}']
-      other: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"committed"}']
+      no-match: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"committed"}']
 
   - id: dial-router-policy-changed
     title: Edge router policy or service edge router policy changed
@@ -356,13 +357,13 @@ signatures:
       name: [finalState.name, initialState.name]
       did: eventType
       by: metadata.author.name
-    normal: This is expected when an administrator updates access.
+    harmless-note: This is expected when an administrator updates access.
     meaning: The change can affect which edge routers an identity or service can use.
     samples:
       match:
         - '{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"deleted","entityType":"edgeRouterPolicies","initialState":{"id":"p1","name":"all-routers"}}'
         - '{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"created","entityType":"serviceEdgeRouterPolicies","finalState":{"id":"p1","name":"all-services"}}'
-      other: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"committed"}']
+      no-match: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"committed"}']
 
   - id: dial-check-changed
     title: Posture check changed
@@ -376,11 +377,11 @@ signatures:
       name: [finalState.name, initialState.name]
       did: eventType
       by: metadata.author.name
-    normal: This is expected when an administrator updates access.
+    harmless-note: This is expected when an administrator updates access.
     meaning: The change can affect which devices are allowed access.
     samples:
       match: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"updated","entityType":"postureChecks","finalState":{"id":"p1","name":"windows-11"}}']
-      other: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"committed"}']
+      no-match: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"committed"}']
 
   - id: dial-config-changed
     title: Service config changed
@@ -394,11 +395,11 @@ signatures:
       name: [finalState.name, initialState.name]
       did: eventType
       by: metadata.author.name
-    normal: This is expected when an administrator updates a service.
+    harmless-note: This is expected when an administrator updates a service.
     meaning: The change can affect the intercepted addresses or the backend server.
     samples:
       match: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"updated","entityType":"configs","finalState":{"id":"p1","name":"billing-host"}}']
-      other: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"committed"}']
+      no-match: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"committed"}']
 
   - id: dial-identity-changed
     title: Identity was updated or deleted
@@ -412,15 +413,15 @@ signatures:
       name: [finalState.name, initialState.name]
       did: eventType
       by: metadata.author.name
-    normal: This is expected when an administrator updates identities.
+    harmless-note: This is expected when an administrator updates identities.
     meaning: The identity may have been disabled, or lost role attributes that granted it services.
     samples:
       match:
         - '{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"updated","entityType":"identities","finalState":{"id":"p1","name":"anna"}}'
         - '{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"deleted","entityType":"identities","initialState":{"id":"p1","name":"anna"}}'
-      other: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"created","entityType":"identities","finalState":{"id":"p1","name":"anna"}}']
+      no-match: ['{"namespace":"entityChange","event_src_id":"ctrl1","timestamp":"2026-04-02T08:00:00.000Z","eventId":"e1","eventType":"created","entityType":"identities","finalState":{"id":"p1","name":"anna"}}']
 
-  # What programs notice of changed policies.
+  # Policy changes as routers and clients log them.
   - id: dial-service-taken
     title: Identity lost access to a service
     category: dial
@@ -435,14 +436,14 @@ signatures:
       kind: {text: The service}
       did: {text: removed from}
       service: [{field: msg, regex: '\(removed\) - (.*):[^: ]+ =*$'}, {field: msg, regex: 'unavailable service: (.+)$'}, {field: msg, regex: '\. service (.+) was '}]
-    normal: This is expected after a policy or service change.
+    harmless-note: This is expected after a policy or service change.
     meaning: No policy now allows this identity to dial or bind the service.
     samples:
       match:
         - '(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:608 on_event() =============== service event (removed) - billing:sv1 ==============='
         - '{"level":"info","msg":"stopping tunnel for unavailable service: billing","time":"2026-04-02T08:00:00.000Z"}'
         - '{"level":"info","msg":"service changed for er-a. service billing was access.removed","time":"2026-04-02T08:00:00.000Z"}'
-      other: ['{"level":"info","msg":"service changed for er-a. service billing was access.gained","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"info","msg":"service changed for er-a. service billing was access.gained","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-host-removed
     title: Terminators were removed
@@ -451,11 +452,11 @@ signatures:
     effect: dial-change
     when: [{msg: {is: removed terminators}}]
     capture: {touches: {text: host}, router: routerId}
-    normal: This is expected when a hosting tunneler restarts.
+    harmless-note: This is expected when a hosting tunneler restarts.
     meaning: Dials use the service's remaining terminators, if it has any.
     samples:
       match: ['{"level":"info","msg":"removed terminators","routerId":"rb","terminatorIds":["t1"],"time":"2026-04-02T08:00:00.000Z"}']
-      other: ['{"level":"info","msg":"created terminator","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"info","msg":"created terminator","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-login-refused
     title: Tunneler failed to authenticate
@@ -470,7 +471,7 @@ signatures:
     capture:
       login: {text: refused}
       client: {field: msg, regex: 'identity\[(.*?)\]'}
-    normal: This is expected while the device is offline or the controller restarts.
+    harmless-note: This is expected while the device is offline or the controller restarts.
     meaning: The tunneler cannot dial or host services without an API session.
     samples:
       match:
@@ -478,7 +479,7 @@ signatures:
         - '(77)[        1.120]    WARN ziti-sdk:legacy_auth.c:200 login_cb() failed to login to ctrl[https://c:1280] INVALID_AUTH[401] refused'
         - '(77)[        1.120]   ERROR ziti-sdk:ziti.c:1632 auth_cb() identity[anna] cannot authenticate with ctrl[https://c:1280]'
         - '(77)[        1.120]   ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:563 on_event() ztx[/ids/anna.json] failed to connect to controller due to ziti controller is not available'
-      other: ['(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1042 on_ziti_event() ziti_ctx[anna] connected to controller']
+      no-match: ['(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1042 on_ziti_event() ziti_ctx[anna] connected to controller']
 
   - id: dial-host-refused-by-network
     title: Tunneler is not authorized to bind a service
@@ -492,11 +493,11 @@ signatures:
     capture:
       barred: {text: "yes"}
       service: [{field: msg, regex: 'Bind service\[(.*?)\]'}, {field: msg, regex: 'unable to host service (.*?): '}, {field: msg, regex: '^server\[[^\]]*\]\((.*?)\)'}]
-    normal: This is expected just after a policy change.
+    harmless-note: This is expected just after a policy change.
     meaning: The bind was rejected, so this identity provides no terminator for the service.
     samples:
       match:
         - '(9)[        1.000]    WARN ziti-sdk:bind.c:321 bind_service() server[0.1](billing) not authorized to Bind service[billing]'
         - '(9)[        1.000]   ERROR tunnel-cbs:ziti_hosting.c:854 hosted_listen_cb() unable to host service billing: connection is closed'
         - '(9)[        1.000]    WARN ziti-sdk:bind.c:572 bind_reply_cb() server[0.1](billing) bind request rejected on router[er-b]: ct[StateClosed] invalid session'
-      other: ['(9)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1014 on_service() hosting server_address[tcp:10.1.1.5:5432] service[billing]']
+      no-match: ['(9)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1014 on_service() hosting server_address[tcp:10.1.1.5:5432] service[billing]']

@@ -15,13 +15,13 @@ signatures:
     effect: dial
     when: [{namespace: circuit, event_type: {is: created}, circuit_id: {exists: true}}]
     capture: {at: {text: controller}, event: {text: "yes"}, went: {text: ok}, circuit: circuit_id, service-id: service_id}
-    normal: Always.
+    harmless-note: Always.
     meaning: The controller established a circuit from the client's router to a terminator.
     samples:
       match:
         - '{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}'
         - '{"namespace":"fabric.circuits","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}'
-      other: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"deleted","circuit_id":"c1","service_id":"sv1"}']
+      no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"deleted","circuit_id":"c1","service_id":"sv1"}']
 
   - id: circuit-invalid-service
     title: "Circuit failed: the service does not exist"
@@ -33,7 +33,7 @@ signatures:
     texts: [INVALID_SERVICE]
     capture: {at: {text: controller}, event: {text: "yes"}, why: {text: controller service-unknown}, cause: failure_cause,
       circuit: circuit_id, service-id: service_id, router: {shared: circuit-ingress}, egress: {shared: circuit-egress}}
-    normal: Right after a service is deleted.
+    harmless-note: Right after a service is deleted.
     meaning: >-
       The controller has no service with the requested ID. It was probably deleted or recreated, and the client still
       uses the old ID.
@@ -43,7 +43,7 @@ signatures:
       - do: If it was recreated, restart the client so that it reloads its services.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"INVALID_SERVICE"}']
-      other: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
+      no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
 
   - id: circuit-id-generation-err
     title: "Circuit failed: the controller could not generate a circuit ID"
@@ -55,17 +55,17 @@ signatures:
     texts: [ID_GENERATION_ERR]
     capture: {at: {text: controller}, event: {text: "yes"}, why: {text: controller internal-error}, cause: failure_cause,
       circuit: circuit_id, service-id: service_id, router: {shared: circuit-ingress}, egress: {shared: circuit-egress}}
-    normal: Never.
+    harmless-note: Never.
     meaning: >-
       The controller failed to generate an ID for the circuit. The client, the routers and the service are not at
       fault.
     steps:
       - do: Read the controller's log for the underlying error.
         command: sudo journalctl -u ziti-controller | grep 'responded with error'
-        machine: the controller
+        run-on: the controller
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ID_GENERATION_ERR"}']
-      other: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
+      no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
 
   - id: circuit-no-terminators
     title: "Circuit failed: the service has no terminators"
@@ -77,19 +77,19 @@ signatures:
     texts: [NO_TERMINATORS]
     capture: {at: {text: controller}, event: {text: "yes"}, why: {text: host nobody-hosts}, cause: failure_cause,
       circuit: circuit_id, service-id: service_id, router: {shared: circuit-ingress}, egress: {shared: circuit-egress}}
-    normal: For a few seconds while the hosting tunneler or its router restarts.
+    harmless-note: For a few seconds while the hosting tunneler or its router restarts.
     meaning: >-
       No identity or router is hosting the service. The hosting tunneler may be stopped, disconnected from its edge
       router or missing a Bind policy.
     steps:
       - do: Check that ziti-edge-tunnel is running.
         command: systemctl status ziti-edge-tunnel
-        machine: the hosting tunneler
+        run-on: the hosting tunneler
       - do: Check that its identity has Bind access.
         command: ziti edge policy-advisor services {service-id|the service} -q
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"NO_TERMINATORS"}']
-      other: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
+      no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
 
   - id: circuit-no-online-terminators
     title: "Circuit failed: the service has no online terminators"
@@ -101,7 +101,7 @@ signatures:
     texts: [NO_ONLINE_TERMINATORS]
     capture: {at: {text: controller}, event: {text: "yes"}, why: {text: egress-router router-gone}, cause: failure_cause,
       circuit: circuit_id, service-id: service_id, router: {shared: circuit-ingress}, egress: {shared: circuit-egress}}
-    normal: While the terminating router or a controller restarts.
+    harmless-note: While the terminating router or a controller restarts.
     meaning: The service has terminators, but none of their routers is connected to the controller.
     steps:
       - do: List the service's terminators to find its routers.
@@ -110,7 +110,7 @@ signatures:
         command: ziti fabric list routers
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"NO_ONLINE_TERMINATORS"}']
-      other: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
+      no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
 
   - id: circuit-no-path
     title: "Circuit failed: no path to the terminating router"
@@ -122,14 +122,14 @@ signatures:
     texts: [NO_PATH]
     capture: {at: {text: controller}, event: {text: "yes"}, why: {text: path no-path}, cause: failure_cause,
       circuit: circuit_id, service-id: service_id, router: {shared: circuit-ingress}, egress: {shared: circuit-egress}}
-    normal: For a few seconds after a router restarts.
+    harmless-note: For a few seconds after a router restarts.
     meaning: The terminating router is online, but no chain of links connects it to the initiating router.
     steps:
       - do: List the links between routers.
         command: ziti fabric list links
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"NO_PATH"}']
-      other: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
+      no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
 
   - id: circuit-path-missing-link
     title: "Circuit failed: a link on the path is missing"
@@ -141,14 +141,14 @@ signatures:
     texts: [PATH_MISSING_LINK]
     capture: {at: {text: controller}, event: {text: "yes"}, why: {text: path no-path}, cause: failure_cause,
       circuit: circuit_id, service-id: service_id, router: {shared: circuit-ingress}, egress: {shared: circuit-egress}}
-    normal: Once, when a link goes down.
+    harmless-note: Once, when a link goes down.
     meaning: The controller chose a path, but two adjacent routers on it have no usable link.
     steps:
       - do: List the links between routers.
         command: ziti fabric list links
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"PATH_MISSING_LINK"}']
-      other: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
+      no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
 
   - id: circuit-invalid-strategy
     title: "Circuit failed: unknown terminator strategy"
@@ -160,7 +160,7 @@ signatures:
     texts: [INVALID_STRATEGY]
     capture: {at: {text: controller}, event: {text: "yes"}, why: {text: controller bad-strategy}, cause: failure_cause,
       circuit: circuit_id, service-id: service_id, router: {shared: circuit-ingress}, egress: {shared: circuit-egress}}
-    normal: Never.
+    harmless-note: Never.
     meaning: The service refers to a terminator strategy that the controller does not have.
     steps:
       - do: Check the service's terminator strategy.
@@ -169,7 +169,7 @@ signatures:
         command: ziti edge update service {service-id|the service} --terminator-strategy smartrouting
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"INVALID_STRATEGY"}']
-      other: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
+      no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
 
   - id: circuit-strategy-err
     title: "Circuit failed: the terminator strategy returned an error"
@@ -181,17 +181,17 @@ signatures:
     texts: [STRATEGY_ERR]
     capture: {at: {text: controller}, event: {text: "yes"}, why: {text: controller bad-strategy}, cause: failure_cause,
       circuit: circuit_id, service-id: service_id, router: {shared: circuit-ingress}, egress: {shared: circuit-egress}}
-    normal: Never.
+    harmless-note: Never.
     meaning: The service's terminator strategy failed while selecting a terminator.
     steps:
       - do: Read the controller's log for the underlying error.
         command: sudo journalctl -u ziti-controller | grep 'responded with error'
-        machine: the controller
+        run-on: the controller
       - do: Check the service's terminator strategy.
         command: ziti edge list services 'id="{service-id|the service ID}"'
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"STRATEGY_ERR"}']
-      other: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
+      no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
 
   - id: circuit-router-response-timeout
     title: "Circuit failed: a router did not confirm its route in time"
@@ -203,7 +203,7 @@ signatures:
     texts: [ROUTER_RESPONSE_TIMEOUT]
     capture: {at: {text: controller}, event: {text: "yes"}, why: {text: path routers-silent}, cause: failure_cause,
       circuit: circuit_id, service-id: service_id, router: {shared: circuit-ingress}, egress: {shared: circuit-egress}}
-    normal: Once, while a router restarts.
+    harmless-note: Once, while a router restarts.
     meaning: >-
       A router on the path did not respond before the route timeout. It is overloaded or hung, or its control channel
       is slow.
@@ -213,7 +213,7 @@ signatures:
       - do: Check the load on the routers in the event's path, and their connections to the controller.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_RESPONSE_TIMEOUT"}']
-      other: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
+      no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
 
   - id: circuit-router-err-generic
     title: "Circuit failed: a router reported an unclassified error"
@@ -225,17 +225,17 @@ signatures:
     texts: [ROUTER_ERR_GENERIC]
     capture: {at: {text: controller}, event: {text: "yes"}, why: {text: unsure route-error}, cause: failure_cause,
       circuit: circuit_id, service-id: service_id, router: {shared: circuit-ingress}, egress: {shared: circuit-egress}}
-    normal: Once, while the hosting tunneler restarts.
+    harmless-note: Once, while the hosting tunneler restarts.
     meaning: >-
       A router could not complete the circuit, and its error has no more specific code. Before 2.0 this includes dials
       that the hosting application rejects and DNS failures, and before 0.33.0 also dial timeouts.
     steps:
       - do: Read the terminating router's log for the underlying error.
         command: sudo journalctl -u ziti-router | grep 'failure while handling route update'
-        machine: the terminating router
+        run-on: the terminating router
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_GENERIC"}']
-      other: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
+      no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
 
   - id: circuit-router-err-invalid-terminator
     title: "Circuit failed: the terminator is stale"
@@ -247,7 +247,7 @@ signatures:
     texts: [ROUTER_ERR_INVALID_TERMINATOR]
     capture: {at: {text: controller}, event: {text: "yes"}, why: {text: host host-left}, cause: failure_cause,
       circuit: circuit_id, service-id: service_id, router: {shared: circuit-ingress}, egress: {shared: circuit-egress}}
-    normal: Once, after the hosting tunneler disconnects.
+    harmless-note: Once, after the hosting tunneler disconnects.
     meaning: >-
       The terminating router no longer has the hosting connection behind this terminator. The controller deletes the
       terminator.
@@ -256,10 +256,10 @@ signatures:
         command: ziti edge list service terminators {service-id|the service}
       - do: If not, check that ziti-edge-tunnel is running.
         command: systemctl status ziti-edge-tunnel
-        machine: the hosting tunneler
+        run-on: the hosting tunneler
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_INVALID_TERMINATOR"}']
-      other: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
+      no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
 
   - id: circuit-router-err-misconfigured-terminator
     title: "Circuit failed: the terminator is misconfigured"
@@ -271,14 +271,14 @@ signatures:
     texts: [ROUTER_ERR_MISCONFIGURED_TERMINATOR]
     capture: {at: {text: controller}, event: {text: "yes"}, why: {text: egress-router misconfigured}, cause: failure_cause,
       circuit: circuit_id, service-id: service_id, router: {shared: circuit-ingress}, egress: {shared: circuit-egress}}
-    normal: Never.
+    harmless-note: Never.
     meaning: The terminating router cannot use the terminator's binding or address.
     steps:
       - do: Check the binding and address of each terminator.
         command: ziti edge list service terminators {service-id|the service}
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_MISCONFIGURED_TERMINATOR"}']
-      other: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
+      no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
 
   - id: circuit-router-err-dial-timed-out
     title: "Circuit failed: the terminating router's dial timed out"
@@ -290,18 +290,18 @@ signatures:
     texts: [ROUTER_ERR_DIAL_TIMED_OUT]
     capture: {at: {text: controller}, event: {text: "yes"}, why: {text: unsure route-timeout}, cause: failure_cause,
       circuit: circuit_id, service-id: service_id, router: {shared: circuit-ingress}, egress: {shared: circuit-egress}}
-    normal: Once, while the backend server restarts.
+    harmless-note: Once, while the backend server restarts.
     meaning: >-
       The terminating router got no response from the backend server, or from the hosting application if there is one.
     steps:
       - do: Read the terminating router's log for the underlying error.
         command: sudo journalctl -u ziti-router | grep 'failure while handling route update'
-        machine: the terminating router
+        run-on: the terminating router
       - do: Find the backend address in the host config, and test it from the hosting side.
         command: ziti edge list service configs {service-id|the service}
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_DIAL_TIMED_OUT"}']
-      other: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
+      no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
 
   - id: circuit-router-err-conn-refused
     title: "Circuit failed: the backend server refused the connection"
@@ -313,7 +313,7 @@ signatures:
     texts: [ROUTER_ERR_CONN_REFUSED]
     capture: {at: {text: controller}, event: {text: "yes"}, why: {text: server refused}, cause: failure_cause,
       circuit: circuit_id, service-id: service_id, router: {shared: circuit-ingress}, egress: {shared: circuit-egress}}
-    normal: While the backend server restarts.
+    harmless-note: While the backend server restarts.
     meaning: >-
       The terminating router connected to the service's backend address and got connection refused. The server is down
       or listening on a different port. Versions before 0.28.1 also used this code for a router timeout.
@@ -323,7 +323,7 @@ signatures:
       - do: Start the server, or correct the address and port in the host config.
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_CONN_REFUSED"}']
-      other: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
+      no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
 
   - id: circuit-router-err-rejected-by-application
     title: "Circuit failed: the hosting application rejected the dial"
@@ -335,17 +335,17 @@ signatures:
     texts: [ROUTER_ERR_REJECTED_BY_APPLICATION]
     capture: {at: {text: controller}, event: {text: "yes"}, why: {text: unsure host-refused}, cause: failure_cause,
       circuit: circuit_id, service-id: service_id, router: {shared: circuit-ingress}, egress: {shared: circuit-egress}}
-    normal: While the backend server restarts.
+    harmless-note: While the backend server restarts.
     meaning: >-
       The dial reached the hosting application, which rejected it. A tunneler does this when it cannot connect to the
       backend server.
     steps:
       - do: Read the hosting tunneler's log for the time of the failure.
         command: sudo journalctl -u ziti-edge-tunnel -n 200
-        machine: the hosting tunneler
+        run-on: the hosting tunneler
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_REJECTED_BY_APPLICATION"}']
-      other: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
+      no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
 
   - id: circuit-router-err-dns-resolution-failed
     title: "Circuit failed: the backend hostname does not resolve"
@@ -357,14 +357,14 @@ signatures:
     texts: [ROUTER_ERR_DNS_RESOLUTION_FAILED]
     capture: {at: {text: controller}, event: {text: "yes"}, why: {text: server name-unknown}, cause: failure_cause,
       circuit: circuit_id, service-id: service_id, router: {shared: circuit-ingress}, egress: {shared: circuit-egress}}
-    normal: During a brief DNS outage.
+    harmless-note: During a brief DNS outage.
     meaning: The terminating router could not resolve the hostname of the backend server.
     steps:
       - do: Find the hostname in the host config, and resolve it on the terminating router.
         command: ziti edge list service configs {service-id|the service}
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_DNS_RESOLUTION_FAILED"}']
-      other: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
+      no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
 
   - id: circuit-router-err-port-not-allowed
     title: "Circuit failed: the dialed port is not allowed"
@@ -376,14 +376,14 @@ signatures:
     texts: [ROUTER_ERR_PORT_NOT_ALLOWED]
     capture: {at: {text: controller}, event: {text: "yes"}, why: {text: host not-allowed}, cause: failure_cause,
       circuit: circuit_id, service-id: service_id, router: {shared: circuit-ingress}, egress: {shared: circuit-egress}}
-    normal: When a client scans ports.
+    harmless-note: When a client scans ports.
     meaning: The dialed port is outside the allowed port ranges in the service's host config.
     steps:
       - do: Compare the ports in the intercept and host configs.
         command: ziti edge list service configs {service-id|the service}
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_PORT_NOT_ALLOWED"}']
-      other: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
+      no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
 
   - id: circuit-router-err-invalid-link-destination
     title: "Circuit failed: a router does not have the link in its route"
@@ -395,14 +395,14 @@ signatures:
     texts: [ROUTER_ERR_INVALID_LINK_DESTINATION]
     capture: {at: {text: controller}, event: {text: "yes"}, why: {text: path link-gone}, cause: failure_cause,
       circuit: circuit_id, service-id: service_id, router: {shared: circuit-ingress}, egress: {shared: circuit-egress}}
-    normal: Once, when a link goes down.
+    harmless-note: Once, when a link goes down.
     meaning: The controller routed the circuit over a link that one of the routers no longer has.
     steps:
       - do: Compare the controller's links with those of the routers.
         command: ziti fabric validate router-links
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_INVALID_LINK_DESTINATION"}']
-      other: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
+      no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
 
   - id: circuit-router-err-resources-not-available
     title: "Circuit failed: the terminating router is out of resources"
@@ -414,19 +414,19 @@ signatures:
     texts: [ROUTER_ERR_RESOURCES_NOT_AVAILABLE]
     capture: {at: {text: controller}, event: {text: "yes"}, why: {text: egress-router no-resources}, cause: failure_cause,
       circuit: circuit_id, service-id: service_id, router: {shared: circuit-ingress}, egress: {shared: circuit-egress}}
-    normal: Never.
+    harmless-note: Never.
     meaning: >-
       The terminating router ran out of file descriptors or socket buffers while connecting to the backend server.
     steps:
       - do: Check the router's limit on open files.
         command: systemctl show ziti-router -p LimitNOFILE
-        machine: the terminating router
+        run-on: the terminating router
       - do: Read the terminating router's log for the underlying error.
         command: sudo journalctl -u ziti-router | grep 'failure while handling route update'
-        machine: the terminating router
+        run-on: the terminating router
     samples:
       match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"failed","circuit_id":"c1","service_id":"sv1","failure_cause":"ROUTER_ERR_RESOURCES_NOT_AVAILABLE"}']
-      other: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
+      no-match: ['{"namespace":"circuit","timestamp":"2026-04-02T08:00:00.1Z","event_type":"created","circuit_id":"c1","service_id":"sv1"}']
 
 diagnoses:
   - id: dial-circuits-fail
@@ -446,9 +446,9 @@ diagnoses:
     confirm:
       - command: zlog dial {dial.service|the service} events.json
         expect: the latest circuits in a fresh event log still fail
-    rivals:
+    alternatives:
       - cause: Later circuits succeeded on another controller.
-        tell: its event stream would show them.
+        check: its event stream would show them.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
     when:
       - name: service unknown

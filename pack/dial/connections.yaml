@@ -20,14 +20,14 @@ signatures:
       state: {text: down}
       ingress: {field: msg, regex: '(?:edge router|ER)\[(.*?)\]'}
       error: {field: msg, regex: 'to ER\[.*?\] \[(.*)\]'}
-    normal: While the router restarts.
+    harmless-note: While the router restarts.
     meaning: The tunneler cannot dial or host services through this router until it reconnects.
     samples:
       match:
         - '(9)[      900.100]    WARN ziti-sdk:channel.c:996 on_channel_close() ch[0] disconnected from edge router[er-b] -4095(end of file)'
         - '(9)[      903.100]   ERROR ziti-sdk:channel.c:1124 on_tls_connect() ch[0] failed to connect to ER[er-b] [-111/connection refused]'
         - '(9)[      900.100]    INFO ziti-sdk:channel.c:820 on_channel_data() ch[0] channel disconnected [-4095/end of file]'
-      other: ['(9)[        1.000]    INFO ziti-sdk:channel.c:846 hello_reply_cb() ch[0] connected. EdgeRouter version: v2.0.3']
+      no-match: ['(9)[        1.000]    INFO ziti-sdk:channel.c:846 hello_reply_cb() ch[0] connected. EdgeRouter version: v2.0.3']
 
   - id: dial-edge-router-up
     title: Tunneler connected to an edge router
@@ -39,11 +39,11 @@ signatures:
       connection: {text: edge-router}
       connection-id: {field: msg, regex: 'ch\[(\d+)\]'}
       state: {text: up}
-    normal: Always.
+    harmless-note: Always.
     meaning: The tunneler can dial and host services through this router.
     samples:
       match: ['(9)[        1.000]    INFO ziti-sdk:channel.c:846 hello_reply_cb() ch[0] connected. EdgeRouter version: v2.0.3']
-      other: ['(9)[      900.100]    WARN ziti-sdk:channel.c:996 on_channel_close() ch[0] disconnected from edge router[er-b] -4095(end of file)']
+      no-match: ['(9)[      900.100]    WARN ziti-sdk:channel.c:996 on_channel_close() ch[0] disconnected from edge router[er-b] -4095(end of file)']
 
   - id: dial-control-channel-down
     title: Router is not connected to a controller
@@ -55,14 +55,14 @@ signatures:
       - {msg: rx error. closed peer and starting reconnection process}
       - {msg: no heartbeat response from controller in time}
     capture: {connection: {text: controller}, state: {text: down}, error: error}
-    normal: While a controller restarts.
+    harmless-note: While a controller restarts.
     meaning: A router without a control channel cannot create circuits, and its terminators count as offline.
     samples:
       match:
         - '{"endpoint":"tls:ctrl1:6262","error":"error connecting ctrl (dial tcp 10.0.0.1:6262: i/o timeout)","level":"error","msg":"unable to connect controller","time":"2026-04-02T08:00:00.000Z"}'
         - '{"error":"EOF","level":"error","msg":"rx error. closed peer and starting reconnection process","time":"2026-04-02T08:00:00.000Z"}'
         - '{"level":"error","msg":"no heartbeat response from controller in time, closing control channel","time":"2026-04-02T08:00:00.000Z"}'
-      other: ['{"endpoint":"tls:ctrl1:6262","level":"info","msg":"successfully connected to controller","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"endpoint":"tls:ctrl1:6262","level":"info","msg":"successfully connected to controller","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-control-channel-up
     title: Router connected to a controller
@@ -74,14 +74,14 @@ signatures:
       - {msg: {prefix: control channel reconnected}}
       - {msg: {is: reconnected}}
     capture: {connection: {text: controller}, state: {text: up}}
-    normal: Always.
+    harmless-note: Always.
     meaning: The router can create circuits.
     samples:
       match:
         - '{"endpoint":"tls:ctrl1:6262","level":"info","msg":"successfully connected to controller","time":"2026-04-02T08:00:00.000Z"}'
         - '{"level":"info","msg":"control channel reconnected, re-establishing hosted services","time":"2026-04-02T08:00:00.000Z"}'
         - '{"level":"info","msg":"reconnected","time":"2026-04-02T08:00:00.000Z"}'
-      other: ['{"error":"EOF","level":"error","msg":"unable to connect controller","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"error":"EOF","level":"error","msg":"unable to connect controller","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-router-online
     title: Controller accepted a router's connection
@@ -90,11 +90,11 @@ signatures:
     effect: dial-change
     when: [{msg: {is: accepted new router connection}, routerId: {exists: true}}]
     capture: {connection: {text: router}, connection-id: routerId, state: {text: up}}
-    normal: Always.
+    harmless-note: Always.
     meaning: The controller can route circuits through this router.
     samples:
       match: ['{"level":"info","msg":"accepted new router connection","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
-      other: ['{"level":"warning","msg":"disconnected","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"warning","msg":"disconnected","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-router-stopped
     title: Router is shutting down
@@ -103,11 +103,11 @@ signatures:
     effect: dial-name
     when: [{msg: {is: shutting down ziti router}}]
     capture: {ends: {text: router}}
-    normal: When the router is stopped or restarted.
+    harmless-note: When the router is stopped or restarted.
     meaning: The router carries no circuits until it restarts.
     samples:
       match: ['{"level":"info","msg":"shutting down ziti router","time":"2026-04-02T08:00:00.000Z"}']
-      other: ['{"level":"info","msg":"shutting down ziti-controller","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"info","msg":"shutting down ziti-controller","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-router-identified
     title: Router established a terminator
@@ -116,8 +116,8 @@ signatures:
     effect: dial-name
     when: [{msg: {is: terminator established}, routerId: {exists: true}}]
     capture: {self: {text: router}, router-id: routerId}
-    normal: Always.
+    harmless-note: Always.
     meaning: The message includes the router's own ID, which identifies a log that does not include the startup.
     samples:
       match: ['{"level":"info","msg":"terminator established","routerId":"rb","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}']
-      other: ['{"level":"info","msg":"created terminator","routerId":"rb","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"info","msg":"created terminator","routerId":"rb","terminatorId":"t1","time":"2026-04-02T08:00:00.000Z"}']

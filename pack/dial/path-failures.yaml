@@ -1,3 +1,4 @@
+# Diagnoses of dials that fail between routers.
 version: 1
 
 diagnoses:
@@ -16,15 +17,15 @@ diagnoses:
       - do: List the current links.
         command: ziti fabric list links
       - do: Check for a firewall rule, VPN outage or address change that blocks the link.
-        machine: '{dial.from|the initiating router}'
+        run-on: '{dial.from|the initiating router}'
     confirm:
       - command: ziti fabric list links
         expect: no link between the two routers
-    rivals:
+    alternatives:
       - cause: The controller has lost track of a link that is still up.
-        tell: a router's log would show the link established and never closed.
+        check: a router's log would show the link established and never closed.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
-    shows: [client-dial-failed, sdk-code-conn-closed, dial-no-path-between-routers]
+    evidence: [client-dial-failed, sdk-code-conn-closed, dial-no-path-between-routers]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: no-path}}]}]
 
   - id: dial-router-without-controller
@@ -34,7 +35,7 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    needs: [connect to a controller]
+    depends-on: [connect to a controller]
     summary: >-
       Dials to {dial.services} have failed since {dial.since|the start of the logs} because circuit requests from
       {dial.router|the initiating router} get no response. {dial.whom}
@@ -42,19 +43,19 @@ diagnoses:
     remedy:
       - do: Test connectivity to the controller's control port.
         command: nc -vz -w 5 "${CTRL:?the hostname of a controller}" 6262
-        machine: '{dial.router|the initiating router}'
+        run-on: '{dial.router|the initiating router}'
       - do: Restore access to that port at the firewall or provider. If the router does not reconnect, restart it.
         command: sudo systemctl restart ziti-router
-        machine: '{dial.router|the initiating router}'
-        danger: the restart drops connections through this router.
+        run-on: '{dial.router|the initiating router}'
+        warning: the restart drops connections through this router.
     confirm:
       - command: ziti edge list edge-routers
         expect: the initiating router is offline
-    rivals:
+    alternatives:
       - cause: The controllers are hung.
-        tell: other routers would be affected too.
+        check: other routers would be affected too.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
-    shows: [client-dial-failed, sdk-code-conn-closed, sdk-code-timeout, client-dial-failed-at-router, client-dial-no-answer]
+    evidence: [client-dial-failed, sdk-code-conn-closed, sdk-code-timeout, client-dial-failed-at-router, client-dial-no-answer]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {step: controller, why: "no-answer|no-controller"}}]}]
 
   - id: dial-routers-silent
@@ -74,11 +75,11 @@ diagnoses:
     confirm:
       - command: ziti fabric list routers
         expect: a router on the path is missing or offline
-    rivals:
+    alternatives:
       - cause: The hosting application is not responding.
-        tell: the error would name a terminator.
+        check: the error would name a terminator.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
-    shows: [client-dial-failed, sdk-code-conn-closed]
+    evidence: [client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: likely, steps: [{see: "fact:dial-fails", as: dial, where: {why: "routers-silent|link-gone"}}]}]
 
   - id: dial-egress-misconfigured
@@ -97,11 +98,11 @@ diagnoses:
     confirm:
       - command: ziti edge list terminators
         expect: a binding that is missing from the router's config
-    rivals:
+    alternatives:
       - cause: The backend server is refusing connections.
-        tell: the error would describe a failed connection.
+        check: the error would describe a failed connection.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
-    shows: [client-dial-failed, sdk-code-conn-closed]
+    evidence: [client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: misconfigured}}]}]
 
   - id: dial-link-forgotten-by-controller
@@ -121,17 +122,17 @@ diagnoses:
     remedy:
       - do: Restart the router so that it reports its links again.
         command: sudo systemctl restart ziti-router
-        machine: '{dial.router|the initiating router}'
-        danger: this drops connections through the router.
+        run-on: '{dial.router|the initiating router}'
+        warning: this drops connections through the router.
       - do: Upgrade the controllers and routers to a fixed version.
     confirm:
       - command: ziti fabric list links
         expect: no link between the routers, although both have logged one
-    rivals:
+    alternatives:
       - cause: The link is really down.
-        tell: a router would have logged the link closing.
+        check: a router would have logged the link closing.
     references: ["https://github.com/openziti/ziti/issues/4196", "https://github.com/openziti/ziti/issues/4198"]
-    shows: [client-dial-failed, sdk-code-conn-closed, dial-no-path-between-routers]
+    evidence: [client-dial-failed, sdk-code-conn-closed, dial-no-path-between-routers]
     when: [{confidence: likely, steps: [{see: "fact:dial-fails", as: dial, where: {why: link-forgotten}}]}]
 
   - id: link-unsteady
@@ -148,16 +149,16 @@ diagnoses:
     remedy:
       - do: Measure packet loss between the routers for several minutes.
         command: mtr --report {link.to|the other router}
-        machine: '{link.from|one of the routers}'
+        run-on: '{link.from|one of the routers}'
       - do: Check the connection timeouts of firewalls, VPNs and load balancers on the path.
     confirm:
       - command: ziti fabric list links
         expect: the link is currently up
-    rivals:
+    alternatives:
       - cause: One of the routers is in a restart loop.
-        tell: its log would show a startup at each drop.
+        check: its log would show a startup at each drop.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
-    shows: [link-heartbeat-missing, link-broken-off, link-dial-fails, circuit-cut-for-lack-of-path, dial-no-path-between-routers]
+    evidence: [link-heartbeat-missing, link-broken-off, link-dial-fails, circuit-cut-for-lack-of-path, dial-no-path-between-routers]
     when: [{confidence: likely, steps: [{see: "fact:link-unsteady", as: link}]}]
 
   - id: link-down
@@ -167,7 +168,7 @@ diagnoses:
     program: any
     kind: fault
     severity: error
-    needs: [build a link]
+    depends-on: [establish a link]
     summary: >-
       The link from {link.from|one router} to {link.to|another} dropped at {link.since} and cannot be re-established.
       {link.cut| }
@@ -177,19 +178,19 @@ diagnoses:
     remedy:
       - do: Test connectivity to the peer's link listener.
         command: nc -vz -w 5 {fails.address.host|the other router} {fails.address.port|the port}
-        machine: '{link.from|the dialing router}'
+        run-on: '{link.from|the dialing router}'
       - do: >-
           If the test fails, check that the peer is running and review firewalls, VPNs and routing. The link recovers
           within five minutes of a fix.
     confirm:
       - command: ziti fabric list links
         expect: no link between the two routers
-    rivals:
+    alternatives:
       - cause: The peer router was decommissioned.
-        tell: it would be missing from the router list.
+        check: it would be missing from the router list.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     explains: [dial-no-path]
-    shows: [link-heartbeat-missing, link-broken-off, link-dial-fails, circuit-cut-for-lack-of-path]
+    evidence: [link-heartbeat-missing, link-broken-off, link-dial-fails, circuit-cut-for-lack-of-path]
     when:
       - name: dials depend on it
         headline: "Dials to {dial.services} fail: the link from {link.from} to {link.to} is down"
@@ -222,8 +223,8 @@ diagnoses:
     confirm:
       - command: ziti fabric list links
         expect: the link is up
-    rivals:
+    alternatives:
       - cause: One of the routers restarted.
-        tell: its log shows a startup at that time.
+        check: its log shows a startup at that time.
     references: ["https://netfoundry.io/docs/openziti/reference/ha/monitoring-and-troubleshooting"]
     when: [{confidence: certain, steps: [{see: "fact:link-lost", as: link, where: {now: "no"}}]}]

@@ -1,12 +1,13 @@
-# What each program's lines say about a dial: a client asks its router, the router asks a controller, the controller chooses a host and
-# the way to it, the host's router asks the host, and the host connects to the server. `zlog dial` and the findings of
-# diagnoses-dial.yaml join these lines over all logs. They are about one dial, so none is a finding by itself.
+# Messages that trace one dial from the client to the backend server. `zlog dial` and the dial diagnoses correlate them
+# across logs, so none is a finding on its own.
 #
-# Effects:  dial       a dial came as far as `at`, and `went` on (ok) or not (failed); why it failed is `why`: the step, and the reason
-#           dial-change  something on the way went, came or changed
-#           dial-name  a line that joins a name and an id, says whose log this is, or which services a program sees and hosts
+# Effects:
+#   dial         the dial reached the stage `at`; `went` is ok or failed, and `why` is the failed stage and the reason
+#   dial-change  a component on the path started, stopped or changed
+#   dial-name    the line links a name to an ID, identifies the log, or lists the services that a client sees or hosts
 #
-# The steps: intercept, client-login, client-session, ingress-router, controller, path, egress-router, host, server. `unsure` stands for a
+# Stages: intercept, client-login, client-session, ingress-router, controller, path, egress-router, host and server.
+# `unsure` marks an error that does not identify the stage.
 version: 1
 
 signatures:
@@ -31,12 +32,12 @@ signatures:
       service-id: {shared: dial-service-id}
       conn: {field: msg, regex: '^conn\[\d+\.(\d+)'}
       circuit: {shared: dial-circuit}
-    normal: One failure is expected while the hosting tunneler restarts.
+    harmless-note: One failure is expected while the hosting tunneler restarts.
     meaning: >-
       The logged reason comes from whichever component rejected the dial: the router or one further along the path.
     samples:
       match: ['(77)[      120.250]   ERROR ziti-sdk:connect.c:1098 connect_reply_cb() conn[0.4/a1B2c3D4/Connecting](billing) failed to connect, reason=service sv1 has no terminators']
-      other: ['(77)[      120.250]   ERROR tunnel-cbs:ziti_tunnel_cbs.c:128 on_ziti_connect() ziti dial failed: connection is closed']
+      no-match: ['(77)[      120.250]   ERROR tunnel-cbs:ziti_tunnel_cbs.c:128 on_ziti_connect() ziti dial failed: connection is closed']
 
   - id: dial-unanswered
     title: Client's dial timed out
@@ -52,13 +53,13 @@ signatures:
       why: {text: unsure unanswered}
       service: {field: msg, regex: 'to service\[(.*?)\] in '}
       conn: {field: msg, regex: '^conn\[\d+\.(\d+)'}
-    normal: One timeout is expected while a component on the path restarts.
+    harmless-note: One timeout is expected while a component on the path restarts.
     meaning: The client received no response. Its edge router's log shows which component was slow.
     samples:
       match:
         - '(77)[      120.250]    WARN ziti-sdk:connect.c:382 connect_timeout() conn[0.4/a1B2c3D4/Connecting](billing) failed to establish connection to service[billing] in 10s on ch[0]'
         - '[      120.250]    WARN ziti-sdk:connect.c:334 connect_timeout() conn[0.4/Connecting] failed to establish connection in 10000ms on ch[0]'
-      other: ['(77)[      120.250]   ERROR tunnel-cbs:ziti_tunnel_cbs.c:128 on_ziti_connect() ziti dial failed: operation did not complete in time']
+      no-match: ['(77)[      120.250]   ERROR tunnel-cbs:ziti_tunnel_cbs.c:128 on_ziti_connect() ziti dial failed: operation did not complete in time']
 
   - id: dial-without-router
     title: Client has no edge router for the dial
@@ -74,13 +75,13 @@ signatures:
       why: {text: ingress-router no-router}
       service: {field: msg, regex: 'for service\[(.*?)\]'}
       conn: {field: msg, regex: '^conn\[\d+\.(\d+)'}
-    normal: This is expected just after startup or while the router restarts.
+    harmless-note: This is expected just after startup or while the router restarts.
     meaning: The client is not connected to any router that it can use for this service.
     samples:
       match:
         - '(77)[      120.250]    WARN ziti-sdk:connect.c:380 connect_timeout() conn[0.4/a1B2c3D4/Connecting](billing) connect timeout: no suitable edge router for service[billing]'
         - '(77)[      120.250]   ERROR ziti-sdk:connect.c:557 process_connect() conn[0.4/a1B2c3D4/Connecting](billing) no edge routers available for service[billing] session[se1]'
-      other: ['(77)[      120.250]    INFO ziti-sdk:channel.c:846 hello_reply_cb() ch[0] connected. EdgeRouter version: v2.0.3']
+      no-match: ['(77)[      120.250]    INFO ziti-sdk:channel.c:846 hello_reply_cb() ch[0] connected. EdgeRouter version: v2.0.3']
 
   - id: dial-without-session
     title: Client could not get a Dial session
@@ -95,11 +96,11 @@ signatures:
       service: {field: msg, regex: 'for service\[(.*?)\]'}
       conn: {field: msg, regex: '^conn\[\d+\.(\d+)'}
       error: {field: msg, regex: 'for service\[.*?\]: (.*)$'}
-    normal: This is expected just after an API session ends.
+    harmless-note: This is expected just after an API session ends.
     meaning: The controller issued no session for the service, so the dial was never sent.
     samples:
       match: ['(77)[      120.250]    WARN ziti-sdk:connect.c:489 connect_get_net_session_cb() conn[0.4/a1B2c3D4/Initial](billing) failed to get ''Dial'' session for service[billing]: INVALID_POSTURE(posture check failed)']
-      other: ['(77)[      120.250]    WARN ziti-sdk:bind.c:250 session_cb() server[0.1](billing) failed to get session for service[billing]: NOT_FOUND/none']
+      no-match: ['(77)[      120.250]    WARN ziti-sdk:bind.c:250 session_cb() server[0.1](billing) failed to get session for service[billing]: NOT_FOUND/none']
 
   - id: dial-not-permitted
     title: Client is not authorized to dial the service
@@ -114,13 +115,13 @@ signatures:
       went: {text: failed}
       why: {text: intercept not-permitted}
       service: [{field: msg, regex: 'service\[(.*?)\]'}, {field: msg, regex: '^conn\[[^\]]*\]\((.*?)\)'}]
-    normal: This is expected just after a policy change.
+    harmless-note: This is expected just after a policy change.
     meaning: The identity's service list does not include Dial access to this service.
     samples:
       match:
         - '(77)[      120.250]    WARN ziti-sdk:connect.c:447 process_connect() conn[0.4/a1B2c3D4/Initial](billing) not authorized to Dial'
         - '(77)[      120.250]   ERROR ziti-sdk:connect.c:463 process_connect() conn[0.4/a1B2c3D4/Initial](billing) service[billing] is not available for ztx[0]'
-      other: ['(77)[      120.250]    WARN ziti-sdk:bind.c:321 bind_service() server[0.1](billing) not authorized to Bind service[billing]']
+      no-match: ['(77)[      120.250]    WARN ziti-sdk:bind.c:321 bind_service() server[0.1](billing) not authorized to Bind service[billing]']
 
   - id: dial-without-login
     title: Client cannot dial because it is not authenticated
@@ -133,11 +134,11 @@ signatures:
       went: {text: failed}
       why: {text: client-login not-logged-in}
       service: {field: msg, regex: 'to service\[(.*?)\]'}
-    normal: This is expected for a few seconds after startup.
+    harmless-note: This is expected for a few seconds after startup.
     meaning: The client has no API session with a controller.
     samples:
       match: ['(77)[      120.250]   ERROR ziti-sdk:connect.c:524 do_ziti_dial() conn[0.4/a1B2c3D4/Initial](billing) ziti context is not authenticated, cannot connect to service[billing]']
-      other: ['(77)[      120.250]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1042 on_ziti_event() ziti_ctx[anna] connected to controller']
+      no-match: ['(77)[      120.250]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1042 on_ziti_event() ziti_ctx[anna] connected to controller']
 
   - id: dial-failed-in-tunnel
     title: Client's tunneler failed to dial the service
@@ -161,14 +162,14 @@ signatures:
       service: [service, {field: text, regex: 'unable to dial service ''(.*?)'''}]
       service-id: {shared: dial-service-id}
       circuit: {shared: dial-circuit}
-    normal: One failure is expected while the hosting tunneler restarts.
+    harmless-note: One failure is expected while the hosting tunneler restarts.
     meaning: The logged reason comes from the component that rejected the dial.
     samples:
       match:
         - '{"error":"unable to dial service ''billing'' (dial failed: service sv1 has no terminators)","level":"error","msg":"tunnel failed","time":"2026-04-02T08:00:00.000Z"}'
         - '{"level":"error","msg":"proxy failed: unable to dial service ''billing'' (no apiSession, authentication attempt failed: 401)","time":"2026-04-02T08:00:00.000Z"}'
         - '{"error":"can''t route from ra -\u003e rb","level":"error","msg":"tunnel failed","service":"billing","time":"2026-04-02T08:00:00.000Z"}'
-      other: ['{"error":"EOF","level":"error","msg":"copy failed","service":"billing","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"error":"EOF","level":"error","msg":"copy failed","service":"billing","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-worked-in-tunnel
     title: Client's tunneler dialed the service successfully
@@ -181,13 +182,13 @@ signatures:
       went: {text: ok}
       service: {field: dst-local, regex: 'svcId=(.*) sourceIdentity='}
       circuit: circuitId
-    normal: This is a routine message.
+    harmless-note: This is a routine message.
     meaning: The path to the backend server is working.
     samples:
       match: ['{"circuitId":"c1","dst-local":"zitiConn connId=1 svcId=billing sourceIdentity=","level":"info","msg":"tunnel started","time":"2026-04-02T08:00:00.000Z"}']
-      other: ['{"circuitId":"c1","dst-local":"zitiConn connId=1 svcId=billing sourceIdentity=anna","level":"info","msg":"tunnel started","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"circuitId":"c1","dst-local":"zitiConn connId=1 svcId=billing sourceIdentity=anna","level":"info","msg":"tunnel started","time":"2026-04-02T08:00:00.000Z"}']
 
-  # The client's router
+  # The initiating router
   - id: dial-answered-by-router
     title: Edge router completed a client's dial
     category: dial
@@ -195,11 +196,11 @@ signatures:
     effect: dial
     when: [{msg: {prefix: sending connected response}}]
     capture: {at: {text: ingress-router}, went: {text: ok}, circuit: circuitId, peer: {shared: dial-peer}, client-id: identityId}
-    normal: This is a routine message.
+    harmless-note: This is a routine message.
     meaning: The path to the hosting application is working.
     samples:
       match: ['{"_context":"ch{edge}-\u003eu{classic}-\u003ei{ziti-sdk-c[0]@pc7/Kd3f}","circuitId":"c1","connId":4,"identityId":"id1","level":"info","msg":"sending connected response with legacy edge data flow","time":"2026-04-02T08:00:00.000Z"}']
-      other: ['{"_context":"ch{edge}-\u003eu{classic}-\u003ei{ziti-sdk-c[0]@pc7/Kd3f}","connId":4,"identityId":"id1","level":"info","msg":"client using legacy edge data flow","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"_context":"ch{edge}-\u003eu{classic}-\u003ei{ziti-sdk-c[0]@pc7/Kd3f}","connId":4,"identityId":"id1","level":"info","msg":"client using legacy edge data flow","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-failed-at-router
     title: Dial failed at the initiating router
@@ -222,13 +223,13 @@ signatures:
       from: {shared: dial-from}
       to: {shared: dial-to}
       circuit: {shared: dial-circuit}
-      service: service # of a router's own tunneler
+      service: service # from a router's built-in tunneler
       service-id: {shared: dial-service-id}
       conn: connId
       peer: {shared: dial-peer}
       client-id: identityId
       error: error
-    normal: One failure is expected while the hosting tunneler restarts.
+    harmless-note: One failure is expected while the hosting tunneler restarts.
     meaning: The router denied the client or could not get a circuit for it.
     samples:
       match:
@@ -236,7 +237,7 @@ signatures:
         - '{"_context":"ch{edge}-\u003eu{classic}-\u003ei{ziti-sdk-c[0]@pc7/Kd3f}","connId":4,"error":"no policies provide access","level":"error","msg":"access denied","time":"2026-04-02T08:00:00.000Z","type":"EdgeConnectType"}'
         - '{"_context":"ch{edge}-\u003eu{classic}-\u003ei{ziti-sdk-c[0]@pc7/Kd3f}","connId":4,"level":"error","msg":"no controller available, cannot create circuit","time":"2026-04-02T08:00:00.000Z"}'
         - '{"_context":"ch{edge}-\u003eu{classic}-\u003ei{ziti-sdk-c[0]@pc7/Kd3f}","connId":4,"level":"error","msg":"token is unverifiable: error while executing keyfunc: public key not found","time":"2026-04-02T08:00:00.000Z","type":"EdgeConnectType"}'
-      other: ['{"_context":"ch{edge}-\u003eu{classic}-\u003ei{ziti-sdk-c[0]@pc7/Kd3f}","connId":4,"error":"no policies provide access","level":"error","msg":"access denied","time":"2026-04-02T08:00:00.000Z","type":"EdgeBindType"}']
+      no-match: ['{"_context":"ch{edge}-\u003eu{classic}-\u003ei{ziti-sdk-c[0]@pc7/Kd3f}","connId":4,"error":"no policies provide access","level":"error","msg":"access denied","time":"2026-04-02T08:00:00.000Z","type":"EdgeBindType"}']
 
   # The controller
   - id: dial-refused-by-controller
@@ -261,13 +262,13 @@ signatures:
       service-id: {shared: dial-service-id}
       router: routerId
       error: error
-    normal: One failure is expected while the hosting tunneler restarts.
+    harmless-note: One failure is expected while the hosting tunneler restarts.
     meaning: The controller returned an error to a router's circuit request.
     samples:
       match:
         - '{"error":"service sv1 has no terminators","level":"error","msg":"responded with error","operation":"create.circuit","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}'
         - '{"error":"service sv1 has no terminators","level":"error","msg":"responded with error","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}'
-      other: ['{"error":"invalid session","level":"error","msg":"responded with error","operation":"create.terminator","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"error":"invalid session","level":"error","msg":"responded with error","operation":"create.terminator","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-route-failed
     title: Router failed to set up its route for a circuit
@@ -282,13 +283,13 @@ signatures:
       circuit: {shared: dial-circuit}
       service-id: {shared: dial-service-id}
       egress: {field: msg, regex: 'from \[r/([^\]]+)\]'}
-    normal: One failure is expected while the hosting tunneler restarts.
+    harmless-note: One failure is expected while the hosting tunneler restarts.
     meaning: The named router reported the reason to the controller.
     samples:
       match: ['{"circuitId":"c1","level":"warning","msg":"received failed route status from [r/rb] for attempt [#0] of [s/c1] (error creating route for [c/c1]: failed to establish connection with terminator address t1. error: (rejected by application))","serviceId":"sv1","time":"2026-04-02T08:00:00.000Z"}']
-      other: ['{"circuitId":"c1","level":"debug","msg":"received successful route status from [r/rb] for attempt [#0] of [s/c1]","serviceId":"sv1","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"circuitId":"c1","level":"debug","msg":"received successful route status from [r/rb] for attempt [#0] of [s/c1]","serviceId":"sv1","time":"2026-04-02T08:00:00.000Z"}']
 
-  # The host's router
+  # The terminating router
   - id: dial-sent-to-host
     title: Terminating router sent a dial to the hosting application
     category: dial
@@ -296,11 +297,11 @@ signatures:
     effect: dial
     when: [{msg: sending dial request to sdk}]
     capture: {at: {text: egress-router}, went: {text: ok}, circuit: circuitId, service-id: {shared: dial-service-id}}
-    normal: This is a routine message.
+    harmless-note: This is a routine message.
     meaning: The dial has crossed the overlay.
     samples:
       match: ['{"circuitId":"c1","level":"info","msg":"sending dial request to sdk","serviceId":"sv1","terminatorAddress":"t1","time":"2026-04-02T08:00:00.000Z"}']
-      other: ['{"circuitId":"c1","level":"debug","msg":"handled route","serviceId":"sv1","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"circuitId":"c1","level":"debug","msg":"handled route","serviceId":"sv1","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-failed-at-egress
     title: Dial failed at the terminating router
@@ -317,11 +318,11 @@ signatures:
       service-id: {shared: dial-service-id}
       binding: binding
       error: error
-    normal: One failure is expected while the hosting tunneler restarts.
+    harmless-note: One failure is expected while the hosting tunneler restarts.
     meaning: The hosting application, the backend server or a link on the path rejected the dial.
     samples:
       match: ['{"circuitId":"c1","error":"error creating route for [c/c1]: failed to establish connection with terminator address t1. error: (rejected by application)","level":"error","msg":"failure while handling route update","serviceId":"sv1","time":"2026-04-02T08:00:00.000Z"}']
-      other: ['{"level":"info","msg":"circuit unrouted","circuitId":"c1","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"info","msg":"circuit unrouted","circuitId":"c1","time":"2026-04-02T08:00:00.000Z"}']
 
   # The host
   - id: dial-came-to-host
@@ -336,11 +337,11 @@ signatures:
       service: {field: msg, regex: 'hosted_service\[(.*?)\]'}
       client: {field: msg, regex: ' client\[(.*?)\]'}
       server: {field: msg, regex: 'dst_addr\[(?:\w+:)?(.*?)\]: incoming'}
-    normal: This is a routine message.
+    harmless-note: This is a routine message.
     meaning: The tunneler will now connect to the backend server.
     samples:
       match: ['(9)[      900.100]    INFO tunnel-cbs:ziti_hosting.c:751 on_hosted_client_connect() hosted_service[billing] client[anna] client_src_addr[tcp:100.64.0.1:40000] dst_addr[tcp:10.1.1.5:5432]: incoming connection']
-      other: ['(9)[      900.100]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1014 on_service() hosting server_address[tcp:10.1.1.5:5432] service[billing]']
+      no-match: ['(9)[      900.100]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1014 on_service() hosting server_address[tcp:10.1.1.5:5432] service[billing]']
 
   - id: dial-failed-at-server
     title: Hosting tunneler could not connect to the backend server
@@ -360,7 +361,7 @@ signatures:
       client: {field: msg, regex: ' client\[(.*?)\]'}
       server: [{field: msg, regex: 'connect to (\S+) failed'}, {field: msg, regex: 'getaddrinfo\((?:(?:tcp|udp):)?([^,)]+)'}]
       error: {field: msg, regex: '(?:failed|protocol|address|port): (.*)$'}
-    normal: One failure is expected while the server restarts.
+    harmless-note: One failure is expected while the server restarts.
     meaning: The dial crossed the overlay and failed on the last hop.
     samples:
       match:
@@ -368,7 +369,7 @@ signatures:
         - '(9)[      900.100]   ERROR tunnel-cbs:ziti_hosting.c:783 on_hosted_client_connect() hosted_service[billing] client[anna]: getaddrinfo(udp:db.lan:53) failed: unknown node or service'
         - '(9)[      900.100]   ERROR tunnel-cbs:ziti_hosting.c:726 on_hosted_client_connect() hosted_service[billing] client[anna] failed to compute destination address: requested address 10.9.9.9 is not allowed'
         - '(9)[      900.100]   ERROR tunnel-cbs:ziti_hosting.c:537 on_hosted_client_connect() hosted_service[billing], client[anna] client requested source IP 10.9.9.9 is not allowed'
-      other: ['(9)[      900.100]   ERROR tunnel-cbs:ziti_hosting.c:854 hosted_listen_cb() unable to host service billing: connection is closed']
+      no-match: ['(9)[      900.100]   ERROR tunnel-cbs:ziti_hosting.c:854 hosted_listen_cb() unable to host service billing: connection is closed']
 
   - id: dial-failed-at-tunnel-server
     title: Hosting tunneler could not connect to the backend server
@@ -383,11 +384,11 @@ signatures:
       service: service
       server: [{field: error, regex: 'lookup (\S+)'}, {field: error, regex: 'dial (?:tcp|udp) (\S+): '}]
       error: error
-    normal: One failure is expected while the server restarts.
+    harmless-note: One failure is expected while the server restarts.
     meaning: The dial crossed the overlay and failed on the last hop.
     samples:
       match: ['{"error":"dial tcp 10.1.1.5:5432: connect: connection refused","level":"error","msg":"dial failed","service":"billing","time":"2026-04-02T08:00:00.000Z"}']
-      other: ['{"error":"dial tcp 10.1.1.5:5432: connect: connection refused","level":"error","msg":"dial failed","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"error":"dial tcp 10.1.1.5:5432: connect: connection refused","level":"error","msg":"dial failed","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: dial-reached-tunnel-server
     title: Hosting tunneler connected to the backend server
@@ -400,8 +401,8 @@ signatures:
       went: {text: ok}
       service: service
       client: {field: msg, regex: 'sourceIdentity=(.*?)->'}
-    normal: This is a routine message.
+    harmless-note: This is a routine message.
     meaning: The path is working end to end.
     samples:
       match: ['{"level":"info","msg":"successful connection zitiConn connId=7 svcId=billing sourceIdentity=anna-\u003eziti-edge-router connId=7, logical=r","service":"billing","time":"2026-04-02T08:00:00.000Z"}']
-      other: ['{"level":"info","msg":"hosting service, waiting for connections","service":"billing","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"info","msg":"hosting service, waiting for connections","service":"billing","time":"2026-04-02T08:00:00.000Z"}']

@@ -7,11 +7,11 @@ recipes:
     steps:
       - do: "Back up the database."
         command: ziti agent controller snapshot-db
-        machine: each controller, as root
+        run-on: each controller, as root
       - do: "Choose which cluster's data to keep. Only an uninitialized controller can join it."
       - do: "Add a new controller instead, or reset the one whose data you do not need."
         command: zlog rules show recipe-fresh-data
-        danger: >-
+        warning: >-
           Do not reset a controller before you have chosen. The input does not show that any other controller has its
           data.
 
@@ -20,29 +20,29 @@ recipes:
     steps:
       - do: "Reset {node|the controller} and add it back. The leader has every entry that it applied."
         command: zlog rules show recipe-rejoin-node
-        danger: Keep a copy of its data until it has rejoined.
+        warning: Keep a copy of its data until it has rejoined.
 
   - id: preflight-list-joiner
     title: Check that a controller is uninitialized
     steps:
       - do: "List the members. An uninitialized controller prints only the header."
         command: ziti agent cluster list
-        machine: "{node|the joining controller}, as root"
-        danger: Do not add a controller that lists itself as a voter. It already has its own cluster.
+        run-on: "{node|the joining controller}, as root"
+        warning: Do not add a controller that lists itself as a voter. It already has its own cluster.
 
   - id: preflight-list-members
     title: Provide the leader's member list
     steps:
       - do: "Save the member list, and add the file to the input."
         command: 'ziti agent cluster list > "${LEADER:?the ID of the leader}-members.txt"'
-        machine: the leader, as root
+        run-on: the leader, as root
 
   - id: preflight-provide-files
     title: Provide configurations and certificates
     steps:
       - do: "Collect the configurations and certificates, and run preflight on the archive."
         command: 'zlog collect --sudo --ssh "${HOSTS:?the controller hosts, separated by commas}"'
-        machine: a host with SSH access to the controllers
+        run-on: a host with SSH access to the controllers
 
   - id: preflight-name-joiner
     title: Name the joining controller
@@ -55,53 +55,53 @@ recipes:
       - do: >-
           Issue new certificates for {node|the joining controller}, with a unique common name and a matching SPIFFE ID.
         command: zlog rules show recipe-controller-certificate
-        danger: Use the cluster's root CA, or the members will reject the certificates.
+        warning: Use the cluster's root CA, or the members will reject the certificates.
 
   - id: preflight-new-address
     title: Give the joining controller its own address
     steps:
       - do: "Set ctrl.options.advertiseAddress to an address that no other controller uses."
-        machine: "{node|the joining controller}"
+        run-on: "{node|the joining controller}"
 
   - id: preflight-test-port
     title: Check that the members can reach the joining controller
     steps:
       - do: "Check that the advertised address is reachable."
         command: "nc -vz {address.host|the advertised host} {address.port|the advertised port}"
-        machine: each member
+        run-on: each member
 
   - id: preflight-compare-versions
     title: Compare the controllers' versions
     steps:
       - do: "Check that the version is the same."
         command: ziti --version
-        machine: "{node|the joining controller} and the leader"
+        run-on: "{node|the joining controller} and the leader"
 
   - id: preflight-same-version
     title: Install the cluster's version
     steps:
       - do: >-
           Install the version that the cluster runs. Its section is named cluster in 1.4.0 and later, and raft before.
-        machine: "{node|the joining controller}"
+        run-on: "{node|the joining controller}"
 
   - id: preflight-min-cluster-size
     title: Keep a 1.1 controller from bootstrapping
     steps:
       - do: "Set raft.minClusterSize to 2 or more before the first start."
-        machine: "{node|the joining controller}"
+        run-on: "{node|the joining controller}"
 
   - id: preflight-enable-clustering
     title: Configure a controller for clustering
     steps:
       - do: "Replace the db setting with cluster.dataDir (raft.dataDir before 1.4.0)."
-        machine: "{node|the joining controller}"
-        danger: The data in the db file is not carried over. Keep the file if you may still need it.
+        run-on: "{node|the joining controller}"
+        warning: The data in the db file is not carried over. Keep the file if you may still need it.
 
   - id: preflight-initialize-one
     title: Initialize the first controller
     steps:
       - do: "Initialize exactly one controller, then add the others from it."
-        danger: Initializing a second controller creates a separate cluster that cannot be merged with the first.
+        warning: Initializing a second controller creates a separate cluster that cannot be merged with the first.
 
   - id: preflight-diagnose
     title: Diagnose the cluster before joining

@@ -49,4 +49,4 @@ signatures:
       - do: Check the state of the release.
         command: helm list --all --all-namespaces
       - do: Check the recent events in the release's namespace.
-        command: kubectl -n {.namespace|the release's namespace} get events --sort-by=.lastTimestamp
+        command: kubectl -n {.namespace|the namespace of the release} get events --sort-by=.lastTimestamp

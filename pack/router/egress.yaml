@@ -379,7 +379,7 @@ signatures:
         check: look for control channel errors in the router's log.
     steps:
       - do: Check that the controller is reachable at the address under `ctrl:` in the router's configuration.
-        command: nc -vz {.controller|the controller's hostname} {.port}
+        command: nc -vz {.controller|the controller hostname} {.port}
         run-on: the router's host
         stage: connect
       - do: Restore connectivity between the router and the controller.

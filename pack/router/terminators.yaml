@@ -31,7 +31,7 @@ signatures:
         command: systemctl status ziti-controller
         run-on: the controller's host
       - do: Check that the controller is reachable at the address under `ctrl:` in the router's configuration.
-        command: nc -vz {.controller|the controller's hostname} {.port}
+        command: nc -vz {.controller|the controller hostname} {.port}
         run-on: the router's host
         stage: connect
     see-also: >-

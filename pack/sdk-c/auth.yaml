@@ -399,7 +399,7 @@ signatures:
         check: repeat the request with another of the controller's hostnames.
     steps:
       - do: Request the OIDC discovery document, which should return 200.
-        command: curl -ski https://{.controller|the controller's hostname}/oidc/.well-known/openid-configuration | head -1
+        command: curl -ski https://{.controller|the controller hostname}/oidc/.well-known/openid-configuration | head -1
         run-on: the client
       - do: >-
           Allow `/oidc` through the proxy and firewall. If the `address` of the `edge-oidc` listener under `web` is

@@ -41,7 +41,7 @@ signatures:
         check: run `timedatectl`.
     steps:
       - do: Check that the controller is reachable.
-        command: curl -k https://{.controller|the controller's hostname}/edge/client/v1/version
+        command: curl -k https://{.controller|the controller hostname}/edge/client/v1/version
         run-on: the affected host
         stage: connect
       - do: Check that the identity exists, and enable it if it is `disabled`.
@@ -88,7 +88,7 @@ signatures:
         if: {not-text: [404]}
     steps:
       - do: Request the OIDC discovery document, which should return 200.
-        command: curl -ski https://{.controller|the controller's hostname}/oidc/.well-known/openid-configuration | head -1
+        command: curl -ski https://{.controller|the controller hostname}/oidc/.well-known/openid-configuration | head -1
         run-on: the affected host
       - do: >-
           If that fails, add `- binding: edge-oidc` to the listener's `apis` under `web`, and restart the controllers
@@ -136,7 +136,7 @@ signatures:
         if: {text: [failed to refresh session for …]}
     steps:
       - do: If the errors last more than a few minutes, check that the controller is reachable.
-        command: curl -k https://{.controller|the controller's hostname}/edge/client/v1/version
+        command: curl -k https://{.controller|the controller hostname}/edge/client/v1/version
         run-on: the affected host
         stage: connect
       - do: If the controller responds and the errors persist, restart the application.

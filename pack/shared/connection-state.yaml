@@ -12,11 +12,11 @@ signatures:
     effect: dial-name
     when: [{msg: {is: accepted new router connection}}]
     capture: {connection-type: {text: control-channel}, state: {text: up}, remote: routerId}
-    normal: Always.
+    harmless-note: Always.
     meaning: The router's control channel to this controller is up.
     samples:
       match: ['{"level":"info","msg":"accepted new router connection","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
-      other: ['{"level":"info","msg":"accepted new link","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"info","msg":"accepted new link","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: connection-router-disconnected
     title: A router disconnected from the controller
@@ -25,11 +25,11 @@ signatures:
     effect: dial-name
     when: [{msg: {is: disconnected}, routerId: {exists: true}}]
     capture: {connection-type: {text: control-channel}, state: {text: down}, remote: routerId}
-    normal: When the router or the controller restarts.
+    harmless-note: When the router or the controller restarts.
     meaning: The router's control channel to this controller has closed.
     samples:
       match: ['{"level":"warning","msg":"disconnected","routerId":"ra","time":"2026-04-02T08:00:00.000Z"}']
-      other: ['{"level":"warning","msg":"disconnected","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"warning","msg":"disconnected","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: connection-control-channel-up
     title: The router connected to a controller
@@ -40,13 +40,13 @@ signatures:
       - {msg: {is: successfully connected to controller}}
       - {msg: {is: resending link states after reconnect}}
     capture: {connection-type: {text: control-channel}, state: {text: up}, remote: ctrlId}
-    normal: Always.
+    harmless-note: Always.
     meaning: The control channel to this controller is up.
     samples:
       match:
         - '{"level":"info","msg":"successfully connected to controller","time":"2026-04-02T08:00:00.000Z"}'
         - '{"ctrlId":"ctrl1","level":"info","msg":"resending link states after reconnect","time":"2026-04-02T08:00:00.000Z"}'
-      other: ['{"level":"info","msg":"starting connection attempts","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"info","msg":"starting connection attempts","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: connection-control-channel-down
     title: The router lost its connection to a controller
@@ -60,13 +60,13 @@ signatures:
       connection-type: {text: control-channel}
       state: {text: down}
       remote: [{field: id, regex: '->i\{([^/}]+)/'}, {field: _context, regex: '->i\{([^/}]+)/'}]
-    normal: When the controller restarts.
+    harmless-note: When the controller restarts.
     meaning: The control channel to this controller has closed. The router reconnects automatically.
     samples:
       match:
         - '{"_context":"u{reconnecting}->i{ctrl1/VKpD}","error":"EOF","level":"error","msg":"rx error. closed peer and starting reconnection process","time":"2026-04-02T08:00:00.000Z"}'
         - '{"func":"ctrlchan.(*DialCtrlChannel).HandleUnderlayClose","id":"ch{ctrl/ctrl1}->u{classic}->i{ctrl1/aaaa}","level":"info","msg":"underlay closed","time":"2026-04-02T08:00:00.000Z","underlays":{}}'
-      other:
+      no-match:
         - '{"func":"ctrlchan.(*DialCtrlChannel).HandleUnderlayClose","level":"info","msg":"underlay closed","time":"2026-04-02T08:00:00.000Z","underlays":{"ctrl.high":1}}'
 
   - id: connection-link-up
@@ -76,11 +76,11 @@ signatures:
     effect: dial-name
     when: [{msg: {is: accepted new link}}]
     capture: {connection-type: {text: link}, state: {text: up}, remote: destId, instance: linkId, iteration: iteration}
-    normal: Always.
+    harmless-note: Always.
     meaning: The link to this router is up.
     samples:
       match: ['{"destId":"rb","level":"info","linkId":"l1","msg":"accepted new link","time":"2026-04-02T08:00:00.000Z"}']
-      other: ['{"level":"info","linkId":"l1","msg":"dialing link","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"info","linkId":"l1","msg":"dialing link","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: connection-link-down
     title: A link to another router closed
@@ -89,11 +89,11 @@ signatures:
     effect: dial-name
     when: [{msg: {is: link closed}, func: {contains: "(*closeHandler).HandleClose"}, linkId: {exists: true}}]
     capture: {connection-type: {text: link}, state: {text: down}, remote: routerId, instance: linkId, iteration: iteration}
-    normal: When either router restarts, or a duplicate link is closed.
+    harmless-note: When either router restarts, or a duplicate link is closed.
     meaning: Other links to the same router may still be up.
     samples:
       match: ['{"func":"handler_link.(*closeHandler).HandleClose","level":"info","linkId":"l1","msg":"link closed","routerId":"rb","time":"2026-04-02T08:00:00.000Z"}']
-      other: ['{"level":"info","msg":"link closed","time":"2026-04-02T08:00:00.000Z"}']
+      no-match: ['{"level":"info","msg":"link closed","time":"2026-04-02T08:00:00.000Z"}']
 
   - id: connection-authenticated
     title: The tunneler authenticated
@@ -104,13 +104,13 @@ signatures:
       - {msg: {regex: 'ziti_ctx\[.*\] connected to controller'}, hint: "connected to controller"}
       - {msg: "] authorization successful"}
     capture: {connection-type: {text: authentication}, state: {text: up}}
-    normal: Always.
+    harmless-note: Always.
     meaning: The identity has an API session.
     samples:
       match:
         - '(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1000 on_ziti_event() ziti_ctx[anna] connected to controller'
         - '(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1000 on_ziti_event() ztx[/ids/anna.json/anna] authorization successful: (null)'
-      other: ['(77)[        1.000]    INFO ziti-sdk:ziti.c:2219 version_pre_auth_cb() ztx[0] connected to controller https://ctrl.example:1280 version v2.0.3']
+      no-match: ['(77)[        1.000]    INFO ziti-sdk:ziti.c:2219 version_pre_auth_cb() ztx[0] connected to controller https://ctrl.example:1280 version v2.0.3']
 
   - id: connection-authentication-failed
     title: The tunneler failed to authenticate
@@ -121,13 +121,13 @@ signatures:
       - {msg: "auth error: "}
       - {msg: "failed to connect to controller due to"}
     capture: {connection-type: {text: authentication}, state: {text: down}}
-    normal: While the controller restarts.
+    harmless-note: While the controller restarts.
     meaning: The identity could not get an API session.
     samples:
       match:
         - '(77)[        1.000]    WARN ziti-sdk:ziti.c:220 ziti_set_unauthenticated() ztx[0] auth error: The authentication request failed'
         - '(77)[        1.000]   ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:560 on_event() ztx[anna] failed to connect to controller due to failed to authenticate'
-      other: ['(77)[        1.000]    INFO ziti-sdk:ziti.c:2229 version_pre_auth_cb() ztx[0] using OIDC authentication method']
+      no-match: ['(77)[        1.000]    INFO ziti-sdk:ziti.c:2229 version_pre_auth_cb() ztx[0] using OIDC authentication method']
 
   - id: connection-edge-router
     title: The tunneler's connection to an edge router changed
@@ -140,11 +140,11 @@ signatures:
       connection-type: {text: edge-router}
       state: [{field: msg, regex: ' connected$', text: up}, {field: msg, regex: ' removed$', text: removed}, {text: down}]
       remote: {field: msg, regex: '\] router (.+) \w+$'}
-    normal: At startup, and when a router restarts.
+    harmless-note: At startup, and when a router restarts.
     meaning: The tunneler connected to this edge router or disconnected from it.
     samples:
       match: ['(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1125 on_ziti_event() ztx[anna] router er-a connected']
-      other: ['(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1120 on_ziti_event() ztx[anna] added edge router er-a@er-a.example']
+      no-match: ['(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:1120 on_ziti_event() ztx[anna] added edge router er-a@er-a.example']
 
   - id: connection-hosting-started
     title: The tunneler started hosting a service
@@ -158,13 +158,13 @@ signatures:
       connection-type: {text: hosting}
       state: {text: up}
       remote: [serviceName, {field: msg, regex: ' service\[(.*)\]'}]
-    normal: Always.
+    harmless-note: Always.
     meaning: The tunneler is binding this service.
     samples:
       match:
         - '(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:900 on_service() hosting server_address[tcp:10.0.0.1:80] service[billing]'
         - '{"level":"info","msg":"Hosting newly available service","serviceName":"billing","time":"2026-04-02T08:00:00.000Z"}'
-      other: ['(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:900 on_service() starting intercepting for service[billing]']
+      no-match: ['(77)[        1.000]    INFO tunnel-cbs:ziti_tunnel_ctrl.c:900 on_service() starting intercepting for service[billing]']
 
   - id: connection-hosting-stopped
     title: A service is no longer available to the tunneler
@@ -178,10 +178,10 @@ signatures:
       connection-type: {text: hosting}
       state: {text: removed}
       remote: [{field: msg, regex: '\(removed\) - (.*):[^: ]+ =*$'}, {field: msg, regex: 'unavailable service: (.+)$'}]
-    normal: After a change to the service or its policies.
+    harmless-note: After a change to the service or its policies.
     meaning: The service was deleted or the identity lost access to it. The tunneler no longer hosts or intercepts it.
     samples:
       match:
         - '(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:608 on_event() =============== service event (removed) - billing:sv1 ==============='
         - '{"level":"info","msg":"removing tunnel for unavailable service: billing","time":"2026-04-02T08:00:00.000Z"}'
-      other: ['(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:635 on_event() =============== service event (added) - billing:sv1 ===============']
+      no-match: ['(77)[        1.000]    INFO ziti-edge-tunnel:ziti-edge-tunnel.c:635 on_event() =============== service event (added) - billing:sv1 ===============']

@@ -23,7 +23,7 @@ signatures:
       - do: Create a `host.v1` config from a file that gives the backend's protocol, address and port.
         command: ziti edge create config {.config-name|a name for the config} host.v1 -f {.file|the JSON file}
       - do: Attach the config to the service; the tunneler picks it up automatically.
-        command: ziti edge update service {serviceId} --configs {.old-config|the service's current configs},{.config-name|the new config's name}
+        command: ziti edge update service {serviceId} --configs {.old-config|the current configs of the service},{.config-name|the name of the new config}
         warning: this replaces the service's config list. Include every existing config, or clients will lose access.
       - do: >-
           If this identity should not host the service, remove its Bind permission by changing its role attributes or
@@ -155,7 +155,7 @@ signatures:
         check: read the preceding five minutes of the log.
     steps:
       - do: Check that the controller is reachable.
-        command: curl -k https://{.controller|the controller's hostname}/edge/client/v1/version
+        command: curl -k https://{.controller|the controller hostname}/edge/client/v1/version
         run-on: the tunneler's host
         stage: connect
       - do: Check whether the service has a terminator now.

@@ -83,7 +83,7 @@ signatures:
       - cause: The file was written for a different version, for example copied from a guide.
     steps:
       - do: Check the file's version and compare it with `etc/ctrl.yml` for your version in the zrok repository.
-        command: grep -n '^v:' {.ctrl|zrok's controller configuration, such as /etc/zrok/ctrl.yml}
+        command: grep -n '^v:' {.ctrl|the zrok controller configuration, such as /etc/zrok/ctrl.yml}
         run-on: the zrok controller's host
       - do: Back up the file, migrate its settings, set `v:` to the expected version and restart the controller.
         run-on: the zrok controller's host
@@ -102,7 +102,7 @@ signatures:
       - cause: zrok was upgraded. Version 4 of the file, used in 1.1.0 and later, changes the OAuth settings.
     steps:
       - do: Check the file's version and compare it with `etc/frontend.yml` for your version in the zrok repository.
-        command: grep -n '^v:' {.frontend|the frontend's configuration, such as /etc/zrok/frontend.yml}
+        command: grep -n '^v:' {.frontend|the frontend configuration, such as /etc/zrok/frontend.yml}
         run-on: the zrok frontend's host
       - do: Back up the file, migrate any `oauth` section, set `v:` to the expected version and restart the frontend.
         run-on: the zrok frontend's host
@@ -125,7 +125,7 @@ signatures:
       - do: Confirm that this is the intended network and check for the config type.
         command: ziti edge list config-types 'name="zrok.proxy.v1"'
       - do: If it is missing, bootstrap zrok (use `zrok2` in 2.0 and later).
-        command: zrok admin bootstrap {.ctrl|zrok's controller configuration}
+        command: zrok admin bootstrap {.ctrl|the zrok controller configuration}
         run-on: the zrok controller's host
         warning: >-
           this creates identities and policies in whichever network the configuration names. It does not recover
@@ -174,7 +174,7 @@ signatures:
         confirmed-by: [404, NOT_FOUND]
     steps:
       - do: Look up the endpoint and username that zrok uses, without exposing the password.
-        command: grep -nE 'api_endpoint|username' {.ctrl|zrok's controller configuration, such as /etc/zrok/ctrl.yml}
+        command: grep -nE 'api_endpoint|username' {.ctrl|the zrok controller configuration, such as /etc/zrok/ctrl.yml}
         run-on: the zrok controller's host
       - do: Test those credentials with the ziti CLI.
         command: ziti edge login {.api|the api_endpoint} -u {.user|the username}

@@ -1,8 +1,8 @@
-# Captures shared by the dial signatures. The file name makes this file load before them.
+# Captures shared by the dial signatures.
 version: 1
 
 captures:
-  # Errors are passed from program to program, each of which puts its own words in front. So what stands further on is asked for first.
+  # Each component wraps the error that it received, so the patterns for inner errors come first.
   dial-why:
     - {field: text, regex: "service '.*' not found in ziti network|not available for dial", text: intercept not-permitted}
     - {field: text, regex: 'no apiSession|authentication attempt failed|not authenticated', text: client-login not-logged-in}
@@ -34,7 +34,7 @@ captures:
     - {field: text, regex: 'timeout waiting for message', text: controller no-answer}
     - {text: unsure unknown}
   dial-circuit: [circuitId, {field: text, regex: '\[[cs]/([^\]\s]+)\]'}]
-  # INSTANCE@SERVICE, if one of the hosts was asked for
+  # The ID has the form INSTANCE@SERVICE if the client dialed a specific instance.
   dial-service-id: [{field: serviceId, regex: '@([^@]+)$'}, serviceId, {field: text, regex: '(?:^|[ =:(])service (\S+) has no '}]
   dial-from: [routerId, {field: text, regex: 't route from (\S+) -'}]
   dial-to: [{field: text, regex: 't route from \S+ -(?:>|\\u003e) ([^\s")]+)'}, {field: text, regex: ' on \[r/([^\]]+)\]'}]
@@ -42,5 +42,5 @@ captures:
   dial-check: [{field: text, regex: 'posture check (\S+) '}]
   dial-given: [{field: text, regex: 'given: \[(.*?)\]'}]
   dial-valid: [{field: error, regex: 'valid: \[(.*?)\]'}, {field: msg, regex: 'valid: \[(.*?)\]'}]
-  # whose connection it is: ch{edge}->u{classic}->i{ziti-sdk-c[0]@pc7/Kd3f}; Go programs have the identity's id there
+  # The client, as in ch{edge}->u{classic}->i{ziti-sdk-c[0]@pc7/Kd3f}. The Go SDK sends the identity ID instead.
   dial-peer: [{field: _context, regex: '@([^/}]+)/'}, {field: _context, regex: 'i\{([^/@}]+)/'}]
