@@ -115,7 +115,7 @@ func (s *solver) solve(v *Way) ([]*solution, []string) {
 	return s.found, s.missing
 }
 
-const givenUp = "the search was given up: too many matches fit its first steps"
+const givenUp = "the search hit its limit because too many lines match the first steps"
 
 // refill gives a search all that it may take.
 func (s *solver) refill() {

@@ -1,3 +1,4 @@
+# Diagnoses of dials that fail at the hosting application or its backend server.
 version: 1
 
 recipes:
@@ -11,7 +12,7 @@ recipes:
     title: Check an identity's access to a service
     steps:
       - do: Run the policy advisor to find any missing policies.
-        command: ziti edge policy-advisor identities {client|the client's identity} {service|the service}
+        command: ziti edge policy-advisor identities {client|the client identity} {service|the service}
 
 diagnoses:
   - id: dial-host-stopped
@@ -28,17 +29,17 @@ diagnoses:
     remedy:
       - do: Start the tunneler.
         command: sudo systemctl start ziti-edge-tunnel
-        machine: '{dial.host|the hosting tunneler}'
+        run-on: '{dial.host|the hosting tunneler}'
       - recipe: recipe-see-hosts
         with: {service: '{dial.service}'}
     confirm:
       - command: ziti edge list terminators
         expect: no terminators for the service
-    rivals:
+    alternatives:
       - cause: The hosting tunneler is running but disconnected from its routers.
-        tell: its log would continue past the stop time.
+        check: its log would continue past the stop time.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
-    shows: [client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators]
+    evidence: [client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: host-stopped}}]}]
 
   - id: dial-host-lacks-policy
@@ -58,11 +59,11 @@ diagnoses:
     confirm:
       - command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service|the service}
         expect: '`Bind: N`'
-    rivals:
+    alternatives:
       - cause: The hosting tunneler is disconnected from its routers.
-        tell: 'the policy advisor would show `Bind: Y`.'
+        check: 'the policy advisor would show `Bind: Y`.'
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]
-    shows: [client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators]
+    evidence: [client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators]
     when: [{confidence: likely, steps: [{see: "fact:dial-fails", as: dial, where: {why: host-may-not}}]}]
 
   - id: dial-nobody-hosts
@@ -83,17 +84,17 @@ diagnoses:
         with: {service: '{dial.service}'}
       - do: Check that ziti-edge-tunnel is running.
         command: systemctl status ziti-edge-tunnel
-        machine: '{dial.host|the hosting tunneler}'
+        run-on: '{dial.host|the hosting tunneler}'
       - do: If it is running, check that its identity has Bind access.
         command: ziti edge policy-advisor services {dial.service} -q
     confirm:
       - command: ziti edge list terminators
         expect: no terminators for the service
-    rivals:
+    alternatives:
       - cause: The service is hosted under a terminator identity that the client is not dialing.
-        tell: the terminator list would show an entry with an identity.
+        check: the terminator list would show an entry with an identity.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
-    shows: [client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators]
+    evidence: [client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: nobody-hosts}}]}]
 
   - id: dial-server-refuses
@@ -112,16 +113,16 @@ diagnoses:
     remedy:
       - do: Test the connection to the backend server.
         command: nc -vz {dial.server.host|the server} {dial.server.port|the port}
-        machine: '{dial.host|the hosting tunneler}'
+        run-on: '{dial.host|the hosting tunneler}'
       - do: Start the server, or correct its address in the service's host config.
     confirm:
       - command: nc -vz -w 5 {dial.server.host|the server} {dial.server.port|the port}
         expect: connection refused from the hosting side
-    rivals:
+    alternatives:
       - cause: A firewall is rejecting the connections.
-        tell: the same connection test would succeed on the server itself.
+        check: the same connection test would succeed on the server itself.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
-    shows: [client-dial-failed, sdk-code-conn-closed, host-refused-the-client]
+    evidence: [client-dial-failed, sdk-code-conn-closed, host-refused-the-client]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: refused}}]}]
 
   - id: dial-server-name-unknown
@@ -137,17 +138,17 @@ diagnoses:
     cause: The overlay is delivering the dials, but the name in the service's host config does not resolve there.
     remedy:
       - do: Resolve the server's hostname.
-        command: getent hosts {dial.server.host,dial.server|the server's name}
-        machine: '{dial.host|the hosting tunneler}'
+        command: getent hosts {dial.server.host,dial.server|the server name}
+        run-on: '{dial.host|the hosting tunneler}'
       - do: Restore the DNS record, or correct the hostname in the service's host config.
     confirm:
-      - command: getent hosts {dial.server.host,dial.server|the server's name}
+      - command: getent hosts {dial.server.host,dial.server|the server name}
         expect: no result on the hosting side
-    rivals:
+    alternatives:
       - cause: The DNS server was briefly unavailable.
-        tell: the name would resolve now.
+        check: the name would resolve now.
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/services/overview"]
-    shows: [client-dial-failed, sdk-code-conn-closed, host-refused-the-client]
+    evidence: [client-dial-failed, sdk-code-conn-closed, host-refused-the-client]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: name-unknown}}]}]
 
   - id: dial-server-silent
@@ -164,16 +165,16 @@ diagnoses:
     remedy:
       - do: Test the connection to the backend server.
         command: nc -vz -w 5 {dial.server.host|the server} {dial.server.port|the port}
-        machine: '{dial.host|the hosting tunneler}'
+        run-on: '{dial.host|the hosting tunneler}'
       - do: Check the server and any firewalls between it and the hosting tunneler.
     confirm:
       - command: nc -vz -w 5 {dial.server.host|the server} {dial.server.port|the port}
         expect: a timeout from the hosting side
-    rivals:
+    alternatives:
       - cause: The hosting tunneler is hung.
-        tell: its log would not mention the dial.
+        check: its log would not mention the dial.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
-    shows: [client-dial-failed, sdk-code-conn-closed, host-refused-the-client]
+    evidence: [client-dial-failed, sdk-code-conn-closed, host-refused-the-client]
     when: [{confidence: likely, steps: [{see: "fact:dial-fails", as: dial, where: {step: server, why: no-answer}}]}]
 
   - id: dial-egress-offline
@@ -191,15 +192,15 @@ diagnoses:
       - do: Check which routers are online.
         command: ziti edge list edge-routers
       - do: Start the router, or restore its connectivity to the controller's control port.
-        machine: '{dial.egress|the terminating router}'
+        run-on: '{dial.egress|the terminating router}'
     confirm:
       - command: ziti edge list edge-routers
         expect: the terminating router is offline
-    rivals:
+    alternatives:
       - cause: The controller restarted and its routers are still reconnecting.
-        tell: the routers would be online within a minute.
+        check: the routers would be online within a minute.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
-    shows: [dial-router-disconnected, router-silent, client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators]
+    evidence: [dial-router-disconnected, router-silent, client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: router-gone}}]}]
 
   - id: dial-egress-stopped
@@ -216,18 +217,18 @@ diagnoses:
     remedy:
       - do: Start the router.
         command: sudo systemctl start ziti-router
-        machine: '{dial.egress|the terminating router}'
+        run-on: '{dial.egress|the terminating router}'
       - recipe: recipe-see-hosts
         with: {service: '{dial.service}'}
     prevention: Host each service through at least two routers.
     confirm:
       - command: ziti edge list edge-routers
         expect: the terminating router is offline
-    rivals:
+    alternatives:
       - cause: The router was restarted, and its new log is not included.
-        tell: the router would be online.
+        check: the router would be online.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
-    shows: [dial-router-disconnected, router-silent, client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators,
+    evidence: [dial-router-disconnected, router-silent, client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators,
       client-edge-router-lost, client-edge-router-unreachable]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: router-stopped}}]}]
 
@@ -247,16 +248,16 @@ diagnoses:
         command: ziti edge list edge-routers 'name="{dial.egress|the name of the router}"' -j
       - do: If it is online, test that address. The tunneler reconnects automatically once it is reachable.
         command: nc -vz -w 5 "${ROUTER:?the advertised hostname}" "${PORT:?its port}"
-        machine: '{dial.host|the hosting tunneler}'
+        run-on: '{dial.host|the hosting tunneler}'
     prevention: Give the hosting identity access to at least two edge routers.
     confirm:
       - command: ziti edge list terminators
         expect: no terminators for the service
-    rivals:
+    alternatives:
       - cause: The router itself is down.
-        tell: the edge router list would show it as offline.
+        check: the edge router list would show it as offline.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
-    shows: [client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators, client-edge-router-lost,
+    evidence: [client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators, client-edge-router-lost,
       client-edge-router-unreachable]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: host-lost-router}}]}]
 
@@ -273,17 +274,17 @@ diagnoses:
     cause: The tunneler's host is asleep or hung, or its router connection is dead.
     remedy:
       - do: Check the hosting application, and restart it if it is hung.
-        machine: '{dial.host|the hosting tunneler}'
+        run-on: '{dial.host|the hosting tunneler}'
       - recipe: recipe-see-hosts
         with: {service: '{dial.service}'}
     confirm:
       - command: ziti edge list terminators
         expect: the terminator is still listed
-    rivals:
+    alternatives:
       - cause: The backend server is slow.
-        tell: the hosting tunneler's log would mention the dial.
+        check: the hosting tunneler's log would mention the dial.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
-    shows: [client-dial-failed, sdk-code-conn-closed]
+    evidence: [client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: host-silent}}]}]
 
   - id: dial-host-refuses
@@ -302,11 +303,11 @@ diagnoses:
     confirm:
       - command: ziti edge list terminators
         expect: the terminator is listed
-    rivals:
+    alternatives:
       - cause: The hosting application has just disconnected.
-        tell: the router would report that the terminator was not found.
+        check: the router would report that the terminator was not found.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
-    shows: [client-dial-failed, sdk-code-conn-closed, host-refused-the-client]
+    evidence: [client-dial-failed, sdk-code-conn-closed, host-refused-the-client]
     when: [{confidence: likely, steps: [{see: "fact:dial-fails", as: dial, where: {why: host-refused}}]}]
 
   - id: dial-address-not-allowed
@@ -326,11 +327,11 @@ diagnoses:
     confirm:
       - command: ziti edge list configs
         expect: '`intercept.v1` has addresses, ports or protocols that `host.v1` does not allow'
-    rivals:
+    alternatives:
       - cause: The backend server is refusing connections.
-        tell: the hosting tunneler would log a connection attempt.
+        check: the hosting tunneler would log a connection attempt.
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/services/overview"]
-    shows: [client-dial-failed, sdk-code-conn-closed]
+    evidence: [client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: not-allowed}}]}]
 
   - id: dial-host-left
@@ -349,11 +350,11 @@ diagnoses:
     confirm:
       - command: ziti edge list terminators
         expect: a terminator whose hosting application is not running
-    rivals:
+    alternatives:
       - cause: The hosting application is connected but hung.
-        tell: dials would time out instead.
+        check: dials would time out instead.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
-    shows: [client-dial-failed, sdk-code-conn-closed]
+    evidence: [client-dial-failed, sdk-code-conn-closed]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: host-left}}]}]
 
   - id: dial-host-not-logged-in
@@ -377,11 +378,11 @@ diagnoses:
     confirm:
       - command: ziti edge list identities
         expect: the identity is missing or disabled
-    rivals:
+    alternatives:
       - cause: The hosting tunneler cannot reach the controller.
-        tell: its log would show connection errors, and the identity would be valid.
+        check: its log would show connection errors, and the identity would be valid.
     references: ["https://netfoundry.io/docs/openziti/support/circuit-create-error-codes"]
-    shows: [client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators]
+    evidence: [client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators]
     when: [{confidence: likely, steps: [{see: "fact:dial-fails", as: dial, where: {why: host-not-logged-in}}]}]
 
   - id: dial-host-barred
@@ -401,9 +402,9 @@ diagnoses:
     confirm:
       - command: ziti edge policy-advisor identities {dial.host|the hosting identity} {dial.service|the service}
         expect: '`Bind: N`, or no common routers'
-    rivals:
+    alternatives:
       - cause: The bind was attempted before the policy was added.
-        tell: 'the policy advisor would show `Bind: Y`.'
+        check: 'the policy advisor would show `Bind: Y`.'
     references: ["https://netfoundry.io/docs/openziti/learn/core-concepts/security/authorization/policies/overview"]
-    shows: [client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators]
+    evidence: [client-dial-failed, sdk-code-conn-closed, dial-service-no-terminators]
     when: [{confidence: certain, steps: [{see: "fact:dial-fails", as: dial, where: {why: host-barred}}]}]

@@ -34,7 +34,8 @@ func load(t *testing.T, names ...string) *rules.Set {
 		if err != nil {
 			t.Fatal(err)
 		}
-		files = append(files, rules.File{Name: filepath.Base(name), Text: string(data)})
+		builtin := strings.HasPrefix(name, "../../")
+		files = append(files, rules.File{Name: filepath.Base(name), Text: string(data), Builtin: builtin})
 		for _, m := range regexp.MustCompile(`fact:([a-z-]+)`).FindAllStringSubmatch(string(data), -1) {
 			facts = append(facts, m[1])
 		}
@@ -94,13 +95,13 @@ func TestARuleThatWouldLoseAConditionIsRefusedByName(t *testing.T) {
 		{"t-array", "logql", nil, true},
 		{"t-array", "vmalert", []string{`peers.0.id is "me"`}, true},
 		{"t-word", "logql", nil, true},
-		{"t-word", "sigma", []string{`msg is like /\bword\b/`}, false},
-		{"t-word", "elasticsearch", []string{`msg is like /\bword\b/`}, false},
+		{"t-word", "sigma", []string{`msg matches /\bword\b/`}, false},
+		{"t-word", "elasticsearch", []string{`msg matches /\bword\b/`}, false},
 		{"d-once", "logql", nil, true},
 		{"d-often", "elasticsearch", nil, true},
-		{"d-then", "logql", []string{"see t-word on node, within 0s to 1m30s of a"}, true},
-		{"d-then", "sigma", []string{`msg is like /\bword\b/`}, false},
-		{"d-absent", "sigma", []string{"no t-crash on node, after a", "see fact:killed on node"}, true},
+		{"d-then", "logql", []string{"see t-word at node, within 0s to 1m30s of a"}, true},
+		{"d-then", "sigma", []string{`msg matches /\bword\b/`}, false},
+		{"d-absent", "sigma", []string{"absent t-crash at node, after a", "see fact:killed at node"}, true},
 	} {
 		t.Run(c.id+" to "+c.to, func(t *testing.T) {
 			choose := func(_, id string) bool { return id == c.id }
