@@ -18,7 +18,7 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// notOpenZiti are texts that rules test for and that others than OpenZiti write.
+// genericTexts lists texts that rules match but that OpenZiti does not write, each with its origin.
 var notOpenZiti = map[string]string{
 	"connection refused":       "the operating system's",
 	"runtime: out of memory":   "the Go runtime's, in a dump",
@@ -26,7 +26,7 @@ var notOpenZiti = map[string]string{
 	"ziti-controller":          "the usual name of the service",
 }
 
-// TestTextsOfOpenZitiAreInRulesOnly looks for the texts that signatures test for in the code.
+// OpenZiti's log texts belong in the pack. Go code must refer to them by signature or effect.
 func TestTextsOfOpenZitiAreInRulesOnly(t *testing.T) {
 	texts := signatureTexts(t)
 	if len(texts) < 100 {
@@ -56,7 +56,7 @@ func TestTextsOfOpenZitiAreInRulesOnly(t *testing.T) {
 	}
 }
 
-// TestEffectsAreNamed: a bare text beside an effect would compile, misspelt or not.
+// An effect compared with a string literal would compile even if the literal were misspelled.
 func TestEffectsAreNamed(t *testing.T) {
 	seen := 0
 	effects := func(e ast.Expr) bool {
@@ -98,7 +98,7 @@ func TestEffectsAreNamed(t *testing.T) {
 	}
 }
 
-// signatureTexts gives the texts of at least 15 bytes that the built-in signatures test messages for.
+// signatureTexts returns the texts of at least 15 bytes that the built-in signatures match.
 func signatureTexts(t *testing.T) []string {
 	files, err := fs.Glob(defaultRules, "pack/*/*.yaml")
 	if err != nil {
@@ -134,7 +134,7 @@ func signatureTexts(t *testing.T) []string {
 	return out
 }
 
-// collect finds the texts of a field test: itself, or the operand of a comparison other than a pattern.
+// collectTexts adds the literal operands of a field condition to into. It skips regular expressions.
 func collect(want any, into map[string]bool) {
 	switch w := want.(type) {
 	case string:
@@ -154,13 +154,13 @@ func collect(want any, into map[string]bool) {
 	}
 }
 
-// TestNoPathOfAMachine keeps the places where somebody happened to work out of what everybody gets.
+// Paths on a developer's machine must not be published.
 func TestNoPathOfAMachine(t *testing.T) {
 	place := regexp.MustCompile(`(^|[^A-Za-z0-9_])/(tmp|root|work|farm)/[A-Za-z0-9_]`)
 	walk(t, func(name string) {
 		data, err := os.ReadFile(name)
 		if err != nil || name == ".git" || !utf8.Valid(data) || bytes.IndexByte(data, 0) >= 0 {
-			return // not a text, or a worktree's way to its repository
+			return // a binary file, or a worktree's link to its repository
 		}
 		for i, line := range strings.Split(string(data), "\n") {
 			if place.MatchString(line) {
@@ -170,7 +170,7 @@ func TestNoPathOfAMachine(t *testing.T) {
 	})
 }
 
-// goFiles gives every Go file of the module, tests among them.
+// goFiles returns every Go file in the module, including tests.
 func goFiles(t *testing.T) []string {
 	t.Helper()
 	var out []string
@@ -185,7 +185,7 @@ func goFiles(t *testing.T) []string {
 	return out
 }
 
-// walk goes through the project's own files: no testdata, and nothing that tools leave behind.
+// walkProject visits the project's files, except for test data and build output.
 func walk(t *testing.T, visit func(name string)) {
 	t.Helper()
 	err := filepath.WalkDir(".", func(name string, d fs.DirEntry, err error) error {

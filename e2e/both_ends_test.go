@@ -10,8 +10,8 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// answers asks zlog about logs, given by the names of their files, and gives the findings of warnings and above that are no consequences,
-// in their order: "title's id@nodes".
+// findingsFor diagnoses logs, which maps file names to contents. It returns "ID@nodes" for each finding that is at
+// least a warning and is not a consequence, in report order.
 func answers(t *testing.T, logs map[string]string) []string {
 	t.Helper()
 	folder := t.TempDir()
@@ -34,8 +34,8 @@ func answers(t *testing.T, logs map[string]string) []string {
 	return got
 }
 
-// TestAnEnrolmentIsSeenFromBothEnds: what the one that enrols sees and what the controller wrote at that moment are one finding. What it
-// wrote about another one is none.
+// A client's enrollment error and the controller's error at the same moment form one finding. A controller error at
+// another time is unrelated.
 func TestAnEnrolmentIsSeenFromBothEnds(t *testing.T) {
 	const (
 		client = `[2026-09-02T09:12:04.611Z]   ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:2045 enroll_cb() enrollment failed: CERT_FAILED_VALIDATION(certificate failed to validate against CA)(-5)`
@@ -65,7 +65,7 @@ func TestAnEnrolmentIsSeenFromBothEnds(t *testing.T) {
 	}
 }
 
-// TestBusyHealthyDaysAreQuiet: what looks like trouble for some minutes, and is how networks are run.
+// Routine operations can look like a fault for a few minutes.
 func TestBusyHealthyDaysAreQuiet(t *testing.T) {
 	const (
 		start = `{"level":"info","msg":"starting ziti-controller","nodeId":"ctrl1","time":"2026-09-16T00:00:00.001Z","version":"v2.0.3"}` + "\n"

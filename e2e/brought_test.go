@@ -12,8 +12,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// TestACaseHasItsAnswerHoweverItIsBrought: each log behind a prefix that nobody has listed, with other programs' lines between, and cut where
-// rotation may cut it.
+// Each log gets a random line prefix, is mixed with lines from another program and is split at random points.
 func TestACaseHasItsAnswerHoweverItIsBrought(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	r := rand.New(rand.NewPCG(5, 24))
@@ -46,7 +45,8 @@ func somePrefix(r *rand.Rand) (prefix string) {
 	return prefix
 }
 
-// brought writes a log in up to three pieces, the last of which has the log's own name.
+// writeRotatedWithNoise splits a log into three files, of which the newest is name.log. It prefixes every line and
+// inserts unrelated lines.
 func brought(t *testing.T, r *rand.Rand, name, prefix, text string) {
 	t.Helper()
 	lines := strings.SplitAfter(text, "\n")
@@ -74,7 +74,7 @@ func brought(t *testing.T, r *rand.Rand, name, prefix, text string) {
 	}
 }
 
-// wrongIn gives what a report finds wrong, and on which nodes.
+// problemsWithNodes returns the ID and nodes of each finding that is at least a warning.
 func wrongIn(r *diagnosis.Result) (out []string) {
 	for _, d := range r.Diagnoses {
 		if !quiet(d) {

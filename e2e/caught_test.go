@@ -7,8 +7,8 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// A panic that a controller caught is told in one line, and its stack follows in others: both are one finding, proved by the line that says
-// something.
+// A controller logs a recovered panic on one line and its stack on the following lines. They form one finding, whose
+// evidence is the first line.
 func TestACaughtPanicIsOneFindingWithItsLine(t *testing.T) {
 	_, out, errOut := zlog(t, `[ 812.604]   ERROR ziti/controller/api.(*timeoutHandler).ServeHTTP.func1.1: panic caught by timeout next: runtime error: invalid memory address or nil pointer dereference
 goroutine 158 [running]:

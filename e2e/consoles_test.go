@@ -15,7 +15,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// TestACaseHasItsAnswerFromEveryConsole: as consoles export the logs of all nodes, and as mail, tickets and chats change them.
+// Logs keep their diagnosis after a web console exports them or after mail or chat software alters them.
 func TestACaseHasItsAnswerFromEveryConsole(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	dir := filepath.Join("testdata", "logs", "two-bootstrapped-join")
@@ -89,10 +89,10 @@ func TestACaseHasItsAnswerFromEveryConsole(t *testing.T) {
 	}
 }
 
-// logLine is a line with its time and node.
 type logLine struct{ time, node, line string }
 
-// table writes time, node and line as a table with some names; form is how the node's column has its name.
+// csvExport returns the lines as one CSV file with the columns time, node and line. nodeFormat, if set, is the format
+// string for the node column.
 func table(all []logLine, names, form string) map[string]string {
 	var b strings.Builder
 	w := csv.NewWriter(&b)
@@ -108,7 +108,7 @@ func table(all []logLine, names, form string) map[string]string {
 	return map[string]string{"export.csv": b.String()}
 }
 
-// each writes a log a node, whose lines are changed alike.
+// logsByNode returns one log file per node, with transform applied to every line.
 func each(all []logLine, change func(string) string) map[string]string {
 	files := map[string]string{}
 	for _, e := range all {

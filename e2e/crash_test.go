@@ -8,14 +8,14 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// TestACrashThatNobodyKnowsSaysWhatItWasDoing: the functions on the stack tell it, but for those of whoever caught the panic.
+// An unknown crash is described by the functions on its stack, without the frames of the recovery handler.
 func TestACrashThatNobodyKnowsSaysWhatItWasDoing(t *testing.T) {
 	const caught = "github.com/openziti/foundation/v2/debugz.GenerateLocalStack()\n\tgithub.com/openziti/foundation/v2@v2.0.48/debugz/stack.go:33 +0x1a\n" +
 		"github.com/openziti/xweb/v2.(*Server).wrapPanicRecovery.func2.1()\n\tgithub.com/openziti/xweb/v2@v2.1.1/server.go:163 +0x85\n" +
 		"panic({0x375adc0?, 0x5c34d20?})\n\truntime/panic.go:785 +0x132\n"
 	for name, c := range map[string]struct {
 		log  string
-		want []string // of the first finding
+		want []string // substrings of the first finding
 	}{
 		"a router": {"panic: runtime error: index out of range [5] with length 5\n\ngoroutine 2210 [running]:\n" +
 			"github.com/openziti/ziti/router/xgress_edge.(*edgeClientConn).sortListeners(0xc000a1c0c0)\n\tgithub.com/openziti/ziti/router/xgress_edge/listener.go:212 +0x9a4\n",

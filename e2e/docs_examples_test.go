@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// TestEveryCommandOfAPageIsOne: each `zlog …` of README and docs has a command and flags that zlog knows.
+// Every zlog command line in the Markdown files must use a command and flags that exist.
 func TestEveryCommandOfAPageIsOne(t *testing.T) {
 	command := regexp.MustCompile("`(?:journalctl[^`]*\\| )?(zlog [^`]+)`|(?m)^\\$ (?:[^\n|]*\\| )?(zlog .*)$")
 	seen := 0
@@ -21,10 +21,10 @@ func TestEveryCommandOfAPageIsOne(t *testing.T) {
 			if len(args) == 0 || strings.Contains(line, "/v1") {
 				continue
 			}
-			if args[0][0] == '-' || strings.HasPrefix(args[0], "PATH") { // the command may be left out
+			if args[0][0] == '-' || strings.HasPrefix(args[0], "PATH") { // the default command
 				args = append([]string{"diagnose"}, args...)
 			}
-			if strings.HasPrefix(args[len(args)-1], "--") { // it may want a value
+			if strings.HasPrefix(args[len(args)-1], "--") { // the flag may need a value
 				args = append(args, "x")
 			}
 			seen++
@@ -38,7 +38,6 @@ func TestEveryCommandOfAPageIsOne(t *testing.T) {
 	}
 }
 
-// TestTheRedactionExampleIsTaken: the settings that the page on handing over shows do what it says.
 func TestTheRedactionExampleIsTaken(t *testing.T) {
 	_, rest, _ := strings.Cut(readText(t, "docs/handing-over.md"), "```yaml\n")
 	config, _, ok := strings.Cut(rest, "```")

@@ -9,7 +9,7 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// TestTheExamplesOfThePageOnStoresAreTaken, as far as they need no store: a command says what it would ask, and settings are of their form.
+// No store is needed: commands run with --explain-query, and configurations are only parsed.
 func TestTheExamplesOfThePageOnStoresAreTaken(t *testing.T) {
 	page := readText(t, "docs/stores.md") + readText(t, "docs/monitoring.md")
 	asked, resume := 0, regexp.MustCompile(` (?:--resume|-o) \S+`)
@@ -18,7 +18,7 @@ func TestTheExamplesOfThePageOnStoresAreTaken(t *testing.T) {
 		for _, a := range regexp.MustCompile(`'[^']*'|\S+`).FindAllString(resume.ReplaceAllString(m[1], ""), -1) {
 			args = append(args, strings.Trim(a, "'"))
 		}
-		if args[0] == "fleet" { // it asks for the clusters first, and then of each what diagnose asks
+		if args[0] == "fleet" { // fleet lists the clusters, then sends the same query as diagnose
 			args = args[1:]
 		}
 		code, out, errOut := zlog(t, "", append(args, "--explain-query")...)

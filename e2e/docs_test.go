@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// pages gives the project's Markdown pages with their texts.
+// markdownFiles returns the contents of the project's Markdown files by path.
 func pages(t *testing.T) map[string]string {
 	t.Helper()
 	out := map[string]string{}
@@ -33,7 +33,7 @@ func readText(t *testing.T, name string) string {
 	return string(data)
 }
 
-// TestEveryTestThatAPageNamesIsThere keeps promises from outliving what held them.
+// The documentation cites tests as proof of its guarantees, so those tests must exist.
 func TestEveryTestThatAPageNamesIsThere(t *testing.T) {
 	there := map[string]bool{}
 	declared := regexp.MustCompile(`(?m)^func ((?:Test|Fuzz|Benchmark)\w+)\(`)
@@ -67,7 +67,7 @@ func TestEveryLinkOfAPageLeadsSomewhere(t *testing.T) {
 	}
 }
 
-// TestEveryDependencyHasItsReason compares the modules that go.mod asks for directly with docs/dependencies.md.
+// The direct dependencies in go.mod must be those that docs/dependencies.md lists.
 func TestEveryDependencyHasItsReason(t *testing.T) {
 	page := readText(t, filepath.Join("docs", "dependencies.md"))
 	asked := map[string]bool{}

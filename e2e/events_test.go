@@ -6,7 +6,8 @@ import (
 	"testing"
 )
 
-// TestEventsTellWhoLed: a controller's event stream alone tells of a time without a leader. A leader that is replaced at once is none.
+// A controller's event stream is enough to detect a period without a leader. An immediate change of leader is not such
+// a period.
 func TestEventsTellWhoLed(t *testing.T) {
 	event := func(of, clock, kind, more string) string {
 		return `{"namespace":"cluster","event_src_id":"` + of + `","timestamp":"2026-09-02T` + clock + `.1Z","eventType":"` + kind + `"` + more + "}\n"
@@ -24,7 +25,7 @@ func TestEventsTellWhoLed(t *testing.T) {
 	}
 }
 
-// TestChangesAloneProveNoHealth: who changed what is no word on how the network is.
+// Entity change events show who changed what, but nothing about the health of the network.
 func TestChangesAloneProveNoHealth(t *testing.T) {
 	line := `{"namespace":"entityChange","event_src_id":"c1","timestamp":"2026-11-22T19:31:42.2Z","eventId":"8a9b","eventType":"updated","entityType":"servicePolicies","finalState":{"id":"p1","name":"ledger-dial"}}` + "\n"
 	code, out, errOut := zlog(t, line, "-")

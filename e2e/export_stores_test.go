@@ -16,22 +16,22 @@ import (
 	"zlog/rules/export"
 )
 
-// A store's answer to an exported signature must be the lines that zlog itself matches. Every sample of the pack is
-// loaded, as a shipper would, and every signature that travels is asked for. The tests need a server on loopback.
+// These tests load every sample in the pack into a log store on loopback and run every exportable signature as a query.
+// The store must return the lines that zlog matches.
 
-// storedSample is a sample in a store, found again by its time.
+// storedSample is a sample in a log store. Its timestamp identifies it.
 type storedSample struct {
 	sample
 	time time.Time
 }
 
-// store is a server under test.
+// testStore is a log store under test.
 type store struct {
-	to   string // language
+	to   string // the export target
 	load func(t *testing.T, run string, lines []storedSample)
-	// ask gives the times of the lines that a query finds.
+	// query returns the timestamps of the lines that a query finds.
 	ask func(t *testing.T, query string, from, to time.Time) []time.Time
-	// count says whether the server takes a query that counts.
+	// count runs an aggregating query and fails the test if the server rejects it.
 	count func(t *testing.T, query string, at time.Time)
 }
 
@@ -132,7 +132,7 @@ func findsWhatZlogMatches(t *testing.T, s store) {
 		byTime[l.time.UnixNano()] = l
 	}
 	equal, asked, kept, found := 0, 0, 0, 0
-	near := 0 // signatures that explain texts, of which zlog takes the best one for a line, and find nearly the same
+	near := 0 // signatures with texts may differ, because zlog keeps only the best match for a line
 	for _, sig := range set.Signatures {
 		query := string(travels(t, set, export.Options{To: s.to, Selector: selector}, sig.ID))
 		if query == "" {

@@ -19,17 +19,18 @@ import (
 	"zlog/rules/export"
 )
 
-// What a signature becomes in another language must say of every sample of the pack what zlog says. Sigma rules and
-// Elasticsearch's queries are evaluated here, as their specifications read, by a few lines of the test; for LogsQL and
-// LogQL see export_stores_test.go, which asks the servers.
+// An exported signature must match the same samples as zlog does. This file evaluates Sigma rules and Elasticsearch
+// queries with small interpreters that follow their specifications. LogsQL and LogQL are tested against real servers in
+// export_stores_test.go.
 
-// sample is a line, and the signatures that match it.
+// sample is a log line with the IDs of the signatures that match it.
 type sample struct {
 	line    string
 	matches []string
 }
 
-// jsonSamples gives every sample of the pack that is an object, or the first line of a crash; and how many are neither.
+// jsonSamples returns the pack's samples that are JSON objects or the first line of a crash, and the number of other
+// samples.
 func jsonSamples(set *rules.Set) (lines []sample, text int) {
 	seen := map[string]bool{}
 	for _, sig := range set.Signatures {
@@ -60,7 +61,8 @@ func crashes(line string) bool {
 		func(head string) bool { return strings.HasPrefix(line, head) })
 }
 
-// field gives a key of a line as a store has it, by the flat name that it has there; message is the line.
+// storedField returns a field of a line by its dotted name, as a log store would. The field "message" is the whole
+// line.
 func field(line, name string) (string, bool) {
 	if name == "message" {
 		return line, true
@@ -79,7 +81,7 @@ func field(line, name string) (string, bool) {
 
 var flat = map[string]map[string]string{}
 
-// flatten gives keys of objects in objects dotted names.
+// flatten adds the fields of v to a map, using dotted names for nested objects.
 func flatten(to map[string]string, under string, v gjson.Result) {
 	v.ForEach(func(k, v gjson.Result) bool {
 		switch {
@@ -92,7 +94,7 @@ func flatten(to map[string]string, under string, v gjson.Result) {
 	})
 }
 
-// travels exports one signature; nil if it does not travel.
+// exportSignature returns the export of one signature, or nil if the signature cannot be exported.
 func travels(t *testing.T, set *rules.Set, e export.Options, id string) []byte {
 	t.Helper()
 	data, _, err := export.Write(set, e, func(k, i string) bool { return k == "signature" && i == id })
@@ -108,14 +110,15 @@ func travels(t *testing.T, set *rules.Set, e export.Options, id string) []byte {
 	return data
 }
 
-// agrees compares what a rule finds with what zlog matches.
+// checkExportMatchesZlog exports every signature to a target and checks that it matches the same samples as zlog.
+// compile turns an exported rule into a predicate.
 func agrees(t *testing.T, to string, holds func(data []byte) func(line string) bool) {
 	set := builtInPack(t)
 	lines, text := jsonSamples(set)
 	asked, found, kept := 0, 0, 0
 	for _, sig := range set.Signatures {
 		if len(sig.Texts)+len(sig.Frames) > 0 {
-			continue // it also explains texts, where no other explains them better: a store cannot know
+			continue // zlog keeps only the best match among these, which a store cannot do
 		}
 		data := travels(t, set, export.Options{To: to}, sig.ID)
 		if data == nil {
@@ -173,7 +176,7 @@ func TestSigmaRulesSayWhatZlogSays(t *testing.T) {
 
 var patterns = map[string]*regexp.Regexp{}
 
-// compiled keeps patterns: each is asked of every line.
+// cachedRegexp compiles a pattern once, because each pattern is matched against every sample.
 func compiled(pattern string) *regexp.Regexp {
 	re := patterns[pattern]
 	if re == nil {
@@ -183,7 +186,7 @@ func compiled(pattern string) *regexp.Regexp {
 	return re
 }
 
-// sigmaCondition reads a condition: not before and before or.
+// sigmaCondition evaluates a Sigma condition. The operators are "not", "and" and "or", in order of precedence.
 type sigmaCondition struct {
 	words []string
 	holds func(string) bool
@@ -233,7 +236,8 @@ func (p *sigmaCondition) unary() bool {
 	return p.holds(p.next())
 }
 
-// sigmaSearch: of a list of maps one must hold, of a map every entry, of an entry's values one.
+// matchSigmaSearch reports whether a search matches a line. Lists of maps and lists of values are alternatives, and all
+// entries of a map must match.
 func sigmaSearch(t *testing.T, n *yaml.Node, line string) bool {
 	if n.Kind == yaml.SequenceNode {
 		return slices.ContainsFunc(n.Content, func(m *yaml.Node) bool { return sigmaSearch(t, m, line) })
@@ -309,7 +313,7 @@ func TestElasticsearchQueriesSayWhatZlogSays(t *testing.T) {
 	})
 }
 
-// elasticQuery evaluates a query on fields of type keyword.
+// matchElasticQuery reports whether a query matches a line whose fields have the type keyword.
 func elasticQuery(t *testing.T, q map[string]any, line string) bool {
 	for kind, what := range q {
 		w := what.(map[string]any)
@@ -350,7 +354,7 @@ func elasticQuery(t *testing.T, q map[string]any, line string) bool {
 					}
 				}
 				return compiled("^(?s:" + pattern + ")$").MatchString(v)
-			case "regexp": // what is exported is Go's too, once the anchors are written
+			case "regexp": // an exported pattern is also valid in Go once it is anchored
 				return compiled("^(?s:" + value + ")$").MatchString(v)
 			}
 		}

@@ -17,9 +17,10 @@ import (
 	"time"
 )
 
-// These tests run zlog as a process of its own (TestMain puts it on the path): what they look at ends processes.
+// These tests involve signals and resource limits, so they run zlog as a child process. TestMain puts it on the PATH.
 
-// process is zlog beside the test, with a shell before it where limits are to be set. No path goes through that shell.
+// zlogProcess returns a command that runs zlog. limits, if set, is shell code such as "ulimit -n 12" that runs first.
+// The shell does not interpret args.
 func process(t *testing.T, limits string, args ...string) *exec.Cmd {
 	t.Helper()
 	name, err := exec.LookPath("zlog")
@@ -34,7 +35,7 @@ func process(t *testing.T, limits string, args ...string) *exec.Cmd {
 	return c
 }
 
-// status gives the exit code of a process that ended, or the signal that ended it.
+// exitStatus returns the exit status of a process, or the name of the signal that killed it.
 func status(t *testing.T, err error) string {
 	t.Helper()
 	var ee *exec.ExitError
@@ -128,11 +129,11 @@ func TestASignalEndsFollowingWithTheReport(t *testing.T) {
 		if line, err := lines.ReadString('\n'); err != nil || !strings.Contains(line, "OPEN") {
 			t.Fatalf("%q, %v", line, err)
 		}
-		w, err := os.OpenFile(held, os.O_WRONLY, 0) // waits for the command
+		w, err := os.OpenFile(held, os.O_WRONLY, 0) // blocks until the hook has started
 		if err != nil {
 			t.Fatal(err)
 		}
-		for range 2 { // as timeout(1) sends it: to the process, and to its group
+		for range 2 { // timeout(1) signals both the process and its group
 			if err := c.Process.Signal(sig); err != nil {
 				t.Fatal(err)
 			}
@@ -227,7 +228,7 @@ func TestANamedPipeIsReadToItsEnd(t *testing.T) {
 	}
 }
 
-// endless gives a text again and again.
+// repeatReader repeats a text until it has returned a given number of bytes.
 type endless struct {
 	text []byte
 	left int64
@@ -246,9 +247,9 @@ func (e *endless) Read(p []byte) (int, error) {
 	return n, nil
 }
 
-// TestMemoryIsBounded: neither long lines, nor holes, nor records without end make zlog grow.
+// Long lines, NUL bytes and unterminated records must not increase memory use without limit.
 func TestMemoryIsBounded(t *testing.T) {
-	const most = 160 << 20 // of all that the process took, with rules and runtime; on an empty log it is some 40 MB
+	const most = 160 << 20 // an empty log takes about 40 MB
 	for name, text := range map[string]string{
 		"a line of 128 MB":      strings.Repeat("x", 1<<20),
 		"128 MB of NUL":         strings.Repeat("\x00", 1<<16),

@@ -9,8 +9,8 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// Who founded a cluster and waits for its administrator is told so only as long as nobody else takes part: a cluster that has
-// other members is at work, and its log may have lost the line that says so.
+// A bootstrapped controller is reported as uninitialized only while it is alone. A cluster with other members is in
+// use, and its log may simply lack the line about initialization.
 func TestWhoFoundedAClusterThatOthersTakePartInIsNotSaidToWait(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.CopyFS(dir, os.DirFS(filepath.Join("testdata", "logs", "never-initialized"))); err != nil {

@@ -14,23 +14,22 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// expectation is a case's expect.json: what a right answer says, may say, and must show.
+// expectation is the content of a fixture's expect.json.
 type expectation struct {
-	Healthy   bool     `json:"healthy"`   // nothing above info may be said
-	Root      []string `json:"root"`      // the first diagnosis is one of these
-	All       []string `json:"all"`       // all of these are said; Root[0] if empty
-	Allowed   []string `json:"allowed"`   // these may be said besides
-	Transient []string `json:"transient"` // these too, as transient or as no more than a warning
+	Healthy   bool     `json:"healthy"`   // no finding may be above info
+	Root      []string `json:"root"`      // the first finding is one of these
+	All       []string `json:"all"`       // required findings; defaults to Root[0]
+	Allowed   []string `json:"allowed"`   // optional findings
+	Transient []string `json:"transient"` // optional; must be transient if Healthy is set
 	Cite      []struct {
 		Log  string `json:"log"`
 		Text string `json:"text"`
-	} `json:"cite"` // lines that the evidence of the root includes
+	} `json:"cite"` // lines that must be in the root cause's evidence
 }
 
-// TestCases runs zlog over every case of testdata/logs.
 func TestCases(t *testing.T) { judgeCases(t, filepath.Join("testdata", "logs"), 12) }
 
-// TestCorpus runs zlog over a folder of more cases, laid out as testdata/logs is.
+// TestCorpus checks the fixtures in $ZLOG_CORPUS, which has the same layout as testdata/logs.
 func TestCorpus(t *testing.T) {
 	corpus := os.Getenv("ZLOG_CORPUS")
 	if corpus == "" {
@@ -39,9 +38,9 @@ func TestCorpus(t *testing.T) {
 	judgeCases(t, corpus, 1)
 }
 
-// judgeCases holds the answer on every case in a folder against what it expects.
+// checkFixtures diagnoses every fixture in a directory and compares the result with its expect.json.
 func judgeCases(t *testing.T, folder string, atLeast int) {
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir()) // the rules of whoever runs the test stay out
+	t.Setenv("XDG_CONFIG_HOME", t.TempDir()) // ignore the user's own rules
 	found, err := filepath.Glob(filepath.Join(folder, "*", "expect.json"))
 	if err != nil || len(found) < atLeast {
 		t.Fatalf("%s: %d cases, want at least %d (%v)", folder, len(found), atLeast, err)
@@ -67,7 +66,7 @@ func judgeCases(t *testing.T, folder string, atLeast int) {
 	}
 }
 
-// diagnosed gives zlog's report on the logs of a case, and the exit status.
+// diagnoseDir returns the report and exit status for the .log files in a directory.
 func diagnosed(t *testing.T, dir string) (*diagnosis.Result, int) {
 	t.Helper()
 	logs, err := filepath.Glob(filepath.Join(dir, "*.log"))
@@ -83,10 +82,10 @@ func diagnosed(t *testing.T, dir string) (*diagnosis.Result, int) {
 	return r, code
 }
 
-// quiet says whether a diagnosis is no alarm.
+// isInfo reports whether a finding is less severe than a warning.
 func quiet(d diagnosis.Diagnosis) bool { return d.Severity.Rank() < diagnosis.Warning.Rank() }
 
-// judge compares a report with the expectation.
+// check compares a report with the expectation.
 func (want *expectation) judge(t *testing.T, r *diagnosis.Result) {
 	var ids []string
 	for _, d := range r.Diagnoses {
@@ -101,7 +100,7 @@ func (want *expectation) judge(t *testing.T, r *diagnosis.Result) {
 		known := slices.Contains(want.Root, d.ID) || slices.Contains(need, d.ID) || slices.Contains(want.Allowed, d.ID)
 		transient := slices.Contains(want.Transient, d.ID) && (d.Role == diagnosis.Transient || !want.Healthy)
 		if !want.Healthy && d.Role == diagnosis.Contributing && set.Diagnosis(d.ID) == nil {
-			continue // a line's own finding beside the cause
+			continue // a single-line finding that accompanies the root cause
 		}
 		if !quiet(d) && (want.Healthy || d.Role != diagnosis.Transient) && !known && !transient {
 			t.Errorf("false alarm: %s (%s, %s)", d.ID, d.Role, d.Severity)
@@ -128,7 +127,7 @@ func (want *expectation) judge(t *testing.T, r *diagnosis.Result) {
 	}
 }
 
-// cites says whether the evidence of a root cause has a line with a text.
+// cites reports whether the root cause's evidence includes a line from log that contains text.
 func (want *expectation) cites(r *diagnosis.Result, log, text string) bool {
 	for _, d := range r.Diagnoses {
 		for _, e := range d.Evidence {

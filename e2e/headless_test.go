@@ -10,8 +10,9 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// TestALogWithoutItsBeginningIsOfItsWriterOrOfNobody takes the first third from the logs of each case, and with it the lines that say who
-// writes, and their names, as rotation and a folder for each host do: whose a log is is told right, or not at all.
+// Each log loses its file name and its first third, which has the lines that identify the node. This happens with log
+// rotation and one directory per host. A log may then remain unattributed, but it must never be attributed to the wrong
+// node.
 func TestALogWithoutItsBeginningIsOfItsWriterOrOfNobody(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	dirs, err := filepath.Glob(filepath.Join("testdata", "logs", "*"))
@@ -27,7 +28,7 @@ func TestALogWithoutItsBeginningIsOfItsWriterOrOfNobody(t *testing.T) {
 		if len(paths) < 2 {
 			continue
 		}
-		whole := idsBySource(t, paths) // they say it themselves
+		whole := idsBySource(t, paths) // complete logs identify their nodes
 		var cut []string
 		for _, p := range paths {
 			text, err := os.ReadFile(p)
@@ -58,7 +59,7 @@ func TestALogWithoutItsBeginningIsOfItsWriterOrOfNobody(t *testing.T) {
 	}
 }
 
-// idsBySource diagnoses logs and gives the id of the controller that wrote each.
+// idsBySource diagnoses logs and returns the ID of the controller that wrote each one.
 func idsBySource(t *testing.T, paths []string) map[string]string {
 	t.Helper()
 	var r diagnosis.Result

@@ -13,7 +13,7 @@ import (
 	"unicode/utf8"
 )
 
-// helpTexts gives the help of zlog and of all its commands.
+// helpTexts returns the help text of every command. The key for zlog itself is "".
 func helpTexts(t *testing.T) map[string]string {
 	t.Helper()
 	listed := regexp.MustCompile(`(?m)^(?:[A-Z][a-z ]{9}|          ) ([a-z]+)  +\S`)
@@ -53,8 +53,8 @@ func TestHelpFitsATerminal(t *testing.T) {
 	}
 }
 
-// TestEveryExampleOfHelpWorks runs them in a folder that has what they name. What would go on for ever reads to an end, and what would
-// ask a store says what.
+// The examples run in a directory that has the files they mention. Examples that follow a log read from a finite pipe
+// instead, and those that query a store run with --explain-query.
 func TestEveryExampleOfHelpWorks(t *testing.T) {
 	self, err := os.Executable()
 	if err != nil {
@@ -66,7 +66,7 @@ func TestEveryExampleOfHelpWorks(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if err := os.Symlink(self, filepath.Join(bin, "zlog")); err != nil { // TestMain makes the test binary a zlog by this name
+	if err := os.Symlink(self, filepath.Join(bin, "zlog")); err != nil { // the test binary acts as zlog under this name
 		t.Fatal(err)
 	}
 	logs, err := filepath.Abs(filepath.Join("testdata", "logs", "quorum-loss"))
@@ -95,7 +95,7 @@ func TestEveryExampleOfHelpWorks(t *testing.T) {
 	seen := 0
 	for command, text := range helpTexts(t) {
 		for _, m := range example.FindAllStringSubmatch(text, -1) {
-			line, _, _ := strings.Cut(m[1], "      ") // what the first screen says beside it
+			line, _, _ := strings.Cut(m[1], "      ") // remove the description
 			line = runs.Replace(line)
 			if strings.Contains(line, "--from") && !strings.Contains(line, "--explain-query") {
 				line += " --explain-query"

@@ -16,7 +16,6 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// zlogs runs zlog within the test.
 func zlogs(t *testing.T, stdin string, args ...string) (code int, out, errs string) {
 	t.Helper()
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
@@ -25,7 +24,7 @@ func zlogs(t *testing.T, stdin string, args ...string) (code int, out, errs stri
 	return code, o.String(), e.String()
 }
 
-// result gives the report on a text.
+// diagnoseJSON returns the report for the given paths, or for stdin if there are none.
 func result(t *testing.T, stdin string, paths ...string) *diagnosis.Result {
 	t.Helper()
 	code, out, errs := zlogs(t, stdin, append([]string{"diagnose", "--no-ignore", "-o", "json"}, paths...)...)
@@ -41,7 +40,7 @@ const (
 	fullLine = `{"file":"x.go:1","func":"x","level":"error","msg":"x","error":"write /x: no space left on device","time":"2026-11-22T19:32:11.401Z"}` + "\n"
 )
 
-// record is a line with a message and one more key.
+// errorLine returns a JSON log line with a message and one additional field.
 func record(msg, key string, value any) string {
 	data, err := json.Marshal(map[string]any{"level": "error", "msg": msg, key: value, "time": "2026-11-22T19:32:12.401Z"})
 	if err != nil {
@@ -50,7 +49,7 @@ func record(msg, key string, value any) string {
 	return string(data) + "\n"
 }
 
-// hostileLines are what somebody might write to a log to break or trick who reads it.
+// hostileLines are log lines that are designed to break or mislead a reader.
 var hostileLines = map[string]string{
 	"terminal escapes":          record("\x1b[2J\x1b]0;owned\x07\x1b[31mred\x9b31m", "peer", "\x1b[8mhidden"),
 	"raw terminal escapes":      "\x1b[2J\x1b]52;c;b3duZWQ=\x07 panic: \x1b[1;1H\n",
@@ -99,7 +98,7 @@ func TestHostileLinesDoNoHarm(t *testing.T) {
 	}
 }
 
-// TestALogCannotSpeakForAnotherNode: what a message holds is the writer's, however much it looks like another's record.
+// The content of a message belongs to the node that logged it, even if it looks like another node's record.
 func TestALogCannotSpeakForAnotherNode(t *testing.T) {
 	dir := filepath.Join("testdata", "logs", "healthy-join")
 	clean := withMore(t, dir, "")
@@ -141,7 +140,7 @@ func TestALogCannotSpeakForAnotherNode(t *testing.T) {
 	}
 }
 
-// withMore gives the report on a case, with more lines in ctrl1's log.
+// diagnoseWithInserted returns the report for a fixture after inserting lines in the middle of ctrl1.log.
 func withMore(t *testing.T, dir, more string) *diagnosis.Result {
 	t.Helper()
 	files, err := filepath.Glob(filepath.Join(dir, "*.log"))

@@ -10,7 +10,8 @@ import (
 	"testing"
 )
 
-// TestInstallScript installs a release that lies in a folder: without root, twice, and not if a sum is wrong.
+// TestInstallScript installs a release from a directory twice, without root, and checks that a wrong checksum prevents
+// installation.
 func TestInstallScript(t *testing.T) {
 	dir := t.TempDir()
 	const release = `set -e

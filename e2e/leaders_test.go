@@ -11,7 +11,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// loudIDs gives the ids of the diagnoses of one log that are alarms.
+// rootCauseIDs diagnoses one log and returns the IDs of the root causes that are at least warnings.
 func loudIDs(t *testing.T, lines string) []string {
 	t.Helper()
 	dir := t.TempDir()
@@ -33,7 +33,7 @@ time="2026-11-22T19:00:05Z" level=info msg="election won" tally=1 term=2
 time="2026-11-22T19:00:05Z" level=info msg="entering leader state" leader="Node at tls:127.0.0.1:6262 [Leader]"
 `
 
-// JSON has a wait in nanoseconds, text as a duration.
+// The wait is logged in nanoseconds in JSON and as a duration in text.
 func TestOnlyWaitsOfMillisecondsAreTooTight(t *testing.T) {
 	for wait, want := range map[string]bool{"60.5ms": true, "60500000": true, "299.9ms": true, "301ms": false, "3.0004s": false, "3000400000": false, "1m2s": false} {
 		lines := leads
@@ -44,7 +44,7 @@ func TestOnlyWaitsOfMillisecondsAreTooTight(t *testing.T) {
 		if got := slices.Contains(loudIDs(t, lines), "timeouts-too-tight"); got != want {
 			t.Errorf("%s: timeouts-too-tight is said: %v", wait, got)
 		}
-		// one loss tells as well, and says how short the time-out is
+		// A single missed contact is enough if the leader then steps down.
 		once := leads + fmt.Sprintf("time=\"2026-11-22T19:01:09Z\" level=warning msg=\"failed to contact\" fields.time=%s server-id=ctrl2\n", wait)
 		if got := slices.Contains(loudIDs(t, once), "timeouts-too-tight"); got {
 			t.Errorf("%s: timeouts-too-tight is said of a leader that was missed for a moment and stays", wait)
@@ -56,7 +56,8 @@ func TestOnlyWaitsOfMillisecondsAreTooTight(t *testing.T) {
 	}
 }
 
-// A joiner that has a higher term brought it along, unless it took entries in the leader's first: then it was elected.
+// A joining controller with a higher term had its own cluster, unless it first accepted entries from the leader. In
+// that case it won an ordinary election.
 func TestAHandOverRightAfterAJoinIsNoSecondCluster(t *testing.T) {
 	const (
 		joins  = `time="2026-11-22T19:01:00Z" level=info msg="updating configuration" command=AddVoter server-addr="tls:127.0.0.2:6262" server-id=ctrl2` + "\n"

@@ -15,7 +15,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// healthyLogs gives the lines of every log of the healthy cases, file by file.
+// healthyLogs returns the paths of the logs in the healthy fixtures, and the lines of each.
 func healthyLogs(t *testing.T) (names []string, logs map[string][]string) {
 	t.Helper()
 	dir := cmp.Or(os.Getenv("ZLOG_CORPUS"), filepath.Join("testdata", "logs"))
@@ -43,7 +43,7 @@ func healthyLogs(t *testing.T) (names []string, logs map[string][]string) {
 	return names, logs
 }
 
-// noAlarm diagnoses lines and fails on anything above info.
+// checkNoAlarm diagnoses lines and fails the test on any finding above info.
 func noAlarm(t *testing.T, what string, lines []string) {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "ctrl1.log")
@@ -65,8 +65,8 @@ func noAlarm(t *testing.T, what string, lines []string) {
 	}
 }
 
-// Lines are drawn at random from each log and keep their order in it, as a filter of a log store leaves them: half of
-// what happened is missing, and nothing may be concluded from that.
+// Lines are sampled at random and keep their order, as they do after filtering in a log store. zlog must not draw
+// conclusions from the missing lines.
 func TestTenThousandRandomHealthyLinesRaiseNothing(t *testing.T) {
 	names, logs := healthyLogs(t)
 	r := rand.New(rand.NewPCG(3, 2026))
@@ -89,7 +89,7 @@ func TestTenThousandRandomHealthyLinesRaiseNothing(t *testing.T) {
 	t.Logf("%d lines", drawn)
 }
 
-// Words that alarm, and words that do not, in sentences that mean nothing.
+// Phrases for meaningless sentences that contain alarming words.
 var (
 	subjects = strings.Split("the leader,a follower,the cluster,our router,the certificate,the old database,nobody,the panic button,"+
 		"a goroutine,every peer,the election,the snapshot,the quorum of the board,the connection,a raft of ducks,the disk", ",")
@@ -109,7 +109,7 @@ func TestAThousandLinesOfProseRaiseNothing(t *testing.T) {
 		lines = append(lines, strings.ToUpper(s[:1])+s[1:]+pick([]string{".", "!", "; it was so.", ": error."}))
 	}
 	noAlarm(t, "prose", lines)
-	for i := range lines { // and as messages of a program
+	for i := range lines { // the same sentences as log messages
 		lines[i] = fmt.Sprintf(`{"level":"error","msg":%q,"time":"2026-11-22T19:%02d:%02d.000Z"}`, lines[i], i/60%60, i%60)
 	}
 	noAlarm(t, "prose as messages", lines)

@@ -10,8 +10,8 @@ import (
 	"zlog/internal/event"
 )
 
-// The texts that OpenZiti's page on monitoring and troubleshooting HA tells operators to grep for, with the text that
-// the product logs where the page's is a name that it never does.
+// monitoringGuideTexts are the texts that OpenZiti's guide to monitoring and troubleshooting HA tells operators to grep
+// for. logged is the actual message, where it differs from the guide.
 var pageTexts = []struct{ page, logged, signature string }{
 	{"cluster running without leader for longer than configured threshold", "", "leaderless-threshold"},
 	{"entering read-only mode", "peer ctrl2 has version v2.0.1, not matching local version v2.0.3, entering read-only mode", "entering-readonly"},
@@ -54,8 +54,8 @@ func line(level, msg string, at int, more ...string) string {
 	return fmt.Sprintf(`{"level":%q,"msg":%q,%s"time":"2026-11-22T%02d:%02d:%02d.000Z"}`+"\n", level, msg, strings.Join(more, ""), 3+at/3600, at/60%60, at%60)
 }
 
-// The symptoms that the page describes, each with the diagnoses that it may turn out to be. What it puts down to metrics
-// alone is known by the lines that come with it.
+// monitoringGuideSymptoms maps each symptom in the guide to the rules that can explain it. Symptoms that the guide
+// detects with metrics are recognized by the accompanying log lines.
 var pageSymptoms = map[string][]string{
 	"ClusterHasNoLeaderError on writes":               {"quorum-loss", "network-partition", "cluster-no-leader"},
 	"Cluster in read-only mode":                       {"version-mismatch-read-only", "rolling-upgrade", "readonly-write-refused"},

@@ -7,7 +7,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// TestAFewPostedLinesNameTheCause: what people post is seldom a whole log. want is the first finding, "" for none.
+// People rarely post a whole log. want is the ID of the first finding, or "" for none.
 func TestAFewPostedLinesNameTheCause(t *testing.T) {
 	answer := func(cause, code, message string) string {
 		return "error: unable to do it. Status code: 400 Bad Request, Server returned: {\n    \"error\": {\n        \"cause\": {\n            \"message\": \"" +

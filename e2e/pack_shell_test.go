@@ -19,8 +19,8 @@ import (
 	"zlog/rules"
 )
 
-// calls gives what a POSIX shell would call for a command, each with its arguments, in a defined order. Nothing is called, and no file
-// opened. variable gives the shell's variables; args are $0 and those after it.
+// shellCalls returns the sorted argument lists of the programs that a POSIX shell would run for a command. It runs
+// nothing and opens no files. variable looks up shell variables, and args are $0, $1 and so on.
 func calls(t *testing.T, command string, variable func(string) string, args ...string) [][]string {
 	t.Helper()
 	script, err := syntax.NewParser(syntax.Variant(syntax.LangPOSIX)).Parse(strings.NewReader(command), "")
@@ -51,11 +51,11 @@ func calls(t *testing.T, command string, variable func(string) string, args ...s
 	if err := runner.Run(context.Background(), script); err != nil && !errors.As(err, new(interp.ExitStatus)) {
 		t.Errorf("%s: %v", command, err)
 	}
-	slices.SortStableFunc(out, slices.Compare) // the parts of a pipe run at once
+	slices.SortStableFunc(out, slices.Compare) // the stages of a pipeline run concurrently
 	return out
 }
 
-// nothing is an empty file that takes all.
+// nullFile behaves like /dev/null.
 type nothing struct{}
 
 func (nothing) Read([]byte) (int, error)    { return 0, io.EOF }
@@ -66,20 +66,20 @@ const plainValue = "zvaluez"
 
 func known(string) string { return plainValue }
 
-// unset is a shell without variables, allSet one in which every variable is.
+// noneSet and allSet are lookup functions in which no variable or every variable has a value.
 func unset(string) string  { return "" }
 func allSet(string) string { return "set" }
 
-// told is a step with where it stands.
+// packCommand is a command from the pack, with the step that it belongs to.
 type told struct {
 	at      string
 	reads   bool // it must not change anything
-	ofLine  bool // it is told of one line, not in a diagnosis
+	ofLine  bool // it belongs to a signature or reason, not to a diagnosis
 	command string
 	step    diagnosis.Step
 }
 
-// commands gives every command of the pack, filled with values.
+// packCommands returns every command in the pack, with placeholders filled in by value.
 func commands(t *testing.T, pack *rules.Set, value rules.Value) []told {
 	t.Helper()
 	var out []told
@@ -113,13 +113,13 @@ func commands(t *testing.T, pack *rules.Set, value rules.Value) []told {
 	return out
 }
 
-// TestValuesStayOneWordInEveryCommandOfThePack: a shell calls the same with a value that a stranger chose as with a plain one.
+// A malicious value from a log must lead to the same calls as a harmless one.
 func TestValuesStayOneWordInEveryCommandOfThePack(t *testing.T) {
 	pack := builtInPack(t)
 	plain := commands(t, pack, known)
 	for _, hostile := range []string{"'; reboot #", "\"$(reboot)`reboot`\" && reboot", "a b", "*", "~/{a,b}", "<f> $HOME!!\\"} {
 		for i, c := range commands(t, pack, func(string) string { return hostile }) {
-			if c.command == "" { // left out: the value would stand within quotes, where a filter or an inner shell reads it
+			if c.command == "" { // omitted, because a filter or an inner shell would interpret the value
 				continue
 			}
 			want := calls(t, plain[i].command, allSet)
@@ -136,21 +136,22 @@ func TestValuesStayOneWordInEveryCommandOfThePack(t *testing.T) {
 	}
 }
 
-// TestWhatIsMissingIsNotRun: a command that lacks a value says so and does nothing.
+// A command whose required variable is unset must fail without doing anything.
 func TestWhatIsMissingIsNotRun(t *testing.T) {
 	for _, c := range commands(t, builtInPack(t), unset) {
 		if !strings.Contains(c.command, ":?") {
 			continue
 		}
 		for _, call := range calls(t, c.command, unset) {
-			if changes(call) || !strings.Contains(c.command, "|") { // a filter behind a pipe gets nothing to read
+			// the other stages of a pipeline may run, but get no input
+			if changes(call) || !strings.Contains(c.command, "|") {
 				t.Errorf("%s: %s calls %q", c.at, c.command, call)
 			}
 		}
 	}
 }
 
-// meant are words in capitals that are no blanks.
+// literalCapitals matches uppercase words that are not placeholders.
 var meant = regexp.MustCompile(`DB_DIR/save-RAFT_INDEX\.db|\b(ADVERTISED|DEBUG|DER|DNS|INPUT|KUBECONFIG|MIGRATED|NET_ADMIN|NF-INTERCEPT|OFF|POST|PRIVATE KEY|ZITI_[A-Z_]+)\b`)
 
 var aBlank = regexp.MustCompile(`<[^>]*>|\b[A-Z][A-Z_]{2,}\b`)
@@ -167,7 +168,7 @@ func TestNoCommandHasABlankThatAShellTakesForAWord(t *testing.T) {
 	}
 }
 
-// TestStepsSayWhereAndWhatMayBeLost: what changes something has its machine, and what cannot be taken back its danger.
+// A step that changes something must name its host. A step that can lose data or cause an outage must have a warning.
 func TestStepsSayWhereAndWhatMayBeLost(t *testing.T) {
 	for _, c := range commands(t, builtInPack(t), known) {
 		for _, call := range calls(t, c.command, allSet) {
@@ -183,7 +184,7 @@ func TestStepsSayWhereAndWhatMayBeLost(t *testing.T) {
 	}
 }
 
-// Beginnings of calls that only read, and of calls that take something away that may be needed.
+// Prefixes of commands that only read, and of commands that can lose data or cause an outage.
 var (
 	reading = []string{"base64", "bbolt check", "curl -sk https", "curl -ski", "cut", "df", "dmesg", "findmnt", "fuser", "getent", "grep", "head", "iostat", "journalctl", "jq", "last", "ls", "namei", "nc -vz",
 		"openssl", "pgrep", "printf", "python3 -c import sys,yaml; yaml.safe_load", "sh -c", "sleep", "ss", "systemctl cat", "systemctl show", "systemctl status", "tail", "timedatectl", "tr",
@@ -198,7 +199,7 @@ func changes(call []string) bool { return !begins(call, reading) || begins(call,
 
 func loses(call []string) bool { return begins(call, losing) }
 
-// begins says whether a call, or what sudo runs for it, begins with one of some words.
+// hasCommandPrefix reports whether a call, without any leading sudo, starts with one of the prefixes.
 func begins(call, words []string) bool {
 	if call[0] == "sudo" {
 		call = call[1:]
@@ -212,7 +213,7 @@ func begins(call, words []string) bool {
 	})
 }
 
-// TestTheFirstCommandNeedsNothingThatIsBroken: where a controller does not run or cannot be reached, no ziti command works either.
+// When a controller is down or unreachable, ziti commands do not work, so a remedy must not start with one.
 func TestTheFirstCommandNeedsNothingThatIsBroken(t *testing.T) {
 	down := []string{"asymmetric-network-partition", "database-corrupt", "database-locked", "database-too-new", "disk-full", "join-unreachable",
 		"network-partition", "quorum-loss", "storage-unwritable"}
@@ -226,7 +227,8 @@ func TestTheFirstCommandNeedsNothingThatIsBroken(t *testing.T) {
 			if st.Command == "" {
 				continue
 			}
-			if seen++; strings.HasPrefix(st.Command, "ziti ") && d.ID != "advertise-address-changed" { // whose controllers run
+			// its controllers are running
+			if seen++; strings.HasPrefix(st.Command, "ziti ") && d.ID != "advertise-address-changed" {
 				t.Errorf("%s begins with %s", d.ID, st.Command)
 			}
 			break
@@ -237,10 +239,10 @@ func TestTheFirstCommandNeedsNothingThatIsBroken(t *testing.T) {
 	}
 }
 
-// TestTheShellOfTheTestsSeesWhatHarms: the tests above would tell these.
+// TestShellCalls checks that the helpers in this file detect dangerous commands.
 func TestTheShellOfTheTestsSeesWhatHarms(t *testing.T) {
 	for command, want := range map[string][]string{
-		`sudo mkdir old && sudo mv "${DATADIR:?the folder}" old/`: {"sudo mkdir old"}, // the first would run
+		`sudo mkdir old && sudo mv "${DATADIR:?the folder}" old/`: {"sudo mkdir old"}, // mkdir would still run
 		`sudo mv "${DATADIR:?the folder}" old/; sudo rm -r old`:   nil,
 		`sudo -u ziti sh -c 'rm "$1"' sh file`:                    {"rm file", "sudo -u ziti sh -c rm \"$1\" sh file"},
 		`echo $(reboot) > /etc/passwd`:                            {"echo", "reboot"},

@@ -7,7 +7,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// TestAStartThatFailsNamesWhatIsWrong: a certificate is not called a broken configuration file.
+// A certificate problem at startup must not be reported as a malformed configuration.
 func TestAStartThatFailsNamesWhatIsWrong(t *testing.T) {
 	for reason, want := range map[string]string{
 		"x509: certificate has expired or is not yet valid: current time 2026-11-22T03:00:00Z is after 2026-11-20T19:37:59Z": "start-certificate-not-valid",

@@ -7,10 +7,10 @@ import (
 	"zlog/rules"
 )
 
-// takesController is a command that stops a controller, if only for a moment.
+// stopsController matches commands that stop a controller, even briefly.
 var takesController = regexp.MustCompile(`systemctl (stop|restart|disable --now|kill) ziti-controller|deployment[ /]ziti-controller`)
 
-// TestAStepThatStopsAControllerSaysSo: only then zlog can work out what would remain of the cluster.
+// zlog can warn about the loss of quorum only if a step declares that it stops a controller.
 func TestAStepThatStopsAControllerSaysSo(t *testing.T) {
 	pack, seen := builtInPack(t), 0
 	check := func(at string, list []rules.Todo) {
@@ -39,13 +39,14 @@ func TestAStepThatStopsAControllerSaysSo(t *testing.T) {
 	}
 }
 
-// keptCopy is a file or folder that is put aside, and safely how: a second time, when the thing itself has changed, must not write over it.
+// backupCommand matches a command that sets a file or directory aside. noOverwrite matches the options that keep it
+// from overwriting an earlier copy.
 var (
 	keptCopy = regexp.MustCompile(`\b(?:cp|mv) [^;&|]*\.(?:old|damaged)(?:\s|"|$)`)
 	safely   = regexp.MustCompile(`\b(?:cp|mv) (?:-\w*[nT]\w*|--backup=numbered) `)
 )
 
-// TestAStepThatIsDoneTwiceKeepsTheFirstCopy: who repeats an interrupted step must not lose the only good copy.
+// Repeating an interrupted step must not destroy the only good copy.
 func TestAStepThatIsDoneTwiceKeepsTheFirstCopy(t *testing.T) {
 	seen := 0
 	for _, c := range commands(t, builtInPack(t), known) {

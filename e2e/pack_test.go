@@ -17,7 +17,7 @@ import (
 	"zlog/rules"
 )
 
-// builtInPack loads the rules that zlog ships from their YAML.
+// builtInPack loads the built-in rules from their YAML files.
 func builtInPack(t *testing.T) *rules.Set {
 	t.Helper()
 	var files []rules.File
@@ -40,7 +40,7 @@ var onePack struct {
 	set  *rules.Set
 }
 
-// builtInPackOnce is builtInPack for tests that only look things up.
+// sharedPack returns the built-in rules, loaded once. Callers must not modify them.
 func builtInPackOnce(t *testing.T) *rules.Set {
 	t.Helper()
 	onePack.once.Do(func() { onePack.set = builtInPack(t) })
@@ -56,7 +56,7 @@ func packNames(t *testing.T) []string {
 	return append([]string{"rules.yaml"}, names...)
 }
 
-// everyRecord reads raw text without a filter.
+// forEachRecord parses text without a prefilter and calls emit for each record.
 func everyRecord(text string, emit func(*event.Event)) {
 	sources, _ := parser.Expand([]string{"-"}, strings.NewReader(text), parser.DefaultLimits())
 	for _, s := range sources {
@@ -66,7 +66,7 @@ func everyRecord(text string, emit func(*event.Event)) {
 
 func zlog(t *testing.T, stdin string, args ...string) (code int, out, errOut string) {
 	t.Helper()
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir()) // nobody's own rules
+	t.Setenv("XDG_CONFIG_HOME", t.TempDir()) // ignore the user's own rules
 	var o, e bytes.Buffer
 	code = cmd.Main(args, strings.NewReader(stdin), &o, &e, defaultRules)
 	return code, o.String(), e.String()
@@ -93,7 +93,7 @@ func TestEverySampleOfThePackHolds(t *testing.T) {
 	}
 }
 
-// An alternative that no sample meets may hold a slip of the pen, and nobody would notice.
+// A typo in an alternative would go unnoticed if no sample matched it.
 func TestEveryAlternativeOfASignatureIsMetByASample(t *testing.T) {
 	for _, sig := range builtInPack(t).Signatures {
 		met := make([]bool, len(sig.When))
@@ -110,8 +110,8 @@ func TestEveryAlternativeOfASignatureIsMetByASample(t *testing.T) {
 	}
 }
 
-// TestMatchGivesEverySignatureThatHolds: of a signature only the ways are tried whose text stands in a record, which must be
-// those that hold.
+// Match evaluates only the alternatives whose literal text occurs in a record. That must find the same signatures as
+// evaluating all of them.
 func TestMatchGivesEverySignatureThatHolds(t *testing.T) {
 	set := builtInPack(t)
 	n := 0
@@ -120,7 +120,8 @@ func TestMatchGivesEverySignatureThatHolds(t *testing.T) {
 			everyRecord(text, func(e *event.Event) {
 				var got, want []string
 				for _, m := range set.Match(e) {
-					if sig := set.Signature(m.Signature); len(sig.Texts)+len(sig.Frames) == 0 { // of the others, one that explains the text best is enough
+					// among signatures with texts or frames, only the best match is kept
+					if sig := set.Signature(m.Signature); len(sig.Texts)+len(sig.Frames) == 0 {
 						got = append(got, m.Signature)
 					}
 				}

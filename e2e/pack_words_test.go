@@ -10,7 +10,7 @@ import (
 	"zlog/internal/redact"
 )
 
-// TestStrictRedactionKeepsTheTextsOfThePack: a text that a rule knows says the same when all unknown words are gone.
+// Strict redaction removes unknown words, but must leave the messages that rules match unchanged.
 func TestStrictRedactionKeepsTheTextsOfThePack(t *testing.T) {
 	data, err := fs.ReadFile(defaultRules, "pack/redaction/statements.txt")
 	if err != nil {

@@ -18,8 +18,8 @@ import (
 	"zlog/cmd"
 )
 
-// planted are names of people, places, devices and companies, addresses, tokens and passwords where OpenZiti's programs write them: the
-// message, a field and its value. What stands in «» is private.
+// plantedSecrets are log messages and fields with names, addresses, tokens and passwords in the places where OpenZiti
+// writes them. Private values are enclosed in «».
 var planted = []struct{ msg, key, value string }{
 	{"duplicate identity found for external id «ofernandez-0412»", "externalId", "«ofernandez-0412»"},
 	{"client «Olga Fernandez Galaxy» requesting configTypes: [host.v1]", "requestedName", "«Olga Fernandez Galaxy»"},
@@ -85,7 +85,7 @@ var planted = []struct{ msg, key, value string }{
 	{"exited", "lastSeenBy", "«Priya Raman»"},
 }
 
-// secretsOf takes the marks out of a text and adds what stood between them to a set.
+// extractSecrets returns s without its «» marks and adds the marked values to into.
 func secretsOf(s string, into map[string]bool) string {
 	for rest := s; ; {
 		_, behind, ok := strings.Cut(rest, "«")
@@ -98,7 +98,7 @@ func secretsOf(s string, into map[string]bool) string {
 	}
 }
 
-// plant writes three logs, each with every planted value: as JSON, as text, and as journald shows JSON.
+// plantSecrets writes every planted value to three logs: JSON, text, and JSON from journald.
 func plant(t *testing.T) (dir string, secrets []string) {
 	t.Helper()
 	dir = t.TempDir()
@@ -132,7 +132,7 @@ func plant(t *testing.T) (dir string, secrets []string) {
 	return dir, secrets
 }
 
-// TestNothingPrivateLeaves looks for what was planted in every file that is made to be handed over.
+// No planted value may appear in any report, bundle or redacted copy.
 func TestNothingPrivateLeaves(t *testing.T) {
 	if len(planted) < 60 {
 		t.Fatalf("only %d places", len(planted))

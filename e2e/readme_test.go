@@ -10,9 +10,9 @@ import (
 	"zlog/cmd"
 )
 
-// TestTheReadmeShowsWhatIsPrinted runs the command that the README begins with and compares.
+// The README's first example must show the command's actual output.
 func TestTheReadmeShowsWhatIsPrinted(t *testing.T) {
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir()) // nobody's own rules
+	t.Setenv("XDG_CONFIG_HOME", t.TempDir()) // ignore the user's own rules
 	for _, name := range []string{"NO_COLOR", "CLICOLOR_FORCE", "CLICOLOR"} {
 		t.Setenv(name, "")
 	}
@@ -26,7 +26,7 @@ func TestTheReadmeShowsWhatIsPrinted(t *testing.T) {
 	if code != 1 || errs.Len() > 0 {
 		t.Errorf("exit %d: %s", code, &errs)
 	}
-	got, _, _ := strings.Cut(out.String(), "\n\nWHAT HAPPENED") // the first screen, which is the answer
+	got, _, _ := strings.Cut(out.String(), "\n\nWHAT HAPPENED")
 	got += "\n"
 	want := page[shown[6]:shown[7]]
 	if got == want {
@@ -41,7 +41,6 @@ func TestTheReadmeShowsWhatIsPrinted(t *testing.T) {
 	t.Errorf("go test ./e2e -run Readme -update rewrites the README; now printed:\n%s", got)
 }
 
-// TestTheCIRunsTheReadmesCheck: what the README says to run is what the CI runs.
 func TestTheCIRunsTheReadmesCheck(t *testing.T) {
 	if !strings.Contains(readText(t, "README.md"), "$ ./check.sh\n") || !strings.Contains(readText(t, ".ci/run"), "\nexec ./check.sh ") {
 		t.Error("the README and .ci/run do not run the same")

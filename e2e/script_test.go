@@ -1,4 +1,4 @@
-// Package e2e tests zlog whole: as a user starts it, and what stands beside the code: the pack, the documents, the law of imports.
+// Package e2e tests zlog from the command line. It also checks the pack, the documentation and the source tree.
 package e2e
 
 import (
@@ -15,15 +15,15 @@ import (
 
 var updateScripts = flag.Bool("update", false, "rewrite the golden files of testdata/script")
 
-// rootAt tells the zlog that a test starts where the project is.
+// rootEnv is the environment variable that tells a child zlog process where the project's root is.
 const rootAt = "ZLOG_TEST_ROOT"
 
-// defaultRules is what main embeds.
+// defaultRules holds the files that package main embeds.
 var defaultRules fs.FS
 
 type fromRoot struct{ *testing.M }
 
-// Run implements testscript.TestingM: all tests here run from the project's folder.
+// Run implements testscript.TestingM. It runs the tests from the project's root directory.
 func (m fromRoot) Run() int {
 	root, err := filepath.Abs("..")
 	if err != nil {
@@ -36,14 +36,14 @@ func (m fromRoot) Run() int {
 	return m.M.Run()
 }
 
-// TestMain lets the scripts run zlog as a program of their own.
+// TestMain makes the test binary act as zlog when it is started under that name.
 func TestMain(m *testing.M) {
 	testscript.Main(fromRoot{m}, map[string]func(){"zlog": func() {
 		os.Exit(cmd.Main(os.Args[1:], os.Stdin, os.Stdout, os.Stderr, os.DirFS(os.Getenv(rootAt))))
 	}})
 }
 
-// TestScript runs testdata/script/*.txtar: the command line as a user types it. $LOGS is testdata/logs.
+// TestScript runs the scripts in e2e/testdata/script, in which $LOGS is testdata/logs.
 func TestScript(t *testing.T) {
 	logs, err := filepath.Abs(filepath.Join("testdata", "logs"))
 	if err != nil {
@@ -55,7 +55,7 @@ func TestScript(t *testing.T) {
 		Setup: func(e *testscript.Env) error {
 			e.Setenv("LOGS", logs)
 			e.Setenv(rootAt, os.Getenv(rootAt))
-			e.Setenv("XDG_CONFIG_HOME", filepath.Join(e.WorkDir, ".config")) // nobody's own rules
+			e.Setenv("XDG_CONFIG_HOME", filepath.Join(e.WorkDir, ".config")) // ignore the user's own rules
 			for _, name := range []string{"NO_COLOR", "CLICOLOR_FORCE", "CLICOLOR"} {
 				e.Setenv(name, "")
 			}

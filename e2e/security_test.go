@@ -18,7 +18,8 @@ import (
 	"zlog/cmd"
 )
 
-// needsReason are packages that reach out of the process, and where they may be used for what (docs/security.md).
+// restrictedImports maps each sensitive package to the directories that may import it, with the reason. See
+// docs/security.md.
 var needsReason = map[string]map[string]string{
 	"os/exec":   {"cmd": "--store-command and the pager, without a shell", "internal/follow": "--on-finding, without a shell", "internal/collect": "the fixed read-only commands of zlog collect"},
 	"syscall":   {"cmd": "signals, and what the operating system said", "internal/follow": "inode numbers and process groups", "internal/collect": "stops the commands that it started"},
@@ -29,7 +30,7 @@ var needsReason = map[string]map[string]string{
 	"net/netip": {"cmd": "recognizes loopback addresses", "internal/redact": "texts only", "internal/evidence": "compares IP SANs"},
 }
 
-// TestNothingReachesOut: the code imports the network in one package, no plugins, unsafe only where a reason is given, and starts programs in one place.
+// Networking, process execution, plugins, cgo and unsafe may be imported only where restrictedImports allows it.
 func TestNothingReachesOut(t *testing.T) {
 	for _, file := range goFiles(t) {
 		if strings.HasSuffix(file, "_test.go") {
@@ -51,7 +52,7 @@ func TestNothingReachesOut(t *testing.T) {
 	}
 }
 
-// TestTheStoreIsOpenedInOnePlace: only what reads --from makes a client, so nothing is dialled without it.
+// Only the code that handles --from may create an HTTP client.
 func TestTheStoreIsOpenedInOnePlace(t *testing.T) {
 	opened := map[string]int{}
 	for _, file := range goFiles(t) {
@@ -76,8 +77,7 @@ func TestTheStoreIsOpenedInOnePlace(t *testing.T) {
 	}
 }
 
-// TestNothingIsDialledWithoutFrom runs the commands with every way out closed but one that counts: a proxy, which net/http would
-// use for any host.
+// The test detects requests with a proxy, which net/http uses for every remote host.
 func TestNothingIsDialledWithoutFrom(t *testing.T) {
 	dialled := make(chan string, 100)
 	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -102,7 +102,7 @@ func TestNothingIsDialledWithoutFrom(t *testing.T) {
 		t.Errorf("%s was asked for without --from", host)
 	default:
 	}
-	// The counting works: with --from the host is asked for.
+	// Check that the proxy does see a request when --from is given.
 	cmd.Main([]string{"diagnose", "--from", "victorialogs+http://logs.invalid:9428", "--store-patience", "1ns"}, strings.NewReader(""), io.Discard, io.Discard, defaultRules)
 	select {
 	case <-dialled:
@@ -111,8 +111,8 @@ func TestNothingIsDialledWithoutFrom(t *testing.T) {
 	}
 }
 
-// TestProgramHoldsNoCodeThatListens looks into the linked program, so it holds for the modules that zlog uses too: the linker
-// keeps only what can be reached. zlog asks; nobody can ask it.
+// The linker keeps only reachable code, so the symbol table shows that neither zlog nor its dependencies can accept
+// connections.
 func TestProgramHoldsNoCodeThatListens(t *testing.T) {
 	if testing.Short() || runtime.GOOS != "linux" {
 		t.Skip("NOT TESTED: links the program, and knows the names of linux")

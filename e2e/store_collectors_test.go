@@ -13,17 +13,17 @@ import (
 	"time"
 )
 
-// collector is how one sends a node's lines to VictoriaLogs, by its documentation and VictoriaLogs' own: docs/stores.md has the
-// configurations.
+// collector describes how a log shipper sends lines to VictoriaLogs, according to the documentation of both. The
+// configurations are in docs/stores.md.
 type collector struct {
 	name string
-	to   string // path and arguments
-	kind string // content type
+	to   string // URL path and query
+	kind string
 	body func(t *testing.T, b *bytes.Buffer, l shipped)
-	end  func(b *bytes.Buffer, node string) *bytes.Buffer // may be nil
+	end  func(b *bytes.Buffer, node string) *bytes.Buffer // optional; wraps the body
 }
 
-// row writes a JSON record, behind what announces it.
+// jsonBody returns a function that writes header followed by a line's JSON document.
 func row(before string, of func(l shipped, at string) map[string]any) func(*testing.T, *bytes.Buffer, shipped) {
 	return func(t *testing.T, b *bytes.Buffer, l shipped) {
 		b.WriteString(before)
@@ -77,12 +77,12 @@ var collectors = []collector{
 	}},
 }
 
-// proto writes a field of protobuf that has a length.
+// protoField encodes a length-delimited protobuf field.
 func proto(field uint64, data []byte) []byte {
 	return append(binary.AppendUvarint(binary.AppendUvarint(nil, field<<3|2), uint64(len(data))), data...)
 }
 
-// TestVictoriaLogsFromEveryCollector: what each sends, of controllers, routers and clients, gives the diagnoses of the files without a flag.
+// Logs sent by each collector must have the same diagnoses as the files, without any additional flag.
 func TestVictoriaLogsFromEveryCollector(t *testing.T) {
 	base := victoriaLogsURL(t)
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
@@ -94,7 +94,7 @@ func TestVictoriaLogsFromEveryCollector(t *testing.T) {
 		want := said(t, files...)
 		at := time.Now().Add(-time.Duration(i+1) * 24 * time.Hour)
 		for k, c := range collectors {
-			at := at.Add(time.Duration(k) * time.Hour) // each has an hour of its own, by which it is asked for
+			at := at.Add(time.Duration(k) * time.Hour) // each collector's lines get their own hour
 			first := int64(0)
 			logs := shippedOf(t, files)
 			for _, lines := range logs {

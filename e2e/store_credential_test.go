@@ -12,8 +12,8 @@ import (
 	"zlog/cmd"
 )
 
-// TestWhatAStoreIsShown holds where credentials come from, which source counts first, and that none is ever printed. The server is
-// empty: it only looks at what it is shown.
+// The test covers the sources of credentials and their precedence, and checks that no credential is printed. The server
+// returns no logs and only records the Authorization header.
 func TestWhatAStoreIsShown(t *testing.T) {
 	dir := t.TempDir()
 	write := func(name, text string, mode os.FileMode) string {
@@ -30,7 +30,7 @@ func TestWhatAStoreIsShown(t *testing.T) {
 	for name, c := range map[string]struct {
 		args []string
 		env  map[string]string
-		want string // of the header, or else of what is said
+		want string // the Authorization header, or else part of the error
 	}{
 		"nothing":                        {},
 		"a command's token":              {args: []string{"--store-command", "printf s3cret"}, want: "Bearer s3cret"},

@@ -15,12 +15,12 @@ import (
 	"zlog/cmd"
 )
 
-// TestVictoriaLogsGivesTheDiagnosesOfTheFiles, however a shipper has stored the lines, without a word about how that was; and the fleet says
-// of each cluster what it says of the one alone.
+// A store must yield the same diagnoses as the files, however the lines were ingested. The fleet command must report
+// the same verdict for each cluster.
 func TestVictoriaLogsGivesTheDiagnosesOfTheFiles(t *testing.T) {
 	base := victoriaLogsURL(t)
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
-	run := strconv.FormatInt(time.Now().UnixNano(), 36) // tells this run's lines apart in a store that goes on
+	run := strconv.FormatInt(time.Now().UnixNano(), 36) // identifies this run's lines in a long-running store
 	cases := logCases(t)
 	for name, files := range cases {
 		for i, lines := range slices.Collect(maps.Values(shippedOf(t, files))) {
@@ -52,7 +52,7 @@ func TestVictoriaLogsGivesTheDiagnosesOfTheFiles(t *testing.T) {
 	}
 }
 
-// TestOpenSearchGivesTheDiagnosesOfTheFiles likewise, with the mapping that docs/stores.md gives.
+// OpenSearch must yield the same diagnoses as the files when it uses the mapping from docs/stores.md.
 func TestOpenSearchGivesTheDiagnosesOfTheFiles(t *testing.T) {
 	base := strings.TrimSuffix(os.Getenv("ZLOG_TEST_OPENSEARCH_URL"), "/")
 	if base == "" {
@@ -93,7 +93,7 @@ func TestOpenSearchGivesTheDiagnosesOfTheFiles(t *testing.T) {
 	}
 }
 
-// reportOf gives the JSON report of a command.
+// runJSONMap runs zlog and decodes its JSON output.
 func reportOf(t *testing.T, args ...string) map[string]any {
 	t.Helper()
 	var out, errs bytes.Buffer

@@ -18,13 +18,13 @@ import (
 	"time"
 )
 
-// Tests with real log stores. They need a server on loopback, or the program of one:
+// Tests with real log stores are skipped unless one of these variables is set:
 //
-//	ZLOG_TEST_VICTORIALOGS=$(go env GOPATH)/bin/victoria-logs    started by the test, on loopback, with an empty folder
-//	ZLOG_TEST_VICTORIALOGS_URL=http://127.0.0.1:9428             one that runs already, and may be filled
-//	ZLOG_TEST_OPENSEARCH_URL=http://127.0.0.1:9200               likewise; indices are made
+//	ZLOG_TEST_VICTORIALOGS=$(go env GOPATH)/bin/victoria-logs    a binary that the test starts on loopback
+//	ZLOG_TEST_VICTORIALOGS_URL=http://127.0.0.1:9428             a running server that the test may write to
+//	ZLOG_TEST_OPENSEARCH_URL=http://127.0.0.1:9200               likewise; the test creates indices
 
-// victoriaLogsURL gives a VictoriaLogs to fill, or skips the test.
+// victoriaLogsURL returns the URL of a writable VictoriaLogs server, or skips the test.
 func victoriaLogsURL(t *testing.T) string {
 	t.Helper()
 	if base := os.Getenv("ZLOG_TEST_VICTORIALOGS_URL"); base != "" {
@@ -49,7 +49,7 @@ func victoriaLogsURL(t *testing.T) string {
 	}
 	ended := make(chan error, 1)
 	go func() { ended <- c.Wait() }()
-	t.Cleanup(func() { <-ended }) // the test's context is done before
+	t.Cleanup(func() { <-ended }) // the test's context is canceled before cleanup
 	for {
 		res, err := http.Get("http://" + at + "/health")
 		if err == nil {
@@ -60,12 +60,12 @@ func victoriaLogsURL(t *testing.T) string {
 		case <-ended:
 			ended <- nil
 			t.Fatalf("victoria-logs ended: %s", said.String())
-		case <-time.After(20 * time.Millisecond): // until it listens; go test -timeout ends it
+		case <-time.After(20 * time.Millisecond): // poll until it listens; go test -timeout is the limit
 		}
 	}
 }
 
-// shipped is a line of a node's log with the time that a shipper gives it.
+// shippedLine is a line from a node's log, with the timestamp that a log shipper would assign.
 type shipped struct {
 	node, text string
 	ns         int64
@@ -73,7 +73,8 @@ type shipped struct {
 
 var ownTime = regexp.MustCompile(`"time":"([^"]+)"`)
 
-// shippedOf reads the logs of a case. A line without a time of its own, or with that of the line before, comes a microsecond later.
+// readShippedLines returns the lines of the files by node. A line that has no timestamp, or the same one as the
+// previous line, is placed one microsecond after the previous line.
 func shippedOf(t *testing.T, files []string) map[string][]shipped {
 	t.Helper()
 	out := map[string][]shipped{}
@@ -98,7 +99,8 @@ func shippedOf(t *testing.T, files []string) map[string][]shipped {
 	return out
 }
 
-// toVictoriaLogs stores lines whole, as most shippers do, or taken apart into fields, as its route for Promtail does with JSON.
+// ingestVictoriaLogs stores lines whole, as most shippers do. If parsed is set it uses the Loki endpoint, which splits
+// JSON lines into fields.
 func toVictoriaLogs(t *testing.T, base string, lines []shipped, labels map[string]string, apart bool) {
 	t.Helper()
 	if apart {
@@ -128,7 +130,8 @@ func toVictoriaLogs(t *testing.T, base string, lines []shipped, labels map[strin
 	post(t, base+"/insert/jsonline?_stream_fields="+names, "application/stream+json", &b)
 }
 
-// toOpenSearch stores lines in an index that exists: whole, taken apart, or taken apart below "json", as Filebeat leaves them.
+// ingestOpenSearch stores lines in an index. how is "whole", "parsed" for top-level fields, or "json" for fields under
+// the key "json", as Filebeat writes them.
 func toOpenSearch(t *testing.T, base, index, cluster string, lines []shipped, how string) {
 	t.Helper()
 	var b bytes.Buffer
@@ -155,7 +158,7 @@ func toOpenSearch(t *testing.T, base, index, cluster string, lines []shipped, ho
 	}
 }
 
-// fieldsOf takes a JSON record apart; nil if a line is none.
+// jsonFields returns the fields of a JSON line, or nil if the line is not JSON.
 func fieldsOf(line string) map[string]any {
 	var fields map[string]any
 	if json.Unmarshal([]byte(line), &fields) != nil {
@@ -175,7 +178,7 @@ func encoded(t *testing.T, v any) *bytes.Buffer {
 	return &b
 }
 
-// logCases gives the logs of each case in testdata/logs.
+// fixtureLogs returns the paths of the logs in each fixture in testdata/logs.
 func logCases(t *testing.T) map[string][]string {
 	t.Helper()
 	files, err := filepath.Glob(filepath.Join("testdata", "logs", "*", "*.log"))
@@ -190,7 +193,8 @@ func logCases(t *testing.T) map[string][]string {
 	return out
 }
 
-// said gives what a command finds: its verdict, and each diagnosis with its role, severity and nodes.
+// summarizeDiagnosis runs diagnose and returns the verdict, followed by the ID, role, severity and nodes of each
+// finding.
 func said(t *testing.T, args ...string) string {
 	t.Helper()
 	r := reportOf(t, append([]string{"diagnose", "-o", "json"}, args...)...)
@@ -199,10 +203,10 @@ func said(t *testing.T, args ...string) string {
 		d := d.(map[string]any)
 		out += fmt.Sprintf("\n  %v %v %v %v", d["id"], d["role"], d["severity"], d["nodes"])
 	}
-	return strings.ReplaceAll(out, ".log)", ")") // of a node's name that only its file tells
+	return strings.ReplaceAll(out, ".log)", ")") // a node name may be derived from a file name
 }
 
-// send makes a request with a JSON body.
+// sendJSON sends a request with a JSON body.
 func send(t *testing.T, method, to, body string) {
 	t.Helper()
 	r, err := http.NewRequestWithContext(context.WithoutCancel(t.Context()), method, to, strings.NewReader(body))

@@ -11,7 +11,7 @@ import (
 	"github.com/klauspost/compress/zstd"
 )
 
-// file is one input of a run: a name and what is in it. The name "-" is standard input.
+// inputFile is the name and content of an input. The name "-" means standard input.
 type file struct{ name, text string }
 
 func gzipped(t *testing.T, s string) string {

@@ -11,15 +11,15 @@ import (
 	"unicode"
 )
 
-// format writes an entry as one of OpenZiti's formatters does, without the final line feed. Lines that no logger
-// wrote are the same in all of them.
+// logFormat renders an entry as one of OpenZiti's formatters does, without the final newline. Lines that no logger
+// wrote are the same in every format.
 type format struct {
 	name    string
 	text    func(*entry) string
-	wrapped bool // take part in the product with all wrappers
+	wrapped bool // whether to combine it with every wrapper
 }
 
-// formats holds what --log-formatter gives in 1.x, 2.0 and 2.1, on a terminal and not.
+// logFormats are the outputs of --log-formatter in 1.x, 2.0 and 2.1, with and without a terminal.
 var formats = []format{
 	{"pfxlog JSON", func(e *entry) string { return e.raw }, true},
 	{"slog JSON", slogJSON, true},
@@ -39,16 +39,16 @@ func formatNamed(name string) format {
 	return formats[slices.IndexFunc(formats, func(f format) bool { return f.name == name })]
 }
 
-// slogJSON is the JSON of 2.1: common/logging's format.go and bridge.go of v2.1.0-pre2 over slog's JSONHandler. Time,
-// level and msg come first, levels are in lower case, text is not made safe for HTML, and a data key that clashes
-// stands twice.
+// slogJSON renders the JSON format of 2.1 (common/logging/format.go and bridge.go in v2.1.0-pre2, on top of slog's
+// JSONHandler). The keys time, level and msg come first, levels are lowercase, HTML is not escaped, and a field with a
+// reserved name appears as a duplicate key.
 //
 //	{"time":"2026-11-22T19:32:20.471123456Z","level":"warn","msg":"failed to contact","file":…,"func":…,"time":500408954}
 func slogJSON(e *entry) string {
 	return slogObject(e, slogLevel(e.level), nil)
 }
 
-// slogChannelJSON is what logging.For("…") gives.
+// slogChannelJSON renders the output of a named logger from logging.For.
 func slogChannelJSON(e *entry) string {
 	return slogObject(e, slogLevel(e.level), []datum{{key: "channel", raw: `"controller.link"`}})
 }
@@ -68,7 +68,7 @@ func slogObject(e *entry, level string, bound []datum) string {
 	return b.String() + "}"
 }
 
-// slogOwnJSON is slog's JSONHandler with AddSource and no ReplaceAttr.
+// slogDefaultJSON renders the output of slog's JSONHandler with AddSource and without ReplaceAttr.
 func slogOwnJSON(e *entry) string {
 	if e.level == "" {
 		return e.raw
@@ -97,7 +97,7 @@ func slogLevel(level string) string {
 	return level
 }
 
-// slogText is --log-formatter text of 2.1: slog's TextHandler.
+// slogText renders --log-formatter text in 2.1, which is slog's TextHandler.
 //
 //	time=2026-11-22T19:32:20.471Z level=error msg="failed to heartbeat to" file=… func=… "backoff time"=10ms leader-id=""
 func slogText(e *entry) string {
@@ -127,8 +127,8 @@ func slogQuote(s string) string {
 	return s
 }
 
-// logrusText is logrus's TextFormatter: func and file behind msg if logrus found the caller itself, else among the
-// sorted data. Keys are never quoted.
+// logrusText renders the output of logrus's TextFormatter. The keys func and file follow msg if logrus found the caller
+// itself, and are otherwise sorted among the fields. Keys are never quoted.
 func logrusText(e *entry) string {
 	if e.level == "" {
 		return e.raw
@@ -158,7 +158,8 @@ func logrusQuote(s string) string {
 	return s
 }
 
-// pretty is pfxlog's own form (formatter.go of v0.6.10): no file, no clash of keys, fields in map order.
+// pfxlogText returns a renderer for pfxlog's text format (formatter.go in v0.6.10), which omits the file, does not
+// rename reserved keys and prints fields in map order.
 func pretty(label func(*entry) string, colour bool) func(*entry) string {
 	paint := func(code, s string) string {
 		if !colour {
@@ -202,8 +203,8 @@ func dayLabel(e *entry) string {
 
 func startLabel(e *entry) string { return fmt.Sprintf("%8.3f", e.since.Seconds()) }
 
-// raftFile is a raft line in the file that raft.logFile names: hclog's plain form (intlogger.go), without the doubled
-// bracket that OpenZiti's adapter adds.
+// raftFileLine renders a line in the file that raft.logFile names. It has hclog's plain format (intlogger.go), without
+// the doubled bracket that OpenZiti's adapter adds.
 //
 //	2026-11-22T19:32:20.471Z [WARN]  failed to contact: server-id=ctrl3 time=500.408954ms
 func raftFile(e *entry) string {
@@ -225,7 +226,7 @@ func raftFile(e *entry) string {
 	return s
 }
 
-// quoteJSON quotes without making the text safe for HTML, as slog, Docker and journald do.
+// quoteJSON returns s as a JSON string without escaping HTML, as slog, Docker and journald do.
 func quoteJSON(s string) string {
 	var b bytes.Buffer
 	enc := json.NewEncoder(&b)

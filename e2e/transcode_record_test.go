@@ -13,20 +13,20 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// entry is one line of a controller's JSON log as a formatter of logrus or slog gets it, or a line that no logger
-// wrote (a panic), which has only raw.
+// logEntry is a line of a controller's JSON log, split into the values that a formatter receives. A line that no logger
+// wrote, such as a panic, has only raw.
 type entry struct {
 	raw      string
 	at       time.Time
 	level    string
 	msg      string
 	fn, file string
-	data     []datum // sorted by key, without the five above
-	raft     bool    // from the hclog adapter: func and file are data, and file has no line number
+	data     []datum // the remaining fields, sorted by key
+	raft     bool    // logged through hclog: func and file are fields, and file has no line number
 	since    time.Duration
 }
 
-// datum is one data key: its JSON, and what fmt prints for the Go value it came from.
+// entryField is a field of a log entry. raw is its JSON, and text is what fmt prints for the original Go value.
 type datum struct{ key, raw, text string }
 
 // nodeLog is the log of one controller.
@@ -35,7 +35,7 @@ type nodeLog struct {
 	entries []entry
 }
 
-// loadCase reads the JSON logs of a folder.
+// loadFixture reads the JSON logs in a directory.
 func loadCase(t *testing.T, dir string) []nodeLog {
 	t.Helper()
 	files, err := filepath.Glob(filepath.Join(dir, "*.log"))
@@ -62,7 +62,7 @@ func loadCase(t *testing.T, dir string) []nodeLog {
 	return logs
 }
 
-// readEntry takes a line apart; addresses learns who has which address.
+// parseEntry parses a JSON line and adds any Raft member that it mentions to addresses, by ID.
 func readEntry(line string, addresses map[string]string) entry {
 	e := entry{raw: line}
 	if !strings.HasPrefix(line, "{") || !gjson.Valid(line) {
@@ -99,7 +99,7 @@ func readEntry(line string, addresses map[string]string) entry {
 	return e
 }
 
-// complete gives each entry a time, the time since its process started, and its values as fmt prints them.
+// fillDerivedFields sets each entry's time, its time since startup and the text form of its fields.
 func (n *nodeLog) complete(addresses map[string]string) {
 	var id string
 	starts := map[int]bool{0: true}
@@ -115,7 +115,7 @@ func (n *nodeLog) complete(addresses map[string]string) {
 				id = gjson.Parse(d.raw).Str
 			}
 		}
-		for i > 0 && e.at.Sub(n.entries[i-1].at).Abs() < 300*time.Millisecond { // what it said before it named itself
+		for i > 0 && e.at.Sub(n.entries[i-1].at).Abs() < 300*time.Millisecond { // lines just before the startup message
 			i--
 		}
 		starts[i] = true
@@ -137,7 +137,7 @@ func (n *nodeLog) complete(addresses map[string]string) {
 	}
 }
 
-// printed gives what fmt prints for the Go value that became this JSON (hashicorp/raft 1.7, openziti 1.1 and 1.6).
+// goValueText returns what fmt prints for the Go value behind a JSON field (hashicorp/raft 1.7, OpenZiti 1.1 and 1.6).
 func printed(e *entry, d datum, address string) string {
 	v := gjson.Parse(d.raw)
 	switch {

@@ -15,24 +15,23 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// transcoded are the cases that are written in other shapes: the first three in every format times every wrapper, the
-// others in the wrappers with JSON and logrus's text only, which keeps the test below 20 s on two cores. The other
-// cases in testdata/logs only take part in the test of the prefilter.
+// transcodedFixtures are the fixtures that are converted to other formats. To limit the test's run time, only the first
+// fullProductFixtures of them combine every format with every wrapper. The others use the wrappers with JSON and logrus
+// text.
 var transcoded = []string{"two-bootstrapped-join", "quorum-loss", "healthy-join", "cluster-id-mismatch", "certificate-expired",
 	"config-malformed"}
 
 const wholeProduct = 3
 
-// shape is a case in other clothes: files to be given by name, or standard input.
+// variant is a fixture converted to another format, wrapper or container.
 type shape struct {
 	name    string
-	files   []file // a file named "-" is standard input
-	unnamed bool   // nothing names a node that does not name itself
-	twin    bool   // is read without the prefilter too
+	files   []file
+	unnamed bool // file names do not identify the nodes
+	twin    bool // also compare with a run without the prefilter
 }
 
-// The same logs give the same diagnoses whatever formatter wrote them, whatever a collector put around them, and
-// whatever they are packed in.
+// Logs have the same diagnoses regardless of their formatter, their collector's wrapper and their archive format.
 func TestSameDiagnosesInEveryShape(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	for i, name := range transcoded {
@@ -58,7 +57,8 @@ func TestSameDiagnosesInEveryShape(t *testing.T) {
 	}
 }
 
-// shapes gives a case in every format, wrapper and container, and if product is set, in every format in every wrapper.
+// variantsOf returns a fixture in every format, wrapper and container. If product is set, it also combines every format
+// with every wrapper.
 func shapes(t *testing.T, logs []nodeLog, product bool) []shape {
 	json, text := formats[0], formatNamed("logrus text")
 	var all []shape
@@ -113,7 +113,7 @@ func shapes(t *testing.T, logs []nodeLog, product bool) []shape {
 		shape{name: "tar.gz of rotated", files: []file{{"bundle.tgz", gzipped(t, tarred(t, rotated(t, plain)))}}})
 }
 
-// asFiles writes each node's log in a format, and puts each physical line in a wrapper if there is one.
+// renderFiles renders each node's log in a format. If w is not nil, it wraps each physical line.
 func asFiles(logs []nodeLog, f format, w *wrapper) []file {
 	var out []file
 	for _, n := range logs {
@@ -134,7 +134,7 @@ func asFiles(logs []nodeLog, f format, w *wrapper) []file {
 
 func physical(f format, e *entry) []string { return strings.Split(f.text(e), "\n") }
 
-// merged writes all nodes' lines into one stream, in the order of time as a collector would.
+// mergeLogs renders the lines of all nodes as one stream in time order, as a collector would.
 func merged(logs []nodeLog, f format, w wrapper) string {
 	type line struct {
 		at   time.Time
@@ -144,7 +144,7 @@ func merged(logs []nodeLog, f format, w wrapper) string {
 	for _, n := range logs {
 		var latest time.Time
 		for i := range n.entries {
-			if at := n.entries[i].at; at.After(latest) { // a collector does not sort what one process wrote
+			if at := n.entries[i].at; at.After(latest) { // a collector keeps the order of each process's lines
 				latest = at
 			}
 			for _, p := range physical(f, &n.entries[i]) {
@@ -160,7 +160,7 @@ func merged(logs []nodeLog, f format, w wrapper) string {
 	return b.String()
 }
 
-// withRaftFile takes the lines of raft out of the log, into the file that raft.logFile names.
+// withRaftFile moves Raft's lines to a separate file, as the raft.logFile setting does.
 func withRaftFile(logs []nodeLog, f format) []file {
 	var out []file
 	for _, n := range logs {
@@ -180,7 +180,7 @@ func withRaftFile(logs []nodeLog, f format) []file {
 	return out
 }
 
-// rotated cuts each log in three, between records: ctrl1.log.2.gz, ctrl1.log.1 and ctrl1.log.
+// rotateFiles splits each log at record boundaries into ctrl1.log.2.gz, ctrl1.log.1 and ctrl1.log.
 func rotated(t *testing.T, files []file) []file {
 	t.Helper()
 	var out []file
@@ -198,7 +198,7 @@ func rotated(t *testing.T, files []file) []file {
 	return out
 }
 
-// cut parts a log before the first object that starts behind the given fraction of it.
+// splitLog splits a log before the first JSON object that starts after the given fraction of its length.
 func cut(text string, num, of int) (young, old string) {
 	at := len(text) * num / of
 	i := strings.Index(text[at:], "\n{")
@@ -208,7 +208,7 @@ func cut(text string, num, of int) (young, old string) {
 	return text[at+i+1:], text[:at+i+1]
 }
 
-// diagnose runs zlog on a shape and gives the report.
+// diagnoseVariant returns zlog's report for a variant.
 func diagnose(t *testing.T, s shape) *diagnosis.Result {
 	t.Helper()
 	var in bytes.Buffer
@@ -239,7 +239,7 @@ func diagnose(t *testing.T, s shape) *diagnosis.Result {
 	return &r
 }
 
-// report gives the JSON that a run prints.
+// mustRun runs zlog and returns its output. It fails the test if zlog reports an error.
 func report(t *testing.T, in []byte, args []string) []byte {
 	t.Helper()
 	var out, errs bytes.Buffer
@@ -249,7 +249,7 @@ func report(t *testing.T, in []byte, args []string) []byte {
 	return out.Bytes()
 }
 
-// essence is what has to be the same in every shape, one diagnosis a line.
+// summarizeFindings returns the parts of a report that must be the same for every variant, with one finding per line.
 func essence(r *diagnosis.Result) string {
 	lines := []string{}
 	for _, d := range r.Diagnoses {
@@ -261,7 +261,7 @@ func essence(r *diagnosis.Result) string {
 	return fmt.Sprintf("  %s\n%s", r.Verdict, strings.Join(lines, ""))
 }
 
-// anonymous gives a report as it must be if no file name names the nodes.
+// withoutFileNodeNames returns the report that is expected when file names do not identify the nodes.
 func anonymous(r *diagnosis.Result) *diagnosis.Result {
 	out := *r
 	out.Diagnoses = slices.Clone(r.Diagnoses)
@@ -278,7 +278,7 @@ func anonymous(r *diagnosis.Result) *diagnosis.Result {
 	return &out
 }
 
-// accountHolds checks that every line is counted once, and that nothing is left that was understood before.
+// checkLineCounts checks that every line is counted once, and that got has no more unparsed lines than want.
 func accountHolds(t *testing.T, got, want *diagnosis.Result) {
 	t.Helper()
 	before := 0
@@ -297,7 +297,6 @@ func accountHolds(t *testing.T, got, want *diagnosis.Result) {
 	}
 }
 
-// The prefilter may only save time.
 func TestPrefilterChangesNothing(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	cases, err := filepath.Glob(filepath.Join("testdata", "logs", "*"))

@@ -7,10 +7,10 @@ import (
 	"time"
 )
 
-// wrapper puts what a collector adds around one physical line; the result ends with a line feed.
+// logWrapper adds a collector's envelope to one physical line. The result ends with a newline.
 type wrapper struct {
 	name  string
-	names bool // it names the node, so that all nodes may share one stream
+	names bool // the envelope names the node, so all nodes can share one stream
 	wrap  func(node string, at time.Time, line string) string
 }
 
@@ -23,7 +23,7 @@ var wrappers = []wrapper{
 	}},
 	{"journald json", true, func(node string, at time.Time, line string) string {
 		message := quoteJSON(line)
-		if strings.Contains(line, "\x1b") { // journalctl writes what is not printable as numbers
+		if strings.Contains(line, "\x1b") { // journalctl writes unprintable messages as byte arrays
 			message = strings.ReplaceAll(fmt.Sprint([]byte(line)), " ", ",")
 		}
 		return fmt.Sprintf(`{"__CURSOR":"s=1","_HOSTNAME":"%s","MESSAGE":%s,"__REALTIME_TIMESTAMP":"%d","SYSLOG_IDENTIFIER":"ziti","_PID":"123"}`+"\n",
@@ -80,7 +80,7 @@ var wrappers = []wrapper{
 	}},
 }
 
-// pieces cuts a line within its words: in the middle of its message and near both ends.
+// splitFragments splits a line in the middle of its message and near both ends.
 func pieces(line string) []string {
 	cuts := []int{9, len(line) / 2, len(line) - 3}
 	if i := strings.Index(line, `"msg":"`); i >= 0 {
