@@ -13,7 +13,7 @@ import (
 	"zlog/rules"
 )
 
-// verbTable is rules/testdata/ziti-verbs.yaml.
+// verbTable is the content of rules/testdata/ziti-verbs.yaml, which lists the ziti CLI's commands by version.
 type verbTable struct {
 	Releases []string `yaml:"releases"`
 	Verbs    []verb   `yaml:"verbs"`
@@ -41,12 +41,13 @@ func verbs(t *testing.T) *verbTable {
 }
 
 var (
-	blanks = regexp.MustCompile(`<[^>]*>|\{[^}]*\}|'[^']*'|"[^"]*"`) // what stands for one argument
+	// a placeholder or quoted string counts as one argument
+	blanks = regexp.MustCompile(`<[^>]*>|\{[^}]*\}|'[^']*'|"[^"]*"`)
 	named  = regexp.MustCompile("`(ziti [^`]*)`")
 )
 
-// wrong says what is wrong with a command for the releases of a range, "" for nothing. A command that prose names
-// needs no arguments and only some release that has it.
+// validate returns the reason why a command does not work in a range of versions, or "" if it does. A command that is
+// mentioned in prose needs no arguments and has to exist in only one version.
 func (v *verbTable) wrong(command, versions string, prose bool) string {
 	words := strings.Fields(blanks.ReplaceAllString(command, "ARG"))
 	var best *verb
@@ -130,7 +131,7 @@ func TestEveryCommandOfThePackIsOneThatTheReleaseHas(t *testing.T) {
 	}
 	for _, c := range commands(t, set, known) {
 		if c.ofLine {
-			continue // the table has the verbs of diagnoses only
+			continue // the table covers only the commands in diagnoses
 		}
 		prose(c.at, c.step.Do, c.step.Danger)
 		for _, call := range calls(t, c.command, allSet) {
@@ -158,7 +159,7 @@ func TestWrongCommandsAreSeen(t *testing.T) {
 	}{
 		{"ziti agent cluster list", "", false, true},
 		{"ziti agent cluster lst", "", false, false},
-		{"ziti agent cluster init <user> <password> <name>", "", false, false}, // 1.1 has another
+		{"ziti agent cluster init <user> <password> <name>", "", false, false}, // 1.1 has a different command
 		{"ziti agent cluster init <user> <password> <name>", ">=1.4", false, true},
 		{"ziti agent cluster init <user> <password>", ">=1.4", false, false},
 		{"ziti agent cluster init", "", true, true},

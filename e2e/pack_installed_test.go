@@ -8,7 +8,8 @@ import (
 	"zlog/rules"
 )
 
-// homes are one of each installation that a POSIX shell serves, by what wraps a log and what that calls the program.
+// posixInstallations returns each type of installation that has a POSIX shell, for a unit or container with the given
+// name.
 func homes(pack *rules.Set, called string) map[string]rules.Home {
 	all := pack.Homes()
 	return map[string]rules.Home{"package": all.ByWrapper("journald-short", called), "compose": all.ByWrapper("compose", called),
@@ -45,7 +46,7 @@ func TestStepsFitTheInstallation(t *testing.T) {
 	}
 }
 
-// TestNamesOfContainersStayOneWord: a shell calls the same for a container that a stranger named as for a plain one.
+// A malicious container name must lead to the same calls as a harmless one.
 func TestNamesOfContainersStayOneWord(t *testing.T) {
 	pack := builtInPack(t)
 	const hostile = "x'; reboot #$(reboot)`"
@@ -59,7 +60,7 @@ func TestNamesOfContainersStayOneWord(t *testing.T) {
 				continue
 			}
 			changed++
-			if got == "" { // left out
+			if got == "" { // the command was omitted
 				continue
 			}
 			wanted := calls(t, want, allSet)

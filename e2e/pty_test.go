@@ -20,29 +20,30 @@ import (
 	"golang.org/x/term"
 )
 
-// session is zlog on a terminal of its own.
+// terminalSession is a zlog process on a pseudo-terminal.
 type session struct {
 	t     *testing.T
 	cmd   *exec.Cmd
-	tty   *os.File // the terminal's other side
+	tty   *os.File // the master side
 	slave *os.File
 	state *term.State
 	dir   string
 
 	mu     sync.Mutex
 	out    bytes.Buffer
-	screen *vt.Emulator // shows what was written
+	screen *vt.Emulator // renders the output
 	grown  chan struct{}
 	closed chan struct{}
 }
 
-// open starts zlog on a terminal of w by h cells; logs come from stdin if that is not nil.
+// startTerminal starts zlog on a terminal of w by h cells. If stdin is not nil, it replaces the terminal as standard
+// input.
 func open(t *testing.T, w, h uint16, stdin *os.File, args ...string) *session {
 	t.Helper()
 	return openAs(t, "tmux-256color", w, h, stdin, args...)
 }
 
-// openAs is open on a terminal of a kind.
+// startTerminalOfType is like startTerminal, but sets TERM to kind.
 func openAs(t *testing.T, kind string, w, h uint16, stdin *os.File, args ...string) *session {
 	t.Helper()
 	self, err := os.Executable()
@@ -61,7 +62,7 @@ func openAs(t *testing.T, kind string, w, h uint16, stdin *os.File, args ...stri
 		t.Fatal(err)
 	}
 	s.cmd = exec.Command(self)
-	s.cmd.Args = append([]string{"zlog"}, args...) // TestMain makes the test binary a zlog by this name
+	s.cmd.Args = append([]string{"zlog"}, args...) // the test binary acts as zlog under this name
 	s.cmd.Dir = s.dir
 	s.cmd.Stdin, s.cmd.Stdout, s.cmd.Stderr = slave, slave, slave
 	s.cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Setctty: true, Ctty: 1}
@@ -101,7 +102,7 @@ func (s *session) read() {
 	}
 }
 
-// wait waits until a text is on the screen.
+// waitFor blocks until the text is on the screen.
 func (s *session) wait(want string) {
 	s.t.Helper()
 	late := time.After(30 * time.Second)
@@ -120,7 +121,6 @@ func (s *session) wait(want string) {
 	}
 }
 
-// resize makes the terminal larger or smaller.
 func (s *session) resize(w, h int) {
 	s.t.Helper()
 	s.mu.Lock()
@@ -138,14 +138,14 @@ func (s *session) press(keys string) {
 	}
 }
 
-// raw gives all that was written to the terminal.
+// rawOutput returns everything that was written to the terminal.
 func (s *session) raw() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.out.String()
 }
 
-// end waits for zlog to leave and looks that the terminal is as it was.
+// checkCleanExit waits for zlog to exit and checks that it restored the terminal.
 func (s *session) end() {
 	s.t.Helper()
 	done := make(chan error, 1)
@@ -192,7 +192,7 @@ func logPaths(t *testing.T, name string) []string {
 	return found
 }
 
-// walk goes from the answer to the log, a filter, a saved file and another size.
+// browse opens the log view, filters it, saves it, resizes the terminal and returns to the answer.
 func (s *session) walk(filter string) {
 	s.t.Helper()
 	s.wait("quorum")
@@ -226,8 +226,7 @@ func TestScreenOnATerminal(t *testing.T) {
 	s.end()
 }
 
-// TestTheTerminalIsAskedNothing: a terminal that does not answer would hold up the first screen, and every other command,
-// for five seconds.
+// A terminal that does not respond to a query would delay the first screen, and every other command, by five seconds.
 func TestTheTerminalIsAskedNothing(t *testing.T) {
 	s := openAs(t, "xterm-256color", 80, 24, nil, append([]string{"tui"}, logPaths(t, "quorum-loss")...)...)
 	s.wait("quorum")
@@ -240,7 +239,7 @@ func TestTheTerminalIsAskedNothing(t *testing.T) {
 	}
 }
 
-// TestMouseOnATerminal: dragging selects text until F2 gives clicks and the wheel to zlog, as a terminal tells of them.
+// The terminal keeps the mouse for selecting text until F2 passes clicks and the wheel to zlog.
 func TestMouseOnATerminal(t *testing.T) {
 	s := open(t, 80, 24, nil, append([]string{"tui"}, logPaths(t, "quorum-loss")...)...)
 	s.wait("quorum")
@@ -249,15 +248,15 @@ func TestMouseOnATerminal(t *testing.T) {
 	}
 	s.press("\x1bOQ")
 	s.wait("the mouse is zlog's")
-	s.press("\x1b[<0;13;2M\x1b[<0;13;2m") // a tab
+	s.press("\x1b[<0;13;2M\x1b[<0;13;2m") // click a tab
 	s.wait("[2 Log]")
 	s.press("g")
 	s.wait("line 1 of 681")
-	s.press("\x1b[<65;10;10M") // the wheel
+	s.press("\x1b[<65;10;10M") // scroll
 	s.wait("line 4 of 681")
-	s.press("\x1b[<0;10;8M\x1b[<0;10;8m") // a row
+	s.press("\x1b[<0;10;8M\x1b[<0;10;8m") // click a row
 	s.wait("line 1 of 681")
-	s.press("\x1b[<0;10;8M\x1b[<0;10;8m") // and again
+	s.press("\x1b[<0;10;8M\x1b[<0;10;8m") // click it again
 	s.wait("Line details")
 	s.press("\x03")
 	s.end()
@@ -266,7 +265,7 @@ func TestMouseOnATerminal(t *testing.T) {
 	}
 }
 
-// TestNoColorAndTooSmallATerminal: NO_COLOR leaves not one colour, only bold and reversed text, and a terminal that became too small comes back.
+// NO_COLOR leaves only bold and reverse video. The screen recovers after the terminal was too small.
 func TestNoColorAndTooSmallATerminal(t *testing.T) {
 	s := open(t, 80, 24, nil, append([]string{"tui"}, logPaths(t, "quorum-loss")...)...)
 	s.wait("quorum")
@@ -329,7 +328,7 @@ func TestScreenWithoutATerminalPrintsTheReport(t *testing.T) {
 	}
 	cmd := exec.Command(self)
 	cmd.Args = append([]string{"zlog", "tui"}, logPaths(t, "quorum-loss")...)
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true} // no terminal to open
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true} // no controlling terminal
 	cmd.Env = append(os.Environ(), "XDG_CONFIG_HOME="+t.TempDir())
 	var out, errOut bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &errOut

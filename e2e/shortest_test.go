@@ -12,7 +12,7 @@ import (
 	"testing"
 )
 
-// zlogWith runs zlog with a standard input and gives what it prints and its exit status.
+// runProcess runs zlog as a child process and returns its output and exit status.
 func zlogWith(t *testing.T, stdin *os.File, args ...string) (string, int) {
 	t.Helper()
 	self, err := os.Executable()
@@ -20,7 +20,7 @@ func zlogWith(t *testing.T, stdin *os.File, args ...string) (string, int) {
 		t.Fatal(err)
 	}
 	c := exec.Command(self)
-	c.Args = append([]string{"zlog"}, args...) // TestMain makes the test binary a zlog by this name
+	c.Args = append([]string{"zlog"}, args...) // the test binary acts as zlog under this name
 	c.Env = append(os.Environ(), "XDG_CONFIG_HOME="+t.TempDir())
 	c.Dir = t.TempDir()
 	if stdin != nil {
@@ -34,7 +34,7 @@ func zlogWith(t *testing.T, stdin *os.File, args ...string) (string, int) {
 	return string(out), c.ProcessState.ExitCode()
 }
 
-// TestTheCommandMayBeLeftOut: however a log is given, the answer is that of zlog diagnose.
+// Without a command, zlog prints the same answer as "zlog diagnose", however the log is passed.
 func TestTheCommandMayBeLeftOut(t *testing.T) {
 	for _, name := range []string{"two-bootstrapped-join", "healthy-join", "quorum-loss"} {
 		log := logPaths(t, name)[0]
@@ -68,7 +68,7 @@ func TestTheCommandMayBeLeftOut(t *testing.T) {
 	}
 }
 
-// pipeOf gives the end of a pipe in which a file comes.
+// pipeFile returns a pipe that delivers the content of a file.
 func pipeOf(t *testing.T, name string) *os.File {
 	t.Helper()
 	r, w, err := os.Pipe()
@@ -87,7 +87,7 @@ func pipeOf(t *testing.T, name string) *os.File {
 	return r
 }
 
-// TestLongAnswersAreShownFromTheirBeginning: in a pager, and without one the headline is said once more at the end.
+// A long answer goes through a pager. Without a pager, the headline is repeated at the end.
 func TestLongAnswersAreShownFromTheirBeginning(t *testing.T) {
 	t.Setenv("LESS", "")
 	t.Setenv("ZLOG_PAGER", "head -n 5")
@@ -108,7 +108,7 @@ func TestLongAnswersAreShownFromTheirBeginning(t *testing.T) {
 	}
 }
 
-// leave waits for zlog to end and gives its exit status.
+// waitExit waits for zlog to exit and returns its exit status.
 func (s *session) leave() int {
 	s.t.Helper()
 	_ = s.cmd.Wait()
@@ -117,7 +117,7 @@ func (s *session) leave() int {
 	return s.cmd.ProcessState.ExitCode()
 }
 
-// TestAnOpenPipeIsJudgedSoFar: zlog tells that it still reads, and Ctrl-C brings the answer to what came.
+// While a pipe stays open, zlog reports its progress, and Ctrl-C prints the answer for the input so far.
 func TestAnOpenPipeIsJudgedSoFar(t *testing.T) {
 	t.Setenv("ZLOG_PAGER", "")
 	r, w, err := os.Pipe()
