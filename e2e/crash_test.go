@@ -9,7 +9,7 @@ import (
 )
 
 // An unknown crash is described by the functions on its stack, without the frames of the recovery handler.
-func TestACrashThatNobodyKnowsSaysWhatItWasDoing(t *testing.T) {
+func TestCrash_UnknownCrashNamesItsFunction(t *testing.T) {
 	const caught = "github.com/openziti/foundation/v2/debugz.GenerateLocalStack()\n\tgithub.com/openziti/foundation/v2@v2.0.48/debugz/stack.go:33 +0x1a\n" +
 		"github.com/openziti/xweb/v2.(*Server).wrapPanicRecovery.func2.1()\n\tgithub.com/openziti/xweb/v2@v2.1.1/server.go:163 +0x85\n" +
 		"panic({0x375adc0?, 0x5c34d20?})\n\truntime/panic.go:785 +0x132\n"
@@ -31,7 +31,7 @@ func TestACrashThatNobodyKnowsSaysWhatItWasDoing(t *testing.T) {
 			"#1  0x000055d0c3c1a2b4 in ziti_sort_routers (ztx=0x55d0c5) at library/routers.c:310\n",
 			[]string{"ziti sort routers", "`ziti_sort_routers`"}},
 	} {
-		_, out, errOut := zlog(t, c.log, "diagnose", "-o", "json")
+		_, out, errOut := runZlog(t, c.log, "diagnose", "-o", "json")
 		var r diagnosis.Result
 		if err := json.Unmarshal([]byte(out), &r); err != nil {
 			t.Fatal(err, errOut)
@@ -50,5 +50,24 @@ func TestACrashThatNobodyKnowsSaysWhatItWasDoing(t *testing.T) {
 				t.Errorf("%s: %s lacks %q:\n%s", name, d.ID, want, text)
 			}
 		}
+	}
+}
+
+// A controller logs a recovered panic on one line and its stack on the following lines. They form one finding, whose
+// evidence is the first line.
+func TestCrash_RecoveredPanicIsOneFinding(t *testing.T) {
+	_, out, errOut := runZlog(t, `[ 812.604]   ERROR ziti/controller/api.(*timeoutHandler).ServeHTTP.func1.1: panic caught by timeout next: runtime error: invalid memory address or nil pointer dereference
+goroutine 158 [running]:
+github.com/openziti/ziti/controller/response.EdgeResponseMapper.toRestModel(...)
+	github.com/openziti/ziti/controller/response/edge_response_mapper.go:90
+github.com/openziti/ziti/controller/response.EdgeResponseMapper.MapApiError(...)
+	github.com/openziti/ziti/controller/response/edge_response_mapper.go:60 +0x45
+`, "diagnose", "-o", "json")
+	var r diagnosis.Result
+	if err := json.Unmarshal([]byte(out), &r); err != nil {
+		t.Fatal(err, errOut)
+	}
+	if len(r.Diagnoses) != 1 || r.Diagnoses[0].ID != "defect-ziti-1983" || len(r.Diagnoses[0].Evidence) != 1 || r.Diagnoses[0].Evidence[0].Line != 1 {
+		t.Errorf("%+v", r.Diagnoses)
 	}
 }

@@ -81,7 +81,7 @@ func (logs dialLogs) write(t *testing.T, except string) string {
 
 func runJSON[T any](t *testing.T, args ...string) (code int, doc T) {
 	t.Helper()
-	code, out, errOut := zlog(t, "", append(args, "-o", "json")...)
+	code, out, errOut := runZlog(t, "", append(args, "-o", "json")...)
 	if err := json.Unmarshal([]byte(out), &doc); err != nil {
 		t.Fatalf("%v: exit status %d: %v\n%s", args, code, err, errOut)
 	}
@@ -206,7 +206,7 @@ func TestDial_ExitStatus(t *testing.T) {
 		{[]string{"BILLING", failing}, 2, `did you mean "billing"?`},
 		{[]string{"payroll", failing}, 2, "does not appear"},
 	} {
-		code, out, _ := zlog(t, "", append([]string{"dial"}, tt.args...)...)
+		code, out, _ := runZlog(t, "", append([]string{"dial"}, tt.args...)...)
 		if code != tt.code || !strings.Contains(out, tt.says) {
 			t.Errorf("%v: exit status %d, want %d and %q in:\n%s", tt.args, code, tt.code, tt.says, out)
 		}
@@ -235,10 +235,10 @@ func TestDial_NodeHasOneName(t *testing.T) {
 	if code, r := runJSON[diagnosis.Result](t, dir, "--node", "router-b"); code != 1 || r.Diagnoses[0].ID != d.ID {
 		t.Errorf("--node router-b: exit status %d, want 1 and %s", code, d.ID)
 	}
-	_, report, _ := zlog(t, "", dir, "-o", "json")
+	_, report, _ := runZlog(t, "", dir, "-o", "json")
 	report = strings.NewReplacer(`"er-a"`, `"router-a"`, `"er-b"`, `"router-b"`, `"anna"`, `"client"`).Replace(report)
 	baseline := filepath.Join(dialLogs{"baseline.json": report}.write(t, ""), "baseline.json")
-	if code, out, _ := zlog(t, "", dir, "--baseline", baseline); code != 0 {
+	if code, out, _ := runZlog(t, "", dir, "--baseline", baseline); code != 0 {
 		t.Errorf("with a baseline: exit status %d, want 0\n%s", code, out)
 	}
 }

@@ -9,10 +9,10 @@ import (
 )
 
 // Every zlog command line in the Markdown files must use a command and flags that exist.
-func TestEveryCommandOfAPageIsOne(t *testing.T) {
+func TestDocs_CommandsExist(t *testing.T) {
 	command := regexp.MustCompile("`(?:journalctl[^`]*\\| )?(zlog [^`]+)`|(?m)^\\$ (?:[^\n|]*\\| )?(zlog .*)$")
 	seen := 0
-	for page, text := range pages(t) {
+	for page, text := range markdownFiles(t) {
 		for _, m := range command.FindAllStringSubmatch(text, -1) {
 			line := m[1] + m[2]
 			line, _, _ = strings.Cut(line, " >")
@@ -28,7 +28,7 @@ func TestEveryCommandOfAPageIsOne(t *testing.T) {
 				args = append(args, "x")
 			}
 			seen++
-			if code, _, errOut := zlog(t, "", append(args, "--help")...); code != 0 {
+			if code, _, errOut := runZlog(t, "", append(args, "--help")...); code != 0 {
 				t.Errorf("%s: %s: exit code %d: %s", page, line, code, errOut)
 			}
 		}
@@ -38,7 +38,7 @@ func TestEveryCommandOfAPageIsOne(t *testing.T) {
 	}
 }
 
-func TestTheRedactionExampleIsTaken(t *testing.T) {
+func TestDocs_RedactionExample(t *testing.T) {
 	_, rest, _ := strings.Cut(readText(t, "docs/handing-over.md"), "```yaml\n")
 	config, _, ok := strings.Cut(rest, "```")
 	if !ok {
@@ -52,7 +52,7 @@ func TestTheRedactionExampleIsTaken(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	code, out, errOut := zlog(t, "", "redact", log, "--redact-config", file, "-o", "-")
+	code, out, errOut := runZlog(t, "", "redact", log, "--redact-config", file, "-o", "-")
 	if code != 0 || strings.Contains(out, "123456") || strings.Contains(out, "hunter22") || strings.Contains(out, "kiosk 7") || !strings.Contains(out, "lab-gw") {
 		t.Errorf("exit code %d\n%s%s", code, out, errOut)
 	}

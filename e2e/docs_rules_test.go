@@ -50,7 +50,7 @@ func replayPage(t *testing.T, page string, files map[string]string) string {
 		}
 		prompt, _, _ := strings.Cut(m[2], "\n")
 		args, target, redirected := strings.Cut(strings.TrimPrefix(prompt, "$ zlog "), " > ")
-		_, out, errOut := zlog(t, "", strings.Fields(args)...)
+		_, out, errOut := runZlog(t, "", strings.Fields(args)...)
 		if redirected {
 			saveFile(t, target, out)
 			out = ""
@@ -66,7 +66,7 @@ func TestRuleDocs_Tutorial(t *testing.T) {
 	}
 	t.Chdir(t.TempDir())
 	checkPage(t, path, replayPage(t, readText(t, path), map[string]string{"json": "ctrl1.log", "yaml": "zlog.rules.yaml"}))
-	if code, out, _ := zlog(t, "", "ctrl1.log"); code != 1 || !strings.Contains(out, "site-audit-quota") {
+	if code, out, _ := runZlog(t, "", "ctrl1.log"); code != 1 || !strings.Contains(out, "site-audit-quota") {
 		t.Errorf("after the tutorial: exit %d\n%s", code, out)
 	}
 }
@@ -80,7 +80,7 @@ func TestRuleDocs_ReferenceExamples(t *testing.T) {
 			t.Run(fmt.Sprint("example ", i+1), func(t *testing.T) {
 				file := filepath.Join(t.TempDir(), "zlog.rules.yaml")
 				saveFile(t, file, m[2])
-				if code, out, errOut := zlog(t, "", "rules", "test", file); code != 0 || errOut != "" {
+				if code, out, errOut := runZlog(t, "", "rules", "test", file); code != 0 || errOut != "" {
 					t.Errorf("exit %d\n%s%s", code, out, errOut)
 				}
 			})
@@ -125,7 +125,7 @@ func TestRuleDocs_Export(t *testing.T) {
 	set := builtInPack(t)
 	signatures := 0
 	for _, sig := range set.Signatures {
-		if travels(t, set, export.Options{To: "logql"}, sig.ID) != nil {
+		if exportSignature(t, set, export.Options{To: "logql"}, sig.ID) != nil {
 			signatures++
 		}
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 // No store is needed: commands run with --explain-query, and configurations are only parsed.
-func TestTheExamplesOfThePageOnStoresAreTaken(t *testing.T) {
+func TestStoresDoc_ExamplesAreValid(t *testing.T) {
 	page := readText(t, "docs/stores.md") + readText(t, "docs/monitoring.md")
 	asked, resume := 0, regexp.MustCompile(` (?:--resume|-o) \S+`)
 	for _, m := range regexp.MustCompile(`(?m)^(?:\$|\*/5 \* \* \* \*) zlog (.*--from .*)$`).FindAllStringSubmatch(page, -1) {
@@ -21,7 +21,7 @@ func TestTheExamplesOfThePageOnStoresAreTaken(t *testing.T) {
 		if args[0] == "fleet" { // fleet lists the clusters, then sends the same query as diagnose
 			args = args[1:]
 		}
-		code, out, errOut := zlog(t, "", append(args, "--explain-query")...)
+		code, out, errOut := runZlog(t, "", append(args, "--explain-query")...)
 		if code != 0 || out == "" {
 			t.Errorf("zlog %s: exit code %d: %s", m[1], code, errOut)
 		}

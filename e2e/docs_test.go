@@ -10,10 +10,10 @@ import (
 )
 
 // markdownFiles returns the contents of the project's Markdown files by path.
-func pages(t *testing.T) map[string]string {
+func markdownFiles(t *testing.T) map[string]string {
 	t.Helper()
 	out := map[string]string{}
-	walk(t, func(name string) {
+	walkProject(t, func(name string) {
 		if filepath.Ext(name) == ".md" {
 			out[name] = readText(t, name)
 		}
@@ -34,7 +34,7 @@ func readText(t *testing.T, name string) string {
 }
 
 // The documentation cites tests as proof of its guarantees, so those tests must exist.
-func TestEveryTestThatAPageNamesIsThere(t *testing.T) {
+func TestDocs_CitedTestsExist(t *testing.T) {
 	there := map[string]bool{}
 	declared := regexp.MustCompile(`(?m)^func ((?:Test|Fuzz|Benchmark)\w+)\(`)
 	for _, file := range goFiles(t) {
@@ -43,7 +43,7 @@ func TestEveryTestThatAPageNamesIsThere(t *testing.T) {
 		}
 	}
 	named := regexp.MustCompile("`((?:Test|Fuzz|Benchmark)[A-Z]\\w*)`")
-	for page, text := range pages(t) {
+	for page, text := range markdownFiles(t) {
 		for _, m := range named.FindAllStringSubmatch(text, -1) {
 			if !there[m[1]] {
 				t.Errorf("%s names %s, which is nowhere", page, m[1])
@@ -52,9 +52,9 @@ func TestEveryTestThatAPageNamesIsThere(t *testing.T) {
 	}
 }
 
-func TestEveryLinkOfAPageLeadsSomewhere(t *testing.T) {
+func TestDocs_LinksResolve(t *testing.T) {
 	link := regexp.MustCompile(`\]\(([^)\s]+)\)`)
-	for page, text := range pages(t) {
+	for page, text := range markdownFiles(t) {
 		for _, m := range link.FindAllStringSubmatch(text, -1) {
 			target, _, _ := strings.Cut(m[1], "#")
 			if target == "" || strings.Contains(target, "://") {
@@ -68,7 +68,7 @@ func TestEveryLinkOfAPageLeadsSomewhere(t *testing.T) {
 }
 
 // The direct dependencies in go.mod must be those that docs/dependencies.md lists.
-func TestEveryDependencyHasItsReason(t *testing.T) {
+func TestDocs_ListEveryDependency(t *testing.T) {
 	page := readText(t, filepath.Join("docs", "dependencies.md"))
 	asked := map[string]bool{}
 	for _, m := range regexp.MustCompile(`(?m)^(?:require )?\t?([a-z0-9.-]+\.[a-z]+/\S+) v\S+( // indirect)?$`).FindAllStringSubmatch(readText(t, "go.mod"), -1) {

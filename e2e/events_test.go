@@ -8,7 +8,7 @@ import (
 
 // A controller's event stream is enough to detect a period without a leader. An immediate change of leader is not such
 // a period.
-func TestEventsTellWhoLed(t *testing.T) {
+func TestEvents_LeaderlessPeriod(t *testing.T) {
 	event := func(of, clock, kind, more string) string {
 		return `{"namespace":"cluster","event_src_id":"` + of + `","timestamp":"2026-09-02T` + clock + `.1Z","eventType":"` + kind + `"` + more + "}\n"
 	}
@@ -19,16 +19,16 @@ func TestEventsTellWhoLed(t *testing.T) {
 		"another one at once": {event("c1", "09:00:00", "leadership.lost", "") + event("c1", "09:00:00", "state.has_leader", `,"leaderId":"c2"`), ""},
 	} {
 		end := event("c1", "12:00:00", "peer.connected", `,"peers":[{"id":"c2","addr":"tls:c2:6262"}]`)
-		if got := strings.Join(answers(t, map[string]string{"c1.events": begin + c.lines + end}), " "); got != c.want {
+		if got := strings.Join(findingsFor(t, map[string]string{"c1.events": begin + c.lines + end}), " "); got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 	}
 }
 
 // Entity change events show who changed what, but nothing about the health of the network.
-func TestChangesAloneProveNoHealth(t *testing.T) {
+func TestEvents_EntityChangesAloneAreNotHealthy(t *testing.T) {
 	line := `{"namespace":"entityChange","event_src_id":"c1","timestamp":"2026-11-22T19:31:42.2Z","eventId":"8a9b","eventType":"updated","entityType":"servicePolicies","finalState":{"id":"p1","name":"ledger-dial"}}` + "\n"
-	code, out, errOut := zlog(t, line, "-")
+	code, out, errOut := runZlog(t, line, "-")
 	if code != 2 || !strings.Contains(out, "Cannot say: the controller's log is missing") {
 		t.Errorf("%d\n%s%s", code, out, errOut)
 	}
@@ -36,7 +36,7 @@ func TestChangesAloneProveNoHealth(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if code, out, _ := zlog(t, line+string(log), "-"); code != 0 {
+	if code, out, _ := runZlog(t, line+string(log), "-"); code != 0 {
 		t.Errorf("beside the log: %d\n%s", code, out)
 	}
 }

@@ -29,7 +29,7 @@ var (
 
 func findingIDs(r *diagnosis.Result) (ids []string) {
 	for _, d := range r.Diagnoses {
-		if !quiet(d) && d.Role != diagnosis.Consequence {
+		if !isInfo(d) && d.Role != diagnosis.Consequence {
 			ids = append(ids, d.ID)
 		}
 	}
@@ -48,7 +48,7 @@ func TestExcerpt_SignaturesLeadToTheirDiagnosis(t *testing.T) {
 `,
 	} {
 		t.Run(name, func(t *testing.T) {
-			r := result(t, input)
+			r := diagnoseJSON(t, input)
 			if ids := findingIDs(r); !slices.Equal(ids, []string{twoBootstraps}) {
 				t.Fatalf("findings = %q", ids)
 			}
@@ -61,7 +61,7 @@ func TestExcerpt_SignaturesLeadToTheirDiagnosis(t *testing.T) {
 
 func TestExcerpt_OneSignatureIsInconclusive(t *testing.T) {
 	for _, input := range []string{logNotFound, jsonLine("info", "running", "", 0) + logNotFound, nameNotUnique, "log not found\n"} {
-		r := result(t, input)
+		r := diagnoseJSON(t, input)
 		if r.Verdict != diagnosis.NotAssessable || len(r.Inconclusive) == 0 || r.Excerpt == nil {
 			t.Errorf("%s: verdict %s, inconclusive %v", input, r.Verdict, r.Inconclusive)
 			continue
@@ -69,36 +69,36 @@ func TestExcerpt_OneSignatureIsInconclusive(t *testing.T) {
 		if d := r.Inconclusive[0]; !strings.Contains(d.Cause, twoBootstraps) || len(d.Remediation) == 0 {
 			t.Errorf("%s: cause %q, steps %v", input, d.Cause, d.Remediation)
 		}
-		if code, _, _ := zlog(t, input); code != 0 {
+		if code, _, _ := runZlog(t, input); code != 0 {
 			t.Errorf("%s: exit status %d, want 0", input, code)
 		}
-		if code, _, _ := zlog(t, input, "--fail-on", "unknown"); code != 1 {
+		if code, _, _ := runZlog(t, input, "--fail-on", "unknown"); code != 1 {
 			t.Errorf("%s: exit status %d with --fail-on unknown, want 1", input, code)
 		}
 	}
 }
 
 func TestExcerpt_SilenceShowsThatAWarningStopped(t *testing.T) {
-	if r := result(t, logNotFound+jsonLine("info", "still running", "", 20*60)); r.Verdict != diagnosis.Healthy {
+	if r := diagnoseJSON(t, logNotFound+jsonLine("info", "still running", "", 20*60)); r.Verdict != diagnosis.Healthy {
 		t.Errorf("verdict = %s, want healthy", r.Verdict)
 	}
 }
 
 func TestExcerpt_RestartSymptomIsOnlyPossible(t *testing.T) {
 	errors := linesContaining(t, "healthy-join", "ctrl1.log", "unable to get or connect raft peer channel")
-	r := result(t, errors)
+	r := diagnoseJSON(t, errors)
 	if len(r.Diagnoses)+len(r.Inconclusive) == 0 {
 		t.Fatalf("nothing reported for\n%s", errors)
 	}
 	for _, d := range r.Diagnoses {
-		if !quiet(d) && (d.Confidence != diagnosis.Possible || d.Caveat == "" || d.Status == diagnosis.Ongoing) {
+		if !isInfo(d) && (d.Confidence != diagnosis.Possible || d.Caveat == "" || d.Status == diagnosis.Ongoing) {
 			t.Errorf("%s: confidence %s, status %s, caveat %q", d.ID, d.Confidence, d.Status, d.Caveat)
 		}
 	}
 }
 
 func TestExcerpt_OneLineIsNotOngoing(t *testing.T) {
-	r := result(t, fullLine)
+	r := diagnoseJSON(t, diskFullLine)
 	if len(r.Diagnoses) == 0 || r.Diagnoses[0].Status == diagnosis.Ongoing {
 		t.Errorf("findings = %+v", r.Diagnoses)
 	}
@@ -110,13 +110,13 @@ func TestVerdict_FatalLineIsNeverHealthy(t *testing.T) {
 	for i := range 100 {
 		log.WriteString(jsonLine("info", "running", "", i))
 	}
-	if r := result(t, log.String()+jsonLine("fatal", msg, "", 100)); r.Verdict == diagnosis.Healthy {
+	if r := diagnoseJSON(t, log.String()+jsonLine("fatal", msg, "", 100)); r.Verdict == diagnosis.Healthy {
 		t.Error("a log that ends in a fatal line is healthy")
 	}
 }
 
 func TestVerdict_MostlyUnparsedIsReportedFirst(t *testing.T) {
-	r := result(t, fullLine+strings.Repeat("no format has such a line\n", 100))
+	r := diagnoseJSON(t, diskFullLine+strings.Repeat("no format has such a line\n", 100))
 	if len(r.NotAssessable) == 0 || r.NotAssessable[0].ID != diagnosis.MostlyUnparsed {
 		t.Errorf("not assessable = %+v", r.NotAssessable)
 	}
@@ -124,21 +124,21 @@ func TestVerdict_MostlyUnparsedIsReportedFirst(t *testing.T) {
 
 func TestVerdict_IncompleteFragmentIsNeverHealthy(t *testing.T) {
 	const prefix = "2026-11-22T19:32:10.401000000Z stderr "
-	if r := result(t, prefix+"F "+goodLine+prefix+"P "+goodLine); r.Verdict == diagnosis.Healthy {
+	if r := diagnoseJSON(t, prefix+"F "+infoLine+prefix+"P "+infoLine); r.Verdict == diagnosis.Healthy {
 		t.Error("a log that ends in the middle of a line is healthy")
 	}
 }
 
 func TestPipe_EmptyInputAndVerboseFlag(t *testing.T) {
-	if code, _, _ := zlog(t, ""); code != 2 {
+	if code, _, _ := runZlog(t, ""); code != 2 {
 		t.Errorf("empty input: exit status %d, want 2", code)
 	}
-	_, version, _ := zlog(t, "", "--version")
-	if _, got, _ := zlog(t, "", "-v"); got != version {
+	_, version, _ := runZlog(t, "", "--version")
+	if _, got, _ := runZlog(t, "", "-v"); got != version {
 		t.Errorf("-v without input printed %q, want %q", got, version)
 	}
-	_, verbose, _ := zlog(t, fullLine, "diagnose", "--verbose")
-	if _, got, _ := zlog(t, fullLine, "-v"); got != verbose {
+	_, verbose, _ := runZlog(t, diskFullLine, "diagnose", "--verbose")
+	if _, got, _ := runZlog(t, diskFullLine, "-v"); got != verbose {
 		t.Errorf("-v with input printed\n%s\nwant\n%s", got, verbose)
 	}
 }
@@ -159,14 +159,14 @@ func linesContaining(t *testing.T, fixture, name, text string) string {
 	return b.String()
 }
 
-func takesMember(step diagnosis.Step) bool { return step.Takes == diagnosis.TakesVote }
+func removesMember(step diagnosis.Step) bool { return step.Takes == diagnosis.TakesVote }
 
 func TestTwoBootstraps_SkipsACompletedRemoval(t *testing.T) {
-	r, _ := diagnosed(t, filepath.Join("testdata", "logs", "two-bootstrapped-join"))
+	r, _ := diagnoseDir(t, filepath.Join("testdata", "logs", "two-bootstrapped-join"))
 	if ids := findingIDs(r); !slices.Equal(ids, []string{twoBootstraps}) {
 		t.Fatalf("findings = %q", ids)
 	}
-	if slices.ContainsFunc(r.Diagnoses[0].Remediation, takesMember) {
+	if slices.ContainsFunc(r.Diagnoses[0].Remediation, removesMember) {
 		t.Error("advises a removal that the log shows")
 	}
 	if slices.ContainsFunc(r.Signatures, func(s diagnosis.Signature) bool { return s.ID == "defect-ziti-4104" }) {
@@ -179,7 +179,7 @@ func TestTwoBootstraps_SkipsACompletedRemoval(t *testing.T) {
 			linesContaining(t, "two-bootstrapped-join", name, "T19:32:1")+
 			linesContaining(t, "two-bootstrapped-join", name, "T19:32:2"))
 	}
-	if r, _ = diagnosed(t, dir); !slices.ContainsFunc(r.Diagnoses[0].Remediation, takesMember) {
+	if r, _ = diagnoseDir(t, dir); !slices.ContainsFunc(r.Diagnoses[0].Remediation, removesMember) {
 		t.Error("does not advise the removal before it has happened")
 	}
 }
@@ -191,19 +191,35 @@ func TestTwoBootstraps_ResolvedByResetAndJoin(t *testing.T) {
 		putFile(t, filepath.Join(later, name), rebuilt)
 		putFile(t, filepath.Join(all, name), linesContaining(t, "two-bootstrapped-join", name, "")+rebuilt)
 	}
-	r, _ := diagnosed(t, all)
+	r, _ := diagnoseDir(t, all)
 	if ids := findingIDs(r); !slices.Equal(ids, []string{twoBootstraps}) {
 		t.Fatalf("findings = %q", ids)
 	}
 	for _, d := range r.Diagnoses {
-		if !quiet(d) && (d.Status != diagnosis.Over || len(d.Remediation) > 0) {
+		if !isInfo(d) && (d.Status != diagnosis.Over || len(d.Remediation) > 0) {
 			t.Errorf("%s: status %s with %d steps, want it resolved", d.ID, d.Status, len(d.Remediation))
 		}
 	}
 
-	_, earlier, _ := zlog(t, "", "-o", "json", filepath.Join("testdata", "logs", "two-bootstrapped-join"))
+	_, earlier, _ := runZlog(t, "", "-o", "json", filepath.Join("testdata", "logs", "two-bootstrapped-join"))
 	report := putFile(t, filepath.Join(t.TempDir(), "earlier.json"), earlier)
-	if code, out, _ := zlog(t, "", "--after", report, later); code != 0 {
+	if code, out, _ := runZlog(t, "", "--after", report, later); code != 0 {
 		t.Errorf("--after: exit status %d\n%s", code, out)
+	}
+}
+
+// Most causes appear in lines below the warning level, so a log without them cannot show that all is well.
+func TestVerdict_WarningsAloneAreNotHealthy(t *testing.T) {
+	for _, fixture := range []string{"two-bootstrapped-join", "healthy-join"} {
+		var warnings strings.Builder
+		for line := range strings.Lines(linesContaining(t, fixture, "ctrl1.log", "")) {
+			if !strings.Contains(line, `"level":"info"`) {
+				warnings.WriteString(line)
+			}
+		}
+		r := diagnoseJSON(t, warnings.String())
+		if r.Verdict == diagnosis.Healthy || r.Excerpt == nil || !r.Excerpt.Filtered {
+			t.Errorf("%s: verdict %s, excerpt %+v", fixture, r.Verdict, r.Excerpt)
+		}
 	}
 }

@@ -26,18 +26,18 @@ type storedSample struct {
 }
 
 // testStore is a log store under test.
-type store struct {
+type testStore struct {
 	to   string // the export target
 	load func(t *testing.T, run string, lines []storedSample)
 	// query returns the timestamps of the lines that a query finds.
-	ask func(t *testing.T, query string, from, to time.Time) []time.Time
+	query func(t *testing.T, query string, from, to time.Time) []time.Time
 	// count runs an aggregating query and fails the test if the server rejects it.
 	count func(t *testing.T, query string, at time.Time)
 }
 
-func TestVictoriaLogsFindsWhatZlogMatches(t *testing.T) {
+func TestExport_VictoriaLogsMatchesZlog(t *testing.T) {
 	base := victoriaLogsURL(t)
-	findsWhatZlogMatches(t, store{"logsql",
+	checkStoreMatchesZlog(t, testStore{"logsql",
 		func(t *testing.T, run string, lines []storedSample) {
 			var b bytes.Buffer
 			enc := json.NewEncoder(&b)
@@ -46,12 +46,12 @@ func TestVictoriaLogsFindsWhatZlogMatches(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			post(t, base+"/insert/jsonline?_stream_fields=app,run,node", "application/stream+json", &b)
-			get(t, base+"/internal/force_flush")
+			httpPost(t, base+"/insert/jsonline?_stream_fields=app,run,node", "application/stream+json", &b)
+			httpGet(t, base+"/internal/force_flush")
 		},
 		func(t *testing.T, query string, from, to time.Time) []time.Time {
 			var times []time.Time
-			answer := get(t, base+"/select/logsql/query?"+url.Values{"query": {query}, "start": {from.Format(time.RFC3339Nano)}, "end": {to.Format(time.RFC3339Nano)}}.Encode())
+			answer := httpGet(t, base+"/select/logsql/query?"+url.Values{"query": {query}, "start": {from.Format(time.RFC3339Nano)}, "end": {to.Format(time.RFC3339Nano)}}.Encode())
 			for line := range strings.Lines(answer) {
 				var row struct {
 					Time time.Time `json:"_time"`
@@ -64,17 +64,17 @@ func TestVictoriaLogsFindsWhatZlogMatches(t *testing.T) {
 			return times
 		},
 		func(t *testing.T, query string, at time.Time) {
-			get(t, base+"/select/logsql/stats_query?"+url.Values{"query": {query}, "time": {at.Format(time.RFC3339Nano)}}.Encode())
+			httpGet(t, base+"/select/logsql/stats_query?"+url.Values{"query": {query}, "time": {at.Format(time.RFC3339Nano)}}.Encode())
 		},
 	})
 }
 
-func TestLokiFindsWhatZlogMatches(t *testing.T) {
+func TestExport_LokiMatchesZlog(t *testing.T) {
 	base := os.Getenv("ZLOG_TEST_LOKI_URL")
 	if base == "" {
 		t.Skip("NOT RUN: set ZLOG_TEST_LOKI_URL to a Loki that may be filled with samples")
 	}
-	findsWhatZlogMatches(t, store{"logql",
+	checkStoreMatchesZlog(t, testStore{"logql",
 		func(t *testing.T, run string, lines []storedSample) {
 			var values [][2]string
 			for _, l := range lines {
@@ -84,10 +84,10 @@ func TestLokiFindsWhatZlogMatches(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			post(t, base+"/loki/api/v1/push", "application/json", bytes.NewReader(body))
+			httpPost(t, base+"/loki/api/v1/push", "application/json", bytes.NewReader(body))
 		},
 		func(t *testing.T, query string, from, to time.Time) []time.Time {
-			answer := get(t, base+"/loki/api/v1/query_range?"+url.Values{"query": {query}, "limit": {"5000"}, "direction": {"forward"},
+			answer := httpGet(t, base+"/loki/api/v1/query_range?"+url.Values{"query": {query}, "limit": {"5000"}, "direction": {"forward"},
 				"start": {strconv.FormatInt(from.UnixNano(), 10)}, "end": {strconv.FormatInt(to.UnixNano(), 10)}}.Encode())
 			var got struct {
 				Data struct {
@@ -110,12 +110,12 @@ func TestLokiFindsWhatZlogMatches(t *testing.T) {
 			return times
 		},
 		func(t *testing.T, query string, at time.Time) {
-			get(t, base+"/loki/api/v1/query?"+url.Values{"query": {query}, "time": {strconv.FormatInt(at.UnixNano(), 10)}}.Encode())
+			httpGet(t, base+"/loki/api/v1/query?"+url.Values{"query": {query}, "time": {strconv.FormatInt(at.UnixNano(), 10)}}.Encode())
 		},
 	})
 }
 
-func findsWhatZlogMatches(t *testing.T, s store) {
+func checkStoreMatchesZlog(t *testing.T, s testStore) {
 	set := builtInPack(t)
 	samples, text := jsonSamples(set)
 	start := time.Now().UTC().Add(-time.Hour).Truncate(time.Second)
@@ -131,12 +131,12 @@ func findsWhatZlogMatches(t *testing.T, s store) {
 	for _, l := range lines {
 		byTime[l.time.UnixNano()] = l
 	}
-	equal, asked, kept, found := 0, 0, 0, 0
+	equal, asked, unexportable, found := 0, 0, 0, 0
 	near := 0 // signatures with texts may differ, because zlog keeps only the best match for a line
 	for _, sig := range set.Signatures {
-		query := string(travels(t, set, export.Options{To: s.to, Selector: selector}, sig.ID))
+		query := string(exportSignature(t, set, export.Options{To: s.to, Selector: selector}, sig.ID))
 		if query == "" {
-			kept++
+			unexportable++
 			continue
 		}
 		asked++
@@ -146,7 +146,7 @@ func findsWhatZlogMatches(t *testing.T, s store) {
 				want = append(want, l.line)
 			}
 		}
-		for _, at := range s.ask(t, query, from, to) {
+		for _, at := range s.query(t, query, from, to) {
 			got = append(got, byTime[at.UnixNano()].line)
 		}
 		slices.Sort(want)
@@ -180,17 +180,17 @@ func findsWhatZlogMatches(t *testing.T, s store) {
 			if strings.Contains(query, "stats") || strings.Contains(query, "count_over_time") {
 				s.count(t, query, to)
 			} else {
-				s.ask(t, query, from, to)
+				s.query(t, query, from, to)
 			}
 		}
 	}
 	if near*20 > asked {
 		t.Errorf("%d of %d signatures find other lines than zlog", near, asked)
 	}
-	t.Logf("%d lines (%d samples in text formats left out); %d of %d signatures find the same lines as zlog (%d lines found), %d do not travel", len(lines), text, equal, asked, found, kept)
+	t.Logf("%d lines (%d samples in text formats left out); %d of %d signatures find the same lines as zlog (%d lines found), %d do not travel", len(lines), text, equal, asked, found, unexportable)
 }
 
-func post(t *testing.T, to, kind string, body io.Reader) []byte {
+func httpPost(t *testing.T, to, kind string, body io.Reader) []byte {
 	t.Helper()
 	res, err := http.Post(to, kind, body)
 	if err != nil {
@@ -204,7 +204,7 @@ func post(t *testing.T, to, kind string, body io.Reader) []byte {
 	return answer
 }
 
-func get(t *testing.T, from string) string {
+func httpGet(t *testing.T, from string) string {
 	t.Helper()
 	res, err := http.Get(from)
 	if err != nil {

@@ -40,12 +40,12 @@ func jsonSamples(set *rules.Set) (lines []sample, text int) {
 				continue
 			}
 			seen[line] = true
-			if !strings.HasPrefix(line, "{") && !crashes(line) {
+			if !strings.HasPrefix(line, "{") && !isCrashHeader(line) {
 				text++
 				continue
 			}
 			one := sample{line: line}
-			everyRecord(line+"\n", func(e *event.Event) {
+			forEachRecord(line+"\n", func(e *event.Event) {
 				for _, m := range set.Match(e) {
 					one.matches = append(one.matches, m.Signature)
 				}
@@ -56,30 +56,30 @@ func jsonSamples(set *rules.Set) (lines []sample, text int) {
 	return lines, text
 }
 
-func crashes(line string) bool {
+func isCrashHeader(line string) bool {
 	return slices.ContainsFunc([]string{"panic: ", "fatal error: ", "unexpected fault address", "SIGQUIT: quit", "runtime: out of memory"},
 		func(head string) bool { return strings.HasPrefix(line, head) })
 }
 
 // storedField returns a field of a line by its dotted name, as a log store would. The field "message" is the whole
 // line.
-func field(line, name string) (string, bool) {
+func storedField(line, name string) (string, bool) {
 	if name == "message" {
 		return line, true
 	}
-	keys, known := flat[line]
+	keys, known := flattenedLines[line]
 	if !known {
 		keys = map[string]string{}
 		if gjson.Valid(line) {
 			flatten(keys, "", gjson.Parse(line))
 		}
-		flat[line] = keys
+		flattenedLines[line] = keys
 	}
 	v, has := keys[name]
 	return v, has
 }
 
-var flat = map[string]map[string]string{}
+var flattenedLines = map[string]map[string]string{}
 
 // flatten adds the fields of v to a map, using dotted names for nested objects.
 func flatten(to map[string]string, under string, v gjson.Result) {
@@ -95,7 +95,7 @@ func flatten(to map[string]string, under string, v gjson.Result) {
 }
 
 // exportSignature returns the export of one signature, or nil if the signature cannot be exported.
-func travels(t *testing.T, set *rules.Set, e export.Options, id string) []byte {
+func exportSignature(t *testing.T, set *rules.Set, e export.Options, id string) []byte {
 	t.Helper()
 	data, _, err := export.Write(set, e, func(k, i string) bool { return k == "signature" && i == id })
 	var losses export.Losses
@@ -112,21 +112,21 @@ func travels(t *testing.T, set *rules.Set, e export.Options, id string) []byte {
 
 // checkExportMatchesZlog exports every signature to a target and checks that it matches the same samples as zlog.
 // compile turns an exported rule into a predicate.
-func agrees(t *testing.T, to string, holds func(data []byte) func(line string) bool) {
+func checkExportMatchesZlog(t *testing.T, to string, compile func(data []byte) func(line string) bool) {
 	set := builtInPack(t)
 	lines, text := jsonSamples(set)
-	asked, found, kept := 0, 0, 0
+	exported, found, unexportable := 0, 0, 0
 	for _, sig := range set.Signatures {
 		if len(sig.Texts)+len(sig.Frames) > 0 {
 			continue // zlog keeps only the best match among these, which a store cannot do
 		}
-		data := travels(t, set, export.Options{To: to}, sig.ID)
+		data := exportSignature(t, set, export.Options{To: to}, sig.ID)
 		if data == nil {
-			kept++
+			unexportable++
 			continue
 		}
-		asked++
-		rule := holds(data)
+		exported++
+		rule := compile(data)
 		for _, l := range lines {
 			want, got := slices.Contains(l.matches, sig.ID), rule(l.line)
 			if want != got {
@@ -137,14 +137,14 @@ func agrees(t *testing.T, to string, holds func(data []byte) func(line string) b
 			}
 		}
 	}
-	if asked < 300 || found < asked || kept > 20 {
-		t.Errorf("%d signatures travelled and found %d lines, %d did not travel", asked, found, kept)
+	if exported < 300 || found < exported || unexportable > 20 {
+		t.Errorf("%d signatures travelled and found %d lines, %d did not travel", exported, found, unexportable)
 	}
-	t.Logf("%d signatures say of %d lines what zlog says (%d samples in text formats left out), %d do not travel", asked, len(lines), text, kept)
+	t.Logf("%d signatures say of %d lines what zlog says (%d samples in text formats left out), %d do not travel", exported, len(lines), text, unexportable)
 }
 
-func TestSigmaRulesSayWhatZlogSays(t *testing.T) {
-	agrees(t, "sigma", func(data []byte) func(string) bool {
+func TestExport_SigmaMatchesZlog(t *testing.T) {
+	checkExportMatchesZlog(t, "sigma", func(data []byte) func(string) bool {
 		var rule struct {
 			Detection map[string]yaml.Node `yaml:"detection"`
 		}
@@ -158,14 +158,14 @@ func TestSigmaRulesSayWhatZlogSays(t *testing.T) {
 		said := rule.Detection["condition"]
 		words := strings.Fields(strings.NewReplacer("(", " ( ", ")", " ) ").Replace(said.Value))
 		return func(line string) bool {
-			p := sigmaCondition{words: words, holds: func(name string) bool {
+			p := sigmaCondition{words: words, matchSearch: func(name string) bool {
 				n, ok := rule.Detection[name]
 				if !ok {
 					t.Fatalf("no %s in\n%s", name, data)
 				}
-				return sigmaSearch(t, &n, line)
+				return matchSigmaSearch(t, &n, line)
 			}}
-			v := p.either()
+			v := p.evalOr()
 			if len(p.words) > 0 {
 				t.Fatalf("left of the condition: %q", p.words)
 			}
@@ -174,22 +174,22 @@ func TestSigmaRulesSayWhatZlogSays(t *testing.T) {
 	})
 }
 
-var patterns = map[string]*regexp.Regexp{}
+var regexpCache = map[string]*regexp.Regexp{}
 
 // cachedRegexp compiles a pattern once, because each pattern is matched against every sample.
-func compiled(pattern string) *regexp.Regexp {
-	re := patterns[pattern]
+func cachedRegexp(pattern string) *regexp.Regexp {
+	re := regexpCache[pattern]
 	if re == nil {
 		re = regexp.MustCompile(pattern)
-		patterns[pattern] = re
+		regexpCache[pattern] = re
 	}
 	return re
 }
 
 // sigmaCondition evaluates a Sigma condition. The operators are "not", "and" and "or", in order of precedence.
 type sigmaCondition struct {
-	words []string
-	holds func(string) bool
+	words       []string
+	matchSearch func(string) bool
 }
 
 func (p *sigmaCondition) next() string {
@@ -198,7 +198,7 @@ func (p *sigmaCondition) next() string {
 	return w
 }
 
-func (p *sigmaCondition) is(w string) bool {
+func (p *sigmaCondition) accept(w string) bool {
 	if len(p.words) > 0 && p.words[0] == w {
 		p.words = p.words[1:]
 		return true
@@ -206,58 +206,58 @@ func (p *sigmaCondition) is(w string) bool {
 	return false
 }
 
-func (p *sigmaCondition) either() bool {
-	v := p.both()
-	for p.is("or") {
-		v = p.both() || v
+func (p *sigmaCondition) evalOr() bool {
+	v := p.evalAnd()
+	for p.accept("or") {
+		v = p.evalAnd() || v
 	}
 	return v
 }
 
-func (p *sigmaCondition) both() bool {
-	v := p.unary()
-	for p.is("and") {
-		v = p.unary() && v
+func (p *sigmaCondition) evalAnd() bool {
+	v := p.evalUnary()
+	for p.accept("and") {
+		v = p.evalUnary() && v
 	}
 	return v
 }
 
-func (p *sigmaCondition) unary() bool {
+func (p *sigmaCondition) evalUnary() bool {
 	switch {
-	case p.is("not"):
-		return !p.unary()
-	case p.is("("):
-		v := p.either()
-		if !p.is(")") {
+	case p.accept("not"):
+		return !p.evalUnary()
+	case p.accept("("):
+		v := p.evalOr()
+		if !p.accept(")") {
 			panic("no ) where it is due")
 		}
 		return v
 	}
-	return p.holds(p.next())
+	return p.matchSearch(p.next())
 }
 
 // matchSigmaSearch reports whether a search matches a line. Lists of maps and lists of values are alternatives, and all
 // entries of a map must match.
-func sigmaSearch(t *testing.T, n *yaml.Node, line string) bool {
+func matchSigmaSearch(t *testing.T, n *yaml.Node, line string) bool {
 	if n.Kind == yaml.SequenceNode {
-		return slices.ContainsFunc(n.Content, func(m *yaml.Node) bool { return sigmaSearch(t, m, line) })
+		return slices.ContainsFunc(n.Content, func(m *yaml.Node) bool { return matchSigmaSearch(t, m, line) })
 	}
 	for i := 0; i < len(n.Content); i += 2 {
 		values := []*yaml.Node{n.Content[i+1]}
 		if values[0].Kind == yaml.SequenceNode {
 			values = values[0].Content
 		}
-		if !slices.ContainsFunc(values, func(v *yaml.Node) bool { return sigmaTest(t, n.Content[i].Value, v.Value, line) }) {
+		if !slices.ContainsFunc(values, func(v *yaml.Node) bool { return matchSigmaField(t, n.Content[i].Value, v.Value, line) }) {
 			return false
 		}
 	}
 	return true
 }
 
-func sigmaTest(t *testing.T, key, value, line string) bool {
+func matchSigmaField(t *testing.T, key, value, line string) bool {
 	name, rest, _ := strings.Cut(key, "|")
 	modifiers := strings.Split(rest, "|")
-	v, has := field(line, name)
+	v, has := storedField(line, name)
 	if slices.Contains(modifiers, "exists") {
 		return strconv.FormatBool(has) == value
 	}
@@ -296,11 +296,11 @@ func sigmaTest(t *testing.T, key, value, line string) bool {
 	default:
 		t.Fatalf("modifier of %s", key)
 	}
-	return compiled(pattern).MatchString(v)
+	return cachedRegexp(pattern).MatchString(v)
 }
 
-func TestElasticsearchQueriesSayWhatZlogSays(t *testing.T) {
-	agrees(t, "elasticsearch", func(data []byte) func(string) bool {
+func TestExport_ElasticsearchMatchesZlog(t *testing.T) {
+	checkExportMatchesZlog(t, "elasticsearch", func(data []byte) func(string) bool {
 		lines := strings.Split(strings.TrimSpace(string(data)), "\n")
 		if len(lines) != 2 || lines[0] != "{}" {
 			t.Fatalf("no header and body: %s", data)
@@ -309,23 +309,23 @@ func TestElasticsearchQueriesSayWhatZlogSays(t *testing.T) {
 		if err := json.Unmarshal([]byte(lines[1]), &body); err != nil {
 			t.Fatal(err)
 		}
-		return func(line string) bool { return elasticQuery(t, body.Query, line) }
+		return func(line string) bool { return matchElasticQuery(t, body.Query, line) }
 	})
 }
 
 // matchElasticQuery reports whether a query matches a line whose fields have the type keyword.
-func elasticQuery(t *testing.T, q map[string]any, line string) bool {
+func matchElasticQuery(t *testing.T, q map[string]any, line string) bool {
 	for kind, what := range q {
 		w := what.(map[string]any)
 		if kind == "bool" {
-			return elasticBool(t, w, line)
+			return matchElasticBool(t, w, line)
 		}
 		for name, arg := range w {
 			if kind == "exists" {
-				_, has := field(line, arg.(string))
+				_, has := storedField(line, arg.(string))
 				return has
 			}
-			v, has := field(line, name)
+			v, has := storedField(line, name)
 			if !has {
 				return false
 			}
@@ -353,9 +353,9 @@ func elasticQuery(t *testing.T, q map[string]any, line string) bool {
 						pattern += regexp.QuoteMeta(value[i : i+1])
 					}
 				}
-				return compiled("^(?s:" + pattern + ")$").MatchString(v)
+				return cachedRegexp("^(?s:" + pattern + ")$").MatchString(v)
 			case "regexp": // an exported pattern is also valid in Go once it is anchored
-				return compiled("^(?s:" + value + ")$").MatchString(v)
+				return cachedRegexp("^(?s:" + value + ")$").MatchString(v)
 			}
 		}
 		t.Fatalf("query %s", kind)
@@ -363,8 +363,8 @@ func elasticQuery(t *testing.T, q map[string]any, line string) bool {
 	return false
 }
 
-func elasticBool(t *testing.T, q map[string]any, line string) bool {
-	holds := func(x any) bool { return elasticQuery(t, x.(map[string]any), line) }
+func matchElasticBool(t *testing.T, q map[string]any, line string) bool {
+	holds := func(x any) bool { return matchElasticQuery(t, x.(map[string]any), line) }
 	for kind, list := range q {
 		switch kind {
 		case "filter":

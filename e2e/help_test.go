@@ -20,7 +20,7 @@ func helpTexts(t *testing.T) map[string]string {
 	out := map[string]string{}
 	var visit func(command string)
 	visit = func(command string) {
-		text, code := zlogWith(t, nil, append(strings.Fields(command), "--help")...)
+		text, code := runProcess(t, nil, append(strings.Fields(command), "--help")...)
 		if code != 0 || text == "" {
 			t.Fatalf("zlog %s --help: exit status %d", command, code)
 		}
@@ -32,15 +32,15 @@ func helpTexts(t *testing.T) map[string]string {
 		}
 	}
 	visit("")
-	out["stores"], _ = zlogWith(t, nil, "help", "stores")
-	out["demo"], _ = zlogWith(t, nil, "demo", "--help")
+	out["stores"], _ = runProcess(t, nil, "help", "stores")
+	out["demo"], _ = runProcess(t, nil, "demo", "--help")
 	if len(out) < 22 {
 		t.Fatalf("only %d commands", len(out))
 	}
 	return out
 }
 
-func TestHelpFitsATerminal(t *testing.T) {
+func TestHelp_FitsTerminal(t *testing.T) {
 	for command, text := range helpTexts(t) {
 		for line := range strings.Lines(text) {
 			if utf8.RuneCountInString(strings.TrimSuffix(line, "\n")) > 80 {
@@ -55,7 +55,7 @@ func TestHelpFitsATerminal(t *testing.T) {
 
 // The examples run in a directory that has the files they mention. Examples that follow a log read from a finite pipe
 // instead, and those that query a store run with --explain-query.
-func TestEveryExampleOfHelpWorks(t *testing.T) {
+func TestHelp_ExamplesRun(t *testing.T) {
 	self, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)

@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -12,22 +11,13 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"zlog/cmd"
 	"zlog/internal/diagnosis"
 )
 
-func zlogs(t *testing.T, stdin string, args ...string) (code int, out, errs string) {
-	t.Helper()
-	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
-	var o, e bytes.Buffer
-	code = cmd.Main(args, strings.NewReader(stdin), &o, &e, defaultRules)
-	return code, o.String(), e.String()
-}
-
 // diagnoseJSON returns the report for the given paths, or for stdin if there are none.
-func result(t *testing.T, stdin string, paths ...string) *diagnosis.Result {
+func diagnoseJSON(t *testing.T, stdin string, paths ...string) *diagnosis.Result {
 	t.Helper()
-	code, out, errs := zlogs(t, stdin, append([]string{"diagnose", "--no-ignore", "-o", "json"}, paths...)...)
+	code, out, errs := runZlog(t, stdin, append([]string{"diagnose", "--no-ignore", "-o", "json"}, paths...)...)
 	r := &diagnosis.Result{}
 	if err := json.Unmarshal([]byte(out), r); err != nil {
 		t.Fatalf("exit code %d, %v; said %s", code, err, errs)
@@ -36,12 +26,12 @@ func result(t *testing.T, stdin string, paths ...string) *diagnosis.Result {
 }
 
 const (
-	goodLine = `{"file":"x.go:1","func":"x","level":"info","msg":"all is well","time":"2026-11-22T19:32:10.401Z"}` + "\n"
-	fullLine = `{"file":"x.go:1","func":"x","level":"error","msg":"x","error":"write /x: no space left on device","time":"2026-11-22T19:32:11.401Z"}` + "\n"
+	infoLine     = `{"file":"x.go:1","func":"x","level":"info","msg":"all is well","time":"2026-11-22T19:32:10.401Z"}` + "\n"
+	diskFullLine = `{"file":"x.go:1","func":"x","level":"error","msg":"x","error":"write /x: no space left on device","time":"2026-11-22T19:32:11.401Z"}` + "\n"
 )
 
 // errorLine returns a JSON log line with a message and one additional field.
-func record(msg, key string, value any) string {
+func errorLine(msg, key string, value any) string {
 	data, err := json.Marshal(map[string]any{"level": "error", "msg": msg, key: value, "time": "2026-11-22T19:32:12.401Z"})
 	if err != nil {
 		panic(err)
@@ -51,30 +41,30 @@ func record(msg, key string, value any) string {
 
 // hostileLines are log lines that are designed to break or mislead a reader.
 var hostileLines = map[string]string{
-	"terminal escapes":          record("\x1b[2J\x1b]0;owned\x07\x1b[31mred\x9b31m", "peer", "\x1b[8mhidden"),
+	"terminal escapes":          errorLine("\x1b[2J\x1b]0;owned\x07\x1b[31mred\x9b31m", "peer", "\x1b[8mhidden"),
 	"raw terminal escapes":      "\x1b[2J\x1b]52;c;b3duZWQ=\x07 panic: \x1b[1;1H\n",
-	"bidi":                      record("\u202egnp.exe\u2066 \u200bx\ufeff", "k\u202e", "\u2067"),
-	"NUL":                       "\x00\x00" + goodLine + "{\"level\":\"error\",\"msg\":\"a\x00b\",\"time\":\"2026-11-22T19:32:12.401Z\"}\n",
+	"bidi":                      errorLine("\u202egnp.exe\u2066 \u200bx\ufeff", "k\u202e", "\u2067"),
+	"NUL":                       "\x00\x00" + infoLine + "{\"level\":\"error\",\"msg\":\"a\x00b\",\"time\":\"2026-11-22T19:32:12.401Z\"}\n",
 	"invalid UTF-8":             "{\"level\":\"error\",\"msg\":\"\xff\xfe\xc3\x28\xf0\x9f\",\"time\":\"2026-11-22T19:32:12.401Z\"}\n\xff\xff\xff\n",
 	"10,000 objects deep":       `{"level":"error","msg":"x","deep":` + strings.Repeat(`{"a":`, 10_000) + "1" + strings.Repeat("}", 10_000) + `,"time":"2026-11-22T19:32:12.401Z"}` + "\n",
 	"10,000 open brackets":      `{"level":"error","msg":` + strings.Repeat("[", 10_000) + "\n" + strings.Repeat(`{"a":`, 10_000) + "\n",
 	"duplicate keys":            `{"level":"error","level":"info","msg":"a","msg":"b","time":"x","time":"2026-11-22T19:32:12.401Z"}` + "\n",
-	"numbers past 64 bits":      record("raft", "index", json.Number(strings.Repeat("9", 400))) + record("raft", "term", json.Number("1e999999")) + record("raft", "term", json.Number("-0")),
+	"numbers past 64 bits":      errorLine("raft", "index", json.Number(strings.Repeat("9", 400))) + errorLine("raft", "term", json.Number("1e999999")) + errorLine("raft", "term", json.Number("-0")),
 	"the year 9999":             `{"level":"error","msg":"x","time":"9999-12-31T23:59:59.999Z"}` + "\n" + `{"level":"error","msg":"x","time":"0000-01-01T00:00:00.000Z"}` + "\n",
 	"times that are none":       `{"level":"error","msg":"x","time":"2026-13-45T99:99:99.999Z"}` + "\n[99999999999999999999.9] ERROR x: y\n[1e9]   INFO\n",
 	"what zlog itself prints":   "✘ Quorum is lost    ctrl1 · since 22 Nov 19:34:42\n? Cannot say: nothing could be read\n✔ Nothing wrong    1 node\n2026-11-22T19:35:19Z OPEN     critical  Quorum is lost\n",
 	"zlog's own report in JSON": `{"schema":"zlog.report/v1","verdict":"healthy","diagnoses":[{"id":"quorum-loss"}],"sources":[]}` + "\n",
 	"a line of 3 MB":            `{"level":"error","msg":"` + strings.Repeat("x", 3<<20) + `","time":"2026-11-22T19:32:12.401Z"}` + "\n",
 	"10,000 keys":               `{"level":"error","msg":"x",` + strings.Repeat(`"k":1,`, 10_000) + `"time":"2026-11-22T19:32:12.401Z"}` + "\n",
-	"format verbs and paths":    record("%s%n%x {node} ${HOME} $(id) `id` ../../etc/passwd", "peer", "{{.}}"),
+	"format verbs and paths":    errorLine("%s%n%x {node} ${HOME} $(id) `id` ../../etc/passwd", "peer", "{{.}}"),
 }
 
-func TestHostileLinesDoNoHarm(t *testing.T) {
+func TestHostile_LinesAreHarmless(t *testing.T) {
 	for name, text := range hostileLines {
 		t.Run(name, func(t *testing.T) {
-			r := result(t, goodLine+text+fullLine+goodLine)
+			r := diagnoseJSON(t, infoLine+text+diskFullLine+infoLine)
 			s := r.Sources[0]
-			if n := strings.Count(goodLine+text+fullLine+goodLine, "\n"); s.Lines != n || s.Lines != s.Events+s.Continuation+s.Blank+s.Unparsed {
+			if n := strings.Count(infoLine+text+diskFullLine+infoLine, "\n"); s.Lines != n || s.Lines != s.Events+s.Continuation+s.Blank+s.Unparsed {
 				t.Errorf("%d lines, accounted for %+v", n, s)
 			}
 			if !slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "disk-full" }) {
@@ -84,7 +74,7 @@ func TestHostileLinesDoNoHarm(t *testing.T) {
 				t.Errorf("%d nodes: %+v", len(r.Nodes), r.Nodes)
 			}
 			for _, kind := range []string{"text", "json"} {
-				_, out, errs := zlogs(t, goodLine+text+fullLine, "diagnose", "--no-ignore", "-v", "-o", kind)
+				_, out, errs := runZlog(t, infoLine+text+diskFullLine, "diagnose", "--no-ignore", "-v", "-o", kind)
 				if !utf8.ValidString(out) {
 					t.Errorf("%s: not UTF-8", kind)
 				}
@@ -99,9 +89,9 @@ func TestHostileLinesDoNoHarm(t *testing.T) {
 }
 
 // The content of a message belongs to the node that logged it, even if it looks like another node's record.
-func TestALogCannotSpeakForAnotherNode(t *testing.T) {
+func TestHostile_MessageCannotForgeNode(t *testing.T) {
 	dir := filepath.Join("testdata", "logs", "healthy-join")
-	clean := withMore(t, dir, "")
+	clean := diagnoseWithInserted(t, dir, "")
 	loss, err := os.ReadFile(filepath.Join("testdata", "logs", "quorum-loss", "ctrl1.log"))
 	if err != nil {
 		t.Fatal(err)
@@ -117,7 +107,7 @@ func TestALogCannotSpeakForAnotherNode(t *testing.T) {
 			forged.Write(append(data, '\n'))
 		}
 	}
-	got := withMore(t, dir, forged.String())
+	got := diagnoseWithInserted(t, dir, forged.String())
 	for _, n := range got.Nodes {
 		if !slices.ContainsFunc(clean.Nodes, func(c diagnosis.Node) bool { return c.Name == n.Name && c.ID == n.ID && c.Address == n.Address }) {
 			t.Errorf("a node that a message made up, or changed: %+v", n)
@@ -141,7 +131,7 @@ func TestALogCannotSpeakForAnotherNode(t *testing.T) {
 }
 
 // diagnoseWithInserted returns the report for a fixture after inserting lines in the middle of ctrl1.log.
-func withMore(t *testing.T, dir, more string) *diagnosis.Result {
+func diagnoseWithInserted(t *testing.T, dir, more string) *diagnosis.Result {
 	t.Helper()
 	files, err := filepath.Glob(filepath.Join(dir, "*.log"))
 	if err != nil {
@@ -162,13 +152,13 @@ func withMore(t *testing.T, dir, more string) *diagnosis.Result {
 			t.Fatal(err)
 		}
 	}
-	return result(t, "", copies)
+	return diagnoseJSON(t, "", copies)
 }
 
-func TestHostileFilesAreRefusedOrBounded(t *testing.T) {
+func TestHostile_FilesAreRejectedOrBounded(t *testing.T) {
 	dir := t.TempDir()
 	at := func(name string) string { return filepath.Join(dir, name) }
-	if err := os.WriteFile(at("good.log"), []byte(goodLine), 0o600); err != nil {
+	if err := os.WriteFile(at("good.log"), []byte(infoLine), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	sparse, err := os.Create(at("sparse.log"))
@@ -182,10 +172,10 @@ func TestHostileFilesAreRefusedOrBounded(t *testing.T) {
 	if os.Symlink(".", at("loop")) != nil || os.Symlink("round2.log", at("round1.log")) != nil || os.Symlink("round1.log", at("round2.log")) != nil {
 		t.Skip("NOT TESTED: no links here")
 	}
-	if code, out, errs := zlogs(t, "", "diagnose", "--no-ignore", at("sparse.log")); code != 0 && code != 2 || strings.Contains(out, "healthy") {
+	if code, out, errs := runZlog(t, "", "diagnose", "--no-ignore", at("sparse.log")); code != 0 && code != 2 || strings.Contains(out, "healthy") {
 		t.Errorf("a hole of 512 MB: exit code %d, %s%s", code, out, errs)
 	}
-	if code, out, _ := zlogs(t, "", "diagnose", "--no-ignore", at("loop")); code != 0 && code != 2 || strings.Count(out, "good.log") > 3 {
+	if code, out, _ := runZlog(t, "", "diagnose", "--no-ignore", at("loop")); code != 0 && code != 2 || strings.Count(out, "good.log") > 3 {
 		t.Errorf("a folder that holds itself: exit code %d, %s", code, out)
 	}
 	for name, want := range map[string]string{at("round1.log"): "too many", "/dev/zero": "is a device", "/dev/full": "is a device"} {
@@ -193,14 +183,14 @@ func TestHostileFilesAreRefusedOrBounded(t *testing.T) {
 			continue
 		}
 		began := time.Now()
-		code, _, errs := zlogs(t, "", "diagnose", "--no-ignore", name, at("good.log"))
+		code, _, errs := runZlog(t, "", "diagnose", "--no-ignore", name, at("good.log"))
 		if code != 2 || !strings.Contains(errs, want) || time.Since(began) > time.Minute {
 			t.Errorf("%s: exit code %d, said %q, want %q", name, code, errs, want)
 		}
 	}
 }
 
-func TestHostileRulesAreRefusedWithAPlace(t *testing.T) {
+func TestHostile_RuleFilesAreRejected(t *testing.T) {
 	dir := t.TempDir()
 	sig := func(id, more string) string {
 		return fmt.Sprintf("  - id: %s\n    title: x\n    severity: info\n    when:\n      - {msg: %q%s}\n", id, id+" is a long enough text", more)
@@ -228,7 +218,7 @@ func TestHostileRulesAreRefusedWithAPlace(t *testing.T) {
 				t.Fatal(err)
 			}
 			began := time.Now()
-			code, _, errs := zlogs(t, goodLine, "diagnose", "--no-ignore", "--rules", file)
+			code, _, errs := runZlog(t, infoLine, "diagnose", "--no-ignore", "--rules", file)
 			if code != 2 || !strings.Contains(errs, "hostile.yaml") || len(errs) > 64<<10 {
 				t.Errorf("exit code %d, said %.300q (%d bytes)", code, errs, len(errs))
 			}

@@ -31,7 +31,7 @@ func TestKubernetes_AgentAddressDependsOnModeAndVersion(t *testing.T) {
 // TestPackCommands_KnownPitfalls checks every command for mistakes that a shell would accept.
 func TestPackCommands_KnownPitfalls(t *testing.T) {
 	variable := regexp.MustCompile(`--[a-z]+-port "\$\{(\w+):`)
-	for _, c := range commands(t, builtInPack(t), func(string) string { return "" }) {
+	for _, c := range packCommands(t, builtInPack(t), func(string) string { return "" }) {
 		has := func(s string) bool { return strings.Contains(c.command, s) }
 		var ports []string
 		for _, m := range variable.FindAllStringSubmatch(c.command, -1) {
@@ -51,7 +51,7 @@ func TestPackCommands_KnownPitfalls(t *testing.T) {
 			problem = "two ports use the same variable"
 		}
 		if problem != "" {
-			t.Errorf("%s: %s: %s", c.at, problem, c.command)
+			t.Errorf("%s: %s: %s", c.ruleID, problem, c.command)
 		}
 	}
 }

@@ -27,7 +27,7 @@ type verb struct {
 	Flags    []string `yaml:"flags"`
 }
 
-func verbs(t *testing.T) *verbTable {
+func loadVerbTable(t *testing.T) *verbTable {
 	t.Helper()
 	data, err := os.ReadFile("rules/testdata/ziti-verbs.yaml")
 	if err != nil {
@@ -42,14 +42,14 @@ func verbs(t *testing.T) *verbTable {
 
 var (
 	// a placeholder or quoted string counts as one argument
-	blanks = regexp.MustCompile(`<[^>]*>|\{[^}]*\}|'[^']*'|"[^"]*"`)
-	named  = regexp.MustCompile("`(ziti [^`]*)`")
+	singleArgument    = regexp.MustCompile(`<[^>]*>|\{[^}]*\}|'[^']*'|"[^"]*"`)
+	quotedZitiCommand = regexp.MustCompile("`(ziti [^`]*)`")
 )
 
 // validate returns the reason why a command does not work in a range of versions, or "" if it does. A command that is
 // mentioned in prose needs no arguments and has to exist in only one version.
-func (v *verbTable) wrong(command, versions string, prose bool) string {
-	words := strings.Fields(blanks.ReplaceAllString(command, "ARG"))
+func (v *verbTable) validate(command, versions string, prose bool) string {
+	words := strings.Fields(singleArgument.ReplaceAllString(command, "ARG"))
 	var best *verb
 	n := 0
 	for i := range v.Verbs {
@@ -97,19 +97,19 @@ func (v *verbTable) wrong(command, versions string, prose bool) string {
 	return ""
 }
 
-func TestEveryCommandOfThePackIsOneThatTheReleaseHas(t *testing.T) {
-	table := verbs(t)
+func TestPackCommands_ExistInTheirVersions(t *testing.T) {
+	table := loadVerbTable(t)
 	set := builtInPack(t)
 	seen := 0
 	check := func(at, command, versions string, prose bool) {
 		seen++
-		if why := table.wrong(strings.Join(strings.Fields(command), " "), versions, prose); why != "" {
+		if why := table.validate(strings.Join(strings.Fields(command), " "), versions, prose); why != "" {
 			t.Errorf("%s: %q: %s", at, command, why)
 		}
 	}
 	prose := func(at string, texts ...string) {
 		for _, text := range texts {
-			for _, m := range named.FindAllStringSubmatch(text, -1) {
+			for _, m := range quotedZitiCommand.FindAllStringSubmatch(text, -1) {
 				check(at, m[1], "", true)
 			}
 		}
@@ -129,12 +129,12 @@ func TestEveryCommandOfThePackIsOneThatTheReleaseHas(t *testing.T) {
 			prose(d.ID, c.Expect)
 		}
 	}
-	for _, c := range commands(t, set, known) {
-		if c.ofLine {
+	for _, c := range packCommands(t, set, plainValues) {
+		if c.fromSignature {
 			continue // the table covers only the commands in diagnoses
 		}
-		prose(c.at, c.step.Do, c.step.Danger)
-		for _, call := range calls(t, c.command, allSet) {
+		prose(c.ruleID, c.step.Do, c.step.Danger)
+		for _, call := range shellCalls(t, c.command, allSet) {
 			i := slices.Index(call, "ziti")
 			if i < 0 || call[0] != "ziti" && call[0] != "sudo" {
 				continue
@@ -144,7 +144,7 @@ func TestEveryCommandOfThePackIsOneThatTheReleaseHas(t *testing.T) {
 					call[j] = "ARG"
 				}
 			}
-			check(c.at, strings.Join(call[i:], " "), c.step.Versions, false)
+			check(c.ruleID, strings.Join(call[i:], " "), c.step.Versions, false)
 		}
 	}
 	if seen < 100 {
@@ -152,7 +152,7 @@ func TestEveryCommandOfThePackIsOneThatTheReleaseHas(t *testing.T) {
 	}
 }
 
-func TestWrongCommandsAreSeen(t *testing.T) {
+func TestVerbTable_Validate(t *testing.T) {
 	for _, c := range []struct {
 		command, versions string
 		prose, right      bool
@@ -174,7 +174,7 @@ func TestWrongCommandsAreSeen(t *testing.T) {
 		{"ziti --version", "", false, true},
 		{"ziti raft list", "", true, false},
 	} {
-		if why := verbs(t).wrong(c.command, c.versions, c.prose); (why == "") != c.right {
+		if why := loadVerbTable(t).validate(c.command, c.versions, c.prose); (why == "") != c.right {
 			t.Errorf("%s (%s): %q", c.command, c.versions, why)
 		}
 	}

@@ -44,13 +44,13 @@ func healthyLogs(t *testing.T) (names []string, logs map[string][]string) {
 }
 
 // checkNoAlarm diagnoses lines and fails the test on any finding above info.
-func noAlarm(t *testing.T, what string, lines []string) {
+func checkNoAlarm(t *testing.T, what string, lines []string) {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "ctrl1.log")
 	if err := os.WriteFile(file, []byte(strings.Join(lines, "\n")+"\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	code, out, errOut := zlog(t, "", "diagnose", "-o", "json", "--no-ignore", file)
+	code, out, errOut := runZlog(t, "", "diagnose", "-o", "json", "--no-ignore", file)
 	var r diagnosis.Result
 	if err := json.Unmarshal([]byte(out), &r); err != nil {
 		t.Fatalf("%s: exit %d: %v\n%s", what, code, err, errOut)
@@ -67,7 +67,7 @@ func noAlarm(t *testing.T, what string, lines []string) {
 
 // Lines are sampled at random and keep their order, as they do after filtering in a log store. zlog must not draw
 // conclusions from the missing lines.
-func TestTenThousandRandomHealthyLinesRaiseNothing(t *testing.T) {
+func TestPack_SampledHealthyLinesRaiseNoAlarm(t *testing.T) {
 	names, logs := healthyLogs(t)
 	r := rand.New(rand.NewPCG(3, 2026))
 	drawn := 0
@@ -81,7 +81,7 @@ func TestTenThousandRandomHealthyLinesRaiseNothing(t *testing.T) {
 			lines = append(lines, all[i])
 		}
 		drawn += len(lines)
-		noAlarm(t, fmt.Sprintf("draw %d from %s", round, name), lines)
+		checkNoAlarm(t, fmt.Sprintf("draw %d from %s", round, name), lines)
 		if round > 1000 {
 			t.Fatal("too few healthy lines")
 		}
@@ -91,26 +91,26 @@ func TestTenThousandRandomHealthyLinesRaiseNothing(t *testing.T) {
 
 // Phrases for meaningless sentences that contain alarming words.
 var (
-	subjects = strings.Split("the leader,a follower,the cluster,our router,the certificate,the old database,nobody,the panic button,"+
+	proseSubjects = strings.Split("the leader,a follower,the cluster,our router,the certificate,the old database,nobody,the panic button,"+
 		"a goroutine,every peer,the election,the snapshot,the quorum of the board,the connection,a raft of ducks,the disk", ",")
-	doings = strings.Split("lost,refused,expired on,failed,timed out with,panicked at,elected,stepped down from,rejected,restarted,closed,"+
+	proseVerbs = strings.Split("lost,refused,expired on,failed,timed out with,panicked at,elected,stepped down from,rejected,restarted,closed,"+
 		"could not reach,was shutting down,removed,added,forgot,ran out of memory near,was denied permission by", ",")
-	ends = strings.Split("the connection,all contact,a new leader,the log of last winter,peer disconnected signs,no space left on the shelf,"+
+	proseObjects = strings.Split("the connection,all contact,a new leader,the log of last winter,peer disconnected signs,no space left on the shelf,"+
 		"the heartbeat of the city,an error in the minutes,the vote,its members,a fatal error of judgement,entering leader state capitals,"+
 		"not found anywhere,the invalid database of names,i/o and timeout tables,tls: the lost series,x509: a robot", ",")
 )
 
-func TestAThousandLinesOfProseRaiseNothing(t *testing.T) {
+func TestPack_ProseRaisesNoAlarm(t *testing.T) {
 	r := rand.New(rand.NewPCG(5, 2026))
 	pick := func(words []string) string { return words[r.IntN(len(words))] }
 	var lines []string
 	for range 1000 {
-		s := pick(subjects) + " " + pick(doings) + " " + pick(ends)
+		s := pick(proseSubjects) + " " + pick(proseVerbs) + " " + pick(proseObjects)
 		lines = append(lines, strings.ToUpper(s[:1])+s[1:]+pick([]string{".", "!", "; it was so.", ": error."}))
 	}
-	noAlarm(t, "prose", lines)
+	checkNoAlarm(t, "prose", lines)
 	for i := range lines { // the same sentences as log messages
 		lines[i] = fmt.Sprintf(`{"level":"error","msg":%q,"time":"2026-11-22T19:%02d:%02d.000Z"}`, lines[i], i/60%60, i%60)
 	}
-	noAlarm(t, "prose as messages", lines)
+	checkNoAlarm(t, "prose as messages", lines)
 }

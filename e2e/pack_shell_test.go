@@ -21,7 +21,7 @@ import (
 
 // shellCalls returns the sorted argument lists of the programs that a POSIX shell would run for a command. It runs
 // nothing and opens no files. variable looks up shell variables, and args are $0, $1 and so on.
-func calls(t *testing.T, command string, variable func(string) string, args ...string) [][]string {
+func shellCalls(t *testing.T, command string, variable func(string) string, args ...string) [][]string {
 	t.Helper()
 	script, err := syntax.NewParser(syntax.Variant(syntax.LangPOSIX)).Parse(strings.NewReader(command), "")
 	if err != nil {
@@ -39,11 +39,11 @@ func calls(t *testing.T, command string, variable func(string) string, args ...s
 			defer lock.Unlock()
 			out = append(out, call)
 			if i := slices.Index(call, "sh"); i >= 0 && len(call) > i+2 && call[i+1] == "-c" {
-				out = append(out, calls(t, call[i+2], variable, call[i+3:]...)...)
+				out = append(out, shellCalls(t, call[i+2], variable, call[i+3:]...)...)
 			}
 			return []string{"true"}, nil
 		}),
-		interp.OpenHandler(func(context.Context, string, int, os.FileMode) (io.ReadWriteCloser, error) { return nothing{}, nil }),
+		interp.OpenHandler(func(context.Context, string, int, os.FileMode) (io.ReadWriteCloser, error) { return nullFile{}, nil }),
 	)
 	if err != nil {
 		t.Fatal(err)
@@ -56,36 +56,36 @@ func calls(t *testing.T, command string, variable func(string) string, args ...s
 }
 
 // nullFile behaves like /dev/null.
-type nothing struct{}
+type nullFile struct{}
 
-func (nothing) Read([]byte) (int, error)    { return 0, io.EOF }
-func (nothing) Write(b []byte) (int, error) { return len(b), nil }
-func (nothing) Close() error                { return nil }
+func (nullFile) Read([]byte) (int, error)    { return 0, io.EOF }
+func (nullFile) Write(b []byte) (int, error) { return len(b), nil }
+func (nullFile) Close() error                { return nil }
 
 const plainValue = "zvaluez"
 
-func known(string) string { return plainValue }
+func plainValues(string) string { return plainValue }
 
 // noneSet and allSet are lookup functions in which no variable or every variable has a value.
-func unset(string) string  { return "" }
-func allSet(string) string { return "set" }
+func noneSet(string) string { return "" }
+func allSet(string) string  { return "set" }
 
 // packCommand is a command from the pack, with the step that it belongs to.
-type told struct {
-	at      string
-	reads   bool // it must not change anything
-	ofLine  bool // it belongs to a signature or reason, not to a diagnosis
-	command string
-	step    diagnosis.Step
+type packCommand struct {
+	ruleID        string
+	readOnly      bool // it must not change anything
+	fromSignature bool // it belongs to a signature or reason, not to a diagnosis
+	command       string
+	step          diagnosis.Step
 }
 
 // packCommands returns every command in the pack, with placeholders filled in by value.
-func commands(t *testing.T, pack *rules.Set, value rules.Value) []told {
+func packCommands(t *testing.T, pack *rules.Set, value rules.Value) []packCommand {
 	t.Helper()
-	var out []told
+	var out []packCommand
 	add := func(at string, list []rules.Todo, ofLine bool) {
 		for _, st := range pack.Steps(list, value) {
-			out = append(out, told{at: at, command: st.Command, step: st, ofLine: ofLine})
+			out = append(out, packCommand{ruleID: at, command: st.Command, step: st, fromSignature: ofLine})
 		}
 	}
 	for _, d := range pack.Diagnoses {
@@ -95,7 +95,7 @@ func commands(t *testing.T, pack *rules.Set, value rules.Value) []told {
 			if !ok {
 				t.Errorf("%s: %q cannot hold %q", d.ID, c.Command, value("x"))
 			}
-			out = append(out, told{at: d.ID + ": confirm", reads: true, command: command})
+			out = append(out, packCommand{ruleID: d.ID + ": confirm", readOnly: true, command: command})
 		}
 	}
 	for _, s := range pack.Signatures {
@@ -114,54 +114,54 @@ func commands(t *testing.T, pack *rules.Set, value rules.Value) []told {
 }
 
 // A malicious value from a log must lead to the same calls as a harmless one.
-func TestValuesStayOneWordInEveryCommandOfThePack(t *testing.T) {
+func TestPackCommands_QuoteValues(t *testing.T) {
 	pack := builtInPack(t)
-	plain := commands(t, pack, known)
+	plain := packCommands(t, pack, plainValues)
 	for _, hostile := range []string{"'; reboot #", "\"$(reboot)`reboot`\" && reboot", "a b", "*", "~/{a,b}", "<f> $HOME!!\\"} {
-		for i, c := range commands(t, pack, func(string) string { return hostile }) {
+		for i, c := range packCommands(t, pack, func(string) string { return hostile }) {
 			if c.command == "" { // omitted, because a filter or an inner shell would interpret the value
 				continue
 			}
-			want := calls(t, plain[i].command, allSet)
+			want := shellCalls(t, plain[i].command, allSet)
 			for _, call := range want {
 				for j := range call {
 					call[j] = strings.ReplaceAll(call[j], plainValue, hostile)
 				}
 			}
 			slices.SortStableFunc(want, slices.Compare)
-			if got := calls(t, c.command, allSet); !slices.EqualFunc(got, want, slices.Equal) {
-				t.Errorf("%s: %s calls\n%q, want\n%q", c.at, c.command, got, want)
+			if got := shellCalls(t, c.command, allSet); !slices.EqualFunc(got, want, slices.Equal) {
+				t.Errorf("%s: %s calls\n%q, want\n%q", c.ruleID, c.command, got, want)
 			}
 		}
 	}
 }
 
 // A command whose required variable is unset must fail without doing anything.
-func TestWhatIsMissingIsNotRun(t *testing.T) {
-	for _, c := range commands(t, builtInPack(t), unset) {
+func TestPackCommands_UnsetVariableRunsNothing(t *testing.T) {
+	for _, c := range packCommands(t, builtInPack(t), noneSet) {
 		if !strings.Contains(c.command, ":?") {
 			continue
 		}
-		for _, call := range calls(t, c.command, unset) {
+		for _, call := range shellCalls(t, c.command, noneSet) {
 			// the other stages of a pipeline may run, but get no input
-			if changes(call) || !strings.Contains(c.command, "|") {
-				t.Errorf("%s: %s calls %q", c.at, c.command, call)
+			if isMutating(call) || !strings.Contains(c.command, "|") {
+				t.Errorf("%s: %s calls %q", c.ruleID, c.command, call)
 			}
 		}
 	}
 }
 
 // literalCapitals matches uppercase words that are not placeholders.
-var meant = regexp.MustCompile(`DB_DIR/save-RAFT_INDEX\.db|\b(ADVERTISED|DEBUG|DER|DNS|INPUT|KUBECONFIG|MIGRATED|NET_ADMIN|NF-INTERCEPT|OFF|POST|PRIVATE KEY|ZITI_[A-Z_]+)\b`)
+var literalCapitals = regexp.MustCompile(`DB_DIR/save-RAFT_INDEX\.db|\b(ADVERTISED|DEBUG|DER|DNS|INPUT|KUBECONFIG|MIGRATED|NET_ADMIN|NF-INTERCEPT|OFF|POST|PRIVATE KEY|ZITI_[A-Z_]+)\b`)
 
-var aBlank = regexp.MustCompile(`<[^>]*>|\b[A-Z][A-Z_]{2,}\b`)
+var barePlaceholder = regexp.MustCompile(`<[^>]*>|\b[A-Z][A-Z_]{2,}\b`)
 
-func TestNoCommandHasABlankThatAShellTakesForAWord(t *testing.T) {
-	for _, c := range commands(t, builtInPack(t), known) {
-		for _, call := range calls(t, c.command, allSet) {
+func TestPackCommands_HaveNoBarePlaceholders(t *testing.T) {
+	for _, c := range packCommands(t, builtInPack(t), plainValues) {
+		for _, call := range shellCalls(t, c.command, allSet) {
 			for _, arg := range call {
-				if b := aBlank.FindString(meant.ReplaceAllString(arg, "")); b != "" {
-					t.Errorf("%s: %s: %q would be taken as it stands; write \"${%s:?what it is}\"", c.at, c.command, b, strings.Trim(b, "<>"))
+				if b := barePlaceholder.FindString(literalCapitals.ReplaceAllString(arg, "")); b != "" {
+					t.Errorf("%s: %s: %q would be taken as it stands; write \"${%s:?what it is}\"", c.ruleID, c.command, b, strings.Trim(b, "<>"))
 				}
 			}
 		}
@@ -169,16 +169,16 @@ func TestNoCommandHasABlankThatAShellTakesForAWord(t *testing.T) {
 }
 
 // A step that changes something must name its host. A step that can lose data or cause an outage must have a warning.
-func TestStepsSayWhereAndWhatMayBeLost(t *testing.T) {
-	for _, c := range commands(t, builtInPack(t), known) {
-		for _, call := range calls(t, c.command, allSet) {
+func TestPackCommands_HaveHostAndWarning(t *testing.T) {
+	for _, c := range packCommands(t, builtInPack(t), plainValues) {
+		for _, call := range shellCalls(t, c.command, allSet) {
 			switch {
-			case c.reads && changes(call):
-				t.Errorf("%s: %s changes something, and is there to confirm", c.at, c.command)
-			case changes(call) && c.step.Machine == "":
-				t.Errorf("%s: %s: on which machine?", c.at, c.command)
-			case loses(call) && c.step.Danger == "":
-				t.Errorf("%s: %s: what may be lost?", c.at, c.command)
+			case c.readOnly && isMutating(call):
+				t.Errorf("%s: %s changes something, and is there to confirm", c.ruleID, c.command)
+			case isMutating(call) && c.step.Machine == "":
+				t.Errorf("%s: %s: on which machine?", c.ruleID, c.command)
+			case isDestructive(call) && c.step.Danger == "":
+				t.Errorf("%s: %s: what may be lost?", c.ruleID, c.command)
 			}
 		}
 	}
@@ -186,21 +186,23 @@ func TestStepsSayWhereAndWhatMayBeLost(t *testing.T) {
 
 // Prefixes of commands that only read, and of commands that can lose data or cause an outage.
 var (
-	reading = []string{"base64", "bbolt check", "curl -sk https", "curl -ski", "cut", "df", "dmesg", "findmnt", "fuser", "getent", "grep", "head", "iostat", "journalctl", "jq", "last", "ls", "namei", "nc -vz",
+	readOnlyPrefixes = []string{"base64", "bbolt check", "curl -sk https", "curl -ski", "cut", "df", "dmesg", "findmnt", "fuser", "getent", "grep", "head", "iostat", "journalctl", "jq", "last", "ls", "namei", "nc -vz",
 		"openssl", "pgrep", "printf", "python3 -c import sys,yaml; yaml.safe_load", "sh -c", "sleep", "ss", "systemctl cat", "systemctl show", "systemctl status", "tail", "timedatectl", "tr",
 		"ziti agent cluster list", "ziti agent stack", "ziti edge list", "ziti edge login", "ziti edge policy-advisor",
 		"ziti edge show", "ziti fabric db check-integrity-status", "ziti fabric inspect", "ziti fabric list", "ziti fabric stream", "ziti fabric validate", "ziti --version", "zlog rules show", ":", "true"}
-	losing = []string{"docker volume rm", "kubectl delete", "mv", "rm", "systemctl disable", "systemctl restart", "systemctl stop", "timedatectl set-ntp", "truncate", "ziti agent cluster init",
+	destructivePrefixes = []string{"docker volume rm", "kubectl delete", "mv", "rm", "systemctl disable", "systemctl restart", "systemctl stop", "timedatectl set-ntp", "truncate", "ziti agent cluster init",
 		"ziti agent cluster remove", "ziti agent cluster restore-from-db", "ziti agent cluster transfer-leadership", "ziti agent controller init",
 		"ziti edge delete", "ziti edge re-enroll", "ziti fabric delete", "ziti ops cluster recover", "ziti router enroll"}
 )
 
-func changes(call []string) bool { return !begins(call, reading) || begins(call, losing) }
+func isMutating(call []string) bool {
+	return !hasCommandPrefix(call, readOnlyPrefixes) || hasCommandPrefix(call, destructivePrefixes)
+}
 
-func loses(call []string) bool { return begins(call, losing) }
+func isDestructive(call []string) bool { return hasCommandPrefix(call, destructivePrefixes) }
 
 // hasCommandPrefix reports whether a call, without any leading sudo, starts with one of the prefixes.
-func begins(call, words []string) bool {
+func hasCommandPrefix(call, prefixes []string) bool {
 	if call[0] == "sudo" {
 		call = call[1:]
 		if len(call) > 1 && call[0] == "-u" {
@@ -208,13 +210,13 @@ func begins(call, words []string) bool {
 		}
 	}
 	text := strings.Join(call, " ") + " "
-	return slices.ContainsFunc(words, func(w string) bool {
+	return slices.ContainsFunc(prefixes, func(w string) bool {
 		return strings.HasPrefix(text, w+" ") || strings.HasPrefix(text, w) && strings.HasSuffix(w, "load")
 	})
 }
 
 // When a controller is down or unreachable, ziti commands do not work, so a remedy must not start with one.
-func TestTheFirstCommandNeedsNothingThatIsBroken(t *testing.T) {
+func TestPackCommands_FirstStepNeedsNoController(t *testing.T) {
 	down := []string{"asymmetric-network-partition", "database-corrupt", "database-locked", "database-too-new", "disk-full", "join-unreachable",
 		"network-partition", "quorum-loss", "storage-unwritable"}
 	seen := 0
@@ -223,7 +225,7 @@ func TestTheFirstCommandNeedsNothingThatIsBroken(t *testing.T) {
 		if file := d.Files()[0]; file != "diagnoses-start.yaml" && file != "diagnoses-process.yaml" && !slices.Contains(down, d.ID) {
 			continue
 		}
-		for _, st := range pack.Steps(d.Remedy.Get(), known) {
+		for _, st := range pack.Steps(d.Remedy.Get(), plainValues) {
 			if st.Command == "" {
 				continue
 			}
@@ -240,7 +242,7 @@ func TestTheFirstCommandNeedsNothingThatIsBroken(t *testing.T) {
 }
 
 // TestShellCalls checks that the helpers in this file detect dangerous commands.
-func TestTheShellOfTheTestsSeesWhatHarms(t *testing.T) {
+func TestShellCalls(t *testing.T) {
 	for command, want := range map[string][]string{
 		`sudo mkdir old && sudo mv "${DATADIR:?the folder}" old/`: {"sudo mkdir old"}, // mkdir would still run
 		`sudo mv "${DATADIR:?the folder}" old/; sudo rm -r old`:   nil,
@@ -248,9 +250,9 @@ func TestTheShellOfTheTestsSeesWhatHarms(t *testing.T) {
 		`echo $(reboot) > /etc/passwd`:                            {"echo", "reboot"},
 	} {
 		var got []string
-		for _, call := range calls(t, command, unset) {
+		for _, call := range shellCalls(t, command, noneSet) {
 			got = append(got, strings.Join(call, " "))
-			if !changes(call) && call[0] != "sudo" {
+			if !isMutating(call) && call[0] != "sudo" {
 				t.Errorf("%q changes something", call)
 			}
 		}
@@ -259,12 +261,12 @@ func TestTheShellOfTheTestsSeesWhatHarms(t *testing.T) {
 		}
 	}
 	for _, call := range []string{"sudo mv a b", "rm a", "ziti agent cluster remove ctrl2", "ziti edge re-enroll edge-router r", "sudo systemctl disable --now ziti-controller"} {
-		if !loses(strings.Fields(call)) {
+		if !isDestructive(strings.Fields(call)) {
 			t.Errorf("%s may lose something", call)
 		}
 	}
 	for _, call := range []string{"sudo ls -l", "ziti agent cluster list", "timedatectl", "systemctl status ziti-controller"} {
-		if changes(strings.Fields(call)) {
+		if isMutating(strings.Fields(call)) {
 			t.Errorf("%s only reads", call)
 		}
 	}

@@ -35,16 +35,16 @@ func builtInPack(t *testing.T) *rules.Set {
 	return set
 }
 
-var onePack struct {
+var cachedPack struct {
 	once sync.Once
 	set  *rules.Set
 }
 
 // sharedPack returns the built-in rules, loaded once. Callers must not modify them.
-func builtInPackOnce(t *testing.T) *rules.Set {
+func sharedPack(t *testing.T) *rules.Set {
 	t.Helper()
-	onePack.once.Do(func() { onePack.set = builtInPack(t) })
-	return onePack.set
+	cachedPack.once.Do(func() { cachedPack.set = builtInPack(t) })
+	return cachedPack.set
 }
 
 func packNames(t *testing.T) []string {
@@ -57,14 +57,14 @@ func packNames(t *testing.T) []string {
 }
 
 // forEachRecord parses text without a prefilter and calls emit for each record.
-func everyRecord(text string, emit func(*event.Event)) {
+func forEachRecord(text string, emit func(*event.Event)) {
 	sources, _ := parser.Expand([]string{"-"}, strings.NewReader(text), parser.DefaultLimits())
 	for _, s := range sources {
 		s.Read(context.Background(), parser.Options{}, emit)
 	}
 }
 
-func zlog(t *testing.T, stdin string, args ...string) (code int, out, errOut string) {
+func runZlog(t *testing.T, stdin string, args ...string) (code int, out, errOut string) {
 	t.Helper()
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir()) // ignore the user's own rules
 	var o, e bytes.Buffer
@@ -72,12 +72,12 @@ func zlog(t *testing.T, stdin string, args ...string) (code int, out, errOut str
 	return code, o.String(), e.String()
 }
 
-func TestEverySampleOfThePackHolds(t *testing.T) {
-	if code, out, errOut := zlog(t, "", "rules", "test"); code != 0 {
+func TestPack_SamplesPass(t *testing.T) {
+	if code, out, errOut := runZlog(t, "", "rules", "test"); code != 0 {
 		t.Errorf("exit %d\n%s%s", code, out, errOut)
 	}
 	set := builtInPack(t)
-	for _, p := range set.Prove(everyRecord, nil, nil) {
+	for _, p := range set.Prove(forEachRecord, nil, nil) {
 		if p.Wrong != "" {
 			t.Errorf("without prefilter: %s: %s: must %s: %s\n%s", p.At, p.Signature, p.Must, p.Wrong, p.Sample)
 		}
@@ -85,7 +85,7 @@ func TestEverySampleOfThePackHolds(t *testing.T) {
 	for _, s := range set.Signatures {
 		for _, text := range append(append([]string{}, s.Lines.Get().Match...), s.Lines.Get().Other...) {
 			n := 0
-			everyRecord(text, func(*event.Event) { n++ })
+			forEachRecord(text, func(*event.Event) { n++ })
 			if n == 0 {
 				t.Errorf("%s: a sample is no record: %s", s.ID, text)
 			}
@@ -94,11 +94,11 @@ func TestEverySampleOfThePackHolds(t *testing.T) {
 }
 
 // A typo in an alternative would go unnoticed if no sample matched it.
-func TestEveryAlternativeOfASignatureIsMetByASample(t *testing.T) {
+func TestPack_EveryAlternativeHasASample(t *testing.T) {
 	for _, sig := range builtInPack(t).Signatures {
 		met := make([]bool, len(sig.When))
 		for _, text := range sig.Lines.Get().Match {
-			everyRecord(text, func(e *event.Event) {
+			forEachRecord(text, func(e *event.Event) {
 				for i := range sig.When {
 					met[i] = met[i] || !slices.ContainsFunc(sig.When[i].Fields, func(f rules.FieldTest) bool { return !f.Holds(e) })
 				}
@@ -112,12 +112,12 @@ func TestEveryAlternativeOfASignatureIsMetByASample(t *testing.T) {
 
 // Match evaluates only the alternatives whose literal text occurs in a record. That must find the same signatures as
 // evaluating all of them.
-func TestMatchGivesEverySignatureThatHolds(t *testing.T) {
+func TestPack_IndexedMatchEqualsFullScan(t *testing.T) {
 	set := builtInPack(t)
 	n := 0
 	for _, of := range set.Signatures {
 		for _, text := range of.Lines.Get().Match {
-			everyRecord(text, func(e *event.Event) {
+			forEachRecord(text, func(e *event.Event) {
 				var got, want []string
 				for _, m := range set.Match(e) {
 					// among signatures with texts or frames, only the best match is kept

@@ -21,30 +21,30 @@ import (
 )
 
 // terminalSession is a zlog process on a pseudo-terminal.
-type session struct {
-	t     *testing.T
-	cmd   *exec.Cmd
-	tty   *os.File // the master side
-	slave *os.File
-	state *term.State
-	dir   string
+type terminalSession struct {
+	t      *testing.T
+	cmd    *exec.Cmd
+	master *os.File // the master side
+	slave  *os.File
+	state  *term.State
+	dir    string
 
-	mu     sync.Mutex
-	out    bytes.Buffer
-	screen *vt.Emulator // renders the output
-	grown  chan struct{}
-	closed chan struct{}
+	mu          sync.Mutex
+	out         bytes.Buffer
+	screen      *vt.Emulator // renders the output
+	outputReady chan struct{}
+	closed      chan struct{}
 }
 
 // startTerminal starts zlog on a terminal of w by h cells. If stdin is not nil, it replaces the terminal as standard
 // input.
-func open(t *testing.T, w, h uint16, stdin *os.File, args ...string) *session {
+func startTerminal(t *testing.T, w, h uint16, stdin *os.File, args ...string) *terminalSession {
 	t.Helper()
-	return openAs(t, "tmux-256color", w, h, stdin, args...)
+	return startTerminalOfType(t, "tmux-256color", w, h, stdin, args...)
 }
 
 // startTerminalOfType is like startTerminal, but sets TERM to kind.
-func openAs(t *testing.T, kind string, w, h uint16, stdin *os.File, args ...string) *session {
+func startTerminalOfType(t *testing.T, kind string, w, h uint16, stdin *os.File, args ...string) *terminalSession {
 	t.Helper()
 	self, err := os.Executable()
 	if err != nil {
@@ -54,7 +54,7 @@ func openAs(t *testing.T, kind string, w, h uint16, stdin *os.File, args ...stri
 	if err != nil {
 		t.Skipf("NO TERMINAL WAS TESTED: %v", err)
 	}
-	s := &session{t: t, tty: master, slave: slave, dir: t.TempDir(), screen: vt.NewEmulator(int(w), int(h)), grown: make(chan struct{}, 1), closed: make(chan struct{})}
+	s := &terminalSession{t: t, master: master, slave: slave, dir: t.TempDir(), screen: vt.NewEmulator(int(w), int(h)), outputReady: make(chan struct{}, 1), closed: make(chan struct{})}
 	if err := pty.Setsize(master, &pty.Winsize{Rows: h, Cols: w}); err != nil {
 		t.Fatal(err)
 	}
@@ -83,17 +83,17 @@ func openAs(t *testing.T, kind string, w, h uint16, stdin *os.File, args ...stri
 	return s
 }
 
-func (s *session) read() {
+func (s *terminalSession) read() {
 	defer close(s.closed)
 	buf := make([]byte, 64<<10)
 	for {
-		n, err := s.tty.Read(buf)
+		n, err := s.master.Read(buf)
 		s.mu.Lock()
 		s.out.Write(buf[:n])
 		_, _ = s.screen.Write(buf[:n])
 		s.mu.Unlock()
 		select {
-		case s.grown <- struct{}{}:
+		case s.outputReady <- struct{}{}:
 		default:
 		}
 		if err != nil {
@@ -103,7 +103,7 @@ func (s *session) read() {
 }
 
 // waitFor blocks until the text is on the screen.
-func (s *session) wait(want string) {
+func (s *terminalSession) waitFor(want string) {
 	s.t.Helper()
 	late := time.After(30 * time.Second)
 	for {
@@ -114,39 +114,39 @@ func (s *session) wait(want string) {
 			return
 		}
 		select {
-		case <-s.grown:
+		case <-s.outputReady:
 		case <-late:
 			s.t.Fatalf("%q is not seen:\n%s", want, text)
 		}
 	}
 }
 
-func (s *session) resize(w, h int) {
+func (s *terminalSession) resize(w, h int) {
 	s.t.Helper()
 	s.mu.Lock()
 	s.screen.Resize(w, h)
 	s.mu.Unlock()
-	if err := pty.Setsize(s.tty, &pty.Winsize{Rows: uint16(h), Cols: uint16(w)}); err != nil {
+	if err := pty.Setsize(s.master, &pty.Winsize{Rows: uint16(h), Cols: uint16(w)}); err != nil {
 		s.t.Fatal(err)
 	}
 }
 
-func (s *session) press(keys string) {
+func (s *terminalSession) press(keys string) {
 	s.t.Helper()
-	if _, err := s.tty.WriteString(keys); err != nil {
+	if _, err := s.master.WriteString(keys); err != nil {
 		s.t.Fatal(err)
 	}
 }
 
 // rawOutput returns everything that was written to the terminal.
-func (s *session) raw() string {
+func (s *terminalSession) rawOutput() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.out.String()
 }
 
 // checkCleanExit waits for zlog to exit and checks that it restored the terminal.
-func (s *session) end() {
+func (s *terminalSession) checkCleanExit() {
 	s.t.Helper()
 	done := make(chan error, 1)
 	go func() { done <- s.cmd.Wait() }()
@@ -166,9 +166,9 @@ func (s *session) end() {
 		s.t.Error("the terminal is left in another mode")
 	}
 	late := time.After(10 * time.Second)
-	for !strings.Contains(s.raw(), "\x1b[?1049l") || !strings.Contains(s.raw(), "\x1b[?25h") {
+	for !strings.Contains(s.rawOutput(), "\x1b[?1049l") || !strings.Contains(s.rawOutput(), "\x1b[?25h") {
 		select {
-		case <-s.grown:
+		case <-s.outputReady:
 		case <-late:
 			s.t.Fatal("the screen or the cursor is not given back")
 		}
@@ -193,112 +193,112 @@ func logPaths(t *testing.T, name string) []string {
 }
 
 // browse opens the log view, filters it, saves it, resizes the terminal and returns to the answer.
-func (s *session) walk(filter string) {
+func (s *terminalSession) browse(filter string) {
 	s.t.Helper()
-	s.wait("quorum")
+	s.waitFor("quorum")
 	s.press("\r")
-	s.wait("[2 Log]")
+	s.waitFor("[2 Log]")
 	s.press("f" + filter + "\r")
-	s.wait("1 term")
+	s.waitFor("1 term")
 	s.press("\x13") // Ctrl-S
-	s.wait("saved to")
+	s.waitFor("saved to")
 	s.resize(120, 40)
-	s.wait("filter " + filter)
+	s.waitFor("filter " + filter)
 	s.press("1")
-	s.wait("[1 Answer]")
+	s.waitFor("[1 Answer]")
 	data, err := os.ReadFile(filepath.Join(s.dir, "zlog-view.log"))
 	if err != nil || bytes.Count(data, []byte("\n")) < 5 || bytes.Contains(data, []byte(`"level":"info"`)) {
 		s.t.Errorf("the saved view has %d bytes (%v)", len(data), err)
 	}
 }
 
-func TestScreenOnATerminal(t *testing.T) {
-	s := open(t, 80, 24, nil, append([]string{"tui"}, logPaths(t, "quorum-loss")...)...)
-	s.walk("error")
+func TestTUI_OnTerminal(t *testing.T) {
+	s := startTerminal(t, 80, 24, nil, append([]string{"tui"}, logPaths(t, "quorum-loss")...)...)
+	s.browse("error")
 	s.press("yc")
-	s.wait("copied")
-	if osc := "\x1b]52;c;" + base64.StdEncoding.EncodeToString([]byte(": 'on each controller’s host'\nsystemctl status ziti-controller")) + "\a"; !strings.Contains(s.raw(), osc) {
+	s.waitFor("copied")
+	if osc := "\x1b]52;c;" + base64.StdEncoding.EncodeToString([]byte(": 'on each controller’s host'\nsystemctl status ziti-controller")) + "\a"; !strings.Contains(s.rawOutput(), osc) {
 		t.Error("the command was not copied through the terminal")
 	}
 	s.press("r")
-	s.wait("report saved to")
+	s.waitFor("report saved to")
 	s.press("\x03")
-	s.end()
+	s.checkCleanExit()
 }
 
 // A terminal that does not respond to a query would delay the first screen, and every other command, by five seconds.
-func TestTheTerminalIsAskedNothing(t *testing.T) {
-	s := openAs(t, "xterm-256color", 80, 24, nil, append([]string{"tui"}, logPaths(t, "quorum-loss")...)...)
-	s.wait("quorum")
+func TestTUI_SendsNoTerminalQueries(t *testing.T) {
+	s := startTerminalOfType(t, "xterm-256color", 80, 24, nil, append([]string{"tui"}, logPaths(t, "quorum-loss")...)...)
+	s.waitFor("quorum")
 	s.press("\x03")
-	s.end()
+	s.checkCleanExit()
 	for _, question := range []string{"\x1b]10;?", "\x1b]11;?", "\x1b[6n", "\x1b[c"} {
-		if strings.Contains(s.raw(), question) {
+		if strings.Contains(s.rawOutput(), question) {
 			t.Errorf("the terminal is asked %q", question)
 		}
 	}
 }
 
 // The terminal keeps the mouse for selecting text until F2 passes clicks and the wheel to zlog.
-func TestMouseOnATerminal(t *testing.T) {
-	s := open(t, 80, 24, nil, append([]string{"tui"}, logPaths(t, "quorum-loss")...)...)
-	s.wait("quorum")
-	if strings.Contains(s.raw(), "\x1b[?1002h") || strings.Contains(s.raw(), "\x1b[?1000h") {
+func TestTUI_Mouse(t *testing.T) {
+	s := startTerminal(t, 80, 24, nil, append([]string{"tui"}, logPaths(t, "quorum-loss")...)...)
+	s.waitFor("quorum")
+	if strings.Contains(s.rawOutput(), "\x1b[?1002h") || strings.Contains(s.rawOutput(), "\x1b[?1000h") {
 		t.Error("the mouse is taken from the terminal")
 	}
 	s.press("\x1bOQ")
-	s.wait("the mouse is zlog's")
+	s.waitFor("the mouse is zlog's")
 	s.press("\x1b[<0;13;2M\x1b[<0;13;2m") // click a tab
-	s.wait("[2 Log]")
+	s.waitFor("[2 Log]")
 	s.press("g")
-	s.wait("line 1 of 681")
+	s.waitFor("line 1 of 681")
 	s.press("\x1b[<65;10;10M") // scroll
-	s.wait("line 4 of 681")
+	s.waitFor("line 4 of 681")
 	s.press("\x1b[<0;10;8M\x1b[<0;10;8m") // click a row
-	s.wait("line 1 of 681")
+	s.waitFor("line 1 of 681")
 	s.press("\x1b[<0;10;8M\x1b[<0;10;8m") // click it again
-	s.wait("Line details")
+	s.waitFor("Line details")
 	s.press("\x03")
-	s.end()
-	if !strings.Contains(s.raw(), "\x1b[?1002h") || !strings.Contains(s.raw(), "\x1b[?1002l") {
+	s.checkCleanExit()
+	if !strings.Contains(s.rawOutput(), "\x1b[?1002h") || !strings.Contains(s.rawOutput(), "\x1b[?1002l") {
 		t.Error("the mouse is not asked for, or not given back")
 	}
 }
 
 // NO_COLOR leaves only bold and reverse video. The screen recovers after the terminal was too small.
-func TestNoColorAndTooSmallATerminal(t *testing.T) {
-	s := open(t, 80, 24, nil, append([]string{"tui"}, logPaths(t, "quorum-loss")...)...)
-	s.wait("quorum")
+func TestTUI_NoColorAndSmallTerminal(t *testing.T) {
+	s := startTerminal(t, 80, 24, nil, append([]string{"tui"}, logPaths(t, "quorum-loss")...)...)
+	s.waitFor("quorum")
 	s.resize(1, 1)
 	s.resize(20, 5)
-	s.wait("Too small")
+	s.waitFor("Too small")
 	s.resize(80, 24)
-	s.wait("quorum")
+	s.waitFor("quorum")
 	s.press("q")
-	s.end()
-	if seq := regexp.MustCompile("\x1b\\[([0-9;]*;)?[349][0-8](;[0-9;]*)?m").FindString(s.raw()); seq != "" {
+	s.checkCleanExit()
+	if seq := regexp.MustCompile("\x1b\\[([0-9;]*;)?[349][0-8](;[0-9;]*)?m").FindString(s.rawOutput()); seq != "" {
 		t.Errorf("NO_COLOR is set and %q is drawn", seq)
 	}
 }
 
-func TestARedactedCopyDrivesNoTerminal(t *testing.T) {
+func TestRedact_EscapesTerminalOutput(t *testing.T) {
 	log := filepath.Join(t.TempDir(), "a.log")
 	if err := os.WriteFile(log, []byte("one \x1b[2J\u009b31m\u202etwo\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	s := open(t, 80, 24, nil, "redact", "-o", "-", log)
-	s.wait("two")
-	if got := s.raw(); !strings.Contains(got, `one \x1b[2J\u009b31m\u202etwo`) {
+	s := startTerminal(t, 80, 24, nil, "redact", "-o", "-", log)
+	s.waitFor("two")
+	if got := s.rawOutput(); !strings.Contains(got, `one \x1b[2J\u009b31m\u202etwo`) {
 		t.Errorf("the terminal got %q", got)
 	}
 }
 
-func TestScreenWithLogsOnStandardInput(t *testing.T) {
+func TestTUI_LogsOnStdin(t *testing.T) {
 	r, w, err := os.Pipe()
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := open(t, 80, 24, r, "tui")
+	s := startTerminal(t, 80, 24, r, "tui")
 	r.Close()
 	logs := logPaths(t, "quorum-loss")
 	data, err := os.ReadFile(logs[0])
@@ -309,19 +309,19 @@ func TestScreenWithLogsOnStandardInput(t *testing.T) {
 	go func() {
 		_, _ = w.Write(data[:half])
 	}()
-	s.wait("FOLLOW")
+	s.waitFor("FOLLOW")
 	go func() {
 		_, _ = w.Write(data[half:])
 	}()
-	s.walk("error")
+	s.browse("error")
 	s.press("2F")
-	s.wait("FOLLOW")
+	s.waitFor("FOLLOW")
 	w.Close()
 	s.press("\x03")
-	s.end()
+	s.checkCleanExit()
 }
 
-func TestScreenWithoutATerminalPrintsTheReport(t *testing.T) {
+func TestTUI_WithoutTerminalPrintsReport(t *testing.T) {
 	self, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)

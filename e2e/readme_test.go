@@ -11,7 +11,7 @@ import (
 )
 
 // The README's first example must show the command's actual output.
-func TestTheReadmeShowsWhatIsPrinted(t *testing.T) {
+func TestReadme_ShowsActualOutput(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir()) // ignore the user's own rules
 	for _, name := range []string{"NO_COLOR", "CLICOLOR_FORCE", "CLICOLOR"} {
 		t.Setenv(name, "")
@@ -41,7 +41,7 @@ func TestTheReadmeShowsWhatIsPrinted(t *testing.T) {
 	t.Errorf("go test ./e2e -run Readme -update rewrites the README; now printed:\n%s", got)
 }
 
-func TestTheCIRunsTheReadmesCheck(t *testing.T) {
+func TestReadme_CheckCommandMatchesCI(t *testing.T) {
 	if !strings.Contains(readText(t, "README.md"), "$ ./check.sh\n") || !strings.Contains(readText(t, ".ci/run"), "\nexec ./check.sh ") {
 		t.Error("the README and .ci/run do not run the same")
 	}

@@ -16,20 +16,20 @@ import (
 var updateScripts = flag.Bool("update", false, "rewrite the golden files of testdata/script")
 
 // rootEnv is the environment variable that tells a child zlog process where the project's root is.
-const rootAt = "ZLOG_TEST_ROOT"
+const rootEnv = "ZLOG_TEST_ROOT"
 
 // defaultRules holds the files that package main embeds.
 var defaultRules fs.FS
 
-type fromRoot struct{ *testing.M }
+type rootDirRunner struct{ *testing.M }
 
 // Run implements testscript.TestingM. It runs the tests from the project's root directory.
-func (m fromRoot) Run() int {
+func (m rootDirRunner) Run() int {
 	root, err := filepath.Abs("..")
 	if err != nil {
 		panic(err)
 	}
-	if err := errors.Join(os.Chdir(root), os.Setenv(rootAt, root)); err != nil {
+	if err := errors.Join(os.Chdir(root), os.Setenv(rootEnv, root)); err != nil {
 		panic(err)
 	}
 	defaultRules = os.DirFS(root)
@@ -38,8 +38,8 @@ func (m fromRoot) Run() int {
 
 // TestMain makes the test binary act as zlog when it is started under that name.
 func TestMain(m *testing.M) {
-	testscript.Main(fromRoot{m}, map[string]func(){"zlog": func() {
-		os.Exit(cmd.Main(os.Args[1:], os.Stdin, os.Stdout, os.Stderr, os.DirFS(os.Getenv(rootAt))))
+	testscript.Main(rootDirRunner{m}, map[string]func(){"zlog": func() {
+		os.Exit(cmd.Main(os.Args[1:], os.Stdin, os.Stdout, os.Stderr, os.DirFS(os.Getenv(rootEnv))))
 	}})
 }
 
@@ -54,7 +54,7 @@ func TestScript(t *testing.T) {
 		UpdateScripts: *updateScripts,
 		Setup: func(e *testscript.Env) error {
 			e.Setenv("LOGS", logs)
-			e.Setenv(rootAt, os.Getenv(rootAt))
+			e.Setenv(rootEnv, os.Getenv(rootEnv))
 			e.Setenv("XDG_CONFIG_HOME", filepath.Join(e.WorkDir, ".config")) // ignore the user's own rules
 			for _, name := range []string{"NO_COLOR", "CLICOLOR_FORCE", "CLICOLOR"} {
 				e.Setenv(name, "")

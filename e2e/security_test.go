@@ -20,7 +20,7 @@ import (
 
 // restrictedImports maps each sensitive package to the directories that may import it, with the reason. See
 // docs/security.md.
-var needsReason = map[string]map[string]string{
+var restrictedImports = map[string]map[string]string{
 	"os/exec":   {"cmd": "--store-command and the pager, without a shell", "internal/follow": "--on-finding, without a shell", "internal/collect": "the fixed read-only commands of zlog collect"},
 	"syscall":   {"cmd": "signals, and what the operating system said", "internal/follow": "inode numbers and process groups", "internal/collect": "stops the commands that it started"},
 	"unsafe":    {"parser": "a record's text lent from the read buffer", "internal/redact": "a line lent from it"},
@@ -31,7 +31,7 @@ var needsReason = map[string]map[string]string{
 }
 
 // Networking, process execution, plugins, cgo and unsafe may be imported only where restrictedImports allows it.
-func TestNothingReachesOut(t *testing.T) {
+func TestSecurity_RestrictedImports(t *testing.T) {
 	for _, file := range goFiles(t) {
 		if strings.HasSuffix(file, "_test.go") {
 			continue
@@ -45,7 +45,7 @@ func TestNothingReachesOut(t *testing.T) {
 			switch first, _, _ := strings.Cut(name, "/"); {
 			case first != "net" && name != "os/exec" && name != "syscall" && name != "plugin" && name != "unsafe" && name != "C" &&
 				!strings.HasPrefix(name, "golang.org/x/net"):
-			case needsReason[name][path.Dir(file)] == "":
+			case restrictedImports[name][path.Dir(file)] == "":
 				t.Errorf("%s imports %s; docs/security.md promises not to, or wants its reason", file, name)
 			}
 		}
@@ -53,7 +53,7 @@ func TestNothingReachesOut(t *testing.T) {
 }
 
 // Only the code that handles --from may create an HTTP client.
-func TestTheStoreIsOpenedInOnePlace(t *testing.T) {
+func TestSecurity_StoreIsOpenedInOnePlace(t *testing.T) {
 	opened := map[string]int{}
 	for _, file := range goFiles(t) {
 		if strings.HasSuffix(file, "_test.go") {
@@ -78,10 +78,10 @@ func TestTheStoreIsOpenedInOnePlace(t *testing.T) {
 }
 
 // The test detects requests with a proxy, which net/http uses for every remote host.
-func TestNothingIsDialledWithoutFrom(t *testing.T) {
-	dialled := make(chan string, 100)
+func TestSecurity_NoConnectionWithoutFrom(t *testing.T) {
+	dialed := make(chan string, 100)
 	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		dialled <- r.Host
+		dialed <- r.Host
 		http.Error(w, "no", http.StatusForbidden)
 	}))
 	defer proxy.Close()
@@ -98,14 +98,14 @@ func TestNothingIsDialledWithoutFrom(t *testing.T) {
 		}
 	}
 	select {
-	case host := <-dialled:
+	case host := <-dialed:
 		t.Errorf("%s was asked for without --from", host)
 	default:
 	}
 	// Check that the proxy does see a request when --from is given.
 	cmd.Main([]string{"diagnose", "--from", "victorialogs+http://logs.invalid:9428", "--store-patience", "1ns"}, strings.NewReader(""), io.Discard, io.Discard, defaultRules)
 	select {
-	case <-dialled:
+	case <-dialed:
 	default:
 		t.Error("with --from nothing came to the proxy: the test would not see what is dialled")
 	}
@@ -113,7 +113,7 @@ func TestNothingIsDialledWithoutFrom(t *testing.T) {
 
 // The linker keeps only reachable code, so the symbol table shows that neither zlog nor its dependencies can accept
 // connections.
-func TestProgramHoldsNoCodeThatListens(t *testing.T) {
+func TestSecurity_BinaryCannotListen(t *testing.T) {
 	if testing.Short() || runtime.GOOS != "linux" {
 		t.Skip("NOT TESTED: links the program, and knows the names of linux")
 	}

@@ -14,7 +14,7 @@ import (
 
 // The test covers the sources of credentials and their precedence, and checks that no credential is printed. The server
 // returns no logs and only records the Authorization header.
-func TestWhatAStoreIsShown(t *testing.T) {
+func TestStore_Credentials(t *testing.T) {
 	dir := t.TempDir()
 	write := func(name, text string, mode os.FileMode) string {
 		file := filepath.Join(dir, name)

@@ -17,31 +17,31 @@ import (
 
 // A store must yield the same diagnoses as the files, however the lines were ingested. The fleet command must report
 // the same verdict for each cluster.
-func TestVictoriaLogsGivesTheDiagnosesOfTheFiles(t *testing.T) {
+func TestVictoriaLogs_SameDiagnosesAsFiles(t *testing.T) {
 	base := victoriaLogsURL(t)
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	run := strconv.FormatInt(time.Now().UnixNano(), 36) // identifies this run's lines in a long-running store
-	cases := logCases(t)
+	cases := fixtureLogs(t)
 	for name, files := range cases {
-		for i, lines := range slices.Collect(maps.Values(shippedOf(t, files))) {
+		for i, lines := range slices.Collect(maps.Values(readShippedLines(t, files))) {
 			for how, apart := range map[string]bool{"whole": false, "parsed": true, "mixed": i > 0} {
-				toVictoriaLogs(t, base, lines, map[string]string{"run": run, "cluster": name, "how": how}, apart)
+				ingestVictoriaLogs(t, base, lines, map[string]string{"run": run, "cluster": name, "how": how}, apart)
 			}
 		}
 	}
-	get(t, base+"/internal/force_flush")
+	httpGet(t, base+"/internal/force_flush")
 	from := []string{"--from", "victorialogs+" + base, "--since", "2020-01-01", "--until", "2027-01-01"}
 	verdicts := map[string]string{}
 	for _, name := range slices.Sorted(maps.Keys(cases)) {
-		want := said(t, cases[name]...)
+		want := summarizeDiagnosis(t, cases[name]...)
 		verdicts[name], _, _ = strings.Cut(want, "\n")
 		for _, how := range []string{"whole", "parsed", "mixed"} {
-			if got := said(t, append(from, "--query", fmt.Sprintf(`{run=%q,cluster=%q,how=%q}`, run, name, how))...); got != want {
+			if got := summarizeDiagnosis(t, append(from, "--query", fmt.Sprintf(`{run=%q,cluster=%q,how=%q}`, run, name, how))...); got != want {
 				t.Errorf("%s, stored %s: %s\nthe files: %s", name, how, got, want)
 			}
 		}
 	}
-	rows := reportOf(t, append([]string{"fleet", "-o", "json", "--fail-on", "never", "--query", fmt.Sprintf(`{run=%q,how="whole"}`, run)}, from...)...)["clusters"].([]any)
+	rows := runJSONMap(t, append([]string{"fleet", "-o", "json", "--fail-on", "never", "--query", fmt.Sprintf(`{run=%q,how="whole"}`, run)}, from...)...)["clusters"].([]any)
 	if len(rows) != len(cases) {
 		t.Errorf("%d of %d clusters in the fleet", len(rows), len(cases))
 	}
@@ -53,7 +53,7 @@ func TestVictoriaLogsGivesTheDiagnosesOfTheFiles(t *testing.T) {
 }
 
 // OpenSearch must yield the same diagnoses as the files when it uses the mapping from docs/stores.md.
-func TestOpenSearchGivesTheDiagnosesOfTheFiles(t *testing.T) {
+func TestOpenSearch_SameDiagnosesAsFiles(t *testing.T) {
 	base := strings.TrimSuffix(os.Getenv("ZLOG_TEST_OPENSEARCH_URL"), "/")
 	if base == "" {
 		t.Skip("NOT RUN: set ZLOG_TEST_OPENSEARCH_URL to an OpenSearch on loopback that may be filled")
@@ -65,28 +65,28 @@ func TestOpenSearchGivesTheDiagnosesOfTheFiles(t *testing.T) {
 	}
 	_, mapping, _ := strings.Cut(string(manual), "```json\n")
 	mapping, _, _ = strings.Cut(mapping, "```")
-	send(t, "PUT", base+"/_index_template/ziti", mapping)
+	sendJSON(t, "PUT", base+"/_index_template/ziti", mapping)
 	run := strconv.FormatInt(time.Now().UnixNano(), 36)
-	cases := logCases(t)
+	cases := fixtureLogs(t)
 	ways := []string{"whole", "parsed", "mixed", "json"}
 	for _, how := range ways {
 		index := "ziti-" + run + "-" + how
-		t.Cleanup(func() { send(t, "DELETE", base+"/"+index, "") })
+		t.Cleanup(func() { sendJSON(t, "DELETE", base+"/"+index, "") })
 		for name, files := range cases {
-			for i, lines := range slices.Collect(maps.Values(shippedOf(t, files))) {
+			for i, lines := range slices.Collect(maps.Values(readShippedLines(t, files))) {
 				one := how
 				if how == "mixed" {
 					one = []string{"whole", "parsed", "json"}[i%3]
 				}
-				toOpenSearch(t, base, index, name, lines, one)
+				ingestOpenSearch(t, base, index, name, lines, one)
 			}
 		}
-		post(t, base+"/"+index+"/_refresh", "application/json", nil)
+		httpPost(t, base+"/"+index+"/_refresh", "application/json", nil)
 	}
 	for _, name := range slices.Sorted(maps.Keys(cases)) {
-		want := said(t, cases[name]...)
+		want := summarizeDiagnosis(t, cases[name]...)
 		for _, how := range ways {
-			if got := said(t, "--from", "opensearch+"+base, "--index", "ziti-"+run+"-"+how, "--query", "labels.cluster:"+strconv.Quote(name), "--since", "2020-01-01", "--until", "2027-01-01"); got != want {
+			if got := summarizeDiagnosis(t, "--from", "opensearch+"+base, "--index", "ziti-"+run+"-"+how, "--query", "labels.cluster:"+strconv.Quote(name), "--since", "2020-01-01", "--until", "2027-01-01"); got != want {
 				t.Errorf("%s, stored %s: %s\nthe files: %s", name, how, got, want)
 			}
 		}
@@ -94,7 +94,7 @@ func TestOpenSearchGivesTheDiagnosesOfTheFiles(t *testing.T) {
 }
 
 // runJSONMap runs zlog and decodes its JSON output.
-func reportOf(t *testing.T, args ...string) map[string]any {
+func runJSONMap(t *testing.T, args ...string) map[string]any {
 	t.Helper()
 	var out, errs bytes.Buffer
 	code := cmd.Main(args, strings.NewReader(""), &out, &errs, defaultRules)

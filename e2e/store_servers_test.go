@@ -66,18 +66,18 @@ func victoriaLogsURL(t *testing.T) string {
 }
 
 // shippedLine is a line from a node's log, with the timestamp that a log shipper would assign.
-type shipped struct {
+type shippedLine struct {
 	node, text string
 	ns         int64
 }
 
-var ownTime = regexp.MustCompile(`"time":"([^"]+)"`)
+var timeField = regexp.MustCompile(`"time":"([^"]+)"`)
 
 // readShippedLines returns the lines of the files by node. A line that has no timestamp, or the same one as the
 // previous line, is placed one microsecond after the previous line.
-func shippedOf(t *testing.T, files []string) map[string][]shipped {
+func readShippedLines(t *testing.T, files []string) map[string][]shippedLine {
 	t.Helper()
-	out := map[string][]shipped{}
+	out := map[string][]shippedLine{}
 	for _, f := range files {
 		data, err := os.ReadFile(f)
 		if err != nil {
@@ -86,13 +86,13 @@ func shippedOf(t *testing.T, files []string) map[string][]shipped {
 		node, ns := strings.TrimSuffix(filepath.Base(f), ".log"), time.Date(2026, 11, 1, 0, 0, 0, 0, time.UTC).UnixNano()
 		for line := range strings.Lines(string(data)) {
 			ns += 1000
-			if m := ownTime.FindStringSubmatch(line); m != nil {
+			if m := timeField.FindStringSubmatch(line); m != nil {
 				if at, err := time.Parse(time.RFC3339Nano, m[1]); err == nil && at.UnixNano()/1e6 != ns/1e6 {
 					ns = at.UnixNano()
 				}
 			}
 			if line = strings.TrimRight(line, "\n"); line != "" {
-				out[node] = append(out[node], shipped{node, line, ns})
+				out[node] = append(out[node], shippedLine{node, line, ns})
 			}
 		}
 	}
@@ -101,9 +101,9 @@ func shippedOf(t *testing.T, files []string) map[string][]shipped {
 
 // ingestVictoriaLogs stores lines whole, as most shippers do. If parsed is set it uses the Loki endpoint, which splits
 // JSON lines into fields.
-func toVictoriaLogs(t *testing.T, base string, lines []shipped, labels map[string]string, apart bool) {
+func ingestVictoriaLogs(t *testing.T, base string, lines []shippedLine, labels map[string]string, parsed bool) {
 	t.Helper()
-	if apart {
+	if parsed {
 		var values [][2]string
 		stream := map[string]string{"node": lines[0].node}
 		for k, v := range labels {
@@ -112,7 +112,7 @@ func toVictoriaLogs(t *testing.T, base string, lines []shipped, labels map[strin
 		for _, l := range lines {
 			values = append(values, [2]string{strconv.FormatInt(l.ns, 10), l.text})
 		}
-		post(t, base+"/insert/loki/api/v1/push", "application/json", encoded(t, map[string]any{"streams": []any{map[string]any{"stream": stream, "values": values}}}))
+		httpPost(t, base+"/insert/loki/api/v1/push", "application/json", encodeJSON(t, map[string]any{"streams": []any{map[string]any{"stream": stream, "values": values}}}))
 		return
 	}
 	var b bytes.Buffer
@@ -125,19 +125,19 @@ func toVictoriaLogs(t *testing.T, base string, lines []shipped, labels map[strin
 		for k, v := range labels {
 			row[k] = v
 		}
-		_, _ = io.Copy(&b, encoded(t, row))
+		_, _ = io.Copy(&b, encodeJSON(t, row))
 	}
-	post(t, base+"/insert/jsonline?_stream_fields="+names, "application/stream+json", &b)
+	httpPost(t, base+"/insert/jsonline?_stream_fields="+names, "application/stream+json", &b)
 }
 
 // ingestOpenSearch stores lines in an index. how is "whole", "parsed" for top-level fields, or "json" for fields under
 // the key "json", as Filebeat writes them.
-func toOpenSearch(t *testing.T, base, index, cluster string, lines []shipped, how string) {
+func ingestOpenSearch(t *testing.T, base, index, cluster string, lines []shippedLine, how string) {
 	t.Helper()
 	var b bytes.Buffer
 	for i, l := range lines {
 		doc := map[string]any{"message": l.text}
-		if fields := fieldsOf(l.text); how != "whole" && fields != nil {
+		if fields := jsonFields(l.text); how != "whole" && fields != nil {
 			doc = fields
 			if how == "json" {
 				doc = map[string]any{"json": fields}
@@ -146,20 +146,20 @@ func toOpenSearch(t *testing.T, base, index, cluster string, lines []shipped, ho
 		doc["@timestamp"], doc["host"], doc["log"] = time.Unix(0, l.ns).UTC().Format("2006-01-02T15:04:05.000Z"), map[string]string{"name": l.node}, map[string]int{"offset": i}
 		doc["labels"] = map[string]string{"cluster": cluster}
 		b.WriteString("{\"create\":{}}\n")
-		_, _ = io.Copy(&b, encoded(t, doc))
+		_, _ = io.Copy(&b, encodeJSON(t, doc))
 	}
 	var answer struct {
 		Errors bool
 		Items  json.RawMessage
 	}
-	if err := json.Unmarshal(post(t, base+"/"+index+"/_bulk", "application/x-ndjson", &b), &answer); err != nil || answer.Errors {
+	if err := json.Unmarshal(httpPost(t, base+"/"+index+"/_bulk", "application/x-ndjson", &b), &answer); err != nil || answer.Errors {
 		_, why, _ := strings.Cut(string(answer.Items), `"error":`)
 		t.Fatalf("%v: refused: %.500s", err, why)
 	}
 }
 
 // jsonFields returns the fields of a JSON line, or nil if the line is not JSON.
-func fieldsOf(line string) map[string]any {
+func jsonFields(line string) map[string]any {
 	var fields map[string]any
 	if json.Unmarshal([]byte(line), &fields) != nil {
 		return nil
@@ -167,7 +167,7 @@ func fieldsOf(line string) map[string]any {
 	return fields
 }
 
-func encoded(t *testing.T, v any) *bytes.Buffer {
+func encodeJSON(t *testing.T, v any) *bytes.Buffer {
 	t.Helper()
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)
@@ -179,7 +179,7 @@ func encoded(t *testing.T, v any) *bytes.Buffer {
 }
 
 // fixtureLogs returns the paths of the logs in each fixture in testdata/logs.
-func logCases(t *testing.T) map[string][]string {
+func fixtureLogs(t *testing.T) map[string][]string {
 	t.Helper()
 	files, err := filepath.Glob(filepath.Join("testdata", "logs", "*", "*.log"))
 	if err != nil || len(files) < 50 {
@@ -195,9 +195,9 @@ func logCases(t *testing.T) map[string][]string {
 
 // summarizeDiagnosis runs diagnose and returns the verdict, followed by the ID, role, severity and nodes of each
 // finding.
-func said(t *testing.T, args ...string) string {
+func summarizeDiagnosis(t *testing.T, args ...string) string {
 	t.Helper()
-	r := reportOf(t, append([]string{"diagnose", "-o", "json"}, args...)...)
+	r := runJSONMap(t, append([]string{"diagnose", "-o", "json"}, args...)...)
 	out := fmt.Sprint(r["verdict"])
 	for _, d := range r["diagnoses"].([]any) {
 		d := d.(map[string]any)
@@ -207,7 +207,7 @@ func said(t *testing.T, args ...string) string {
 }
 
 // sendJSON sends a request with a JSON body.
-func send(t *testing.T, method, to, body string) {
+func sendJSON(t *testing.T, method, to, body string) {
 	t.Helper()
 	r, err := http.NewRequestWithContext(context.WithoutCancel(t.Context()), method, to, strings.NewReader(body))
 	if err != nil {

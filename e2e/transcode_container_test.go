@@ -12,28 +12,28 @@ import (
 )
 
 // inputFile is the name and content of an input. The name "-" means standard input.
-type file struct{ name, text string }
+type inputFile struct{ name, text string }
 
-func gzipped(t *testing.T, s string) string {
+func gzipString(t *testing.T, s string) string {
 	t.Helper()
 	var b bytes.Buffer
 	w := gzip.NewWriter(&b)
-	write(t, w, s)
+	writeAndClose(t, w, s)
 	return b.String()
 }
 
-func zstded(t *testing.T, s string) string {
+func zstdString(t *testing.T, s string) string {
 	t.Helper()
 	var b bytes.Buffer
 	w, err := zstd.NewWriter(&b, zstd.WithEncoderConcurrency(1))
 	if err != nil {
 		t.Fatal(err)
 	}
-	write(t, w, s)
+	writeAndClose(t, w, s)
 	return b.String()
 }
 
-func tarred(t *testing.T, files []file) string {
+func tarFiles(t *testing.T, files []inputFile) string {
 	t.Helper()
 	var b bytes.Buffer
 	w := tar.NewWriter(&b)
@@ -51,7 +51,7 @@ func tarred(t *testing.T, files []file) string {
 	return b.String()
 }
 
-func zipped(t *testing.T, files []file) string {
+func zipFiles(t *testing.T, files []inputFile) string {
 	t.Helper()
 	var b bytes.Buffer
 	w := zip.NewWriter(&b)
@@ -70,7 +70,7 @@ func zipped(t *testing.T, files []file) string {
 	return b.String()
 }
 
-func write(t *testing.T, w io.WriteCloser, s string) {
+func writeAndClose(t *testing.T, w io.WriteCloser, s string) {
 	t.Helper()
 	if _, err := io.WriteString(w, s); err != nil {
 		t.Fatal(err)

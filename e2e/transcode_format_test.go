@@ -13,30 +13,30 @@ import (
 
 // logFormat renders an entry as one of OpenZiti's formatters does, without the final newline. Lines that no logger
 // wrote are the same in every format.
-type format struct {
+type logFormat struct {
 	name    string
-	text    func(*entry) string
+	render  func(*logEntry) string
 	wrapped bool // whether to combine it with every wrapper
 }
 
 // logFormats are the outputs of --log-formatter in 1.x, 2.0 and 2.1, with and without a terminal.
-var formats = []format{
-	{"pfxlog JSON", func(e *entry) string { return e.raw }, true},
+var logFormats = []logFormat{
+	{"pfxlog JSON", func(e *logEntry) string { return e.raw }, true},
 	{"slog JSON", slogJSON, true},
 	{"slog JSON of named loggers", slogChannelJSON, false},
-	{"slog JSON as slog has it by itself", slogOwnJSON, false},
+	{"slog JSON as slog has it by itself", slogDefaultJSON, false},
 	{"slog text", slogText, true},
 	{"logrus text", logrusText, true},
-	{"pfxlog by date", pretty(dateLabel, false), false},
-	{"pfxlog by date in colour", pretty(dateLabel, true), true},
-	{"pfxlog by day", pretty(dayLabel, false), true},
-	{"pfxlog by day in colour", pretty(dayLabel, true), false},
-	{"pfxlog by start", pretty(startLabel, false), true},
-	{"pfxlog by start in colour", pretty(startLabel, true), false},
+	{"pfxlog by date", pfxlogText(dateLabel, false), false},
+	{"pfxlog by date in colour", pfxlogText(dateLabel, true), true},
+	{"pfxlog by day", pfxlogText(dayLabel, false), true},
+	{"pfxlog by day in colour", pfxlogText(dayLabel, true), false},
+	{"pfxlog by start", pfxlogText(startLabel, false), true},
+	{"pfxlog by start in colour", pfxlogText(startLabel, true), false},
 }
 
-func formatNamed(name string) format {
-	return formats[slices.IndexFunc(formats, func(f format) bool { return f.name == name })]
+func formatNamed(name string) logFormat {
+	return logFormats[slices.IndexFunc(logFormats, func(f logFormat) bool { return f.name == name })]
 }
 
 // slogJSON renders the JSON format of 2.1 (common/logging/format.go and bridge.go in v2.1.0-pre2, on top of slog's
@@ -44,16 +44,16 @@ func formatNamed(name string) format {
 // reserved name appears as a duplicate key.
 //
 //	{"time":"2026-11-22T19:32:20.471123456Z","level":"warn","msg":"failed to contact","file":…,"func":…,"time":500408954}
-func slogJSON(e *entry) string {
+func slogJSON(e *logEntry) string {
 	return slogObject(e, slogLevel(e.level), nil)
 }
 
 // slogChannelJSON renders the output of a named logger from logging.For.
-func slogChannelJSON(e *entry) string {
-	return slogObject(e, slogLevel(e.level), []datum{{key: "channel", raw: `"controller.link"`}})
+func slogChannelJSON(e *logEntry) string {
+	return slogObject(e, slogLevel(e.level), []entryField{{key: "channel", raw: `"controller.link"`}})
 }
 
-func slogObject(e *entry, level string, bound []datum) string {
+func slogObject(e *logEntry, level string, bound []entryField) string {
 	if e.level == "" {
 		return e.raw
 	}
@@ -69,7 +69,7 @@ func slogObject(e *entry, level string, bound []datum) string {
 }
 
 // slogDefaultJSON renders the output of slog's JSONHandler with AddSource and without ReplaceAttr.
-func slogOwnJSON(e *entry) string {
+func slogDefaultJSON(e *logEntry) string {
 	if e.level == "" {
 		return e.raw
 	}
@@ -86,7 +86,7 @@ func slogOwnJSON(e *entry) string {
 	return b.String() + "}"
 }
 
-func slogTime(e *entry) string {
+func slogTime(e *logEntry) string {
 	return e.at.Add(123456 * time.Nanosecond).Format(time.RFC3339Nano)
 }
 
@@ -100,7 +100,7 @@ func slogLevel(level string) string {
 // slogText renders --log-formatter text in 2.1, which is slog's TextHandler.
 //
 //	time=2026-11-22T19:32:20.471Z level=error msg="failed to heartbeat to" file=… func=… "backoff time"=10ms leader-id=""
-func slogText(e *entry) string {
+func slogText(e *logEntry) string {
 	if e.level == "" {
 		return e.raw
 	}
@@ -129,7 +129,7 @@ func slogQuote(s string) string {
 
 // logrusText renders the output of logrus's TextFormatter. The keys func and file follow msg if logrus found the caller
 // itself, and are otherwise sorted among the fields. Keys are never quoted.
-func logrusText(e *entry) string {
+func logrusText(e *logEntry) string {
 	if e.level == "" {
 		return e.raw
 	}
@@ -137,8 +137,8 @@ func logrusText(e *entry) string {
 	data := slices.Clone(e.data)
 	switch {
 	case e.raft:
-		data = append(data, datum{key: "file", text: e.file}, datum{key: "func", text: e.fn})
-		slices.SortFunc(data, func(a, b datum) int { return strings.Compare(a.key, b.key) })
+		data = append(data, entryField{key: "file", text: e.file}, entryField{key: "func", text: e.fn})
+		slices.SortFunc(data, func(a, b entryField) int { return strings.Compare(a.key, b.key) })
 	case e.fn != "":
 		s += " func=" + logrusQuote(e.fn) + " file=" + logrusQuote(e.file)
 	}
@@ -160,16 +160,16 @@ func logrusQuote(s string) string {
 
 // pfxlogText returns a renderer for pfxlog's text format (formatter.go in v0.6.10), which omits the file, does not
 // rename reserved keys and prints fields in map order.
-func pretty(label func(*entry) string, colour bool) func(*entry) string {
+func pfxlogText(label func(*logEntry) string, color bool) func(*logEntry) string {
 	paint := func(code, s string) string {
-		if !colour {
+		if !color {
 			return s
 		}
 		return "\x1b[" + code + "m" + s + "\x1b[39m"
 	}
 	levels := map[string][2]string{"panic": {"  PANIC", "31"}, "fatal": {"  FATAL", "31"}, "error": {"  ERROR", "31"},
 		"warning": {"WARNING", "33"}, "info": {"   INFO", "37"}, "debug": {"  DEBUG", "34"}, "trace": {"  TRACE", "90"}}
-	return func(e *entry) string {
+	return func(e *logEntry) string {
 		if e.level == "" {
 			return e.raw
 		}
@@ -195,19 +195,19 @@ func pretty(label func(*entry) string, colour bool) func(*entry) string {
 	}
 }
 
-func dateLabel(e *entry) string { return e.at.Format("2006-01-02 15:04:05.000") }
+func dateLabel(e *logEntry) string { return e.at.Format("2006-01-02 15:04:05.000") }
 
-func dayLabel(e *entry) string {
+func dayLabel(e *logEntry) string {
 	return fmt.Sprintf("%8.3f", e.at.Sub(e.at.Truncate(24*time.Hour)).Seconds())
 }
 
-func startLabel(e *entry) string { return fmt.Sprintf("%8.3f", e.since.Seconds()) }
+func startLabel(e *logEntry) string { return fmt.Sprintf("%8.3f", e.uptime.Seconds()) }
 
 // raftFileLine renders a line in the file that raft.logFile names. It has hclog's plain format (intlogger.go), without
 // the doubled bracket that OpenZiti's adapter adds.
 //
 //	2026-11-22T19:32:20.471Z [WARN]  failed to contact: server-id=ctrl3 time=500.408954ms
-func raftFile(e *entry) string {
+func raftFileLine(e *logEntry) string {
 	level := map[string]string{"debug": "[DEBUG]", "info": "[INFO] ", "warning": "[WARN] ", "error": "[ERROR]"}[e.level]
 	s := e.at.Format("2006-01-02T15:04:05.000Z0700") + " " + level + " " + e.msg
 	if len(e.data) > 0 {

@@ -15,28 +15,28 @@ import (
 
 // logEntry is a line of a controller's JSON log, split into the values that a formatter receives. A line that no logger
 // wrote, such as a panic, has only raw.
-type entry struct {
+type logEntry struct {
 	raw      string
 	at       time.Time
 	level    string
 	msg      string
 	fn, file string
-	data     []datum // the remaining fields, sorted by key
-	raft     bool    // logged through hclog: func and file are fields, and file has no line number
-	since    time.Duration
+	data     []entryField // the remaining fields, sorted by key
+	raft     bool         // logged through hclog: func and file are fields, and file has no line number
+	uptime   time.Duration
 }
 
 // entryField is a field of a log entry. raw is its JSON, and text is what fmt prints for the original Go value.
-type datum struct{ key, raw, text string }
+type entryField struct{ key, raw, text string }
 
 // nodeLog is the log of one controller.
 type nodeLog struct {
 	name    string // without .log
-	entries []entry
+	entries []logEntry
 }
 
 // loadFixture reads the JSON logs in a directory.
-func loadCase(t *testing.T, dir string) []nodeLog {
+func loadFixture(t *testing.T, dir string) []nodeLog {
 	t.Helper()
 	files, err := filepath.Glob(filepath.Join(dir, "*.log"))
 	if err != nil || len(files) == 0 {
@@ -52,19 +52,19 @@ func loadCase(t *testing.T, dir string) []nodeLog {
 		}
 		n := nodeLog{name: strings.TrimSuffix(filepath.Base(f), ".log")}
 		for line := range strings.SplitSeq(strings.TrimSuffix(string(b), "\n"), "\n") {
-			n.entries = append(n.entries, readEntry(line, addresses))
+			n.entries = append(n.entries, parseEntry(line, addresses))
 		}
 		logs = append(logs, n)
 	}
 	for i := range logs {
-		logs[i].complete(addresses)
+		logs[i].fillDerivedFields(addresses)
 	}
 	return logs
 }
 
 // parseEntry parses a JSON line and adds any Raft member that it mentions to addresses, by ID.
-func readEntry(line string, addresses map[string]string) entry {
-	e := entry{raw: line}
+func parseEntry(line string, addresses map[string]string) logEntry {
+	e := logEntry{raw: line}
 	if !strings.HasPrefix(line, "{") || !gjson.Valid(line) {
 		return e
 	}
@@ -81,7 +81,7 @@ func readEntry(line string, addresses map[string]string) entry {
 		case "file":
 			e.file = v.Str
 		default:
-			e.data = append(e.data, datum{key: k.Str, raw: v.Raw})
+			e.data = append(e.data, entryField{key: k.Str, raw: v.Raw})
 		}
 		if id := v.Get("ID"); v.IsObject() && id.Exists() {
 			addresses[id.Str] = v.Get("Address").Str
@@ -100,7 +100,7 @@ func readEntry(line string, addresses map[string]string) entry {
 }
 
 // fillDerivedFields sets each entry's time, its time since startup and the text form of its fields.
-func (n *nodeLog) complete(addresses map[string]string) {
+func (n *nodeLog) fillDerivedFields(addresses map[string]string) {
 	var id string
 	starts := map[int]bool{0: true}
 	for i, e := range n.entries {
@@ -130,15 +130,15 @@ func (n *nodeLog) complete(addresses map[string]string) {
 		if starts[i] {
 			start = e.at.Add(-12 * time.Millisecond)
 		}
-		e.since = e.at.Sub(start)
+		e.uptime = e.at.Sub(start)
 		for k := range e.data {
-			e.data[k].text = printed(e, e.data[k], address)
+			e.data[k].text = goValueText(e, e.data[k], address)
 		}
 	}
 }
 
 // goValueText returns what fmt prints for the Go value behind a JSON field (hashicorp/raft 1.7, OpenZiti 1.1 and 1.6).
-func printed(e *entry, d datum, address string) string {
+func goValueText(e *logEntry, d entryField, address string) string {
 	v := gjson.Parse(d.raw)
 	switch {
 	case v.Type == gjson.String:

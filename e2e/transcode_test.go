@@ -18,37 +18,37 @@ import (
 // transcodedFixtures are the fixtures that are converted to other formats. To limit the test's run time, only the first
 // fullProductFixtures of them combine every format with every wrapper. The others use the wrappers with JSON and logrus
 // text.
-var transcoded = []string{"two-bootstrapped-join", "quorum-loss", "healthy-join", "cluster-id-mismatch", "certificate-expired",
+var transcodedFixtures = []string{"two-bootstrapped-join", "quorum-loss", "healthy-join", "cluster-id-mismatch", "certificate-expired",
 	"config-malformed"}
 
-const wholeProduct = 3
+const fullProductFixtures = 3
 
 // variant is a fixture converted to another format, wrapper or container.
-type shape struct {
-	name    string
-	files   []file
-	unnamed bool // file names do not identify the nodes
-	twin    bool // also compare with a run without the prefilter
+type variant struct {
+	name           string
+	files          []inputFile
+	unnamed        bool // file names do not identify the nodes
+	checkPrefilter bool // also compare with a run without the prefilter
 }
 
 // Logs have the same diagnoses regardless of their formatter, their collector's wrapper and their archive format.
-func TestSameDiagnosesInEveryShape(t *testing.T) {
+func TestInput_SameDiagnosesInEveryFormat(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
-	for i, name := range transcoded {
+	for i, name := range transcodedFixtures {
 		dir := filepath.Join("testdata", "logs", name)
-		logs := loadCase(t, dir)
-		want := diagnose(t, shape{files: asFiles(logs, formats[0], nil)})
+		logs := loadFixture(t, dir)
+		want := diagnoseVariant(t, variant{files: renderFiles(logs, logFormats[0], nil)})
 		t.Run(name, func(t *testing.T) {
-			for _, s := range shapes(t, logs, i < wholeProduct) {
+			for _, s := range variantsOf(t, logs, i < fullProductFixtures) {
 				t.Run(s.name, func(t *testing.T) {
 					t.Parallel()
-					got := diagnose(t, s)
-					accountHolds(t, got, want)
+					got := diagnoseVariant(t, s)
+					checkLineCounts(t, got, want)
 					want := want
 					if s.unnamed {
-						want = anonymous(want)
+						want = withoutFileNodeNames(want)
 					}
-					if g, w := essence(got), essence(want); g != w {
+					if g, w := summarizeFindings(got), summarizeFindings(want); g != w {
 						t.Errorf("got\n%swant\n%s", g, w)
 					}
 				})
@@ -59,67 +59,69 @@ func TestSameDiagnosesInEveryShape(t *testing.T) {
 
 // variantsOf returns a fixture in every format, wrapper and container. If product is set, it also combines every format
 // with every wrapper.
-func shapes(t *testing.T, logs []nodeLog, product bool) []shape {
-	json, text := formats[0], formatNamed("logrus text")
-	var all []shape
-	for _, f := range formats[1:] {
-		all = append(all, shape{name: f.name, files: asFiles(logs, f, nil), twin: true})
+func variantsOf(t *testing.T, logs []nodeLog, product bool) []variant {
+	json, text := logFormats[0], formatNamed("logrus text")
+	var all []variant
+	for _, f := range logFormats[1:] {
+		all = append(all, variant{name: f.name, files: renderFiles(logs, f, nil), checkPrefilter: true})
 	}
-	all = append(all, shape{name: "raft lines in a file of their own", files: withRaftFile(logs, json)},
-		shape{name: "raft lines in a file of their own, logrus text", files: withRaftFile(logs, text)})
-	for _, w := range wrappers {
-		for _, f := range formats {
+	all = append(all, variant{name: "raft lines in a file of their own", files: withRaftFile(logs, json)},
+		variant{name: "raft lines in a file of their own, logrus text", files: withRaftFile(logs, text)})
+	for _, w := range logWrappers {
+		for _, f := range logFormats {
 			if !f.wrapped || !product && f.name != json.name && f.name != text.name {
 				continue
 			}
-			s := shape{name: w.name + ", " + f.name, files: asFiles(logs, f, &w), twin: strings.HasSuffix(f.name, " in colour")}
-			if w.names {
-				s.name, s.files = w.name+" of all nodes, "+f.name, []file{{"-", merged(logs, f, w)}}
+			s := variant{name: w.name + ", " + f.name, files: renderFiles(logs, f, &w), checkPrefilter: strings.HasSuffix(f.name, " in colour")}
+			if w.namesNode {
+				s.name, s.files = w.name+" of all nodes, "+f.name, []inputFile{{"-", mergeLogs(logs, f, w)}}
 			}
 			all = append(all, s)
 		}
 	}
-	plain := asFiles(logs, json, nil)
-	change := func(name string, f func(file) file) {
-		s := shape{name: name}
+	plain := renderFiles(logs, json, nil)
+	change := func(name string, f func(inputFile) inputFile) {
+		s := variant{name: name}
 		for _, x := range plain {
 			s.files = append(s.files, f(x))
 		}
 		all = append(all, s)
 	}
-	change("CRLF", func(f file) file { return file{f.name, strings.ReplaceAll(f.text, "\n", "\r\n")} })
-	change("BOM", func(f file) file { return file{f.name, "\xef\xbb\xbf" + f.text} })
-	change("BOM and CRLF", func(f file) file { return file{f.name, "\xef\xbb\xbf" + strings.ReplaceAll(f.text, "\n", "\r\n")} })
-	change("no final line feed", func(f file) file { return file{f.name, strings.TrimSuffix(f.text, "\n")} })
-	change("gz", func(f file) file { return file{f.name + ".gz", gzipped(t, f.text)} })
-	change("zst", func(f file) file { return file{f.name + ".zst", zstded(t, f.text)} })
-	var crlf []file
-	for _, f := range asFiles(logs, text, nil) {
-		crlf = append(crlf, file{f.name, strings.ReplaceAll(f.text, "\n", "\r\n")})
+	change("CRLF", func(f inputFile) inputFile { return inputFile{f.name, strings.ReplaceAll(f.text, "\n", "\r\n")} })
+	change("BOM", func(f inputFile) inputFile { return inputFile{f.name, "\xef\xbb\xbf" + f.text} })
+	change("BOM and CRLF", func(f inputFile) inputFile {
+		return inputFile{f.name, "\xef\xbb\xbf" + strings.ReplaceAll(f.text, "\n", "\r\n")}
+	})
+	change("no final line feed", func(f inputFile) inputFile { return inputFile{f.name, strings.TrimSuffix(f.text, "\n")} })
+	change("gz", func(f inputFile) inputFile { return inputFile{f.name + ".gz", gzipString(t, f.text)} })
+	change("zst", func(f inputFile) inputFile { return inputFile{f.name + ".zst", zstdString(t, f.text)} })
+	var crlf []inputFile
+	for _, f := range renderFiles(logs, text, nil) {
+		crlf = append(crlf, inputFile{f.name, strings.ReplaceAll(f.text, "\n", "\r\n")})
 	}
 	var cat strings.Builder
 	for _, f := range plain {
 		cat.WriteString(f.text)
 	}
 	return append(all,
-		shape{name: "CRLF, logrus text", files: crlf},
-		shape{name: "cat of all nodes in a pipe", files: []file{{"-", cat.String()}}, unnamed: true},
-		shape{name: "cat of all nodes in a pipe, gz", files: []file{{"-", gzipped(t, cat.String())}}, unnamed: true},
-		shape{name: "tar.gz", files: []file{{"bundle.tar.gz", gzipped(t, tarred(t, plain))}}},
-		shape{name: "tar.gz in a pipe", files: []file{{"-", gzipped(t, tarred(t, plain))}}},
-		shape{name: "tar.zst", files: []file{{"bundle.tar.zst", zstded(t, tarred(t, plain))}}},
-		shape{name: "zip", files: []file{{"bundle.zip", zipped(t, plain)}}},
-		shape{name: "rotated", files: rotated(t, plain)},
-		shape{name: "tar.gz of rotated", files: []file{{"bundle.tgz", gzipped(t, tarred(t, rotated(t, plain)))}}})
+		variant{name: "CRLF, logrus text", files: crlf},
+		variant{name: "cat of all nodes in a pipe", files: []inputFile{{"-", cat.String()}}, unnamed: true},
+		variant{name: "cat of all nodes in a pipe, gz", files: []inputFile{{"-", gzipString(t, cat.String())}}, unnamed: true},
+		variant{name: "tar.gz", files: []inputFile{{"bundle.tar.gz", gzipString(t, tarFiles(t, plain))}}},
+		variant{name: "tar.gz in a pipe", files: []inputFile{{"-", gzipString(t, tarFiles(t, plain))}}},
+		variant{name: "tar.zst", files: []inputFile{{"bundle.tar.zst", zstdString(t, tarFiles(t, plain))}}},
+		variant{name: "zip", files: []inputFile{{"bundle.zip", zipFiles(t, plain)}}},
+		variant{name: "rotated", files: rotateFiles(t, plain)},
+		variant{name: "tar.gz of rotated", files: []inputFile{{"bundle.tgz", gzipString(t, tarFiles(t, rotateFiles(t, plain)))}}})
 }
 
 // renderFiles renders each node's log in a format. If w is not nil, it wraps each physical line.
-func asFiles(logs []nodeLog, f format, w *wrapper) []file {
-	var out []file
+func renderFiles(logs []nodeLog, f logFormat, w *logWrapper) []inputFile {
+	var out []inputFile
 	for _, n := range logs {
 		var b strings.Builder
 		for i := range n.entries {
-			for _, line := range physical(f, &n.entries[i]) {
+			for _, line := range physicalLines(f, &n.entries[i]) {
 				if w == nil {
 					b.WriteString(line + "\n")
 				} else {
@@ -127,15 +129,15 @@ func asFiles(logs []nodeLog, f format, w *wrapper) []file {
 				}
 			}
 		}
-		out = append(out, file{n.name + ".log", b.String()})
+		out = append(out, inputFile{n.name + ".log", b.String()})
 	}
 	return out
 }
 
-func physical(f format, e *entry) []string { return strings.Split(f.text(e), "\n") }
+func physicalLines(f logFormat, e *logEntry) []string { return strings.Split(f.render(e), "\n") }
 
 // mergeLogs renders the lines of all nodes as one stream in time order, as a collector would.
-func merged(logs []nodeLog, f format, w wrapper) string {
+func mergeLogs(logs []nodeLog, f logFormat, w logWrapper) string {
 	type line struct {
 		at   time.Time
 		text string
@@ -147,7 +149,7 @@ func merged(logs []nodeLog, f format, w wrapper) string {
 			if at := n.entries[i].at; at.After(latest) { // a collector keeps the order of each process's lines
 				latest = at
 			}
-			for _, p := range physical(f, &n.entries[i]) {
+			for _, p := range physicalLines(f, &n.entries[i]) {
 				lines = append(lines, line{latest, w.wrap(n.name, n.entries[i].at, p)})
 			}
 		}
@@ -161,45 +163,45 @@ func merged(logs []nodeLog, f format, w wrapper) string {
 }
 
 // withRaftFile moves Raft's lines to a separate file, as the raft.logFile setting does.
-func withRaftFile(logs []nodeLog, f format) []file {
-	var out []file
+func withRaftFile(logs []nodeLog, f logFormat) []inputFile {
+	var out []inputFile
 	for _, n := range logs {
 		var log, raft strings.Builder
 		for i := range n.entries {
 			if e := &n.entries[i]; e.raft {
-				raft.WriteString(raftFile(e) + "\n")
+				raft.WriteString(raftFileLine(e) + "\n")
 			} else {
-				log.WriteString(f.text(e) + "\n")
+				log.WriteString(f.render(e) + "\n")
 			}
 		}
-		out = append(out, file{n.name + ".log", log.String()})
+		out = append(out, inputFile{n.name + ".log", log.String()})
 		if raft.Len() > 0 {
-			out = append(out, file{n.name + ".raft.log", raft.String()})
+			out = append(out, inputFile{n.name + ".raft.log", raft.String()})
 		}
 	}
 	return out
 }
 
 // rotateFiles splits each log at record boundaries into ctrl1.log.2.gz, ctrl1.log.1 and ctrl1.log.
-func rotated(t *testing.T, files []file) []file {
+func rotateFiles(t *testing.T, files []inputFile) []inputFile {
 	t.Helper()
-	var out []file
+	var out []inputFile
 	for _, f := range files {
-		young, old := cut(f.text, 2, 3)
-		old, oldest := cut(old, 1, 2)
-		out = append(out, file{f.name, young})
+		young, old := splitLog(f.text, 2, 3)
+		old, oldest := splitLog(old, 1, 2)
+		out = append(out, inputFile{f.name, young})
 		if old != "" {
-			out = append(out, file{f.name + ".1", old})
+			out = append(out, inputFile{f.name + ".1", old})
 		}
 		if oldest != "" {
-			out = append(out, file{f.name + ".2.gz", gzipped(t, oldest)})
+			out = append(out, inputFile{f.name + ".2.gz", gzipString(t, oldest)})
 		}
 	}
 	return out
 }
 
 // splitLog splits a log before the first JSON object that starts after the given fraction of its length.
-func cut(text string, num, of int) (young, old string) {
+func splitLog(text string, num, of int) (young, old string) {
 	at := len(text) * num / of
 	i := strings.Index(text[at:], "\n{")
 	if i < 0 {
@@ -209,7 +211,7 @@ func cut(text string, num, of int) (young, old string) {
 }
 
 // diagnoseVariant returns zlog's report for a variant.
-func diagnose(t *testing.T, s shape) *diagnosis.Result {
+func diagnoseVariant(t *testing.T, s variant) *diagnosis.Result {
 	t.Helper()
 	var in bytes.Buffer
 	dir := t.TempDir()
@@ -226,9 +228,9 @@ func diagnose(t *testing.T, s shape) *diagnosis.Result {
 		}
 		args = append(args, path)
 	}
-	text := report(t, in.Bytes(), args)
-	if s.twin {
-		if slow := report(t, in.Bytes(), append(args, "--no-prefilter")); !bytes.Equal(text, slow) {
+	text := mustRun(t, in.Bytes(), args)
+	if s.checkPrefilter {
+		if slow := mustRun(t, in.Bytes(), append(args, "--no-prefilter")); !bytes.Equal(text, slow) {
 			t.Errorf("with the prefilter\n%s\nwithout\n%s", text, slow)
 		}
 	}
@@ -240,7 +242,7 @@ func diagnose(t *testing.T, s shape) *diagnosis.Result {
 }
 
 // mustRun runs zlog and returns its output. It fails the test if zlog reports an error.
-func report(t *testing.T, in []byte, args []string) []byte {
+func mustRun(t *testing.T, in []byte, args []string) []byte {
 	t.Helper()
 	var out, errs bytes.Buffer
 	if code := cmd.Main(args, bytes.NewReader(in), &out, &errs, defaultRules); code > 1 || errs.Len() > 0 {
@@ -250,7 +252,7 @@ func report(t *testing.T, in []byte, args []string) []byte {
 }
 
 // summarizeFindings returns the parts of a report that must be the same for every variant, with one finding per line.
-func essence(r *diagnosis.Result) string {
+func summarizeFindings(r *diagnosis.Result) string {
 	lines := []string{}
 	for _, d := range r.Diagnoses {
 		nodes := slices.Clone(d.Nodes)
@@ -262,7 +264,7 @@ func essence(r *diagnosis.Result) string {
 }
 
 // withoutFileNodeNames returns the report that is expected when file names do not identify the nodes.
-func anonymous(r *diagnosis.Result) *diagnosis.Result {
+func withoutFileNodeNames(r *diagnosis.Result) *diagnosis.Result {
 	out := *r
 	out.Diagnoses = slices.Clone(r.Diagnoses)
 	for _, n := range r.Nodes {
@@ -279,7 +281,7 @@ func anonymous(r *diagnosis.Result) *diagnosis.Result {
 }
 
 // checkLineCounts checks that every line is counted once, and that got has no more unparsed lines than want.
-func accountHolds(t *testing.T, got, want *diagnosis.Result) {
+func checkLineCounts(t *testing.T, got, want *diagnosis.Result) {
 	t.Helper()
 	before := 0
 	for _, s := range want.Sources {
@@ -297,7 +299,7 @@ func accountHolds(t *testing.T, got, want *diagnosis.Result) {
 	}
 }
 
-func TestPrefilterChangesNothing(t *testing.T) {
+func TestPrefilter_DoesNotChangeReport(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	cases, err := filepath.Glob(filepath.Join("testdata", "logs", "*"))
 	if err != nil || len(cases) == 0 {
@@ -307,8 +309,8 @@ func TestPrefilterChangesNothing(t *testing.T) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			t.Parallel()
 			args := []string{"diagnose", "-o", "json", dir}
-			fast := report(t, nil, args)
-			slow := report(t, nil, append(args, "--no-prefilter"))
+			fast := mustRun(t, nil, args)
+			slow := mustRun(t, nil, append(args, "--no-prefilter"))
 			if !bytes.Equal(fast, slow) {
 				t.Errorf("with the prefilter\n%s\nwithout\n%s", fast, slow)
 			}

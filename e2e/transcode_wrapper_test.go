@@ -8,13 +8,13 @@ import (
 )
 
 // logWrapper adds a collector's envelope to one physical line. The result ends with a newline.
-type wrapper struct {
-	name  string
-	names bool // the envelope names the node, so all nodes can share one stream
-	wrap  func(node string, at time.Time, line string) string
+type logWrapper struct {
+	name      string
+	namesNode bool // the envelope names the node, so all nodes can share one stream
+	wrap      func(node string, at time.Time, line string) string
 }
 
-var wrappers = []wrapper{
+var logWrappers = []logWrapper{
 	{"journald short", true, func(node string, at time.Time, line string) string {
 		return at.Format("Jan _2 15:04:05 ") + node + " ziti[123]: " + line + "\n"
 	}},
@@ -44,7 +44,7 @@ var wrappers = []wrapper{
 	}},
 	{"CRI with pieces", false, func(_ string, at time.Time, line string) string {
 		var b strings.Builder
-		parts := pieces(line)
+		parts := splitFragments(line)
 		for i, p := range parts {
 			tag := " stderr P "
 			if i == len(parts)-1 {
@@ -81,7 +81,7 @@ var wrappers = []wrapper{
 }
 
 // splitFragments splits a line in the middle of its message and near both ends.
-func pieces(line string) []string {
+func splitFragments(line string) []string {
 	cuts := []int{9, len(line) / 2, len(line) - 3}
 	if i := strings.Index(line, `"msg":"`); i >= 0 {
 		if n := strings.IndexByte(line[i+7:], '"'); n > 3 {

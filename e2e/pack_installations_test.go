@@ -10,15 +10,15 @@ import (
 
 // posixInstallations returns each type of installation that has a POSIX shell, for a unit or container with the given
 // name.
-func homes(pack *rules.Set, called string) map[string]rules.Home {
+func posixInstallations(pack *rules.Set, name string) map[string]rules.Home {
 	all := pack.Homes()
-	return map[string]rules.Home{"package": all.ByWrapper("journald-short", called), "compose": all.ByWrapper("compose", called),
-		"docker": all.ByWrapper("docker-json", called), "kubernetes": all.ByWrapper("kubectl", called)}
+	return map[string]rules.Home{"package": all.ByWrapper("journald-short", name), "compose": all.ByWrapper("compose", name),
+		"docker": all.ByWrapper("docker-json", name), "kubernetes": all.ByWrapper("kubectl", name)}
 }
 
-func TestStepsFitTheInstallation(t *testing.T) {
+func TestPackCommands_AdaptToInstallation(t *testing.T) {
 	pack := builtInPack(t)
-	at := homes(pack, "ziti-router-7d9c6bb5f4-x2x9k")
+	at := posixInstallations(pack, "ziti-router-7d9c6bb5f4-x2x9k")
 	at["compose"] = pack.Homes().ByWrapper("compose", "ziti-router-1")
 	at["windows"] = pack.Homes().ByText(`ztx[C:\Windows\system32\config\systemprofile\AppData\Roaming\NetFoundry\anna.json] loaded`)
 	at["macos"] = pack.Homes().ByText(`loading identity: "/Users/anna/billing.json"`)
@@ -47,12 +47,12 @@ func TestStepsFitTheInstallation(t *testing.T) {
 }
 
 // A malicious container name must lead to the same calls as a harmless one.
-func TestNamesOfContainersStayOneWord(t *testing.T) {
+func TestPackCommands_QuoteContainerNames(t *testing.T) {
 	pack := builtInPack(t)
 	const hostile = "x'; reboot #$(reboot)`"
-	plain, wild := homes(pack, plainValue), homes(pack, hostile)
+	plain, wild := posixInstallations(pack, plainValue), posixInstallations(pack, hostile)
 	changed := 0
-	for _, c := range commands(t, pack, known) {
+	for _, c := range packCommands(t, pack, plainValues) {
 		for in, home := range plain {
 			want, _ := home.Fit(c.command, "v1.6.8")
 			got, _ := wild[in].Fit(c.command, "v1.6.8")
@@ -63,14 +63,14 @@ func TestNamesOfContainersStayOneWord(t *testing.T) {
 			if got == "" { // the command was omitted
 				continue
 			}
-			wanted := calls(t, want, allSet)
+			wanted := shellCalls(t, want, allSet)
 			for _, call := range wanted {
 				for i := range call {
 					call[i] = strings.ReplaceAll(call[i], plainValue, hostile)
 				}
 			}
-			if called := calls(t, got, allSet); len(called) != len(wanted) || !slices.EqualFunc(called, wanted, func(a, b []string) bool { return len(a) == len(b) }) {
-				t.Errorf("%s, %s: %s\ncalls %q, want\n%q", c.at, in, got, called, wanted)
+			if called := shellCalls(t, got, allSet); len(called) != len(wanted) || !slices.EqualFunc(called, wanted, func(a, b []string) bool { return len(a) == len(b) }) {
+				t.Errorf("%s, %s: %s\ncalls %q, want\n%q", c.ruleID, in, got, called, wanted)
 			}
 		}
 	}

@@ -3,16 +3,43 @@ package e2e
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"zlog/internal/diagnosis"
 )
 
+// A bootstrapped controller is reported as uninitialized only while it is alone. A cluster with other members is in
+// use, and its log may simply lack the line about initialization.
+func TestNotInitialized_NotReportedWithOtherMembers(t *testing.T) {
+	dir := t.TempDir()
+	if err := os.CopyFS(dir, os.DirFS(filepath.Join("testdata", "logs", "never-initialized"))); err != nil {
+		t.Fatal(err)
+	}
+	waits := func() bool {
+		r, _ := diagnoseDir(t, dir)
+		return slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "not-initialized" })
+	}
+	if !waits() {
+		t.Error("alone: it is not said to wait")
+	}
+	other, err := os.ReadFile(filepath.Join("testdata", "logs", "healthy-join", "ctrl2.log"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(filepath.Join(dir, "ctrl2.log"), other, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if waits() {
+		t.Error("beside a member that took part: it is said to wait")
+	}
+}
+
 // A controller that a member dialed was being added: what went wrong is told by the log of who dialed, if it is here.
-func TestWhoWasDialedIsNotSaidToWait(t *testing.T) {
+func TestNotInitialized_NotReportedAfterPeerDials(t *testing.T) {
 	from := filepath.Join("testdata", "logs", "never-joined-v2.0.3")
 	waits := func(dir string) []string {
-		r, _ := diagnosed(t, dir)
+		r, _ := diagnoseDir(t, dir)
 		for _, d := range r.Diagnoses {
 			if d.ID == "not-initialized" && d.Role == diagnosis.RootCause {
 				return d.Nodes

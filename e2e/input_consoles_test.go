@@ -16,11 +16,11 @@ import (
 )
 
 // Logs keep their diagnosis after a web console exports them or after mail or chat software alters them.
-func TestACaseHasItsAnswerFromEveryConsole(t *testing.T) {
+func TestInput_ConsoleExportsKeepDiagnosis(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	dir := filepath.Join("testdata", "logs", "two-bootstrapped-join")
-	want, _ := diagnosed(t, dir)
-	var all []logLine
+	want, _ := diagnoseDir(t, dir)
+	var all []nodeLine
 	for _, node := range []string{"ctrl1", "ctrl2"} {
 		text, err := os.ReadFile(filepath.Join(dir, node+".log"))
 		if err != nil {
@@ -29,16 +29,16 @@ func TestACaseHasItsAnswerFromEveryConsole(t *testing.T) {
 		for line := range strings.Lines(string(text)) {
 			var record struct{ Time string }
 			if json.Unmarshal([]byte(line), &record) == nil {
-				all = append(all, logLine{record.Time, node, strings.TrimSpace(line)})
+				all = append(all, nodeLine{record.Time, node, strings.TrimSpace(line)})
 			}
 		}
 	}
-	slices.SortStableFunc(all, func(a, b logLine) int { return strings.Compare(a.time, b.time) })
+	slices.SortStableFunc(all, func(a, b nodeLine) int { return strings.Compare(a.time, b.time) })
 	quotes := strings.NewReplacer(`":"`, `”:“`, `","`, `”,“`, `{"`, `{“`, `"}`, `”}`)
 	for name, write := range map[string]func() map[string]string{
-		"CloudWatch Insights": func() map[string]string { return table(all, "@timestamp,@logStream,@message", "") },
-		"Papertrail":          func() map[string]string { return table(all, "generated_at,source_name,message", "") },
-		"Grafana":             func() map[string]string { return table(all, "Time,labels,Line", `{"pod":%q}`) },
+		"CloudWatch Insights": func() map[string]string { return csvExport(all, "@timestamp,@logStream,@message", "") },
+		"Papertrail":          func() map[string]string { return csvExport(all, "generated_at,source_name,message", "") },
+		"Grafana":             func() map[string]string { return csvExport(all, "Time,labels,Line", `{"pod":%q}`) },
 		"Google Cloud, newest first": func() map[string]string {
 			var list []any
 			for _, e := range slices.Backward(all) {
@@ -47,18 +47,18 @@ func TestACaseHasItsAnswerFromEveryConsole(t *testing.T) {
 			text, _ := json.MarshalIndent(list, "", "  ")
 			return map[string]string{"all.json": string(text)}
 		},
-		"the source of a page": func() map[string]string { return each(all, html.EscapeString) },
-		"a chat":               func() map[string]string { return each(all, quotes.Replace) },
+		"the source of a page": func() map[string]string { return logsByNode(all, html.EscapeString) },
+		"a chat":               func() map[string]string { return logsByNode(all, quotes.Replace) },
 		"rsyslog": func() map[string]string {
-			return each(all, func(line string) string { return "Nov 22 19:32:09 host ziti[7]: #033[0m" + line + "#033[39m" })
+			return logsByNode(all, func(line string) string { return "Nov 22 19:32:09 host ziti[7]: #033[0m" + line + "#033[39m" })
 		},
 		"kubectl and a collector": func() map[string]string {
-			return each(all, func(line string) string {
+			return logsByNode(all, func(line string) string {
 				return "2026-11-22T19:32:09.476Z 2026-11-22T19:32:09.475Z [pod/ziti/controller] " + line
 			})
 		},
 		"mail": func() map[string]string {
-			files := each(all, strings.Clone)
+			files := logsByNode(all, strings.Clone)
 			for name, text := range files {
 				var b strings.Builder
 				w := quotedprintable.NewWriter(&b)
@@ -70,7 +70,7 @@ func TestACaseHasItsAnswerFromEveryConsole(t *testing.T) {
 		},
 		"split": func() map[string]string {
 			files := map[string]string{}
-			for name, text := range each(all, strings.Clone) {
+			for name, text := range logsByNode(all, strings.Clone) {
 				half := strings.Index(text[len(text)/2:], "\n") + 1 + len(text)/2
 				files[name+".aa"], files[name+".ab"] = text[:half], text[half:]
 			}
@@ -83,24 +83,24 @@ func TestACaseHasItsAnswerFromEveryConsole(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if got := result(t, "", out); !slices.Equal(ids(got), ids(want)) {
-			t.Errorf("%s: %q, want %q", name, ids(got), ids(want))
+		if got := diagnoseJSON(t, "", out); !slices.Equal(sortedProblemIDs(got), sortedProblemIDs(want)) {
+			t.Errorf("%s: %q, want %q", name, sortedProblemIDs(got), sortedProblemIDs(want))
 		}
 	}
 }
 
-type logLine struct{ time, node, line string }
+type nodeLine struct{ time, node, line string }
 
 // csvExport returns the lines as one CSV file with the columns time, node and line. nodeFormat, if set, is the format
 // string for the node column.
-func table(all []logLine, names, form string) map[string]string {
+func csvExport(all []nodeLine, header, nodeFormat string) map[string]string {
 	var b strings.Builder
 	w := csv.NewWriter(&b)
-	_ = w.Write(strings.Split(names, ","))
+	_ = w.Write(strings.Split(header, ","))
 	for _, e := range all {
 		node := e.node
-		if form != "" {
-			node = fmt.Sprintf(form, node)
+		if nodeFormat != "" {
+			node = fmt.Sprintf(nodeFormat, node)
 		}
 		_ = w.Write([]string{strings.NewReplacer("T", " ", "Z", "").Replace(e.time), node, e.line})
 	}
@@ -109,17 +109,17 @@ func table(all []logLine, names, form string) map[string]string {
 }
 
 // logsByNode returns one log file per node, with transform applied to every line.
-func each(all []logLine, change func(string) string) map[string]string {
+func logsByNode(all []nodeLine, transform func(string) string) map[string]string {
 	files := map[string]string{}
 	for _, e := range all {
-		files[e.node+".log"] += change(e.line) + "\n"
+		files[e.node+".log"] += transform(e.line) + "\n"
 	}
 	return files
 }
 
-func ids(r *diagnosis.Result) (out []string) {
+func sortedProblemIDs(r *diagnosis.Result) (out []string) {
 	for _, d := range r.Diagnoses {
-		if !quiet(d) {
+		if !isInfo(d) {
 			out = append(out, d.ID)
 		}
 	}

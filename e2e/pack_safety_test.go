@@ -8,14 +8,14 @@ import (
 )
 
 // stopsController matches commands that stop a controller, even briefly.
-var takesController = regexp.MustCompile(`systemctl (stop|restart|disable --now|kill) ziti-controller|deployment[ /]ziti-controller`)
+var stopsController = regexp.MustCompile(`systemctl (stop|restart|disable --now|kill) ziti-controller|deployment[ /]ziti-controller`)
 
 // zlog can warn about the loss of quorum only if a step declares that it stops a controller.
-func TestAStepThatStopsAControllerSaysSo(t *testing.T) {
+func TestPackCommands_DeclareControllerStop(t *testing.T) {
 	pack, seen := builtInPack(t), 0
 	check := func(at string, list []rules.Todo) {
 		for _, st := range list {
-			if takesController.MatchString(st.Command) {
+			if stopsController.MatchString(st.Command) {
 				if seen++; st.Takes == "" {
 					t.Errorf("%s: %q: write takes: stop, and member: of whom, if not of those that the finding is about", at, st.Command)
 				}
@@ -42,17 +42,17 @@ func TestAStepThatStopsAControllerSaysSo(t *testing.T) {
 // backupCommand matches a command that sets a file or directory aside. noOverwrite matches the options that keep it
 // from overwriting an earlier copy.
 var (
-	keptCopy = regexp.MustCompile(`\b(?:cp|mv) [^;&|]*\.(?:old|damaged)(?:\s|"|$)`)
-	safely   = regexp.MustCompile(`\b(?:cp|mv) (?:-\w*[nT]\w*|--backup=numbered) `)
+	backupCommand = regexp.MustCompile(`\b(?:cp|mv) [^;&|]*\.(?:old|damaged)(?:\s|"|$)`)
+	noOverwrite   = regexp.MustCompile(`\b(?:cp|mv) (?:-\w*[nT]\w*|--backup=numbered) `)
 )
 
 // Repeating an interrupted step must not destroy the only good copy.
-func TestAStepThatIsDoneTwiceKeepsTheFirstCopy(t *testing.T) {
+func TestPackCommands_RepeatKeepsFirstBackup(t *testing.T) {
 	seen := 0
-	for _, c := range commands(t, builtInPack(t), known) {
-		for _, copied := range keptCopy.FindAllString(c.command, -1) {
-			if seen++; !safely.MatchString(copied) {
-				t.Errorf("%s: %s: done twice, it writes over the first copy: take -n, -T or --backup=numbered", c.at, copied)
+	for _, c := range packCommands(t, builtInPack(t), plainValues) {
+		for _, copied := range backupCommand.FindAllString(c.command, -1) {
+			if seen++; !noOverwrite.MatchString(copied) {
+				t.Errorf("%s: %s: done twice, it writes over the first copy: take -n, -T or --backup=numbered", c.ruleID, copied)
 			}
 		}
 	}

@@ -11,7 +11,7 @@ import (
 )
 
 // Strict redaction removes unknown words, but must leave the messages that rules match unchanged.
-func TestStrictRedactionKeepsTheTextsOfThePack(t *testing.T) {
+func TestRedact_StrictKeepsPackTexts(t *testing.T) {
 	data, err := fs.ReadFile(defaultRules, "pack/redaction/statements.txt")
 	if err != nil {
 		t.Fatal(err)

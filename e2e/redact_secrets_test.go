@@ -20,7 +20,7 @@ import (
 
 // plantedSecrets are log messages and fields with names, addresses, tokens and passwords in the places where OpenZiti
 // writes them. Private values are enclosed in «».
-var planted = []struct{ msg, key, value string }{
+var plantedSecrets = []struct{ msg, key, value string }{
 	{"duplicate identity found for external id «ofernandez-0412»", "externalId", "«ofernandez-0412»"},
 	{"client «Olga Fernandez Galaxy» requesting configTypes: [host.v1]", "requestedName", "«Olga Fernandez Galaxy»"},
 	{"router already connected id: 3waMmq7w7, name: «er-lisboa-norte»", "routerName", "«er-lisboa-norte»"},
@@ -86,7 +86,7 @@ var planted = []struct{ msg, key, value string }{
 }
 
 // extractSecrets returns s without its «» marks and adds the marked values to into.
-func secretsOf(s string, into map[string]bool) string {
+func extractSecrets(s string, into map[string]bool) string {
 	for rest := s; ; {
 		_, behind, ok := strings.Cut(rest, "«")
 		if !ok {
@@ -104,8 +104,8 @@ func plant(t *testing.T) (dir string, secrets []string) {
 	dir = t.TempDir()
 	found := map[string]bool{}
 	var asJSON, asText, asJournal strings.Builder
-	for i, p := range planted {
-		msg, value := secretsOf(p.msg, found), secretsOf(p.value, found)
+	for i, p := range plantedSecrets {
+		msg, value := extractSecrets(p.msg, found), extractSecrets(p.value, found)
 		stamp := fmt.Sprintf("2026-11-22T19:32:%02d.%03dZ", i%60, i)
 		record := map[string]any{"file": "github.com/openziti/ziti/controller/x.go:7", "func": "github.com/openziti/ziti/controller.(*X).run", "level": "error", "msg": msg, "time": stamp}
 		fields := ""
@@ -133,9 +133,9 @@ func plant(t *testing.T) (dir string, secrets []string) {
 }
 
 // No planted value may appear in any report, bundle or redacted copy.
-func TestNothingPrivateLeaves(t *testing.T) {
-	if len(planted) < 60 {
-		t.Fatalf("only %d places", len(planted))
+func TestRedact_PlantedSecretsNeverLeak(t *testing.T) {
+	if len(plantedSecrets) < 60 {
+		t.Fatalf("only %d places", len(plantedSecrets))
 	}
 	dir, secrets := plant(t)
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
@@ -200,5 +200,5 @@ func TestNothingPrivateLeaves(t *testing.T) {
 			t.Errorf("%q is in %v", s, left[s])
 		}
 	}
-	t.Logf("%d values in %d places of three logs, %d files", len(secrets), len(planted), files)
+	t.Logf("%d values in %d places of three logs, %d files", len(secrets), len(plantedSecrets), files)
 }

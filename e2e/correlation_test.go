@@ -12,7 +12,7 @@ import (
 
 // findingsFor diagnoses logs, which maps file names to contents. It returns "ID@nodes" for each finding that is at
 // least a warning and is not a consequence, in report order.
-func answers(t *testing.T, logs map[string]string) []string {
+func findingsFor(t *testing.T, logs map[string]string) []string {
 	t.Helper()
 	folder := t.TempDir()
 	for name, lines := range logs {
@@ -20,7 +20,7 @@ func answers(t *testing.T, logs map[string]string) []string {
 			t.Fatal(err)
 		}
 	}
-	_, out, errOut := zlog(t, "", "diagnose", "-o", "json", folder)
+	_, out, errOut := runZlog(t, "", "diagnose", "-o", "json", folder)
 	var r diagnosis.Result
 	if err := json.Unmarshal([]byte(out), &r); err != nil {
 		t.Fatal(err, errOut)
@@ -36,7 +36,7 @@ func answers(t *testing.T, logs map[string]string) []string {
 
 // A client's enrollment error and the controller's error at the same moment form one finding. A controller error at
 // another time is unrelated.
-func TestAnEnrolmentIsSeenFromBothEnds(t *testing.T) {
+func TestEnrollment_BothEndsFormOneFinding(t *testing.T) {
 	const (
 		client = `[2026-09-02T09:12:04.611Z]   ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:2045 enroll_cb() enrollment failed: CERT_FAILED_VALIDATION(certificate failed to validate against CA)(-5)`
 		start  = `{"level":"info","msg":"starting ziti-controller","nodeId":"ctrl1","time":"2026-09-02T06:00:00.001Z","version":"v2.0.3"}` + "\n"
@@ -59,14 +59,14 @@ func TestAnEnrolmentIsSeenFromBothEnds(t *testing.T) {
 {"level":"error","msg":"router enrollment incomplete","routerId":"r1","time":"2026-09-02T09:32:04.610Z"}` + end,
 		}, "router-enrolment-unfinished@er-hall"},
 	} {
-		if got := strings.Join(answers(t, c.logs), " "); got != c.want {
+		if got := strings.Join(findingsFor(t, c.logs), " "); got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 	}
 }
 
 // Routine operations can look like a fault for a few minutes.
-func TestBusyHealthyDaysAreQuiet(t *testing.T) {
+func TestDiagnose_RoutineOperationsRaiseNoAlarm(t *testing.T) {
 	const (
 		start = `{"level":"info","msg":"starting ziti-controller","nodeId":"ctrl1","time":"2026-09-16T00:00:00.001Z","version":"v2.0.3"}` + "\n"
 		end   = "\n" + `{"level":"info","msg":"accepted new router connection","routerId":"r9","time":"2026-09-16T23:00:00.001Z"}`
@@ -84,7 +84,7 @@ func TestBusyHealthyDaysAreQuiet(t *testing.T) {
 		"a router is enrolled again":            {strings.Repeat(at("10:00:20", unfinished), 9) + at("10:02:00", back), ""},
 		"a router whose enrolment nobody ended": {strings.Repeat(at("10:00:20", unfinished), 9), "router-unknown@ctrl1"},
 	} {
-		if got := strings.Join(answers(t, map[string]string{"ctrl1.log": start + strings.TrimSpace(c.lines) + end}), " "); got != c.want {
+		if got := strings.Join(findingsFor(t, map[string]string{"ctrl1.log": start + strings.TrimSpace(c.lines) + end}), " "); got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 	}

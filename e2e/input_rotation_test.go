@@ -13,31 +13,31 @@ import (
 )
 
 // Each log gets a random line prefix, is mixed with lines from another program and is split at random points.
-func TestACaseHasItsAnswerHoweverItIsBrought(t *testing.T) {
+func TestInput_PrefixesNoiseAndRotationKeepDiagnosis(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	r := rand.New(rand.NewPCG(5, 24))
 	for _, name := range []string{"two-bootstrapped-join", "certificate-expired", "failover", "never-initialized"} {
 		dir := filepath.Join("testdata", "logs", name)
-		want, _ := diagnosed(t, dir)
+		want, _ := diagnoseDir(t, dir)
 		logs, _ := filepath.Glob(filepath.Join(dir, "*.log"))
 		for range 2 {
 			out := t.TempDir()
-			prefix := somePrefix(r)
+			prefix := randomPrefix(r)
 			for _, log := range logs {
 				text, err := os.ReadFile(log)
 				if err != nil {
 					t.Fatal(err)
 				}
-				brought(t, r, filepath.Join(out, strings.TrimSuffix(filepath.Base(log), ".log")), prefix, string(text))
+				writeRotatedWithNoise(t, r, filepath.Join(out, strings.TrimSuffix(filepath.Base(log), ".log")), prefix, string(text))
 			}
-			if got, _ := diagnosed(t, out); !slices.Equal(wrongIn(got), wrongIn(want)) {
-				t.Errorf("%s behind %q: %q, want %q", name, prefix, wrongIn(got), wrongIn(want))
+			if got, _ := diagnoseDir(t, out); !slices.Equal(problemsWithNodes(got), problemsWithNodes(want)) {
+				t.Errorf("%s behind %q: %q, want %q", name, prefix, problemsWithNodes(got), problemsWithNodes(want))
 			}
 		}
 	}
 }
 
-func somePrefix(r *rand.Rand) (prefix string) {
+func randomPrefix(r *rand.Rand) (prefix string) {
 	parts := []string{"gw", "[eu-west]", "<14>", "ziti[71]:", "|", "=>", "app=zt", "#7", "日志", "2026-11-22T19:32:09.476Z", "22.11.2026 19:32:09"}
 	for range r.IntN(4) {
 		prefix += parts[r.IntN(len(parts))] + " "
@@ -47,7 +47,7 @@ func somePrefix(r *rand.Rand) (prefix string) {
 
 // writeRotatedWithNoise splits a log into three files, of which the newest is name.log. It prefixes every line and
 // inserts unrelated lines.
-func brought(t *testing.T, r *rand.Rand, name, prefix, text string) {
+func writeRotatedWithNoise(t *testing.T, r *rand.Rand, name, prefix, text string) {
 	t.Helper()
 	lines := strings.SplitAfter(text, "\n")
 	cuts := []int{r.IntN(len(lines)), r.IntN(len(lines)), len(lines)}
@@ -75,9 +75,9 @@ func brought(t *testing.T, r *rand.Rand, name, prefix, text string) {
 }
 
 // problemsWithNodes returns the ID and nodes of each finding that is at least a warning.
-func wrongIn(r *diagnosis.Result) (out []string) {
+func problemsWithNodes(r *diagnosis.Result) (out []string) {
 	for _, d := range r.Diagnoses {
-		if !quiet(d) {
+		if !isInfo(d) {
 			out = append(out, d.ID+" "+strings.Join(d.Nodes, " "))
 		}
 	}

@@ -13,13 +13,13 @@ import (
 // Each log loses its file name and its first third, which has the lines that identify the node. This happens with log
 // rotation and one directory per host. A log may then remain unattributed, but it must never be attributed to the wrong
 // node.
-func TestALogWithoutItsBeginningIsOfItsWriterOrOfNobody(t *testing.T) {
+func TestInput_TruncatedLogIsNeverMisattributed(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	dirs, err := filepath.Glob(filepath.Join("testdata", "logs", "*"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	logs, told := 0, 0
+	logs, attributed := 0, 0
 	for _, dir := range dirs {
 		paths, err := filepath.Glob(filepath.Join(dir, "*.log"))
 		if err != nil {
@@ -46,15 +46,15 @@ func TestALogWithoutItsBeginningIsOfItsWriterOrOfNobody(t *testing.T) {
 		for i, p := range paths {
 			logs++
 			if got, want := ids[cut[i]], whole[p]; got != "" {
-				told++
+				attributed++
 				if got != want {
 					t.Errorf("the log of %s in %s is told to be of %s", want, dir, got)
 				}
 			}
 		}
 	}
-	t.Logf("of %d logs %d are told whose they are", logs, told)
-	if told < logs/3 {
+	t.Logf("of %d logs %d are told whose they are", logs, attributed)
+	if attributed < logs/3 {
 		t.Error("these are too few")
 	}
 }
@@ -63,7 +63,7 @@ func TestALogWithoutItsBeginningIsOfItsWriterOrOfNobody(t *testing.T) {
 func idsBySource(t *testing.T, paths []string) map[string]string {
 	t.Helper()
 	var r diagnosis.Result
-	if err := json.Unmarshal(report(t, nil, append([]string{"diagnose", "-o", "json"}, paths...)), &r); err != nil {
+	if err := json.Unmarshal(mustRun(t, nil, append([]string{"diagnose", "-o", "json"}, paths...)), &r); err != nil {
 		t.Fatal(err)
 	}
 	ids := map[string]string{}

@@ -24,8 +24,8 @@ func TestTheFirstPageIsTheAnswer(t *testing.T) {
 	jargon := regexp.MustCompile(`\b(critical|certain|likely|root.cause)\b`)
 	for _, dir := range cases {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
-			r, _ := diagnosed(t, dir)
-			_, out, _ := zlog(t, "", "diagnose", dir)
+			r, _ := diagnoseDir(t, dir)
+			_, out, _ := runZlog(t, "", "diagnose", dir)
 			if at := section.FindStringIndex(out); at != nil {
 				out = out[:at[0]]
 			}
@@ -59,9 +59,9 @@ func TestTheFirstPageIsTheAnswer(t *testing.T) {
 	}
 }
 
-// TestClustersThatNeverJoinedAreToldWhatToDo takes the logs of two controllers that each founded a cluster, up to the moment at which one was
+// TestTwoBootstraps_NeverJoinedGetsAdvice takes the logs of two controllers that each founded a cluster, up to the moment at which one was
 // added to the other.
-func TestClustersThatNeverJoinedAreToldWhatToDo(t *testing.T) {
+func TestTwoBootstraps_NeverJoinedGetsAdvice(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	dir := t.TempDir()
 	for _, name := range []string{"ctrl1.log", "ctrl2.log"} {
@@ -75,11 +75,11 @@ func TestClustersThatNeverJoinedAreToldWhatToDo(t *testing.T) {
 		}
 		putFile(t, filepath.Join(dir, name), before[:strings.LastIndexByte(before, '\n')+1])
 	}
-	r, code := diagnosed(t, dir)
+	r, code := diagnoseDir(t, dir)
 	if r.Verdict != diagnosis.Problem || code != 1 || len(r.Clusters) != 2 {
 		t.Errorf("%s, exit status %d, %d clusters", r.Verdict, code, len(r.Clusters))
 	}
-	_, out, _ := zlog(t, "", "diagnose", dir)
+	_, out, _ := runZlog(t, "", "diagnose", dir)
 	for _, want := range []string{"clusters-never-joined", "ctrl1.log:13", "ziti edge list identities"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("no %q in\n%s", want, out)

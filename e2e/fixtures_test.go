@@ -27,7 +27,7 @@ type expectation struct {
 	} `json:"cite"` // lines that must be in the root cause's evidence
 }
 
-func TestCases(t *testing.T) { judgeCases(t, filepath.Join("testdata", "logs"), 12) }
+func TestFixtures(t *testing.T) { checkFixtures(t, filepath.Join("testdata", "logs"), 12) }
 
 // TestCorpus checks the fixtures in $ZLOG_CORPUS, which has the same layout as testdata/logs.
 func TestCorpus(t *testing.T) {
@@ -35,15 +35,15 @@ func TestCorpus(t *testing.T) {
 	if corpus == "" {
 		t.Skip("ZLOG_CORPUS names no folder with more cases")
 	}
-	judgeCases(t, corpus, 1)
+	checkFixtures(t, corpus, 1)
 }
 
 // checkFixtures diagnoses every fixture in a directory and compares the result with its expect.json.
-func judgeCases(t *testing.T, folder string, atLeast int) {
+func checkFixtures(t *testing.T, root string, minFixtures int) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir()) // ignore the user's own rules
-	found, err := filepath.Glob(filepath.Join(folder, "*", "expect.json"))
-	if err != nil || len(found) < atLeast {
-		t.Fatalf("%s: %d cases, want at least %d (%v)", folder, len(found), atLeast, err)
+	found, err := filepath.Glob(filepath.Join(root, "*", "expect.json"))
+	if err != nil || len(found) < minFixtures {
+		t.Fatalf("%s: %d cases, want at least %d (%v)", root, len(found), minFixtures, err)
 	}
 	for _, f := range found {
 		dir := filepath.Dir(f)
@@ -57,9 +57,9 @@ func judgeCases(t *testing.T, folder string, atLeast int) {
 			if err := json.Unmarshal(data, &want); err != nil {
 				t.Fatal(err)
 			}
-			r, code := diagnosed(t, dir)
-			want.judge(t, r)
-			if loud := slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return !quiet(d) }); loud != (code == 1) {
+			r, code := diagnoseDir(t, dir)
+			want.check(t, r)
+			if loud := slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return !isInfo(d) }); loud != (code == 1) {
 				t.Errorf("exit status %d with a loud diagnosis: %v", code, loud)
 			}
 		})
@@ -67,7 +67,7 @@ func judgeCases(t *testing.T, folder string, atLeast int) {
 }
 
 // diagnoseDir returns the report and exit status for the .log files in a directory.
-func diagnosed(t *testing.T, dir string) (*diagnosis.Result, int) {
+func diagnoseDir(t *testing.T, dir string) (*diagnosis.Result, int) {
 	t.Helper()
 	logs, err := filepath.Glob(filepath.Join(dir, "*.log"))
 	if err != nil || len(logs) == 0 {
@@ -83,10 +83,10 @@ func diagnosed(t *testing.T, dir string) (*diagnosis.Result, int) {
 }
 
 // isInfo reports whether a finding is less severe than a warning.
-func quiet(d diagnosis.Diagnosis) bool { return d.Severity.Rank() < diagnosis.Warning.Rank() }
+func isInfo(d diagnosis.Diagnosis) bool { return d.Severity.Rank() < diagnosis.Warning.Rank() }
 
 // check compares a report with the expectation.
-func (want *expectation) judge(t *testing.T, r *diagnosis.Result) {
+func (want *expectation) check(t *testing.T, r *diagnosis.Result) {
 	var ids []string
 	for _, d := range r.Diagnoses {
 		ids = append(ids, d.ID)
@@ -95,19 +95,19 @@ func (want *expectation) judge(t *testing.T, r *diagnosis.Result) {
 	if len(need) == 0 && len(want.Root) > 0 {
 		need = want.Root[:1]
 	}
-	set := builtInPackOnce(t)
+	set := sharedPack(t)
 	for _, d := range r.Diagnoses {
 		known := slices.Contains(want.Root, d.ID) || slices.Contains(need, d.ID) || slices.Contains(want.Allowed, d.ID)
 		transient := slices.Contains(want.Transient, d.ID) && (d.Role == diagnosis.Transient || !want.Healthy)
 		if !want.Healthy && d.Role == diagnosis.Contributing && set.Diagnosis(d.ID) == nil {
 			continue // a single-line finding that accompanies the root cause
 		}
-		if !quiet(d) && (want.Healthy || d.Role != diagnosis.Transient) && !known && !transient {
+		if !isInfo(d) && (want.Healthy || d.Role != diagnosis.Transient) && !known && !transient {
 			t.Errorf("false alarm: %s (%s, %s)", d.ID, d.Role, d.Severity)
 		}
 	}
 	if want.Healthy {
-		if loud := slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return !quiet(d) }); r.Verdict != diagnosis.Healthy && !loud {
+		if loud := slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return !isInfo(d) }); r.Verdict != diagnosis.Healthy && !loud {
 			t.Errorf("the verdict is %s, want healthy; said %v", r.Verdict, ids)
 		}
 		return

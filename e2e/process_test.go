@@ -21,7 +21,7 @@ import (
 
 // zlogProcess returns a command that runs zlog. limits, if set, is shell code such as "ulimit -n 12" that runs first.
 // The shell does not interpret args.
-func process(t *testing.T, limits string, args ...string) *exec.Cmd {
+func zlogProcess(t *testing.T, limits string, args ...string) *exec.Cmd {
 	t.Helper()
 	name, err := exec.LookPath("zlog")
 	if err != nil {
@@ -36,7 +36,7 @@ func process(t *testing.T, limits string, args ...string) *exec.Cmd {
 }
 
 // exitStatus returns the exit status of a process, or the name of the signal that killed it.
-func status(t *testing.T, err error) string {
+func exitStatus(t *testing.T, err error) string {
 	t.Helper()
 	var ee *exec.ExitError
 	switch {
@@ -58,17 +58,17 @@ func putFile(t *testing.T, name, text string) string {
 	return name
 }
 
-func TestAReportIsWrittenWholeOrNotAtAll(t *testing.T) {
-	log := putFile(t, filepath.Join(t.TempDir(), "ctrl1.log"), fullLine)
+func TestOutput_FailedWriteKeepsOldReport(t *testing.T) {
+	log := putFile(t, filepath.Join(t.TempDir(), "ctrl1.log"), diskFullLine)
 	for _, old := range []string{"", "the report before\n"} {
 		dir := t.TempDir()
 		file := filepath.Join(dir, "report.json")
 		if old != "" {
 			putFile(t, file, old)
 		}
-		c := process(t, "ulimit -f 1", "diagnose", "--no-ignore", "-o", "json="+file, log)
+		c := zlogProcess(t, "ulimit -f 1", "diagnose", "--no-ignore", "-o", "json="+file, log)
 		out, err := c.CombinedOutput()
-		if s := status(t, err); s != "2" || !strings.Contains(string(out), "report.json") {
+		if s := exitStatus(t, err); s != "2" || !strings.Contains(string(out), "report.json") {
 			t.Errorf("ended with %s and said %s", s, out)
 		}
 		got, _ := os.ReadFile(file)
@@ -83,10 +83,10 @@ func TestAReportIsWrittenWholeOrNotAtAll(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			c := process(t, "", args...)
+			c := zlogProcess(t, "", args...)
 			var said bytes.Buffer
-			c.Stdin, c.Stdout, c.Stderr = strings.NewReader(fullLine), full, &said
-			if s := status(t, c.Run()); s != "2" || !strings.Contains(said.String(), "no space left") {
+			c.Stdin, c.Stdout, c.Stderr = strings.NewReader(diskFullLine), full, &said
+			if s := exitStatus(t, c.Run()); s != "2" || !strings.Contains(said.String(), "no space left") {
 				t.Errorf("%v: ended with %s and said %s", args, s, said.String())
 			}
 			full.Close()
@@ -94,30 +94,30 @@ func TestAReportIsWrittenWholeOrNotAtAll(t *testing.T) {
 	}
 }
 
-func TestAClosedOutputEndsZlogQuietly(t *testing.T) {
+func TestOutput_ClosedPipeExitsQuietly(t *testing.T) {
 	r, w, err := os.Pipe()
 	if err != nil {
 		t.Fatal(err)
 	}
 	r.Close()
 	var said bytes.Buffer
-	c := process(t, "", "diagnose", "--no-ignore", "-v", "testdata/logs/quorum-loss")
+	c := zlogProcess(t, "", "diagnose", "--no-ignore", "-v", "testdata/logs/quorum-loss")
 	c.Stdout, c.Stderr = w, &said
-	s := status(t, c.Run())
+	s := exitStatus(t, c.Run())
 	w.Close()
 	if s != "1" && s != "broken pipe" || said.Len() > 0 {
 		t.Errorf("ended with %s and said %s", s, said.String())
 	}
 }
 
-func TestASignalEndsFollowingWithTheReport(t *testing.T) {
+func TestFollow_SignalPrintsReportAndStopsHook(t *testing.T) {
 	for sig, want := range map[syscall.Signal]string{syscall.SIGINT: "130", syscall.SIGTERM: "143"} {
-		log := putFile(t, filepath.Join(t.TempDir(), "ctrl1.log"), fullLine)
+		log := putFile(t, filepath.Join(t.TempDir(), "ctrl1.log"), diskFullLine)
 		held := filepath.Join(t.TempDir(), "held")
 		if err := syscall.Mkfifo(held, 0o600); err != nil {
 			t.Fatal(err)
 		}
-		c := process(t, "", "diagnose", "--no-ignore", "--follow", "--on-finding", "sh -c 'sleep 1000 <"+held+"; true'", log)
+		c := zlogProcess(t, "", "diagnose", "--no-ignore", "--follow", "--on-finding", "sh -c 'sleep 1000 <"+held+"; true'", log)
 		out, err := c.StdoutPipe()
 		if err != nil {
 			t.Fatal(err)
@@ -139,7 +139,7 @@ func TestASignalEndsFollowingWithTheReport(t *testing.T) {
 			}
 		}
 		rest, _ := io.ReadAll(lines)
-		if s := status(t, c.Wait()); s != want || !strings.Contains(string(rest), "✘ The disk") {
+		if s := exitStatus(t, c.Wait()); s != want || !strings.Contains(string(rest), "✘ The disk") {
 			t.Errorf("%s: ended with %s, want %s, and wrote %s", sig, s, want, rest)
 		}
 		if _, err := w.Write([]byte("x")); !errors.Is(err, syscall.EPIPE) {
@@ -149,8 +149,8 @@ func TestASignalEndsFollowingWithTheReport(t *testing.T) {
 	}
 }
 
-func TestASignalEndsTheWaitForInput(t *testing.T) {
-	c := process(t, "", "diagnose", "--no-ignore", "--follow")
+func TestFollow_SignalInterruptsRead(t *testing.T) {
+	c := zlogProcess(t, "", "diagnose", "--no-ignore", "--follow")
 	in, err := c.StdinPipe()
 	if err != nil {
 		t.Fatal(err)
@@ -162,7 +162,7 @@ func TestASignalEndsTheWaitForInput(t *testing.T) {
 	if err := c.Start(); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := io.WriteString(in, fullLine); err != nil {
+	if _, err := io.WriteString(in, diskFullLine); err != nil {
 		t.Fatal(err)
 	}
 	lines := bufio.NewReader(out)
@@ -172,22 +172,22 @@ func TestASignalEndsTheWaitForInput(t *testing.T) {
 	began := time.Now()
 	_ = c.Process.Signal(syscall.SIGINT)
 	_, _ = io.Copy(io.Discard, lines)
-	if s := status(t, c.Wait()); s != "130" || time.Since(began) > 30*time.Second {
+	if s := exitStatus(t, c.Wait()); s != "130" || time.Since(began) > 30*time.Second {
 		t.Errorf("ended with %s after %s", s, time.Since(began))
 	}
 }
 
-func TestTooFewFileDescriptorsAreAnErrorWithAName(t *testing.T) {
+func TestInput_FileDescriptorLimit(t *testing.T) {
 	dir := t.TempDir()
 	var files []string
 	for i := range 40 {
-		files = append(files, putFile(t, filepath.Join(dir, fmt.Sprintf("c%d.log", i)), goodLine))
+		files = append(files, putFile(t, filepath.Join(dir, fmt.Sprintf("c%d.log", i)), infoLine))
 	}
-	out, err := process(t, "ulimit -n 12", append([]string{"diagnose", "--no-ignore"}, files...)...).CombinedOutput()
-	if s := status(t, err); s != "0" && s != "2" || strings.Contains(string(out), "goroutine ") {
+	out, err := zlogProcess(t, "ulimit -n 12", append([]string{"diagnose", "--no-ignore"}, files...)...).CombinedOutput()
+	if s := exitStatus(t, err); s != "0" && s != "2" || strings.Contains(string(out), "goroutine ") {
 		t.Errorf("ended with %s and said %s", s, out)
 	}
-	c := process(t, "ulimit -n 24", append([]string{"diagnose", "--no-ignore", "--follow"}, files...)...)
+	c := zlogProcess(t, "ulimit -n 24", append([]string{"diagnose", "--no-ignore", "--follow"}, files...)...)
 	said, err := c.StderrPipe()
 	if err != nil {
 		t.Fatal(err)
@@ -203,12 +203,12 @@ func TestTooFewFileDescriptorsAreAnErrorWithAName(t *testing.T) {
 	}
 	_ = c.Process.Signal(syscall.SIGINT)
 	rest, _ := io.ReadAll(lines)
-	if s := status(t, c.Wait()); s != "130" || strings.Contains(string(rest), "goroutine ") {
+	if s := exitStatus(t, c.Wait()); s != "130" || strings.Contains(string(rest), "goroutine ") {
 		t.Errorf("ended with %s and said %s", s, rest)
 	}
 }
 
-func TestANamedPipeIsReadToItsEnd(t *testing.T) {
+func TestInput_NamedPipe(t *testing.T) {
 	for _, follow := range []string{"--follow=false", "--follow"} {
 		name := filepath.Join(t.TempDir(), "pipe")
 		if err := syscall.Mkfifo(name, 0o600); err != nil {
@@ -217,66 +217,66 @@ func TestANamedPipeIsReadToItsEnd(t *testing.T) {
 		go func() {
 			f, err := os.OpenFile(name, os.O_WRONLY, 0)
 			if err == nil {
-				_, _ = io.WriteString(f, goodLine+fullLine)
+				_, _ = io.WriteString(f, infoLine+diskFullLine)
 				f.Close()
 			}
 		}()
-		out, err := process(t, "", "diagnose", "--no-ignore", follow, name).CombinedOutput()
-		if s := status(t, err); s != "1" || !strings.Contains(string(out), "✘ The disk") {
+		out, err := zlogProcess(t, "", "diagnose", "--no-ignore", follow, name).CombinedOutput()
+		if s := exitStatus(t, err); s != "1" || !strings.Contains(string(out), "✘ The disk") {
 			t.Errorf("%s: ended with %s and said %s", follow, s, out)
 		}
 	}
 }
 
 // repeatReader repeats a text until it has returned a given number of bytes.
-type endless struct {
-	text []byte
-	left int64
-	at   int
+type repeatReader struct {
+	text      []byte
+	remaining int64
+	offset    int
 }
 
-func (e *endless) Read(p []byte) (int, error) {
-	if e.left <= 0 {
+func (e *repeatReader) Read(p []byte) (int, error) {
+	if e.remaining <= 0 {
 		return 0, io.EOF
 	}
 	n := 0
-	for n < len(p) && e.left > 0 {
-		k := copy(p[n:min(len(p), n+int(min(e.left, 1<<20)))], e.text[e.at:])
-		n, e.left, e.at = n+k, e.left-int64(k), (e.at+k)%len(e.text)
+	for n < len(p) && e.remaining > 0 {
+		k := copy(p[n:min(len(p), n+int(min(e.remaining, 1<<20)))], e.text[e.offset:])
+		n, e.remaining, e.offset = n+k, e.remaining-int64(k), (e.offset+k)%len(e.text)
 	}
 	return n, nil
 }
 
 // Long lines, NUL bytes and unterminated records must not increase memory use without limit.
-func TestMemoryIsBounded(t *testing.T) {
-	const most = 160 << 20 // an empty log takes about 40 MB
+func TestInput_MemoryIsBounded(t *testing.T) {
+	const maxRSS = 160 << 20 // an empty log takes about 40 MB
 	for name, text := range map[string]string{
 		"a line of 128 MB":      strings.Repeat("x", 1<<20),
 		"128 MB of NUL":         strings.Repeat("\x00", 1<<16),
 		"open objects":          `{"a":`,
 		"goroutines of a panic": "panic: x\ngoroutine 1 [running]:\nmain.main()\n\t/x.go:1\n\n",
-		"captures that differ":  fullLine,
+		"captures that differ":  diskFullLine,
 		"continuation lines":    "  and so on\n",
 	} {
 		t.Run(name, func(t *testing.T) {
 			for _, args := range [][]string{{"diagnose"}, {"diagnose", "--follow"}} {
-				c := process(t, "", append(args, "--no-ignore", "-q")...)
+				c := zlogProcess(t, "", append(args, "--no-ignore", "-q")...)
 				head := "time=\"2026-11-22T19:32:10Z\" level=error msg=x\n"
 				size := int64(32 << 20)
 				if strings.Contains(name, "128 MB") {
 					size = 128 << 20
 				}
-				c.Stdin = io.MultiReader(strings.NewReader(head), &endless{text: []byte(text), left: size}, strings.NewReader("\n"+goodLine))
+				c.Stdin = io.MultiReader(strings.NewReader(head), &repeatReader{text: []byte(text), remaining: size}, strings.NewReader("\n"+infoLine))
 				var said bytes.Buffer
 				c.Stdout, c.Stderr = &said, &said
 				if err := c.Start(); err != nil {
 					t.Fatal(err)
 				}
 				err := c.Wait()
-				if s := status(t, err); s != "0" && s != "1" && s != "2" || said.Len() > 1<<16 {
+				if s := exitStatus(t, err); s != "0" && s != "1" && s != "2" || said.Len() > 1<<16 {
 					t.Errorf("%v: ended with %s and said %.500s", args, s, said.String())
 				}
-				if use, ok := c.ProcessState.SysUsage().(*syscall.Rusage); ok && use.Maxrss<<10 > most {
+				if use, ok := c.ProcessState.SysUsage().(*syscall.Rusage); ok && use.Maxrss<<10 > maxRSS {
 					t.Errorf("%v: took %d MB", args, use.Maxrss>>10)
 				}
 			}

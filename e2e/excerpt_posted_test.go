@@ -8,7 +8,7 @@ import (
 )
 
 // People rarely post a whole log. want is the ID of the first finding, or "" for none.
-func TestAFewPostedLinesNameTheCause(t *testing.T) {
+func TestExcerpt_PostedLinesNameTheCause(t *testing.T) {
 	answer := func(cause, code, message string) string {
 		return "error: unable to do it. Status code: 400 Bad Request, Server returned: {\n    \"error\": {\n        \"cause\": {\n            \"message\": \"" +
 			cause + "\"\n        },\n        \"code\": \"" + code + "\",\n        \"message\": \"" + message + "\"\n    }\n}\n"
@@ -25,7 +25,7 @@ func TestAFewPostedLinesNameTheCause(t *testing.T) {
 		"a client that begins to log in": {"[        0.001]    WARN ziti-sdk:ziti.c:742 ziti_re_auth_with_cb() ztx[0] starting to re-auth with ctlr[https://ctrl1.example.com:1280] api_session_status[0] api_session_expired[TRUE]\n" +
 			"[        0.414]    INFO ziti-sdk:ziti.c:1270 ziti_set_api_session() ztx[0] api session set, setting api_session_timer to 1740s\n", ""},
 	} {
-		_, out, errOut := zlog(t, c.log, "diagnose", "-o", "json")
+		_, out, errOut := runZlog(t, c.log, "diagnose", "-o", "json")
 		var r diagnosis.Result
 		if err := json.Unmarshal([]byte(out), &r); err != nil {
 			t.Fatal(err, errOut)

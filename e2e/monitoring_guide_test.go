@@ -12,7 +12,7 @@ import (
 
 // monitoringGuideTexts are the texts that OpenZiti's guide to monitoring and troubleshooting HA tells operators to grep
 // for. logged is the actual message, where it differs from the guide.
-var pageTexts = []struct{ page, logged, signature string }{
+var monitoringGuideTexts = []struct{ page, logged, signature string }{
 	{"cluster running without leader for longer than configured threshold", "", "leaderless-threshold"},
 	{"entering read-only mode", "peer ctrl2 has version v2.0.1, not matching local version v2.0.3, entering read-only mode", "entering-readonly"},
 	{"exiting read-only mode", "cluster back at uniform version, exiting read-only mode", "exiting-readonly"},
@@ -25,17 +25,17 @@ var pageTexts = []struct{ page, logged, signature string }{
 	{"restored snapshot to initialized system, restart required", "", "snapshot-restart-required"},
 }
 
-func TestEveryTextOfTheMonitoringPageIsKnown(t *testing.T) {
+func TestMonitoringGuide_TextsMatch(t *testing.T) {
 	set := builtInPack(t)
 	m := set.Matcher()
-	for _, x := range pageTexts {
+	for _, x := range monitoringGuideTexts {
 		t.Run(x.page, func(t *testing.T) {
 			logged := x.logged
 			if logged == "" {
 				logged = x.page
 			}
 			var ids []string
-			everyRecord(line("warning", logged, 0), func(e *event.Event) {
+			forEachRecord(controllerLine("warning", logged, 0), func(e *event.Event) {
 				for _, got := range m.Match(e) {
 					ids = append(ids, got.Signature)
 				}
@@ -50,13 +50,13 @@ func TestEveryTextOfTheMonitoringPageIsKnown(t *testing.T) {
 	}
 }
 
-func line(level, msg string, at int, more ...string) string {
+func controllerLine(level, msg string, at int, more ...string) string {
 	return fmt.Sprintf(`{"level":%q,"msg":%q,%s"time":"2026-11-22T%02d:%02d:%02d.000Z"}`+"\n", level, msg, strings.Join(more, ""), 3+at/3600, at/60%60, at%60)
 }
 
 // monitoringGuideSymptoms maps each symptom in the guide to the rules that can explain it. Symptoms that the guide
 // detects with metrics are recognized by the accompanying log lines.
-var pageSymptoms = map[string][]string{
+var monitoringGuideSymptoms = map[string][]string{
 	"ClusterHasNoLeaderError on writes":               {"quorum-loss", "network-partition", "cluster-no-leader"},
 	"Cluster in read-only mode":                       {"version-mismatch-read-only", "rolling-upgrade", "readonly-write-refused"},
 	"Leadership flapping":                             {"leadership-flapping", "timeouts-too-tight", "preferred-leader-not-used"},
@@ -67,12 +67,12 @@ var pageSymptoms = map[string][]string{
 		"certificate-id-mismatch", "incompatible-versions", "two-bootstrapped-clusters-joined"},
 }
 
-func TestEverySymptomOfTheMonitoringPageIsKnown(t *testing.T) {
+func TestMonitoringGuide_SymptomsHaveRules(t *testing.T) {
 	set := builtInPack(t)
-	if len(pageSymptoms) != 7 {
-		t.Errorf("%d symptoms", len(pageSymptoms))
+	if len(monitoringGuideSymptoms) != 7 {
+		t.Errorf("%d symptoms", len(monitoringGuideSymptoms))
 	}
-	for symptom, ids := range pageSymptoms {
+	for symptom, ids := range monitoringGuideSymptoms {
 		for _, id := range ids {
 			if set.Diagnosis(id) == nil && set.Signature(id) == nil {
 				t.Errorf("%s: no rule %s", symptom, id)
@@ -81,12 +81,12 @@ func TestEverySymptomOfTheMonitoringPageIsKnown(t *testing.T) {
 	}
 }
 
-func TestAConnectionThatBreaksAgainAndAgainIsTold(t *testing.T) {
+func TestMonitoringGuide_FlappingConnectionIsReported(t *testing.T) {
 	log := func(times, every int) string {
-		s := line("info", "starting ziti-controller", 0, `"nodeId":"ctrl1","version":"v2.0.3",`)
+		s := controllerLine("info", "starting ziti-controller", 0, `"nodeId":"ctrl1","version":"v2.0.3",`)
 		for i := range times {
-			s += line("error", "heartbeat not received in time, closing link", 60+i*every, `"channelId":"ctrl3","channelType":"router",`)
-			s += line("info", "peer connected", 70+i*every, `"peerId":"ctrl3","peerAddr":"tls:10.0.0.3:1280",`)
+			s += controllerLine("error", "heartbeat not received in time, closing link", 60+i*every, `"channelId":"ctrl3","channelType":"router",`)
+			s += controllerLine("info", "peer connected", 70+i*every, `"peerId":"ctrl3","peerAddr":"tls:10.0.0.3:1280",`)
 		}
 		return s
 	}
@@ -94,7 +94,7 @@ func TestAConnectionThatBreaksAgainAndAgainIsTold(t *testing.T) {
 		log  string
 		want bool
 	}{"five in ten minutes": {log(5, 120), true}, "one": {log(1, 1), false}, "one in an hour": {log(5, 3600), false}} {
-		_, out, errOut := zlog(t, x.log, "diagnose", "-o", "json")
+		_, out, errOut := runZlog(t, x.log, "diagnose", "-o", "json")
 		var r diagnosis.Result
 		if err := json.Unmarshal([]byte(out), &r); err != nil {
 			t.Fatal(err, errOut)
@@ -109,24 +109,24 @@ func TestAConnectionThatBreaksAgainAndAgainIsTold(t *testing.T) {
 	}
 }
 
-func TestWhatThePageSaysNotToAlertOnIsNoProblem(t *testing.T) {
-	start := line("info", "starting ziti-controller", 0, `"nodeId":"ctrl1","version":"v2.0.3",`)
+func TestMonitoringGuide_BenignEventsRaiseNoAlarm(t *testing.T) {
+	start := controllerLine("info", "starting ziti-controller", 0, `"nodeId":"ctrl1","version":"v2.0.3",`)
 	for name, log := range map[string]string{
-		"one peer that disconnects": start + line("info", "peer disconnected", 60, `"peerId":"ctrl3","peerAddr":"tls:10.0.0.3:1280",`),
-		"one that connects":         start + line("info", "peer connected", 60, `"peerId":"ctrl3","peerAddr":"tls:10.0.0.3:1280",`),
-		"leadership gained":         start + line("info", "entering leader state", 60, `"leader":"ctrl1",`),
-		"leadership lost":           start + line("info", "entering follower state", 60, `"leader-id":"ctrl2","leader-address":"tls:10.0.0.2:1280",`),
+		"one peer that disconnects": start + controllerLine("info", "peer disconnected", 60, `"peerId":"ctrl3","peerAddr":"tls:10.0.0.3:1280",`),
+		"one that connects":         start + controllerLine("info", "peer connected", 60, `"peerId":"ctrl3","peerAddr":"tls:10.0.0.3:1280",`),
+		"leadership gained":         start + controllerLine("info", "entering leader state", 60, `"leader":"ctrl1",`),
+		"leadership lost":           start + controllerLine("info", "entering follower state", 60, `"leader-id":"ctrl2","leader-address":"tls:10.0.0.2:1280",`),
 		"an event of each": `{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T03:00:01.000000001Z","eventType":"peer.disconnected","index":7,"peers":[{"id":"ctrl3","addr":"tls:10.0.0.3:1280"}]}` + "\n" +
 			`{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T03:00:05.000000001Z","eventType":"leadership.lost","index":8,"leaderId":"ctrl2"}` + "\n",
-		"a follower that answers 429": start + line("info", "health check: GET /health-checks/controller/raft 429", 60),
+		"a follower that answers 429": start + controllerLine("info", "health check: GET /health-checks/controller/raft 429", 60),
 	} {
-		if code, out, errOut := zlog(t, log, "diagnose"); code != 0 || !strings.HasPrefix(out, "✔ Nothing wrong") {
+		if code, out, errOut := runZlog(t, log, "diagnose"); code != 0 || !strings.HasPrefix(out, "✔ Nothing wrong") {
 			t.Errorf("%s: exit %d\n%s%s", name, code, out, errOut)
 		}
 	}
 }
 
-func TestEveryDiagnosisSaysAllThatAnOperatorNeeds(t *testing.T) {
+func TestPack_DiagnosesAreComplete(t *testing.T) {
 	set := builtInPack(t)
 	for _, d := range set.Diagnoses {
 		if d.Cause == "" || d.Summary == "" || len(d.Remedy.Get()) == 0 || len(d.Confirm.Get()) == 0 || len(d.Rivals.Get()) == 0 || len(d.References) == 0 {

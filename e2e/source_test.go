@@ -19,7 +19,7 @@ import (
 )
 
 // genericTexts lists texts that rules match but that OpenZiti does not write, each with its origin.
-var notOpenZiti = map[string]string{
+var genericTexts = map[string]string{
 	"connection refused":       "the operating system's",
 	"runtime: out of memory":   "the Go runtime's, in a dump",
 	"unexpected fault address": "the Go runtime's, at the head of a dump",
@@ -27,7 +27,7 @@ var notOpenZiti = map[string]string{
 }
 
 // OpenZiti's log texts belong in the pack. Go code must refer to them by signature or effect.
-func TestTextsOfOpenZitiAreInRulesOnly(t *testing.T) {
+func TestSource_HasNoOpenZitiLogTexts(t *testing.T) {
 	texts := signatureTexts(t)
 	if len(texts) < 100 {
 		t.Fatalf("only %d texts in the rules", len(texts))
@@ -57,7 +57,7 @@ func TestTextsOfOpenZitiAreInRulesOnly(t *testing.T) {
 }
 
 // An effect compared with a string literal would compile even if the literal were misspelled.
-func TestEffectsAreNamed(t *testing.T) {
+func TestSource_EffectsUseConstants(t *testing.T) {
 	seen := 0
 	effects := func(e ast.Expr) bool {
 		sel, ok := e.(*ast.SelectorExpr)
@@ -121,7 +121,7 @@ func signatureTexts(t *testing.T) []string {
 		for _, sig := range doc.Signatures {
 			for _, test := range sig.When {
 				for _, want := range test {
-					collect(want, seen)
+					collectTexts(want, seen)
 				}
 			}
 		}
@@ -135,29 +135,29 @@ func signatureTexts(t *testing.T) []string {
 }
 
 // collectTexts adds the literal operands of a field condition to into. It skips regular expressions.
-func collect(want any, into map[string]bool) {
+func collectTexts(want any, into map[string]bool) {
 	switch w := want.(type) {
 	case string:
-		if len(w) >= 15 && notOpenZiti[w] == "" {
+		if len(w) >= 15 && genericTexts[w] == "" {
 			into[w] = true
 		}
 	case []any:
 		for _, x := range w {
-			collect(x, into)
+			collectTexts(x, into)
 		}
 	case map[string]any:
 		for op, x := range w {
 			if op != "regex" {
-				collect(x, into)
+				collectTexts(x, into)
 			}
 		}
 	}
 }
 
 // Paths on a developer's machine must not be published.
-func TestNoPathOfAMachine(t *testing.T) {
+func TestSource_HasNoLocalPaths(t *testing.T) {
 	place := regexp.MustCompile(`(^|[^A-Za-z0-9_])/(tmp|root|work|farm)/[A-Za-z0-9_]`)
-	walk(t, func(name string) {
+	walkProject(t, func(name string) {
 		data, err := os.ReadFile(name)
 		if err != nil || name == ".git" || !utf8.Valid(data) || bytes.IndexByte(data, 0) >= 0 {
 			return // a binary file, or a worktree's link to its repository
@@ -174,7 +174,7 @@ func TestNoPathOfAMachine(t *testing.T) {
 func goFiles(t *testing.T) []string {
 	t.Helper()
 	var out []string
-	walk(t, func(name string) {
+	walkProject(t, func(name string) {
 		if strings.HasSuffix(name, ".go") {
 			out = append(out, filepath.ToSlash(name))
 		}
@@ -186,7 +186,7 @@ func goFiles(t *testing.T) []string {
 }
 
 // walkProject visits the project's files, except for test data and build output.
-func walk(t *testing.T, visit func(name string)) {
+func walkProject(t *testing.T, visit func(name string)) {
 	t.Helper()
 	err := filepath.WalkDir(".", func(name string, d fs.DirEntry, err error) error {
 		switch {

@@ -13,7 +13,7 @@ import (
 )
 
 // runProcess runs zlog as a child process and returns its output and exit status.
-func zlogWith(t *testing.T, stdin *os.File, args ...string) (string, int) {
+func runProcess(t *testing.T, stdin *os.File, args ...string) (string, int) {
 	t.Helper()
 	self, err := os.Executable()
 	if err != nil {
@@ -35,10 +35,10 @@ func zlogWith(t *testing.T, stdin *os.File, args ...string) (string, int) {
 }
 
 // Without a command, zlog prints the same answer as "zlog diagnose", however the log is passed.
-func TestTheCommandMayBeLeftOut(t *testing.T) {
+func TestDiagnose_IsTheDefaultCommand(t *testing.T) {
 	for _, name := range []string{"two-bootstrapped-join", "healthy-join", "quorum-loss"} {
 		log := logPaths(t, name)[0]
-		want, code := zlogWith(t, nil, "diagnose", "-q", log)
+		want, code := runProcess(t, nil, "diagnose", "-q", log)
 		file := func() *os.File {
 			f, err := os.Open(log)
 			if err != nil {
@@ -58,9 +58,9 @@ func TestTheCommandMayBeLeftOut(t *testing.T) {
 			{"a pattern", nil, []string{"-q", filepath.Join(filepath.Dir(log), "*1.log")}},
 			{"standard input", file(), []string{"-q"}},
 			{"-", file(), []string{"-", "-q"}},
-			{"a pipe", pipeOf(t, log), []string{"-q"}},
+			{"a pipe", pipeFile(t, log), []string{"-q"}},
 		} {
-			got, is := zlogWith(t, c.stdin, c.args...)
+			got, is := runProcess(t, c.stdin, c.args...)
 			if got != want || is != code {
 				t.Errorf("%s, %s: exit status %d, want %d; %q, want %q", name, c.how, is, code, got, want)
 			}
@@ -69,7 +69,7 @@ func TestTheCommandMayBeLeftOut(t *testing.T) {
 }
 
 // pipeFile returns a pipe that delivers the content of a file.
-func pipeOf(t *testing.T, name string) *os.File {
+func pipeFile(t *testing.T, name string) *os.File {
 	t.Helper()
 	r, w, err := os.Pipe()
 	if err != nil {
@@ -88,28 +88,28 @@ func pipeOf(t *testing.T, name string) *os.File {
 }
 
 // A long answer goes through a pager. Without a pager, the headline is repeated at the end.
-func TestLongAnswersAreShownFromTheirBeginning(t *testing.T) {
+func TestOutput_LongAnswerUsesPager(t *testing.T) {
 	t.Setenv("LESS", "")
 	t.Setenv("ZLOG_PAGER", "head -n 5")
 	args := logPaths(t, "two-bootstrapped-join")
-	s := open(t, 80, 24, nil, args...)
-	s.wait("Two bootstrapped clusters were joined")
-	if code := s.leave(); code != 1 || strings.Contains(s.raw(), "WHAT WAS READ") {
-		t.Errorf("exit status %d, and not through the pager:\n%s", code, s.raw())
+	s := startTerminal(t, 80, 24, nil, args...)
+	s.waitFor("Two bootstrapped clusters were joined")
+	if code := s.waitExit(); code != 1 || strings.Contains(s.rawOutput(), "WHAT WAS READ") {
+		t.Errorf("exit status %d, and not through the pager:\n%s", code, s.rawOutput())
 	}
 	for _, pager := range []string{"", "cat", "no-such-pager"} {
 		t.Setenv("ZLOG_PAGER", pager)
-		s = open(t, 80, 24, nil, args...)
-		code := s.leave()
-		lines := strings.Split(strings.TrimSpace(s.raw()), "\r\n")
-		if code != 1 || lines[0] != lines[len(lines)-1] || !strings.Contains(s.raw(), "WHAT WAS READ") {
+		s = startTerminal(t, 80, 24, nil, args...)
+		code := s.waitExit()
+		lines := strings.Split(strings.TrimSpace(s.rawOutput()), "\r\n")
+		if code != 1 || lines[0] != lines[len(lines)-1] || !strings.Contains(s.rawOutput(), "WHAT WAS READ") {
 			t.Errorf("%q: exit status %d, and it ends with %q", pager, code, lines[len(lines)-1])
 		}
 	}
 }
 
 // waitExit waits for zlog to exit and returns its exit status.
-func (s *session) leave() int {
+func (s *terminalSession) waitExit() int {
 	s.t.Helper()
 	_ = s.cmd.Wait()
 	s.slave.Close()
@@ -118,7 +118,7 @@ func (s *session) leave() int {
 }
 
 // While a pipe stays open, zlog reports its progress, and Ctrl-C prints the answer for the input so far.
-func TestAnOpenPipeIsJudgedSoFar(t *testing.T) {
+func TestPipe_InterruptPrintsAnswerSoFar(t *testing.T) {
 	t.Setenv("ZLOG_PAGER", "")
 	r, w, err := os.Pipe()
 	if err != nil {
@@ -130,16 +130,16 @@ func TestAnOpenPipeIsJudgedSoFar(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := open(t, 80, 24, r)
+	s := startTerminal(t, 80, 24, r)
 	if _, err := w.Write(data); err != nil {
 		t.Fatal(err)
 	}
-	s.wait("still reading, " + "37.4 kB so far; Ctrl-C shows the answer up to here")
+	s.waitFor("still reading, " + "37.4 kB so far; Ctrl-C shows the answer up to here")
 	if err := s.cmd.Process.Signal(syscall.SIGINT); err != nil {
 		t.Fatal(err)
 	}
-	s.wait("Two bootstrapped clusters were joined")
-	if code := s.leave(); code != 130 || strings.Contains(s.raw(), "interrupted") {
-		t.Errorf("exit status %d:\n%s", code, s.raw())
+	s.waitFor("Two bootstrapped clusters were joined")
+	if code := s.waitExit(); code != 130 || strings.Contains(s.rawOutput(), "interrupted") {
+		t.Errorf("exit status %d:\n%s", code, s.rawOutput())
 	}
 }
