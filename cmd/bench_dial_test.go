@@ -74,7 +74,8 @@ func BenchmarkDial(b *testing.B) {
 	var peakKiB int64
 	for b.Loop() {
 		c := exec.Command(bin, "dial", "billing", logs, "-o", "json")
-		out, _ := c.Output() // the exit status is 1
+		c.Env = append(os.Environ(), "GOGC=", "GOMEMLIMIT=") // measure the defaults
+		out, _ := c.Output()                                 // the exit status is 1
 		var d diagnosis.Dial
 		if err := json.Unmarshal(out, &d); err != nil || d.Trouble != dials {
 			b.Fatalf("%d failed dials, want %d (error: %v)", d.Trouble, dials, err)

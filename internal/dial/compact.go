@@ -14,7 +14,7 @@ import (
 // on the number of series, not on the number of dials.
 
 const (
-	maxMarks     = 20_000 // a failure takes about 1 kB
+	maxMarks     = 10_000 // a failure takes about 1 kB
 	minPerSeries = 8
 )
 
