@@ -192,9 +192,9 @@ func TestPlainReadsItAllOut(t *testing.T) {
 	case <-time.After(10 * time.Second):
 		t.Fatal("quit does not end it")
 	}
-	for _, want := range []string{"Finding 1 of 3: Quorum is lost.", "Command: ziti agent cluster list", "Danger: data may be lost", "1: 2026-11-22 19:36:09.000 ctrl1, the leader went. ctrl1.log:10",
-		"6 of 60 lines, 1 term.", "nonsense is no command", "“ziti agent cluster list” is in", "DANGER: data may be",
-		"There is no command 9; the finding has 3 commands.", "is node=ctrl2 meant?", "there is nothing to save here", "ctrl1: leader, known, it says so.", "4 times, error: strange <n>"} {
+	for _, want := range []string{"Finding 1 of 3: Quorum is lost.", "Command: ziti agent cluster list", "Warning: data may be lost", "1: 2026-11-22 19:36:09.000 ctrl1, no quorum. ctrl1.log:10",
+		"6 of 60 lines, 1 term.", "Unknown command “nonsense”", "saved “ziti agent cluster list” to", "Warning: data may be",
+		"There is no command 9; the finding has 3 commands.", "did you mean node=ctrl2?", "nothing to save here", "ctrl1: leader; it says so.", "4 lines, error: strange <n>"} {
 		if !strings.Contains(out.String(), want) {
 			t.Errorf("%q is not said in\n%s", want, out)
 		}
