@@ -74,6 +74,14 @@ func TestDocument_ReassemblesASplitRecord(t *testing.T) {
 	}
 }
 
+func TestPrefix_NothingLeftAfterUnquoting(t *testing.T) {
+	for _, line := range []string{`x "{""`, `x "{""level"":""info`, `<a>"{</a>`} {
+		if events, src := readText(t, line+"\n", Options{}); len(events) != 0 || src.Unparsed != 1 {
+			t.Errorf("%s: got %+v, %d unparsed", line, events, src.Unparsed)
+		}
+	}
+}
+
 func TestLayers_OtherProgramsLinesAreNotCut(t *testing.T) {
 	const input = `Nov 22 20:19:36 host1 start.sh[7]: ctrl: {"level":"info","msg":"up","time":"2026-11-22T20:19:36.178Z"}
 Nov 22 20:19:37 host1 systemd[1]: ziti-controller.service: Failed with result 'exit-code'.

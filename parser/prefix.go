@@ -91,6 +91,9 @@ func (x *prefixes) find(c *secondCache, line []byte) (int, []byte) {
 		if line[i] == '{' {
 			payload = withoutSuffix(line[:i], withoutTail(x.unquote(payload)))
 		}
+		if len(payload) == 0 {
+			continue
+		}
 		if bytes.Count(line[:i], []byte(`"`))%2 == 1 && (line[i-1] != '"' || line[i] != '{' || &payload[0] == &line[i]) {
 			continue // a part of what another program says
 		}
