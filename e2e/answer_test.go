@@ -1,77 +1,156 @@
 package e2e
 
 import (
-	"fmt"
-	"os"
+	"maps"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
 )
 
-// TestTheFirstPageIsTheAnswer holds for every case that a terminal of 80 columns and 24 lines shows the cause, its proof and
-// the first step, in plain words.
-func TestTheFirstPageIsTheAnswer(t *testing.T) {
+const (
+	terminalWidth      = 80
+	maxLinesPerFinding = 30
+)
+
+func TestAnswer_EveryFixture(t *testing.T) {
+	skipIfShort(t)
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
-	cases, err := filepath.Glob(filepath.Join("testdata", "logs", "*"))
-	if err != nil || len(cases) < 12 {
-		t.Fatalf("%d cases (%v)", len(cases), err)
-	}
-	section := regexp.MustCompile(`(?m)^[A-Z][A-Z ]+[A-Z](  |$)`)
-	jargon := regexp.MustCompile(`\b(critical|certain|likely|root.cause)\b`)
-	for _, dir := range cases {
-		t.Run(filepath.Base(dir), func(t *testing.T) {
-			r, _ := diagnoseDir(t, dir)
-			_, out, _ := runZlog(t, "", "diagnose", dir)
-			if at := section.FindStringIndex(out); at != nil {
-				out = out[:at[0]]
+	fixtures, checkedWarnings := fixtureLogs(t), 0
+	for _, name := range slices.Sorted(maps.Keys(fixtures)) {
+		t.Run(name, func(t *testing.T) {
+			r, _ := diagnoseDir(t, filepath.Dir(fixtures[name][0]))
+			answer := string(mustRun(t, nil, fixtures[name]))
+			findings := summary.Findings(r)
+			if got, limit := terminalLines(answer), maxLinesPerFinding*max(1, len(findings)); got > limit {
+				t.Errorf("%d lines, want at most %d", got, limit)
 			}
-			if n := strings.Count(strings.TrimRight(out, "\n"), "\n") + 1; n > 23 {
-				t.Errorf("%d lines:\n%s", n, out)
+			if sentence := repeatedSentence(answer); sentence != "" {
+				t.Errorf("%q appears twice", sentence)
 			}
-			if word := jargon.FindString(out); word != "" {
-				t.Errorf("%q needs a second reading:\n%s", word, out)
+			if strings.Contains(unwrap(answer), "; or ") {
+				t.Error(`alternatives are joined with "; or"`)
 			}
-			a := summary.Of(r)
-			if a.Finding == nil {
-				return
+			if len(findings) > 0 {
+				checkEvidenceAndID(t, answer, findings[0])
+				checkedWarnings += checkStepWarnings(t, answer, findings[0].Remediation)
 			}
-			words := strings.Join(strings.Fields(out), " ")
-			if strings.Contains(words, a.Finding.ID) {
-				t.Errorf("the id of a rule on the first page:\n%s", out)
-			}
-			proved := 0
-			for _, l := range a.Proof {
-				if l.Says != "" && strings.Contains(words, l.Says) || l.Source != "" && strings.Contains(words, fmt.Sprintf("%s:%d ", filepath.Base(l.Source), l.Line)) {
-					proved++
-				}
-			}
-			if proved == 0 || proved < min(2, len(a.Proof)) {
-				t.Errorf("%d of %d lines of proof:\n%s", proved, len(a.Proof), out)
-			}
-			if a.First != nil && !(strings.Contains(words, a.First.Do) && strings.Contains(out, strings.Split(a.First.Command, "\n")[0]) && strings.Contains(words, a.First.Danger)) {
-				t.Errorf("no first step:\n%s", out)
+			if t.Failed() {
+				t.Log("\n" + answer)
 			}
 		})
 	}
+	if checkedWarnings < 10 {
+		t.Errorf("only %d warnings were checked", checkedWarnings)
+	}
 }
 
-// TestTwoBootstraps_NeverJoinedGetsAdvice takes the logs of two controllers that each founded a cluster, up to the moment at which one was
-// added to the other.
+// terminalLines returns the number of rows that text fills on a terminal, which wraps long commands.
+func terminalLines(text string) (n int) {
+	for line := range strings.Lines(text) {
+		n += max(1, (textutil.Width(strings.TrimSuffix(line, "\n"))+terminalWidth-1)/terminalWidth)
+	}
+	return n
+}
+
+// unwrap replaces line breaks and indentation with single spaces.
+func unwrap(text string) string { return strings.Join(strings.Fields(text), " ") }
+
+var (
+	evidenceSection = regexp.MustCompile(`(?m)^(Evidence|Unrecognized errors).*\n(.+\n)*`)
+	stepsSection    = regexp.MustCompile(`(?m)^Next steps.*\n((?:.+\n)*)`)
+	listNumber      = regexp.MustCompile(`(?m)^ +\d+\. `)
+	blockBoundary   = regexp.MustCompile(`(?m)\n\n|^ +\d+\. |^ +Warning: `)
+	sentenceEnd     = regexp.MustCompile(`[.:](?: |$)`)
+)
+
+// repeatedSentence returns a sentence that appears twice in an answer, or "". Quoted log lines may repeat.
+func repeatedSentence(answer string) string {
+	seen := map[string]bool{}
+	for _, block := range blockBoundary.Split(evidenceSection.ReplaceAllString(answer, ""), -1) {
+		for _, sentence := range sentenceEnd.Split(strings.ToLower(unwrap(block)), -1) {
+			if seen[sentence] && len(strings.Fields(sentence)) > 3 {
+				return sentence
+			}
+			seen[sentence] = true
+		}
+	}
+	return ""
+}
+
+func checkEvidenceAndID(t *testing.T, answer string, d *diagnosis.Diagnosis) {
+	t.Helper()
+	if !strings.Contains(answer, d.ID) {
+		t.Errorf("the rule ID %s is missing", d.ID)
+	}
+	if !strings.Contains(evidenceSection.FindString(answer), ".log:") {
+		t.Error("no log line is cited")
+	}
+}
+
+// checkStepWarnings checks that each step in an answer has the warning that it has in the full procedure. A reference
+// to a recipe must have one of the recipe's warnings. It returns the number of steps that needed a warning.
+func checkStepWarnings(t *testing.T, answer string, procedure []diagnosis.Step) (checked int) {
+	t.Helper()
+	section := stepsSection.FindStringSubmatch(answer)
+	if section == nil {
+		if len(procedure) > 0 {
+			t.Error("no steps are shown")
+		}
+		return 0
+	}
+	normalize := func(s string) string { return strings.ToLower(strings.TrimRight(unwrap(s), ".:")) }
+	for i, item := range listNumber.Split(section[1], -1)[1:] {
+		instruction, warning, _ := strings.Cut(item, " Warning: ")
+		instruction, warning = normalize(instruction), normalize(warning)
+		var sources, warnings []string
+		for _, step := range procedure {
+			referenced := step.Recipe != nil && strings.HasSuffix(instruction, "zlog rules show "+step.Recipe.ID)
+			if referenced || strings.HasPrefix(instruction, normalize(step.Says())) {
+				sources = append(sources, step.Do)
+				if step.Danger != "" {
+					warnings = append(warnings, normalize(step.Danger))
+				}
+			}
+		}
+		if len(sources) == 0 {
+			t.Errorf("step %d is not part of the full procedure", i+1)
+		}
+		if len(warnings) > 0 {
+			checked++
+			if !slices.ContainsFunc(warnings, func(want string) bool { return strings.Contains(warning, want) }) {
+				t.Errorf("step %d has the warning %q, want one of %q", i+1, warning, warnings)
+			}
+		}
+	}
+	return checked
+}
+
+func TestRepeatedSentence(t *testing.T) {
+	for answer, want := range map[string]string{
+		"  The disk is full. Writes fail.\n\nNext steps\n  1. Free space.\n     Warning: the disk\n     is full.\n": "the disk is full",
+		"Evidence\n  a.log:1  write: no space left on it: x\n  a.log:2  write: no space left on it: x\n":             "",
+	} {
+		if got := repeatedSentence(answer); got != want {
+			t.Errorf("repeatedSentence(%q) = %q, want %q", answer, got, want)
+		}
+	}
+}
+
+// The logs end just before one of the two bootstrapped controllers is added to the other.
 func TestTwoBootstraps_NeverJoinedGetsAdvice(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	dir := t.TempDir()
 	for _, name := range []string{"ctrl1.log", "ctrl2.log"} {
-		text, err := os.ReadFile(filepath.Join("testdata", "logs", "two-bootstrapped-join", name))
-		if err != nil {
-			t.Fatal(err)
-		}
-		before, _, joined := strings.Cut(string(text), `"time":"2026-11-22T19:32:20`)
+		text := readText(t, filepath.Join("testdata", "logs", "two-bootstrapped-join", name))
+		before, _, joined := strings.Cut(text, `"time":"2026-11-22T19:32:20`)
 		if !joined {
-			t.Fatal(name, "tells of no join")
+			t.Fatal(name, "has no join")
 		}
 		putFile(t, filepath.Join(dir, name), before[:strings.LastIndexByte(before, '\n')+1])
 	}
@@ -80,7 +159,7 @@ func TestTwoBootstraps_NeverJoinedGetsAdvice(t *testing.T) {
 		t.Errorf("%s, exit status %d, %d clusters", r.Verdict, code, len(r.Clusters))
 	}
 	_, out, _ := runZlog(t, "", "diagnose", dir)
-	for _, want := range []string{"clusters-never-joined", "ctrl1.log:13", "ziti edge list identities"} {
+	for _, want := range []string{"clusters-never-joined", "ctrl1.log:13", "ziti edge list identities", "Warning: "} {
 		if !strings.Contains(out, want) {
 			t.Errorf("no %q in\n%s", want, out)
 		}

@@ -49,9 +49,9 @@ func TestEnrollment_BothEndsFormOneFinding(t *testing.T) {
 		logs map[string]string
 		want string
 	}{
-		"at one moment": {map[string]string{"anna.log": client, "ctrl1.log": refused("09:12:04.598")}, "enroll-ca-failed@anna,ctrl1"},
-		"another one's": {map[string]string{"anna.log": client, "ctrl1.log": refused("10:40:00.000")}, "enrol-own-certificate-refused@anna"},
-		"a router's": {map[string]string{
+		"same time":      {map[string]string{"anna.log": client, "ctrl1.log": refused("09:12:04.598")}, "enroll-ca-failed@anna,ctrl1"},
+		"different time": {map[string]string{"anna.log": client, "ctrl1.log": refused("10:40:00.000")}, "enrol-own-certificate-refused@anna"},
+		"router": {map[string]string{
 			"er-hall.log": `{"level":"info","msg":"starting ziti router","routerId":"r1","time":"2026-09-02T09:12:00.000Z","version":"v2.0.3"}
 {"endpoint":"tls:ctrl1:6262","error":"error connecting ctrl (EOF)","level":"error","msg":"unable to connect controller","time":"2026-09-02T09:12:04.611Z"}
 {"endpoint":"tls:ctrl1:6262","error":"error connecting ctrl (EOF)","level":"error","msg":"unable to connect controller","time":"2026-09-02T09:32:04.611Z"}`,
@@ -79,10 +79,10 @@ func TestDiagnose_RoutineOperationsRaiseNoAlarm(t *testing.T) {
 	back := `{"level":"info","msg":"accepted new router connection","routerId":"r1","time":"CLOCK"}`
 	unfinished := `{"level":"error","msg":"router enrollment incomplete","routerId":"r1","time":"CLOCK"}`
 	for name, c := range map[string]struct{ lines, want string }{
-		"routers restart, one after the other":  {at("10:00:00", lost) + at("10:00:20", refused) + at("10:00:45", back) + at("10:10:00", lost) + at("10:10:20", refused) + at("10:10:45", back), ""},
-		"a service without a host":              {at("10:00:20", refused) + at("10:10:20", refused), "dial-service-no-terminators@ctrl1"},
-		"a router is enrolled again":            {strings.Repeat(at("10:00:20", unfinished), 9) + at("10:02:00", back), ""},
-		"a router whose enrolment nobody ended": {strings.Repeat(at("10:00:20", unfinished), 9), "router-unknown@ctrl1"},
+		"rolling router restart":               {at("10:00:00", lost) + at("10:00:20", refused) + at("10:00:45", back) + at("10:10:00", lost) + at("10:10:20", refused) + at("10:10:45", back), ""},
+		"service without terminators":          {at("10:00:20", refused) + at("10:10:20", refused), "dial-service-no-terminators@ctrl1"},
+		"router is re-enrolled":                {strings.Repeat(at("10:00:20", unfinished), 9) + at("10:02:00", back), ""},
+		"router enrollment is never completed": {strings.Repeat(at("10:00:20", unfinished), 9), "router-unknown@ctrl1"},
 	} {
 		if got := strings.Join(findingsFor(t, map[string]string{"ctrl1.log": start + strings.TrimSpace(c.lines) + end}), " "); got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)

@@ -29,7 +29,7 @@ func TestDocs_CommandsExist(t *testing.T) {
 			}
 			seen++
 			if code, _, errOut := runZlog(t, "", append(args, "--help")...); code != 0 {
-				t.Errorf("%s: %s: exit code %d: %s", page, line, code, errOut)
+				t.Errorf("%s: %s: exit status %d: %s", page, line, code, errOut)
 			}
 		}
 	}
@@ -54,6 +54,6 @@ func TestDocs_RedactionExample(t *testing.T) {
 	}
 	code, out, errOut := runZlog(t, "", "redact", log, "--redact-config", file, "-o", "-")
 	if code != 0 || strings.Contains(out, "123456") || strings.Contains(out, "hunter22") || strings.Contains(out, "kiosk 7") || !strings.Contains(out, "lab-gw") {
-		t.Errorf("exit code %d\n%s%s", code, out, errOut)
+		t.Errorf("exit status %d\n%s%s", code, out, errOut)
 	}
 }

@@ -23,7 +23,7 @@ func TestStoresDoc_ExamplesAreValid(t *testing.T) {
 		}
 		code, out, errOut := runZlog(t, "", append(args, "--explain-query")...)
 		if code != 0 || out == "" {
-			t.Errorf("zlog %s: exit code %d: %s", m[1], code, errOut)
+			t.Errorf("zlog %s: exit status %d: %s", m[1], code, errOut)
 		}
 		asked++
 	}

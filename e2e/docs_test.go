@@ -46,7 +46,7 @@ func TestDocs_CitedTestsExist(t *testing.T) {
 	for page, text := range markdownFiles(t) {
 		for _, m := range named.FindAllStringSubmatch(text, -1) {
 			if !there[m[1]] {
-				t.Errorf("%s names %s, which is nowhere", page, m[1])
+				t.Errorf("%s cites %s, which does not exist", page, m[1])
 			}
 		}
 	}
@@ -81,12 +81,12 @@ func TestDocs_ListEveryDependency(t *testing.T) {
 	}
 	for module := range asked {
 		if !strings.Contains(page, "| `"+module+"` |") {
-			t.Errorf("%s is in go.mod and has no reason in docs/dependencies.md", module)
+			t.Errorf("%s is in go.mod but not in docs/dependencies.md", module)
 		}
 	}
 	for _, m := range regexp.MustCompile("(?m)^\\| `([^`]+)` \\|").FindAllStringSubmatch(page, -1) {
 		if !asked[m[1]] {
-			t.Errorf("docs/dependencies.md gives a reason for %s, which go.mod does not ask for directly", m[1])
+			t.Errorf("docs/dependencies.md lists %s, which is not a direct dependency in go.mod", m[1])
 		}
 	}
 }

@@ -14,9 +14,9 @@ func TestEvents_LeaderlessPeriod(t *testing.T) {
 	}
 	begin := event("c1", "06:00:01", "state.is_leaderless", "") + event("c1", "06:00:05", "leadership.gained", "") + event("c1", "06:00:05", "state.has_leader", `,"leaderId":"c1"`)
 	for name, c := range map[string]struct{ lines, want string }{
-		"twelve minutes without one": {event("c1", "09:00:00", "leadership.lost", "") + event("c1", "09:00:00", "state.is_leaderless", "") +
+		"no leader for 12 minutes": {event("c1", "09:00:00", "leadership.lost", "") + event("c1", "09:00:00", "state.is_leaderless", "") +
 			event("c1", "09:12:00", "state.has_leader", `,"leaderId":"c2"`), "events-tell-of-no-leader@c1"},
-		"another one at once": {event("c1", "09:00:00", "leadership.lost", "") + event("c1", "09:00:00", "state.has_leader", `,"leaderId":"c2"`), ""},
+		"immediate new leader": {event("c1", "09:00:00", "leadership.lost", "") + event("c1", "09:00:00", "state.has_leader", `,"leaderId":"c2"`), ""},
 	} {
 		end := event("c1", "12:00:00", "peer.connected", `,"peers":[{"id":"c2","addr":"tls:c2:6262"}]`)
 		if got := strings.Join(findingsFor(t, map[string]string{"c1.events": begin + c.lines + end}), " "); got != c.want {
@@ -37,6 +37,6 @@ func TestEvents_EntityChangesAloneAreNotHealthy(t *testing.T) {
 		t.Fatal(err)
 	}
 	if code, out, _ := runZlog(t, line+string(log), "-"); code != 0 {
-		t.Errorf("beside the log: %d\n%s", code, out)
+		t.Errorf("with the controller's log: %d\n%s", code, out)
 	}
 }

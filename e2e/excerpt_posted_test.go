@@ -17,12 +17,12 @@ func TestExcerpt_PostedLinesNameTheCause(t *testing.T) {
 		return "panic: runtime error: invalid memory address or nil pointer dereference\n\ngoroutine 7 [running]:\n" + frame + "(0x0)\n\t/src/a.go:209 +0xe2\n"
 	}
 	for name, c := range map[string]struct{ log, want string }{
-		"the cause in an answer counts, not what is around it": {
+		"an API error's cause wins over its wrapper": {
 			answer("no leader, unable to forward request", "TRANSFER_LEADERSHIP_ERROR", "Error while attempting to transfer leadership"), "cluster-no-leader"},
-		"an answer without a cause":                              {answer("", "NO_EDGE_ROUTERS_AVAILABLE", "No edge routers are assigned and online to handle the requested connection"), "no-edge-router-for-identity"},
-		"a crash of today is no defect of code that moved since": {crash("github.com/openziti/ziti/router/xlink_transport.(*splitImpl).Close"), "controller-panic"},
-		"the same crash when the code was there":                 {crash("github.com/openziti/fabric/router/xlink_transport.(*splitImpl).Close"), "defect-fabric-706"},
-		"a client that begins to log in": {"[        0.001]    WARN ziti-sdk:ziti.c:742 ziti_re_auth_with_cb() ztx[0] starting to re-auth with ctlr[https://ctrl1.example.com:1280] api_session_status[0] api_session_expired[TRUE]\n" +
+		"an API error without a cause":             {answer("", "NO_EDGE_ROUTERS_AVAILABLE", "No edge routers are assigned and online to handle the requested connection"), "no-edge-router-for-identity"},
+		"a crash in moved code is not the old bug": {crash("github.com/openziti/ziti/router/xlink_transport.(*splitImpl).Close"), "controller-panic"},
+		"the same crash at the old import path":    {crash("github.com/openziti/fabric/router/xlink_transport.(*splitImpl).Close"), "defect-fabric-706"},
+		"a client that starts to authenticate": {"[        0.001]    WARN ziti-sdk:ziti.c:742 ziti_re_auth_with_cb() ztx[0] starting to re-auth with ctlr[https://ctrl1.example.com:1280] api_session_status[0] api_session_expired[TRUE]\n" +
 			"[        0.414]    INFO ziti-sdk:ziti.c:1270 ziti_set_api_session() ztx[0] api session set, setting api_session_timer to 1740s\n", ""},
 	} {
 		_, out, errOut := runZlog(t, c.log, "diagnose", "-o", "json")

@@ -72,7 +72,7 @@ func TestExport_VictoriaLogsMatchesZlog(t *testing.T) {
 func TestExport_LokiMatchesZlog(t *testing.T) {
 	base := os.Getenv("ZLOG_TEST_LOKI_URL")
 	if base == "" {
-		t.Skip("NOT RUN: set ZLOG_TEST_LOKI_URL to a Loki that may be filled with samples")
+		t.Skip("NOT RUN: set ZLOG_TEST_LOKI_URL to a Loki server that the test may write to")
 	}
 	checkStoreMatchesZlog(t, testStore{"logql",
 		func(t *testing.T, run string, lines []storedSample) {
@@ -162,12 +162,12 @@ func checkStoreMatchesZlog(t *testing.T, s testStore) {
 		}
 		for _, l := range want {
 			if !slices.Contains(got, l) {
-				t.Errorf("%s: the store does not find %s\n%s", sig.ID, l, query)
+				t.Errorf("%s: the store does not match %s\n%s", sig.ID, l, query)
 			}
 		}
 		for _, l := range got {
 			if !slices.Contains(want, l) {
-				t.Errorf("%s: the store finds %s\n%s", sig.ID, l, query)
+				t.Errorf("%s: the store wrongly matches %s\n%s", sig.ID, l, query)
 			}
 		}
 	}
@@ -185,9 +185,9 @@ func checkStoreMatchesZlog(t *testing.T, s testStore) {
 		}
 	}
 	if near*20 > asked {
-		t.Errorf("%d of %d signatures find other lines than zlog", near, asked)
+		t.Errorf("%d of %d signatures match different lines in the store", near, asked)
 	}
-	t.Logf("%d lines (%d samples in text formats left out); %d of %d signatures find the same lines as zlog (%d lines found), %d do not travel", len(lines), text, equal, asked, found, unexportable)
+	t.Logf("%d lines (%d text samples skipped); %d of %d signatures match the same lines as zlog (%d matches), %d cannot be exported", len(lines), text, equal, asked, found, unexportable)
 }
 
 func httpPost(t *testing.T, to, kind string, body io.Reader) []byte {

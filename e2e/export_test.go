@@ -104,7 +104,7 @@ func exportSignature(t *testing.T, set *rules.Set, e export.Options, id string) 
 	}
 	for _, l := range losses {
 		if l.Condition == "" || l.Why == "" || !strings.Contains(l.Rule, id) {
-			t.Errorf("%s is refused without its name, condition or reason: %+v", id, l)
+			t.Errorf("%s is rejected without its name, condition or reason: %+v", id, l)
 		}
 	}
 	return data
@@ -130,7 +130,7 @@ func checkExportMatchesZlog(t *testing.T, to string, compile func(data []byte) f
 		for _, l := range lines {
 			want, got := slices.Contains(l.matches, sig.ID), rule(l.line)
 			if want != got {
-				t.Errorf("%s: zlog says %v, the rule %v of %s\n%s", sig.ID, want, got, l.line, data)
+				t.Errorf("%s: zlog matches: %v, the export matches: %v, for %s\n%s", sig.ID, want, got, l.line, data)
 			}
 			if got {
 				found++
@@ -138,9 +138,9 @@ func checkExportMatchesZlog(t *testing.T, to string, compile func(data []byte) f
 		}
 	}
 	if exported < 300 || found < exported || unexportable > 20 {
-		t.Errorf("%d signatures travelled and found %d lines, %d did not travel", exported, found, unexportable)
+		t.Errorf("%d signatures were exported and matched %d lines, %d could not be exported", exported, found, unexportable)
 	}
-	t.Logf("%d signatures say of %d lines what zlog says (%d samples in text formats left out), %d do not travel", exported, len(lines), text, unexportable)
+	t.Logf("compared %d signatures on %d lines (%d text samples skipped), %d cannot be exported", exported, len(lines), text, unexportable)
 }
 
 func TestExport_SigmaMatchesZlog(t *testing.T) {
@@ -155,8 +155,8 @@ func TestExport_SigmaMatchesZlog(t *testing.T) {
 		if err := dec.Decode(new(any)); !errors.Is(err, io.EOF) {
 			t.Fatal("more than one document")
 		}
-		said := rule.Detection["condition"]
-		words := strings.Fields(strings.NewReplacer("(", " ( ", ")", " ) ").Replace(said.Value))
+		condition := rule.Detection["condition"]
+		words := strings.Fields(strings.NewReplacer("(", " ( ", ")", " ) ").Replace(condition.Value))
 		return func(line string) bool {
 			p := sigmaCondition{words: words, matchSearch: func(name string) bool {
 				n, ok := rule.Detection[name]
@@ -167,7 +167,7 @@ func TestExport_SigmaMatchesZlog(t *testing.T) {
 			}}
 			v := p.evalOr()
 			if len(p.words) > 0 {
-				t.Fatalf("left of the condition: %q", p.words)
+				t.Fatalf("unparsed rest of the condition: %q", p.words)
 			}
 			return v
 		}
@@ -229,7 +229,7 @@ func (p *sigmaCondition) evalUnary() bool {
 	case p.accept("("):
 		v := p.evalOr()
 		if !p.accept(")") {
-			panic("no ) where it is due")
+			panic("missing closing parenthesis")
 		}
 		return v
 	}

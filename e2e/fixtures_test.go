@@ -33,7 +33,7 @@ func TestFixtures(t *testing.T) { checkFixtures(t, filepath.Join("testdata", "lo
 func TestCorpus(t *testing.T) {
 	corpus := os.Getenv("ZLOG_CORPUS")
 	if corpus == "" {
-		t.Skip("ZLOG_CORPUS names no folder with more cases")
+		t.Skip("ZLOG_CORPUS is not set")
 	}
 	checkFixtures(t, corpus, 1)
 }
@@ -43,7 +43,7 @@ func checkFixtures(t *testing.T, root string, minFixtures int) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir()) // ignore the user's own rules
 	found, err := filepath.Glob(filepath.Join(root, "*", "expect.json"))
 	if err != nil || len(found) < minFixtures {
-		t.Fatalf("%s: %d cases, want at least %d (%v)", root, len(found), minFixtures, err)
+		t.Fatalf("%s: %d fixtures, want at least %d (%v)", root, len(found), minFixtures, err)
 	}
 	for _, f := range found {
 		dir := filepath.Dir(f)
@@ -59,8 +59,8 @@ func checkFixtures(t *testing.T, root string, minFixtures int) {
 			}
 			r, code := diagnoseDir(t, dir)
 			want.check(t, r)
-			if loud := slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return !isInfo(d) }); loud != (code == 1) {
-				t.Errorf("exit status %d with a loud diagnosis: %v", code, loud)
+			if alarm := slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return !isInfo(d) }); alarm != (code == 1) {
+				t.Errorf("exit status %d, has a finding above info: %v", code, alarm)
 			}
 		})
 	}
@@ -77,7 +77,7 @@ func diagnoseDir(t *testing.T, dir string) (*diagnosis.Result, int) {
 	code := cmd.Main(append([]string{"diagnose", "-o", "json"}, logs...), strings.NewReader(""), &out, &errs, defaultRules)
 	r := &diagnosis.Result{}
 	if err := json.Unmarshal(out.Bytes(), r); code > 1 || err != nil || errs.Len() > 0 {
-		t.Fatalf("exit status %d, %v, and said: %s", code, err, errs.String())
+		t.Fatalf("exit status %d, %v, stderr: %s", code, err, errs.String())
 	}
 	return r, code
 }
@@ -107,22 +107,22 @@ func (want *expectation) check(t *testing.T, r *diagnosis.Result) {
 		}
 	}
 	if want.Healthy {
-		if loud := slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return !isInfo(d) }); r.Verdict != diagnosis.Healthy && !loud {
-			t.Errorf("the verdict is %s, want healthy; said %v", r.Verdict, ids)
+		if alarm := slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return !isInfo(d) }); r.Verdict != diagnosis.Healthy && !alarm {
+			t.Errorf("the verdict is %s, want healthy; findings: %v", r.Verdict, ids)
 		}
 		return
 	}
 	if len(ids) == 0 || !slices.Contains(want.Root, ids[0]) {
-		t.Errorf("the first diagnosis is not of %v; said %v", want.Root, ids)
+		t.Errorf("the first finding is not one of %v; findings: %v", want.Root, ids)
 	}
 	for _, id := range need {
 		if !slices.Contains(ids, id) {
-			t.Errorf("%s was not said; said %v", id, ids)
+			t.Errorf("%s is missing; findings: %v", id, ids)
 		}
 	}
 	for _, c := range want.Cite {
 		if !want.cites(r, c.Log, c.Text) {
-			t.Errorf("the evidence of the root cause does not have %q of %s", c.Text, c.Log)
+			t.Errorf("the root cause's evidence lacks %q from %s", c.Text, c.Log)
 		}
 	}
 }

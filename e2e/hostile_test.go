@@ -20,7 +20,7 @@ func diagnoseJSON(t *testing.T, stdin string, paths ...string) *diagnosis.Result
 	code, out, errs := runZlog(t, stdin, append([]string{"diagnose", "--no-ignore", "-o", "json"}, paths...)...)
 	r := &diagnosis.Result{}
 	if err := json.Unmarshal([]byte(out), r); err != nil {
-		t.Fatalf("exit code %d, %v; said %s", code, err, errs)
+		t.Fatalf("exit status %d, %v, stderr: %s", code, err, errs)
 	}
 	return r
 }
@@ -51,7 +51,7 @@ var hostileLines = map[string]string{
 	"duplicate keys":            `{"level":"error","level":"info","msg":"a","msg":"b","time":"x","time":"2026-11-22T19:32:12.401Z"}` + "\n",
 	"numbers past 64 bits":      errorLine("raft", "index", json.Number(strings.Repeat("9", 400))) + errorLine("raft", "term", json.Number("1e999999")) + errorLine("raft", "term", json.Number("-0")),
 	"the year 9999":             `{"level":"error","msg":"x","time":"9999-12-31T23:59:59.999Z"}` + "\n" + `{"level":"error","msg":"x","time":"0000-01-01T00:00:00.000Z"}` + "\n",
-	"times that are none":       `{"level":"error","msg":"x","time":"2026-13-45T99:99:99.999Z"}` + "\n[99999999999999999999.9] ERROR x: y\n[1e9]   INFO\n",
+	"invalid timestamps":        `{"level":"error","msg":"x","time":"2026-13-45T99:99:99.999Z"}` + "\n[99999999999999999999.9] ERROR x: y\n[1e9]   INFO\n",
 	"what zlog itself prints":   "✘ Quorum is lost    ctrl1 · since 22 Nov 19:34:42\n? Cannot say: nothing could be read\n✔ Nothing wrong    1 node\n2026-11-22T19:35:19Z OPEN     critical  Quorum is lost\n",
 	"zlog's own report in JSON": `{"schema":"zlog.report/v1","verdict":"healthy","diagnoses":[{"id":"quorum-loss"}],"sources":[]}` + "\n",
 	"a line of 3 MB":            `{"level":"error","msg":"` + strings.Repeat("x", 3<<20) + `","time":"2026-11-22T19:32:12.401Z"}` + "\n",
@@ -68,7 +68,7 @@ func TestHostile_LinesAreHarmless(t *testing.T) {
 				t.Errorf("%d lines, accounted for %+v", n, s)
 			}
 			if !slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "disk-full" }) {
-				t.Error("what is wrong was not found behind it")
+				t.Error("the fault after the hostile line was not found")
 			}
 			if len(r.Nodes) != 1 {
 				t.Errorf("%d nodes: %+v", len(r.Nodes), r.Nodes)
@@ -110,17 +110,17 @@ func TestHostile_MessageCannotForgeNode(t *testing.T) {
 	got := diagnoseWithInserted(t, dir, forged.String())
 	for _, n := range got.Nodes {
 		if !slices.ContainsFunc(clean.Nodes, func(c diagnosis.Node) bool { return c.Name == n.Name && c.ID == n.ID && c.Address == n.Address }) {
-			t.Errorf("a node that a message made up, or changed: %+v", n)
+			t.Errorf("a message created or changed a node: %+v", n)
 		}
 	}
 	for _, d := range got.Diagnoses {
 		for _, e := range d.Evidence {
 			if strings.Contains(e.Text, "ctrl9") && e.Node != "ctrl1" {
-				t.Errorf("%s: evidence of %s that ctrl1 wrote: %.200s", d.ID, e.Node, e.Text)
+				t.Errorf("%s: a line from ctrl1 is attributed to %s: %.200s", d.ID, e.Node, e.Text)
 			}
 		}
 		if slices.Contains(d.Nodes, "ctrl9") {
-			t.Errorf("%s is said of ctrl9: %s", d.ID, d.Summary)
+			t.Errorf("%s is reported for ctrl9: %s", d.ID, d.Summary)
 		}
 	}
 	for _, s := range got.Sources {
@@ -170,13 +170,13 @@ func TestHostile_FilesAreRejectedOrBounded(t *testing.T) {
 	}
 	sparse.Close()
 	if os.Symlink(".", at("loop")) != nil || os.Symlink("round2.log", at("round1.log")) != nil || os.Symlink("round1.log", at("round2.log")) != nil {
-		t.Skip("NOT TESTED: no links here")
+		t.Skip("NOT TESTED: cannot create symbolic links")
 	}
 	if code, out, errs := runZlog(t, "", "diagnose", "--no-ignore", at("sparse.log")); code != 0 && code != 2 || strings.Contains(out, "healthy") {
-		t.Errorf("a hole of 512 MB: exit code %d, %s%s", code, out, errs)
+		t.Errorf("512 MB sparse file: exit status %d, %s%s", code, out, errs)
 	}
 	if code, out, _ := runZlog(t, "", "diagnose", "--no-ignore", at("loop")); code != 0 && code != 2 || strings.Count(out, "good.log") > 3 {
-		t.Errorf("a folder that holds itself: exit code %d, %s", code, out)
+		t.Errorf("directory loop: exit status %d, %s", code, out)
 	}
 	for name, want := range map[string]string{at("round1.log"): "too many", "/dev/zero": "is a device", "/dev/full": "is a device"} {
 		if _, err := os.Lstat(name); err != nil {
@@ -185,7 +185,7 @@ func TestHostile_FilesAreRejectedOrBounded(t *testing.T) {
 		began := time.Now()
 		code, _, errs := runZlog(t, "", "diagnose", "--no-ignore", name, at("good.log"))
 		if code != 2 || !strings.Contains(errs, want) || time.Since(began) > time.Minute {
-			t.Errorf("%s: exit code %d, said %q, want %q", name, code, errs, want)
+			t.Errorf("%s: exit status %d, stderr %q, want %q", name, code, errs, want)
 		}
 	}
 }
@@ -205,8 +205,8 @@ func TestHostile_RuleFilesAreRejected(t *testing.T) {
 		bomb += fmt.Sprintf("%c: &%c [%s]\n", c, c, strings.TrimSuffix(strings.Repeat("*"+string(c-1)+",", 10), ","))
 	}
 	for name, text := range map[string]string{
-		"very many rules":        million.String(),
-		"a bomb of aliases":      bomb,
+		"200,000 rules":          million.String(),
+		"alias bomb":             bomb,
 		"deep nesting":           "signatures: " + strings.Repeat("[", 100_000),
 		"a huge pattern":         "version: 1\nsignatures:\n  - id: x\n    title: x\n    severity: info\n    when:\n      - {msg: {regex: '" + strings.Repeat("(a|b)*", 20_000) + "'}}\n",
 		"a pattern that repeats": "version: 1\nsignatures:\n  - id: x\n    title: x\n    severity: info\n    when:\n      - {msg: {regex: 'literal text ((((a{100}){100}){100}){100})'}}\n",
@@ -220,7 +220,7 @@ func TestHostile_RuleFilesAreRejected(t *testing.T) {
 			began := time.Now()
 			code, _, errs := runZlog(t, infoLine, "diagnose", "--no-ignore", "--rules", file)
 			if code != 2 || !strings.Contains(errs, "hostile.yaml") || len(errs) > 64<<10 {
-				t.Errorf("exit code %d, said %.300q (%d bytes)", code, errs, len(errs))
+				t.Errorf("exit status %d, stderr %.300q (%d bytes)", code, errs, len(errs))
 			}
 			if took := time.Since(began); took > time.Minute {
 				t.Errorf("took %s", took)

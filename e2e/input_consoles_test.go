@@ -36,10 +36,10 @@ func TestInput_ConsoleExportsKeepDiagnosis(t *testing.T) {
 	slices.SortStableFunc(all, func(a, b nodeLine) int { return strings.Compare(a.time, b.time) })
 	quotes := strings.NewReplacer(`":"`, `”:“`, `","`, `”,“`, `{"`, `{“`, `"}`, `”}`)
 	for name, write := range map[string]func() map[string]string{
-		"CloudWatch Insights": func() map[string]string { return csvExport(all, "@timestamp,@logStream,@message", "") },
-		"Papertrail":          func() map[string]string { return csvExport(all, "generated_at,source_name,message", "") },
-		"Grafana":             func() map[string]string { return csvExport(all, "Time,labels,Line", `{"pod":%q}`) },
-		"Google Cloud, newest first": func() map[string]string {
+		"CalarmWatch Insights": func() map[string]string { return csvExport(all, "@timestamp,@logStream,@message", "") },
+		"Papertrail":           func() map[string]string { return csvExport(all, "generated_at,source_name,message", "") },
+		"Grafana":              func() map[string]string { return csvExport(all, "Time,labels,Line", `{"pod":%q}`) },
+		"Google Calarm, newest first": func() map[string]string {
 			var list []any
 			for _, e := range slices.Backward(all) {
 				list = append(list, map[string]any{"jsonPayload": json.RawMessage(e.line), "timestamp": e.time, "resource": map[string]any{"labels": map[string]string{"pod_name": e.node}}})
@@ -47,8 +47,8 @@ func TestInput_ConsoleExportsKeepDiagnosis(t *testing.T) {
 			text, _ := json.MarshalIndent(list, "", "  ")
 			return map[string]string{"all.json": string(text)}
 		},
-		"the source of a page": func() map[string]string { return logsByNode(all, html.EscapeString) },
-		"a chat":               func() map[string]string { return logsByNode(all, quotes.Replace) },
+		"HTML source": func() map[string]string { return logsByNode(all, html.EscapeString) },
+		"a chat":      func() map[string]string { return logsByNode(all, quotes.Replace) },
 		"rsyslog": func() map[string]string {
 			return logsByNode(all, func(line string) string { return "Nov 22 19:32:09 host ziti[7]: #033[0m" + line + "#033[39m" })
 		},

@@ -31,7 +31,7 @@ func TestInput_PrefixesNoiseAndRotationKeepDiagnosis(t *testing.T) {
 				writeRotatedWithNoise(t, r, filepath.Join(out, strings.TrimSuffix(filepath.Base(log), ".log")), prefix, string(text))
 			}
 			if got, _ := diagnoseDir(t, out); !slices.Equal(problemsWithNodes(got), problemsWithNodes(want)) {
-				t.Errorf("%s behind %q: %q, want %q", name, prefix, problemsWithNodes(got), problemsWithNodes(want))
+				t.Errorf("%s with prefix %q: %q, want %q", name, prefix, problemsWithNodes(got), problemsWithNodes(want))
 			}
 		}
 	}

@@ -48,14 +48,14 @@ func TestInput_TruncatedLogIsNeverMisattributed(t *testing.T) {
 			if got, want := ids[cut[i]], whole[p]; got != "" {
 				attributed++
 				if got != want {
-					t.Errorf("the log of %s in %s is told to be of %s", want, dir, got)
+					t.Errorf("the log of %s in %s is attributed to %s", want, dir, got)
 				}
 			}
 		}
 	}
-	t.Logf("of %d logs %d are told whose they are", logs, attributed)
+	t.Logf("%d logs, of which %d are attributed", logs, attributed)
 	if attributed < logs/3 {
-		t.Error("these are too few")
+		t.Error("fewer than a third of the logs are attributed")
 	}
 }
 

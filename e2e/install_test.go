@@ -47,10 +47,10 @@ func TestInstallScript(t *testing.T) {
 		}
 	}
 	if out, err := run("rm -r to; for f in release/*.gz; do echo more >>$f; done; sh " + script + " release"); err == nil || !strings.Contains(out, "has checksum") {
-		t.Errorf("a wrong sum: %v: %s", err, out)
+		t.Errorf("wrong checksum: %v: %s", err, out)
 	}
 	if _, err := os.Stat(filepath.Join(dir, "to")); err == nil {
-		t.Error("something was installed all the same")
+		t.Error("files were installed despite the wrong checksum")
 	}
 	if left, _ := filepath.Glob(filepath.Join(dir, "tmp*")); len(left) > 0 {
 		t.Errorf("left behind: %v", left)

@@ -95,7 +95,7 @@ func TestOutput_LongAnswerUsesPager(t *testing.T) {
 	s := startTerminal(t, 80, 24, nil, args...)
 	s.waitFor("Two bootstrapped clusters were joined")
 	if code := s.waitExit(); code != 1 || strings.Contains(s.rawOutput(), "WHAT WAS READ") {
-		t.Errorf("exit status %d, and not through the pager:\n%s", code, s.rawOutput())
+		t.Errorf("exit status %d, or the pager was not used:\n%s", code, s.rawOutput())
 	}
 	for _, pager := range []string{"", "cat", "no-such-pager"} {
 		t.Setenv("ZLOG_PAGER", pager)

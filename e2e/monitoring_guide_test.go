@@ -44,7 +44,7 @@ func TestMonitoringGuide_TextsMatch(t *testing.T) {
 				t.Errorf("%q is %v, want %s", logged, ids, x.signature)
 			}
 			if sig := set.Signature(x.signature); sig == nil || sig.Meaning.Get() == "" || len(sig.Causes.Get()) == 0 {
-				t.Errorf("%s does not say what it means and why", x.signature)
+				t.Errorf("%s has no meaning or no causes", x.signature)
 			}
 		})
 	}
@@ -113,10 +113,10 @@ func TestMonitoringGuide_BenignEventsRaiseNoAlarm(t *testing.T) {
 	start := controllerLine("info", "starting ziti-controller", 0, `"nodeId":"ctrl1","version":"v2.0.3",`)
 	for name, log := range map[string]string{
 		"one peer that disconnects": start + controllerLine("info", "peer disconnected", 60, `"peerId":"ctrl3","peerAddr":"tls:10.0.0.3:1280",`),
-		"one that connects":         start + controllerLine("info", "peer connected", 60, `"peerId":"ctrl3","peerAddr":"tls:10.0.0.3:1280",`),
+		"one peer that connects":    start + controllerLine("info", "peer connected", 60, `"peerId":"ctrl3","peerAddr":"tls:10.0.0.3:1280",`),
 		"leadership gained":         start + controllerLine("info", "entering leader state", 60, `"leader":"ctrl1",`),
 		"leadership lost":           start + controllerLine("info", "entering follower state", 60, `"leader-id":"ctrl2","leader-address":"tls:10.0.0.2:1280",`),
-		"an event of each": `{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T03:00:01.000000001Z","eventType":"peer.disconnected","index":7,"peers":[{"id":"ctrl3","addr":"tls:10.0.0.3:1280"}]}` + "\n" +
+		"the same as events": `{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T03:00:01.000000001Z","eventType":"peer.disconnected","index":7,"peers":[{"id":"ctrl3","addr":"tls:10.0.0.3:1280"}]}` + "\n" +
 			`{"namespace":"cluster","event_src_id":"ctrl1","timestamp":"2026-11-22T03:00:05.000000001Z","eventType":"leadership.lost","index":8,"leaderId":"ctrl2"}` + "\n",
 		"a follower that answers 429": start + controllerLine("info", "health check: GET /health-checks/controller/raft 429", 60),
 	} {
@@ -130,7 +130,7 @@ func TestPack_DiagnosesAreComplete(t *testing.T) {
 	set := builtInPack(t)
 	for _, d := range set.Diagnoses {
 		if d.Cause == "" || d.Summary == "" || len(d.Remedy.Get()) == 0 || len(d.Confirm.Get()) == 0 || len(d.Rivals.Get()) == 0 || len(d.References) == 0 {
-			t.Errorf("%s lacks a cause, summary, remedy, confirm step, rival or reference", d.ID)
+			t.Errorf("%s lacks a cause, summary, remedy, verification step, alternative or reference", d.ID)
 		}
 	}
 }

@@ -21,7 +21,7 @@ func TestNotInitialized_NotReportedWithOtherMembers(t *testing.T) {
 		return slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return d.ID == "not-initialized" })
 	}
 	if !waits() {
-		t.Error("alone: it is not said to wait")
+		t.Error("a controller on its own is not reported as uninitialized")
 	}
 	other, err := os.ReadFile(filepath.Join("testdata", "logs", "healthy-join", "ctrl2.log"))
 	if err != nil {
@@ -31,7 +31,7 @@ func TestNotInitialized_NotReportedWithOtherMembers(t *testing.T) {
 		t.Fatal(err)
 	}
 	if waits() {
-		t.Error("beside a member that took part: it is said to wait")
+		t.Error("a controller with an active member is reported as uninitialized")
 	}
 }
 
@@ -49,7 +49,7 @@ func TestNotInitialized_NotReportedAfterPeerDials(t *testing.T) {
 	}
 	who := waits(from)
 	if len(who) != 1 {
-		t.Fatalf("%v wait, want one", who)
+		t.Fatalf("uninitialized: %v, want one node", who)
 	}
 	dir := t.TempDir()
 	if err := os.CopyFS(dir, os.DirFS(from)); err != nil {
@@ -65,6 +65,6 @@ func TestNotInitialized_NotReportedAfterPeerDials(t *testing.T) {
 		t.Fatal(err)
 	}
 	if got := waits(dir); got != nil {
-		t.Errorf("%v wait, want none: a member dialed it", got)
+		t.Errorf("uninitialized: %v, want none after a member dialed it", got)
 	}
 }

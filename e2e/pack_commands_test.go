@@ -66,7 +66,7 @@ func (v *verbTable) validate(command, versions string, prose bool) string {
 		}
 	}
 	if best == nil || n == 1 && len(words) > 1 && !strings.HasPrefix(words[1], "-") {
-		return "no release has it"
+		return "no version has this command"
 	}
 	args, flags := 0, words[n:]
 	for i := 0; i < len(flags); i++ {
@@ -76,22 +76,22 @@ func (v *verbTable) validate(command, versions string, prose bool) string {
 		case !strings.HasPrefix(flags[i], "-"):
 			args++
 		case !strings.Contains(" "+strings.Join(best.Flags, " ")+" ", " "+flag+" "):
-			return "it has no flag " + flag
+			return "unknown flag " + flag
 		case !whole && i+1 < len(flags) && !strings.HasPrefix(flags[i+1], "-"):
 			i++ // the flag's value
 		}
 	}
 	if !(prose && args == 0) && (args < best.Min || best.Max >= 0 && args > best.Max) {
-		return fmt.Sprintf("%d arguments; it takes %d to %d", args, best.Min, best.Max)
+		return fmt.Sprintf("%d arguments, want %d to %d", args, best.Min, best.Max)
 	}
 	in, ok1 := rules.ParseRange(versions)
 	has, ok2 := rules.ParseRange(best.Versions)
 	if !ok1 || !ok2 {
-		return "a range of versions that cannot be read"
+		return "invalid version range"
 	}
 	for _, r := range v.Releases {
 		if in.Holds(r) && !has.Holds(r) && !prose {
-			return r + " does not have it (it is there in " + best.Versions + "); give versions"
+			return r + " lacks this command, which exists in " + best.Versions + "; set versions"
 		}
 	}
 	return ""

@@ -75,6 +75,6 @@ func TestPackCommands_QuoteContainerNames(t *testing.T) {
 		}
 	}
 	if changed < 500 {
-		t.Errorf("only %d commands are others elsewhere", changed)
+		t.Errorf("only %d commands depend on the installation", changed)
 	}
 }

@@ -21,7 +21,7 @@ func healthyLogs(t *testing.T) (names []string, logs map[string][]string) {
 	dir := cmp.Or(os.Getenv("ZLOG_CORPUS"), filepath.Join("testdata", "logs"))
 	files, err := filepath.Glob(filepath.Join(dir, "*healthy*", "*.log"))
 	if err != nil || len(files) == 0 {
-		t.Skipf("NOT TESTED: no healthy logs in %s; set ZLOG_CORPUS to a folder with some", dir)
+		t.Skipf("NOT TESTED: no healthy logs in %s; set ZLOG_CORPUS to a directory that has some", dir)
 	}
 	logs = map[string][]string{}
 	for _, f := range files {

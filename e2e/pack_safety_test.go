@@ -52,7 +52,7 @@ func TestPackCommands_RepeatKeepsFirstBackup(t *testing.T) {
 	for _, c := range packCommands(t, builtInPack(t), plainValues) {
 		for _, copied := range backupCommand.FindAllString(c.command, -1) {
 			if seen++; !noOverwrite.MatchString(copied) {
-				t.Errorf("%s: %s: done twice, it writes over the first copy: take -n, -T or --backup=numbered", c.ruleID, copied)
+				t.Errorf("%s: %s: overwrites the first copy if repeated; use -n, -T or --backup=numbered", c.ruleID, copied)
 			}
 		}
 	}

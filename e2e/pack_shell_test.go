@@ -161,7 +161,7 @@ func TestPackCommands_HaveNoBarePlaceholders(t *testing.T) {
 		for _, call := range shellCalls(t, c.command, allSet) {
 			for _, arg := range call {
 				if b := barePlaceholder.FindString(literalCapitals.ReplaceAllString(arg, "")); b != "" {
-					t.Errorf("%s: %s: %q would be taken as it stands; write \"${%s:?what it is}\"", c.ruleID, c.command, b, strings.Trim(b, "<>"))
+					t.Errorf("%s: %s: %q would be passed literally; write \"${%s:?}\"", c.ruleID, c.command, b, strings.Trim(b, "<>"))
 				}
 			}
 		}
@@ -174,11 +174,11 @@ func TestPackCommands_HaveHostAndWarning(t *testing.T) {
 		for _, call := range shellCalls(t, c.command, allSet) {
 			switch {
 			case c.readOnly && isMutating(call):
-				t.Errorf("%s: %s changes something, and is there to confirm", c.ruleID, c.command)
+				t.Errorf("%s: %s is a verification step, but changes something", c.ruleID, c.command)
 			case isMutating(call) && c.step.Machine == "":
-				t.Errorf("%s: %s: on which machine?", c.ruleID, c.command)
+				t.Errorf("%s: %s changes something, but the step names no host", c.ruleID, c.command)
 			case isDestructive(call) && c.step.Danger == "":
-				t.Errorf("%s: %s: what may be lost?", c.ruleID, c.command)
+				t.Errorf("%s: %s is destructive, but the step has no warning", c.ruleID, c.command)
 			}
 		}
 	}
@@ -237,7 +237,7 @@ func TestPackCommands_FirstStepNeedsNoController(t *testing.T) {
 		}
 	}
 	if seen < 20 {
-		t.Errorf("only %d diagnoses were looked at", seen)
+		t.Errorf("only %d diagnoses were checked", seen)
 	}
 }
 
@@ -253,7 +253,7 @@ func TestShellCalls(t *testing.T) {
 		for _, call := range shellCalls(t, command, noneSet) {
 			got = append(got, strings.Join(call, " "))
 			if !isMutating(call) && call[0] != "sudo" {
-				t.Errorf("%q changes something", call)
+				t.Errorf("%q is not classified as mutating", call)
 			}
 		}
 		if !slices.Equal(got, want) {
@@ -262,12 +262,12 @@ func TestShellCalls(t *testing.T) {
 	}
 	for _, call := range []string{"sudo mv a b", "rm a", "ziti agent cluster remove ctrl2", "ziti edge re-enroll edge-router r", "sudo systemctl disable --now ziti-controller"} {
 		if !isDestructive(strings.Fields(call)) {
-			t.Errorf("%s may lose something", call)
+			t.Errorf("%s is not classified as destructive", call)
 		}
 	}
 	for _, call := range []string{"sudo ls -l", "ziti agent cluster list", "timedatectl", "systemctl status ziti-controller"} {
 		if isMutating(strings.Fields(call)) {
-			t.Errorf("%s only reads", call)
+			t.Errorf("%s is not classified as read-only", call)
 		}
 	}
 }

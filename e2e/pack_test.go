@@ -87,7 +87,7 @@ func TestPack_SamplesPass(t *testing.T) {
 			n := 0
 			forEachRecord(text, func(*event.Event) { n++ })
 			if n == 0 {
-				t.Errorf("%s: a sample is no record: %s", s.ID, text)
+				t.Errorf("%s: a sample does not parse: %s", s.ID, text)
 			}
 		}
 	}
@@ -105,7 +105,7 @@ func TestPack_EveryAlternativeHasASample(t *testing.T) {
 			})
 		}
 		if i := slices.Index(met, false); i >= 0 {
-			t.Errorf("%s: no sample meets %s", sig.ID, sig.When[i].String())
+			t.Errorf("%s: no sample matches %s", sig.ID, sig.When[i].String())
 		}
 	}
 }

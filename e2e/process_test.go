@@ -69,7 +69,7 @@ func TestOutput_FailedWriteKeepsOldReport(t *testing.T) {
 		c := zlogProcess(t, "ulimit -f 1", "diagnose", "--no-ignore", "-o", "json="+file, log)
 		out, err := c.CombinedOutput()
 		if s := exitStatus(t, err); s != "2" || !strings.Contains(string(out), "report.json") {
-			t.Errorf("ended with %s and said %s", s, out)
+			t.Errorf("exit status %s, output: %s", s, out)
 		}
 		got, _ := os.ReadFile(file)
 		entries, _ := os.ReadDir(dir)
@@ -84,10 +84,10 @@ func TestOutput_FailedWriteKeepsOldReport(t *testing.T) {
 				t.Fatal(err)
 			}
 			c := zlogProcess(t, "", args...)
-			var said bytes.Buffer
-			c.Stdin, c.Stdout, c.Stderr = strings.NewReader(diskFullLine), full, &said
-			if s := exitStatus(t, c.Run()); s != "2" || !strings.Contains(said.String(), "no space left") {
-				t.Errorf("%v: ended with %s and said %s", args, s, said.String())
+			var output bytes.Buffer
+			c.Stdin, c.Stdout, c.Stderr = strings.NewReader(diskFullLine), full, &output
+			if s := exitStatus(t, c.Run()); s != "2" || !strings.Contains(output.String(), "no space left") {
+				t.Errorf("%v: exit status %s, output: %s", args, s, output.String())
 			}
 			full.Close()
 		}
@@ -100,13 +100,13 @@ func TestOutput_ClosedPipeExitsQuietly(t *testing.T) {
 		t.Fatal(err)
 	}
 	r.Close()
-	var said bytes.Buffer
+	var output bytes.Buffer
 	c := zlogProcess(t, "", "diagnose", "--no-ignore", "-v", "testdata/logs/quorum-loss")
-	c.Stdout, c.Stderr = w, &said
+	c.Stdout, c.Stderr = w, &output
 	s := exitStatus(t, c.Run())
 	w.Close()
-	if s != "1" && s != "broken pipe" || said.Len() > 0 {
-		t.Errorf("ended with %s and said %s", s, said.String())
+	if s != "1" && s != "broken pipe" || output.Len() > 0 {
+		t.Errorf("exit status %s, output: %s", s, output.String())
 	}
 }
 
@@ -140,10 +140,10 @@ func TestFollow_SignalPrintsReportAndStopsHook(t *testing.T) {
 		}
 		rest, _ := io.ReadAll(lines)
 		if s := exitStatus(t, c.Wait()); s != want || !strings.Contains(string(rest), "✘ The disk") {
-			t.Errorf("%s: ended with %s, want %s, and wrote %s", sig, s, want, rest)
+			t.Errorf("%s: exit status %s, want %s, output: %s", sig, s, want, rest)
 		}
 		if _, err := w.Write([]byte("x")); !errors.Is(err, syscall.EPIPE) {
-			t.Errorf("%s: what the command started goes on (%v)", sig, err)
+			t.Errorf("%s: the hook's child process is still running (%v)", sig, err)
 		}
 		w.Close()
 	}
@@ -185,26 +185,26 @@ func TestInput_FileDescriptorLimit(t *testing.T) {
 	}
 	out, err := zlogProcess(t, "ulimit -n 12", append([]string{"diagnose", "--no-ignore"}, files...)...).CombinedOutput()
 	if s := exitStatus(t, err); s != "0" && s != "2" || strings.Contains(string(out), "goroutine ") {
-		t.Errorf("ended with %s and said %s", s, out)
+		t.Errorf("exit status %s, output: %s", s, out)
 	}
 	c := zlogProcess(t, "ulimit -n 24", append([]string{"diagnose", "--no-ignore", "--follow"}, files...)...)
-	said, err := c.StderrPipe()
+	output, err := c.StderrPipe()
 	if err != nil {
 		t.Fatal(err)
 	}
 	if err := c.Start(); err != nil {
 		t.Fatal(err)
 	}
-	lines := bufio.NewReader(said)
+	lines := bufio.NewReader(output)
 	for line := ""; !strings.Contains(line, "too many open files"); {
 		if line, err = lines.ReadString('\n'); err != nil {
-			t.Fatalf("it never said that there are too many open files: %v", err)
+			t.Fatalf("no error about too many open files: %v", err)
 		}
 	}
 	_ = c.Process.Signal(syscall.SIGINT)
 	rest, _ := io.ReadAll(lines)
 	if s := exitStatus(t, c.Wait()); s != "130" || strings.Contains(string(rest), "goroutine ") {
-		t.Errorf("ended with %s and said %s", s, rest)
+		t.Errorf("exit status %s, output: %s", s, rest)
 	}
 }
 
@@ -223,7 +223,7 @@ func TestInput_NamedPipe(t *testing.T) {
 		}()
 		out, err := zlogProcess(t, "", "diagnose", "--no-ignore", follow, name).CombinedOutput()
 		if s := exitStatus(t, err); s != "1" || !strings.Contains(string(out), "✘ The disk") {
-			t.Errorf("%s: ended with %s and said %s", follow, s, out)
+			t.Errorf("%s: exit status %s, output: %s", follow, s, out)
 		}
 	}
 }
@@ -255,7 +255,7 @@ func TestInput_MemoryIsBounded(t *testing.T) {
 		"128 MB of NUL":         strings.Repeat("\x00", 1<<16),
 		"open objects":          `{"a":`,
 		"goroutines of a panic": "panic: x\ngoroutine 1 [running]:\nmain.main()\n\t/x.go:1\n\n",
-		"captures that differ":  diskFullLine,
+		"repeated matches":      diskFullLine,
 		"continuation lines":    "  and so on\n",
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -267,17 +267,17 @@ func TestInput_MemoryIsBounded(t *testing.T) {
 					size = 128 << 20
 				}
 				c.Stdin = io.MultiReader(strings.NewReader(head), &repeatReader{text: []byte(text), remaining: size}, strings.NewReader("\n"+infoLine))
-				var said bytes.Buffer
-				c.Stdout, c.Stderr = &said, &said
+				var output bytes.Buffer
+				c.Stdout, c.Stderr = &output, &output
 				if err := c.Start(); err != nil {
 					t.Fatal(err)
 				}
 				err := c.Wait()
-				if s := exitStatus(t, err); s != "0" && s != "1" && s != "2" || said.Len() > 1<<16 {
-					t.Errorf("%v: ended with %s and said %.500s", args, s, said.String())
+				if s := exitStatus(t, err); s != "0" && s != "1" && s != "2" || output.Len() > 1<<16 {
+					t.Errorf("%v: exit status %s, output: %.500s", args, s, output.String())
 				}
 				if use, ok := c.ProcessState.SysUsage().(*syscall.Rusage); ok && use.Maxrss<<10 > maxRSS {
-					t.Errorf("%v: took %d MB", args, use.Maxrss>>10)
+					t.Errorf("%v: used %d MB", args, use.Maxrss>>10)
 				}
 			}
 		})

@@ -116,7 +116,7 @@ func (s *terminalSession) waitFor(want string) {
 		select {
 		case <-s.outputReady:
 		case <-late:
-			s.t.Fatalf("%q is not seen:\n%s", want, text)
+			s.t.Fatalf("%q is not on the screen:\n%s", want, text)
 		}
 	}
 }
@@ -153,24 +153,24 @@ func (s *terminalSession) checkCleanExit() {
 	select {
 	case err := <-done:
 		if err != nil {
-			s.t.Errorf("zlog ends with %v", err)
+			s.t.Errorf("zlog failed: %v", err)
 		}
 	case <-time.After(30 * time.Second):
-		s.t.Fatal("zlog does not end")
+		s.t.Fatal("zlog did not exit")
 	}
 	is, err := term.GetState(int(s.slave.Fd()))
 	if err != nil {
 		s.t.Fatal(err)
 	}
 	if *is != *s.state {
-		s.t.Error("the terminal is left in another mode")
+		s.t.Error("the terminal mode was not restored")
 	}
 	late := time.After(10 * time.Second)
 	for !strings.Contains(s.rawOutput(), "\x1b[?1049l") || !strings.Contains(s.rawOutput(), "\x1b[?25h") {
 		select {
 		case <-s.outputReady:
 		case <-late:
-			s.t.Fatal("the screen or the cursor is not given back")
+			s.t.Fatal("the screen or the cursor was not restored")
 		}
 	}
 	if left, _ := filepath.Glob(filepath.Join(s.dir, "zlog-spool-*")); len(left) > 0 {
@@ -234,7 +234,7 @@ func TestTUI_SendsNoTerminalQueries(t *testing.T) {
 	s.checkCleanExit()
 	for _, question := range []string{"\x1b]10;?", "\x1b]11;?", "\x1b[6n", "\x1b[c"} {
 		if strings.Contains(s.rawOutput(), question) {
-			t.Errorf("the terminal is asked %q", question)
+			t.Errorf("zlog sent the query %q", question)
 		}
 	}
 }
@@ -244,7 +244,7 @@ func TestTUI_Mouse(t *testing.T) {
 	s := startTerminal(t, 80, 24, nil, append([]string{"tui"}, logPaths(t, "quorum-loss")...)...)
 	s.waitFor("quorum")
 	if strings.Contains(s.rawOutput(), "\x1b[?1002h") || strings.Contains(s.rawOutput(), "\x1b[?1000h") {
-		t.Error("the mouse is taken from the terminal")
+		t.Error("mouse reporting is on by default")
 	}
 	s.press("\x1bOQ")
 	s.waitFor("the mouse is zlog's")
@@ -261,7 +261,7 @@ func TestTUI_Mouse(t *testing.T) {
 	s.press("\x03")
 	s.checkCleanExit()
 	if !strings.Contains(s.rawOutput(), "\x1b[?1002h") || !strings.Contains(s.rawOutput(), "\x1b[?1002l") {
-		t.Error("the mouse is not asked for, or not given back")
+		t.Error("mouse reporting was not enabled and disabled again")
 	}
 }
 
@@ -333,9 +333,9 @@ func TestTUI_WithoutTerminalPrintsReport(t *testing.T) {
 	var out, errOut bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &errOut
 	if err := cmd.Run(); err != nil {
-		t.Errorf("ends with %v", err)
+		t.Errorf("zlog failed: %v", err)
 	}
 	if !strings.Contains(errOut.String(), "no terminal") || !strings.Contains(out.String(), "quorum") {
-		t.Errorf("says %q and prints %d bytes", errOut.String(), out.Len())
+		t.Errorf("stderr %q, %d bytes on stdout", errOut.String(), out.Len())
 	}
 }

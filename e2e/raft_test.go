@@ -42,16 +42,16 @@ func TestRaft_TimeoutsTooTightNeedsShortWait(t *testing.T) {
 		}
 		lines += `time="2026-11-22T19:01:09Z" level=warning msg="failed to contact quorum of nodes, stepping down"` + "\n"
 		if got := slices.Contains(rootCauseIDs(t, lines), "timeouts-too-tight"); got != want {
-			t.Errorf("%s: timeouts-too-tight is said: %v", wait, got)
+			t.Errorf("%s: timeouts-too-tight reported: %v", wait, got)
 		}
 		// A single missed contact is enough if the leader then steps down.
 		once := electedLeaderLines + fmt.Sprintf("time=\"2026-11-22T19:01:09Z\" level=warning msg=\"failed to contact\" fields.time=%s server-id=ctrl2\n", wait)
 		if got := slices.Contains(rootCauseIDs(t, once), "timeouts-too-tight"); got {
-			t.Errorf("%s: timeouts-too-tight is said of a leader that was missed for a moment and stays", wait)
+			t.Errorf("%s: timeouts-too-tight is reported although the leader did not step down", wait)
 		}
 		once += `time="2026-11-22T19:01:09Z" level=warning msg="failed to contact quorum of nodes, stepping down"` + "\n"
 		if got := slices.Contains(rootCauseIDs(t, once), "timeouts-too-tight"); got != want {
-			t.Errorf("%s, once: timeouts-too-tight is said: %v", wait, got)
+			t.Errorf("%s, once: timeouts-too-tight reported: %v", wait, got)
 		}
 	}
 }
@@ -65,9 +65,9 @@ func TestRaft_ElectionAfterJoinIsNotASecondCluster(t *testing.T) {
 		passes = `time="2026-11-22T19:01:04Z" level=error msg="peer has newer term, stopping replication" peer="{Voter ctrl2 tls:127.0.0.2:6262}"` + "\n"
 	)
 	if got := rootCauseIDs(t, electedLeaderLines+joins+takes+passes); len(got) > 0 {
-		t.Errorf("handed over: %s is said", strings.Join(got, ", "))
+		t.Errorf("after an election: unexpected findings %s", strings.Join(got, ", "))
 	}
 	if got := rootCauseIDs(t, electedLeaderLines+joins+passes); !slices.Contains(got, "two-bootstrapped-clusters-joined") {
-		t.Errorf("a higher term of its own: %v is said", got)
+		t.Errorf("with its own higher term: findings %v", got)
 	}
 }

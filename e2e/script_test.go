@@ -63,3 +63,11 @@ func TestScript(t *testing.T) {
 		},
 	})
 }
+
+// skipIfShort skips a test that takes more than about a second.
+func skipIfShort(t *testing.T) {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("slow test")
+	}
+}

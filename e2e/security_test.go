@@ -22,12 +22,12 @@ import (
 // docs/security.md.
 var restrictedImports = map[string]map[string]string{
 	"os/exec":   {"cmd": "--store-command and the pager, without a shell", "internal/follow": "--on-finding, without a shell", "internal/collect": "the fixed read-only commands of zlog collect"},
-	"syscall":   {"cmd": "signals, and what the operating system said", "internal/follow": "inode numbers and process groups", "internal/collect": "stops the commands that it started"},
-	"unsafe":    {"parser": "a record's text lent from the read buffer", "internal/redact": "a line lent from it"},
-	"net/url":   {"internal/redact": "texts only", "internal/report": "texts only", "internal/logstore": "addresses of stores"},
+	"syscall":   {"cmd": "signals and error numbers", "internal/follow": "inode numbers and process groups", "internal/collect": "stops the commands that it started"},
+	"unsafe":    {"parser": "borrows a record's text from the read buffer", "internal/redact": "borrows a line from the read buffer"},
+	"net/url":   {"internal/redact": "parsing only", "internal/report": "parsing only", "internal/logstore": "store URLs"},
 	"net":       {"internal/logstore": "dials the store that --from names"},
-	"net/http":  {"internal/logstore": "asks the store that --from names"},
-	"net/netip": {"cmd": "recognizes loopback addresses", "internal/redact": "texts only", "internal/evidence": "compares IP SANs"},
+	"net/http":  {"internal/logstore": "queries the store that --from names"},
+	"net/netip": {"cmd": "recognizes loopback addresses", "internal/redact": "parsing only", "internal/evidence": "compares IP SANs"},
 }
 
 // Networking, process execution, plugins, cgo and unsafe may be imported only where restrictedImports allows it.
@@ -46,7 +46,7 @@ func TestSecurity_RestrictedImports(t *testing.T) {
 			case first != "net" && name != "os/exec" && name != "syscall" && name != "plugin" && name != "unsafe" && name != "C" &&
 				!strings.HasPrefix(name, "golang.org/x/net"):
 			case restrictedImports[name][path.Dir(file)] == "":
-				t.Errorf("%s imports %s; docs/security.md promises not to, or wants its reason", file, name)
+				t.Errorf("%s imports %s; remove it, or add the reason to restrictedImports and docs/security.md", file, name)
 			}
 		}
 	}
@@ -67,7 +67,7 @@ func TestSecurity_StoreIsOpenedInOnePlace(t *testing.T) {
 			opened[file+" "+call] += strings.Count(strings.ReplaceAll(string(data), "func "+call, ""), call)
 		}
 		if path.Dir(file) != "internal/logstore" && strings.Contains(string(data), "http.") && strings.Contains(string(data), `"net/http"`) {
-			t.Errorf("%s speaks HTTP", file)
+			t.Errorf("%s uses HTTP", file)
 		}
 	}
 	for where, n := range opened {
@@ -99,7 +99,7 @@ func TestSecurity_NoConnectionWithoutFrom(t *testing.T) {
 	}
 	select {
 	case host := <-dialed:
-		t.Errorf("%s was asked for without --from", host)
+		t.Errorf("%s was contacted without --from", host)
 	default:
 	}
 	// Check that the proxy does see a request when --from is given.
@@ -107,7 +107,7 @@ func TestSecurity_NoConnectionWithoutFrom(t *testing.T) {
 	select {
 	case <-dialed:
 	default:
-		t.Error("with --from nothing came to the proxy: the test would not see what is dialled")
+		t.Error("the proxy saw no request with --from, so it cannot detect connections")
 	}
 }
 
@@ -115,7 +115,7 @@ func TestSecurity_NoConnectionWithoutFrom(t *testing.T) {
 // connections.
 func TestSecurity_BinaryCannotListen(t *testing.T) {
 	if testing.Short() || runtime.GOOS != "linux" {
-		t.Skip("NOT TESTED: links the program, and knows the names of linux")
+		t.Skip("NOT TESTED: builds the binary and needs Linux symbol names")
 	}
 	bin := filepath.Join(t.TempDir(), "zlog")
 	build := exec.Command("go", "build", "-o", bin, ".")
@@ -129,10 +129,10 @@ func TestSecurity_BinaryCannotListen(t *testing.T) {
 	}
 	names := string(out)
 	if !strings.Contains(names, " main.main") || !strings.Contains(names, " net/http.(*Client)") {
-		t.Fatal("no names in the program")
+		t.Fatal("the binary has no symbols")
 	}
 	listens := regexp.MustCompile(`(?m) (net\.Listen\S*|net/http\.\(\*Server\)\.\S*|net/http\.(ListenAndServe|Serve)\S*|net/rpc\.\S*|os/exec\.\(\*Cmd\)\.Shell|golang\.org/x/net/\S+\.Listen\S*)$`)
 	for _, m := range listens.FindAllStringSubmatch(names, 10) {
-		t.Errorf("the program holds %s", m[1])
+		t.Errorf("the binary contains %s", m[1])
 	}
 }

@@ -20,10 +20,10 @@ import (
 
 // genericTexts lists texts that rules match but that OpenZiti does not write, each with its origin.
 var genericTexts = map[string]string{
-	"connection refused":       "the operating system's",
-	"runtime: out of memory":   "the Go runtime's, in a dump",
-	"unexpected fault address": "the Go runtime's, at the head of a dump",
-	"ziti-controller":          "the usual name of the service",
+	"connection refused":       "the operating system",
+	"runtime: out of memory":   "the Go runtime, in a crash dump",
+	"unexpected fault address": "the Go runtime, at the start of a crash dump",
+	"ziti-controller":          "the usual service name",
 }
 
 // OpenZiti's log texts belong in the pack. Go code must refer to them by signature or effect.
@@ -48,7 +48,7 @@ func TestSource_HasNoOpenZitiLogTexts(t *testing.T) {
 			}
 			for _, text := range texts {
 				if strings.Contains(unquote(t, lit.Value), text) {
-					t.Errorf("%s: %q is a text that a rule knows; code gets it by signature or effect", set.Position(lit.Pos()), text)
+					t.Errorf("%s: a rule matches %q; refer to its signature or effect instead", set.Position(lit.Pos()), text)
 				}
 			}
 			return true
@@ -72,7 +72,7 @@ func TestSource_EffectsUseConstants(t *testing.T) {
 		look := func(e ast.Expr) {
 			seen++
 			if lit, ok := e.(*ast.BasicLit); ok && lit.Value != `""` {
-				t.Errorf("%s: %s is an effect without its name", set.Position(lit.Pos()), lit.Value)
+				t.Errorf("%s: use an effect constant instead of %s", set.Position(lit.Pos()), lit.Value)
 			}
 		}
 		ast.Inspect(f, func(n ast.Node) bool {

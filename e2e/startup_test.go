@@ -29,7 +29,7 @@ func TestStartup_FailureNamesItsCause(t *testing.T) {
 				t.Fatal(err, errOut)
 			}
 			if len(r.Diagnoses) != 1 || r.Diagnoses[0].ID != want {
-				t.Errorf("%s, release %s: not %s alone: %v", reason, release, want, r.Diagnoses)
+				t.Errorf("%s, version %s: want only %s, got %v", reason, release, want, r.Diagnoses)
 			}
 		}
 	}

@@ -32,21 +32,21 @@ func TestStore_Credentials(t *testing.T) {
 		env  map[string]string
 		want string // the Authorization header, or else part of the error
 	}{
-		"nothing":                        {},
-		"a command's token":              {args: []string{"--store-command", "printf s3cret"}, want: "Bearer s3cret"},
-		"a command's name and password":  {args: []string{"--store-command", "echo zlog:s3cret"}, want: "Basic emxvZzpzM2NyZXQ="},
-		"a command counts before a file": {args: []string{"--store-command", "printf s3cret", "--store-netrc", netrc}, want: "Bearer s3cret"},
-		"a file counts before the environment": {args: []string{"--store-netrc", netrc}, env: map[string]string{"ZLOG_STORE_TOKEN": "s3cret"},
+		"nothing":                       {},
+		"a command's token":             {args: []string{"--store-command", "printf s3cret"}, want: "Bearer s3cret"},
+		"a command's name and password": {args: []string{"--store-command", "echo zlog:s3cret"}, want: "Basic emxvZzpzM2NyZXQ="},
+		"a command overrides a file":    {args: []string{"--store-command", "printf s3cret", "--store-netrc", netrc}, want: "Bearer s3cret"},
+		"a file overrides the environment": {args: []string{"--store-netrc", netrc}, env: map[string]string{"ZLOG_STORE_TOKEN": "s3cret"},
 			want: "Basic emxvZzpuM3RyYw=="},
-		"the environment's token":     {env: map[string]string{"ZLOG_STORE_TOKEN": "s3cret", "ZLOG_STORE_USER": "zlog"}, want: "Bearer s3cret"},
-		"the environment's password":  {env: map[string]string{"ZLOG_STORE_USER": "zlog", "ZLOG_STORE_PASSWORD": "s3cret"}, want: "Basic emxvZzpzM2NyZXQ="},
-		"no shell":                    {args: []string{"--store-command", "printf $HOME;id"}, want: "Bearer $HOME;id"},
-		"a command that fails":        {args: []string{"--store-command", "false"}, want: "--store-command: false: exit status 1"},
-		"a command that is not there": {args: []string{"--store-command", "no-such-command-here"}, want: "no-such-command-here"},
-		"a command that says nothing": {args: []string{"--store-command", "true"}, want: "expected one line with a token"},
-		"a command of two lines":      {args: []string{"--store-command", "cat " + two}, want: "expected one line with a token"},
-		"a file that others can read": {args: []string{"--store-netrc", open}, want: "restrict it with chmod 600"},
-		"a file without the machine":  {args: []string{"--store-netrc", other}, want: "no entry for machine 127.0.0.1"},
+		"the environment's token":         {env: map[string]string{"ZLOG_STORE_TOKEN": "s3cret", "ZLOG_STORE_USER": "zlog"}, want: "Bearer s3cret"},
+		"the environment's password":      {env: map[string]string{"ZLOG_STORE_USER": "zlog", "ZLOG_STORE_PASSWORD": "s3cret"}, want: "Basic emxvZzpzM2NyZXQ="},
+		"no shell":                        {args: []string{"--store-command", "printf $HOME;id"}, want: "Bearer $HOME;id"},
+		"a command that fails":            {args: []string{"--store-command", "false"}, want: "--store-command: false: exit status 1"},
+		"a missing command":               {args: []string{"--store-command", "no-such-command-here"}, want: "no-such-command-here"},
+		"a command without output":        {args: []string{"--store-command", "true"}, want: "expected one line with a token"},
+		"a command that prints two lines": {args: []string{"--store-command", "cat " + two}, want: "expected one line with a token"},
+		"a file that others can read":     {args: []string{"--store-netrc", open}, want: "restrict it with chmod 600"},
+		"a file without the machine":      {args: []string{"--store-netrc", other}, want: "no entry for machine 127.0.0.1"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			for _, v := range []string{"ZLOG_STORE_TOKEN", "ZLOG_STORE_USER", "ZLOG_STORE_PASSWORD"} {
@@ -58,19 +58,19 @@ func TestStore_Credentials(t *testing.T) {
 				shown = r.Header.Get("Authorization")
 			}))
 			defer srv.Close()
-			var out, said bytes.Buffer
-			code := cmd.Main(append([]string{"diagnose", "--from", "victorialogs+" + srv.URL}, c.args...), strings.NewReader(""), &out, &said, defaultRules)
-			text := out.String() + said.String()
+			var out, output bytes.Buffer
+			code := cmd.Main(append([]string{"diagnose", "--from", "victorialogs+" + srv.URL}, c.args...), strings.NewReader(""), &out, &output, defaultRules)
+			text := out.String() + output.String()
 			if code != 2 || strings.Contains(text, "s3cret") || strings.Contains(text, "n3trc") {
-				t.Errorf("exit status %d, and said: %s", code, text)
+				t.Errorf("exit status %d, stderr: %s", code, text)
 			}
 			switch header := strings.HasPrefix(c.want, "Bearer ") || strings.HasPrefix(c.want, "Basic "); {
 			case header && shown != c.want:
-				t.Errorf("shown %q, want %q; said: %s", shown, c.want, text)
+				t.Errorf("header %q, want %q; output: %s", shown, c.want, text)
 			case !header && c.want != "" && (asked > 0 || !strings.Contains(text, c.want)):
-				t.Errorf("asked %d times, said: %s; want %q", asked, text, c.want)
+				t.Errorf("%d requests, output: %s; want %q", asked, text, c.want)
 			case c.want == "" && (shown != "" || !strings.Contains(text, "has no logs with the label")):
-				t.Errorf("shown %q, said: %s", shown, text)
+				t.Errorf("header %q, output: %s", shown, text)
 			}
 		})
 	}

@@ -47,7 +47,7 @@ func TestVictoriaLogs_SameDiagnosesAsFiles(t *testing.T) {
 	}
 	for _, r := range rows {
 		if r := r.(map[string]any); r["verdict"] != verdicts[fmt.Sprint(r["cluster"])] {
-			t.Errorf("the fleet says %v of %v, alone it is %s", r["verdict"], r["cluster"], verdicts[fmt.Sprint(r["cluster"])])
+			t.Errorf("fleet reports %v for %v, diagnose reports %s", r["verdict"], r["cluster"], verdicts[fmt.Sprint(r["cluster"])])
 		}
 	}
 }
@@ -56,7 +56,7 @@ func TestVictoriaLogs_SameDiagnosesAsFiles(t *testing.T) {
 func TestOpenSearch_SameDiagnosesAsFiles(t *testing.T) {
 	base := strings.TrimSuffix(os.Getenv("ZLOG_TEST_OPENSEARCH_URL"), "/")
 	if base == "" {
-		t.Skip("NOT RUN: set ZLOG_TEST_OPENSEARCH_URL to an OpenSearch on loopback that may be filled")
+		t.Skip("NOT RUN: set ZLOG_TEST_OPENSEARCH_URL to an OpenSearch server on loopback that the test may write to")
 	}
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	manual, err := os.ReadFile("docs/stores.md")
@@ -100,7 +100,7 @@ func runJSONMap(t *testing.T, args ...string) map[string]any {
 	code := cmd.Main(args, strings.NewReader(""), &out, &errs, defaultRules)
 	var r map[string]any
 	if err := json.Unmarshal(out.Bytes(), &r); err != nil {
-		t.Fatalf("exit status %d, %v, and said: %s", code, err, errs.String())
+		t.Fatalf("exit status %d, %v, stderr: %s", code, err, errs.String())
 	}
 	return r
 }

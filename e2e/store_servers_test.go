@@ -32,7 +32,7 @@ func victoriaLogsURL(t *testing.T) string {
 	}
 	program := os.Getenv("ZLOG_TEST_VICTORIALOGS")
 	if program == "" {
-		t.Skip("NOT RUN: set ZLOG_TEST_VICTORIALOGS to the program victoria-logs")
+		t.Skip("NOT RUN: set ZLOG_TEST_VICTORIALOGS to the path of victoria-logs")
 	}
 	free, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -40,9 +40,9 @@ func victoriaLogsURL(t *testing.T) string {
 	}
 	at := free.Addr().String()
 	_ = free.Close()
-	var said bytes.Buffer
+	var output bytes.Buffer
 	c := exec.CommandContext(t.Context(), program, "-httpListenAddr="+at, "-storageDataPath="+t.TempDir(), "-retentionPeriod=100y")
-	c.Stdout, c.Stderr = &said, &said
+	c.Stdout, c.Stderr = &output, &output
 	c.Cancel = func() error { return c.Process.Signal(os.Interrupt) }
 	if err := c.Start(); err != nil {
 		t.Fatal(err)
@@ -59,7 +59,7 @@ func victoriaLogsURL(t *testing.T) string {
 		select {
 		case <-ended:
 			ended <- nil
-			t.Fatalf("victoria-logs ended: %s", said.String())
+			t.Fatalf("victoria-logs exited: %s", output.String())
 		case <-time.After(20 * time.Millisecond): // poll until it listens; go test -timeout is the limit
 		}
 	}

@@ -24,15 +24,15 @@ var logFormats = []logFormat{
 	{"pfxlog JSON", func(e *logEntry) string { return e.raw }, true},
 	{"slog JSON", slogJSON, true},
 	{"slog JSON of named loggers", slogChannelJSON, false},
-	{"slog JSON as slog has it by itself", slogDefaultJSON, false},
+	{"slog default JSON", slogDefaultJSON, false},
 	{"slog text", slogText, true},
 	{"logrus text", logrusText, true},
 	{"pfxlog by date", pfxlogText(dateLabel, false), false},
-	{"pfxlog by date in colour", pfxlogText(dateLabel, true), true},
+	{"pfxlog by date in color", pfxlogText(dateLabel, true), true},
 	{"pfxlog by day", pfxlogText(dayLabel, false), true},
-	{"pfxlog by day in colour", pfxlogText(dayLabel, true), false},
+	{"pfxlog by day in color", pfxlogText(dayLabel, true), false},
 	{"pfxlog by start", pfxlogText(startLabel, false), true},
-	{"pfxlog by start in colour", pfxlogText(startLabel, true), false},
+	{"pfxlog by start in color", pfxlogText(startLabel, true), false},
 }
 
 func formatNamed(name string) logFormat {

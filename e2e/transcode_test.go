@@ -65,14 +65,14 @@ func variantsOf(t *testing.T, logs []nodeLog, product bool) []variant {
 	for _, f := range logFormats[1:] {
 		all = append(all, variant{name: f.name, files: renderFiles(logs, f, nil), checkPrefilter: true})
 	}
-	all = append(all, variant{name: "raft lines in a file of their own", files: withRaftFile(logs, json)},
-		variant{name: "raft lines in a file of their own, logrus text", files: withRaftFile(logs, text)})
+	all = append(all, variant{name: "separate Raft log", files: withRaftFile(logs, json)},
+		variant{name: "separate Raft log, logrus text", files: withRaftFile(logs, text)})
 	for _, w := range logWrappers {
 		for _, f := range logFormats {
 			if !f.wrapped || !product && f.name != json.name && f.name != text.name {
 				continue
 			}
-			s := variant{name: w.name + ", " + f.name, files: renderFiles(logs, f, &w), checkPrefilter: strings.HasSuffix(f.name, " in colour")}
+			s := variant{name: w.name + ", " + f.name, files: renderFiles(logs, f, &w), checkPrefilter: strings.HasSuffix(f.name, " in color")}
 			if w.namesNode {
 				s.name, s.files = w.name+" of all nodes, "+f.name, []inputFile{{"-", mergeLogs(logs, f, w)}}
 			}
@@ -291,11 +291,11 @@ func checkLineCounts(t *testing.T, got, want *diagnosis.Result) {
 	for _, s := range got.Sources {
 		unparsed += s.Unparsed
 		if s.Lines != s.Events+s.Continuation+s.Blank+s.Unparsed {
-			t.Errorf("%s: %d lines, but %d events, %d continuations, %d blank, %d not understood", filepath.Base(s.Name), s.Lines, s.Events, s.Continuation, s.Blank, s.Unparsed)
+			t.Errorf("%s: %d lines, but %d events, %d continuations, %d blank, %d unparsed", filepath.Base(s.Name), s.Lines, s.Events, s.Continuation, s.Blank, s.Unparsed)
 		}
 	}
 	if unparsed > before {
-		t.Errorf("%d lines not understood, want %d", unparsed, before)
+		t.Errorf("%d lines unparsed, want %d", unparsed, before)
 	}
 }
 

@@ -66,7 +66,7 @@ var logWrappers = []logWrapper{
 	{"pdsh", true, func(node string, _ time.Time, line string) string {
 		return node + ": " + line + "\n"
 	}},
-	{"hosts of one name", false, func(_ string, at time.Time, line string) string {
+	{"identical hostnames", false, func(_ string, at time.Time, line string) string {
 		return at.Format("Jan _2 15:04:05 ") + "localhost ziti[871]: " + line + "\n"
 	}},
 	{"BusyBox", true, func(node string, at time.Time, line string) string {
