@@ -134,7 +134,7 @@ func checkStepWarnings(t *testing.T, answer string, procedure []diagnosis.Step) 
 func TestRepeatedSentence(t *testing.T) {
 	for answer, want := range map[string]string{
 		"  The disk is full. Writes fail.\n\nNext steps\n  1. Free space.\n     Warning: the disk\n     is full.\n": "the disk is full",
-		"Evidence\n  a.log:1  write: no space left on it: x\n  a.log:2  write: no space left on it: x\n":             "",
+		"Evidence\n  a.log:1  write: no space left on it: x\n  a.log:2  write: no space left on it: x\n":            "",
 	} {
 		if got := repeatedSentence(answer); got != want {
 			t.Errorf("repeatedSentence(%q) = %q, want %q", answer, got, want)
