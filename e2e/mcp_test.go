@@ -23,6 +23,7 @@ var mcpBenchMB = flag.Int("mcp-mb", 50, "size of the logs in BenchmarkMCP, in me
 type assistant struct {
 	testing.TB
 	*mcp.ClientSession
+	pid        int
 	tempDir    string          // the server's TMPDIR
 	transcript strings.Builder // every result so far
 }
@@ -71,6 +72,7 @@ func connect(t testing.TB, bin string, args ...string) *assistant {
 	if a.ClientSession, err = client.Connect(t.Context(), &mcp.CommandTransport{Command: server}, nil); err != nil {
 		t.Fatal(err)
 	}
+	a.pid = server.Process.Pid
 	t.Cleanup(func() { _ = a.Close() })
 	return a
 }
@@ -96,6 +98,16 @@ func (a *assistant) call(tool, format string, args ...any) mcpResult {
 		a.Fatalf("%s %s: %v", tool, fmt.Sprintf(format, args...), err)
 	}
 	return out
+}
+
+// cpuSeconds returns the CPU time that the server has used, or 0 on systems without /proc.
+func (a *assistant) cpuSeconds() float64 {
+	stat, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", a.pid))
+	var user, system float64 // in hundredths of a second
+	if fields := strings.Fields(string(stat)); len(fields) > 14 {
+		_, _ = fmt.Sscan(fields[13]+" "+fields[14], &user, &system)
+	}
+	return (user + system) / 100
 }
 
 func TestMCP(t *testing.T) {
@@ -267,7 +279,7 @@ func BenchmarkMCP(b *testing.B) {
 	}
 	a, start := connect(b, buildZlog(b), name), time.Now()
 	a.call("diagnose", `{}`)
-	b.Logf("loaded %d lines in %v", lines, time.Since(start))
+	b.Logf("loaded %d lines in %v, using %.1f CPU seconds", lines, time.Since(start), a.cpuSeconds())
 	for _, c := range [][3]string{
 		{"phrase", "search_logs", `{"filter":"\"dial fabric\""}`},
 		{"every line", "search_logs", `{"filter":"circuit"}`},
@@ -276,11 +288,13 @@ func BenchmarkMCP(b *testing.B) {
 		{"context", "show_context", fmt.Sprintf(`{"source":"router.log","line":%d}`, lines/2)},
 	} {
 		b.Run(c[0], func(b *testing.B) {
+			before := a.cpuSeconds()
 			for b.Loop() {
 				if got, err := a.try(b.Context(), c[1], c[2]); err != nil || len(got.Records) == 0 {
 					b.Fatalf("no records: %v", err)
 				}
 			}
+			b.ReportMetric((a.cpuSeconds()-before)/float64(b.N), "cpu-s/op")
 		})
 	}
 }
