@@ -284,7 +284,7 @@ func BenchmarkMCP(b *testing.B) {
 		{"phrase", "search_logs", `{"filter":"\"dial fabric\""}`},
 		{"every line", "search_logs", `{"filter":"circuit"}`},
 		{"level", "search_logs", `{"filter":"level>=error"}`},
-		{"field", "search_logs", `{"filter":"circuitId=c00000400"}`},
+		{"field", "search_logs", `{"filter":"remote=net-2.ip-2:4431"}`},
 		{"context", "show_context", fmt.Sprintf(`{"source":"router.log","line":%d}`, lines/2)},
 	} {
 		b.Run(c[0], func(b *testing.B) {
