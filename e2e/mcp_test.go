@@ -206,7 +206,7 @@ func testMCPBadRequests(t *testing.T, bin string) {
 		{"search_logs", `{"filter":"x","limit":100000}`, "limit"},
 		{"diagnose", `{"offset":-1}`, "negative"},
 		{"explain_message", `{"message":" "}`, "empty"},
-		{"show_rule", `{"id":"--help"}`, "no rule"},
+		{"show_rule", `{"id":"--help"}`, "unknown rule"},
 		{"delete_logs", `{}`, "unknown tool"},
 	} {
 		if _, err := a.try(t.Context(), c[0], c[1]); err == nil || !strings.Contains(err.Error(), c[2]) {
