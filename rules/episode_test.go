@@ -193,6 +193,9 @@ func TestIncidents_CauseAndPresentComeFirst(t *testing.T) {
 			"refused over 1h-2h; noisy over 1h1m-2h <refused"},
 		{"an unrelated failure during a long outage", []string{"refused/a 1h 100h 1m", "no-host/b 50h 51h 1m"},
 			"refused ongoing 1h; no-host over 50h-51h"},
+		{"a recent line that stopped with its cause",
+			[]string{"behind 99h 99h20m 1m", "misconfigured 99h1m"},
+			"behind over 99h-99h20m; misconfigured unknown 99h1m <behind"},
 		{"an old error is no longer current", []string{"misconfigured 1h", "refused 50h 52h 1m"},
 			"refused over 50h-52h; misconfigured unknown 1h stale"},
 	})

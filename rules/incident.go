@@ -101,9 +101,19 @@ func (m *member) startsWith(o *member) bool {
 	})
 }
 
-// spans reports whether m was present during every occurrence of effect. A past problem cannot explain an ongoing one.
+// spans reports whether m was present during every occurrence of effect. A past problem cannot explain one that
+// continued after it.
 func (m *member) spans(effect *member) bool {
-	return covers(m.Diagnosis, effect.Diagnosis) && !(m.Past() && effect.Status == diagnosis.Ongoing)
+	return covers(m.Diagnosis, effect.Diagnosis) &&
+		(!m.Past() || effect.Status != diagnosis.Ongoing || effect.stoppedWith(m))
+}
+
+// stoppedWith reports whether m was last logged when cause recovered, and counts as ongoing only because the log ends
+// soon afterward and no line could show its recovery.
+func (m *member) stoppedWith(cause *member) bool {
+	t := m.finding
+	return t != nil && t.Attempt == "" && !t.retried && m.Severity != diagnosis.Critical &&
+		!m.Last.After(cause.Until.Add(moment))
 }
 
 // adopt makes effect and its consequences consequences of m.
@@ -116,6 +126,10 @@ func (m *member) adopt(effect *member, all []diagnosis.Diagnosis) {
 			d.ExplainedBy, m.Explains = m.ID, append(m.Explains, d.ID)
 			effect.Explains = slices.DeleteFunc(effect.Explains, func(id string) bool { return id == d.ID })
 		}
+	}
+	if m.Past() && effect.Status == diagnosis.Ongoing {
+		effect.Status = diagnosis.UnknownStatus
+		effect.Occurrences[len(effect.Occurrences)-1].Status = diagnosis.UnknownStatus
 	}
 	effect.Role, effect.ExplainedBy = diagnosis.Consequence, m.ID
 	m.Explains = append(m.Explains, effect.ID)
