@@ -68,9 +68,15 @@ func (s *Set) member(d *diagnosis.Diagnosis, t *telling) *member {
 	return m
 }
 
-// causes reports whether effect depends on the operation that fails in m.
+// causes reports whether effect depends on the operation that fails in m, or was logged only while m lasted.
 func (m *member) causes(effect *member) bool {
-	if m.finding == nil || !intersects(m.Nodes, effect.Nodes) {
+	if !intersects(m.Nodes, effect.Nodes) {
+		return false
+	}
+	if m.Past() && effect.Status == diagnosis.Ongoing && effect.stoppedWith(m) {
+		return !effect.finding.certain() && !effect.finding.decisive() && m.startsWith(effect)
+	}
+	if m.finding == nil {
 		return false
 	}
 	needed := slices.Contains(effect.needs, m.finding.Attempt)
