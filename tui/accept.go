@@ -6,7 +6,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 )
 
-// acceptable gives the pattern for .zlogignore of what the cursor is on: a finding, or a kind of line that nobody explained.
+// ignorePattern returns the .zlogignore pattern for the finding or unrecognized message under the cursor, or "".
 func (m *Model) acceptable() string {
 	if m.beside != nil {
 		return ""
@@ -29,7 +29,7 @@ func (m *Model) acceptable() string {
 	return ""
 }
 
-// accept writes what is accepted into .zlogignore, with the reason, and leaves it out of the answer. Esc takes it back.
+// addIgnore adds pattern and reason to .zlogignore and removes the matches from the result. Esc undoes it.
 func (m *Model) accept(pattern, reason string) tea.Cmd {
 	was, chosen := m.result, m.answer.chosen
 	r, undo, err := m.opt.Accept(was, pattern, reason)
@@ -53,7 +53,7 @@ func (m *Model) accept(pattern, reason string) tea.Cmd {
 	return nil
 }
 
-// reopen leaves the screen, to come back with more logs.
+// reopen quits the TUI so that the caller can restart it with the logs at path added.
 func (m *Model) reopen(path string) tea.Cmd {
 	if path == "" {
 		return nil
@@ -65,7 +65,7 @@ func (m *Model) reopen(path string) tea.Cmd {
 	return tea.Quit
 }
 
-// begin goes to the place and sets the filter that the screen was opened with, once the line is there.
+// applyInitialView applies the --at and --filter options, as soon as the requested line has been loaded.
 func (m *Model) begin() tea.Cmd {
 	if m.opt.At == "" && m.opt.Filter == "" || m.opt.Log.Len() == 0 || m.changes == 0 {
 		return nil
@@ -75,7 +75,7 @@ func (m *Model) begin() tea.Cmd {
 		source, line, ok := m.placeOf(m.opt.At)
 		if _, found := m.locate(source, line); !found {
 			if ok && len(m.now.Loading) > 0 {
-				return nil // it may still come
+				return nil // the line may not have been loaded yet
 			}
 			_ = m.refuse("--at " + m.opt.At + ": no such line")
 		} else {
@@ -95,7 +95,7 @@ func (m *Model) begin() tea.Cmd {
 	return cmd
 }
 
-// placeOf reads a place as zlog writes it: FILE:LINE, the file by its end.
+// parseLocation parses FILE:LINE, where FILE may be the trailing path elements of a source name.
 func (m *Model) placeOf(s string) (source string, line int, ok bool) {
 	i := strings.LastIndexByte(s, ':')
 	if i < 0 {

@@ -9,16 +9,16 @@ import (
 	"zlog/internal/event"
 )
 
-// action is one thing that a key can do. The footer, the help and the palette are made from the table of actions, so
-// they tell what is so. Of several actions on one key the first that acts here is done.
+// action is a command bound to a key. The footer, the help and the palette are generated from the action table. If
+// several actions share a key, the first enabled one runs.
 type action struct {
-	name   string // for the palette and the tests
+	name   string // identifies the action in the palette and in tests
 	key    key.Binding
-	foot   int               // its place in the footer where it acts, from 1; 0: not there
-	when   func(*Model) bool // nil: always
-	where  string            // what is wrong when it does not act: "works in the log"
+	foot   int               // position in the footer, from 1; 0 omits it
+	when   func(*Model) bool // nil means always enabled
+	where  string            // shown when the key is pressed while the action is disabled
 	do     func(*Model) tea.Cmd
-	hidden bool // a key of former releases: it works and is not told of
+	hidden bool // legacy key: it works but is not listed
 }
 
 func bind(help, desc string, keys ...string) key.Binding {
@@ -46,12 +46,12 @@ const (
 	onLine  = "needs a selected row"
 )
 
-// also adds a condition.
+// both returns a predicate that holds when a and b both hold.
 func also(a, b func(*Model) bool) func(*Model) bool {
 	return func(m *Model) bool { return a(m) && b(m) }
 }
 
-// actions is the live key map.
+// actions returns all key bindings, in order of precedence.
 func actions() []action {
 	var out []action
 	for _, part := range [][]action{openActions(), besideActions(), logActions(), takeActions(), timeActions(), pageActions(), moveActions(), programActions()} {
@@ -60,7 +60,7 @@ func actions() []action {
 	return out
 }
 
-// openActions go deeper and back.
+// openActions returns the actions that open the selected row or go back.
 func openActions() []action {
 	onKind := func(test func(u *unit) bool) func(*Model) bool {
 		return also(in(viewAnswer), func(m *Model) bool { u := m.answer.unit(); return u != nil && test(u) })
@@ -105,7 +105,7 @@ func openActions() []action {
 	}
 }
 
-// besideActions work while two incidents are beside each other, and bring them there.
+// compareActions returns the actions that open and navigate the comparison of two incidents.
 func besideActions() []action {
 	open := func(m *Model) bool { return m.beside != nil }
 	differ := func(d int) func(*Model) tea.Cmd { return func(m *Model) tea.Cmd { return m.beside.differ(m, d) } }
@@ -123,7 +123,7 @@ func besideActions() []action {
 	}
 }
 
-// logActions search, filter and jump.
+// logActions returns the actions that search, filter and jump through the log.
 func logActions() []action {
 	jumps := also(in(viewLog, viewTime), func(m *Model) bool { return m.log.count(m) > 0 })
 	searched := func(m *Model) bool { return m.log.find != nil }
@@ -200,7 +200,7 @@ func logActions() []action {
 	}
 }
 
-// takeActions take something along, or leave something out.
+// exportActions returns the actions that copy, save, ignore findings or add logs.
 func takeActions() []action {
 	accepts := func(m *Model) bool { return m.opt.Accept != nil && m.acceptable() != "" }
 	answered := func(m *Model) bool { return m.changes > 0 }
@@ -224,7 +224,7 @@ func takeActions() []action {
 	}
 }
 
-// timeActions move through time and over columns.
+// timeActions returns the actions that move horizontally and zoom.
 func timeActions() []action {
 	timed := also(in(viewTime), (*Model).timed)
 	strip := func(m *Model) bool { return m.beside == nil && m.timed() }
@@ -253,12 +253,12 @@ func timeActions() []action {
 	}
 }
 
-// pageActions change the page.
+// pageActions returns the actions that switch pages.
 func pageActions() []action {
 	view := func(v viewID, k string) action {
 		return action{name: "page-" + viewNames[v], key: bind(k, viewNames[v], k), do: func(m *Model) tea.Cmd { return m.show(v) }}
 	}
-	old := func(k string, v viewID) action { // the pages of former releases are parts of these
+	old := func(k string, v viewID) action { // keys of pages that earlier releases had
 		a := view(v, k)
 		a.name, a.hidden = "former-"+k, true
 		return a
@@ -319,7 +319,7 @@ func programActions() []action {
 	}
 }
 
-// inLog does something to the log's cursor from the moment on; in time the moment goes along.
+// withLogCursor moves the log cursor to the selected time and calls do. The Time page then follows the log cursor.
 func (m *Model) inLog(do func() tea.Cmd) tea.Cmd {
 	m.log.enter(m)
 	cmd := do()
@@ -329,7 +329,7 @@ func (m *Model) inLog(do func() tea.Cmd) tea.Cmd {
 	return cmd
 }
 
-// zoom shows less or more time in the strip: around the cursor, or the selected lines.
+// zoom zooms the time strip in (d > 0) or out, around the cursor or to the selected lines.
 func (m *Model) zoom(d int) tea.Cmd {
 	if l := m.log; d > 0 && m.view == viewLog && l.anchor {
 		from, to := l.selection(m)

@@ -10,10 +10,10 @@ import (
 	"zlog/internal/report/summary"
 )
 
-// mostShown is how many of several incidents stand above the answer at once.
+// maxListedIncidents limits the incident list at the top of the Answer page.
 const mostShown = 30
 
-// build writes the page out, a unit after the other.
+// build regenerates the page's items for width w.
 func (p *answerPage) build(m *Model, w int) {
 	p.units, p.d, p.best = nil, nil, ""
 	found, others := m.incidents()
@@ -29,7 +29,7 @@ func (p *answerPage) build(m *Model, w int) {
 	}
 	if i >= 0 {
 		p.chosen, p.d = all[i].key, all[i].d
-		if len(found) == 1 && len(a.List) > 1 || i >= len(found) { // else its row above is marked
+		if len(found) == 1 && len(a.List) > 1 || i >= len(found) { // otherwise the list shows the title
 			b.title(summary.Title(p.d))
 		}
 		b.finding(p.d)
@@ -39,12 +39,12 @@ func (p *answerPage) build(m *Model, w int) {
 	b.also(a, others)
 }
 
-// builder writes units for one width.
+// answerBuilder lays out the items of the Answer page for one width.
 type builder struct {
 	p        *answerPage
 	m        *Model
 	w        int
-	commands int // so far, in the order of offers
+	commands int // commands added so far, in the order of shellCommands
 }
 
 func (b *builder) add(u unit) { b.p.units = append(b.p.units, u) }
@@ -63,7 +63,7 @@ func (b *builder) heading(title, right string) {
 	b.add(unit{lines: []string{b.m.heading(title, right, b.w-1)}})
 }
 
-// title is a heading that is never cut.
+// addTitle adds a heading, or wrapped bold text if the heading would be truncated.
 func (b *builder) title(text string) {
 	if width(clean(text))+8 > b.w {
 		b.text(b.m.st.bold.Render, text)
@@ -78,7 +78,7 @@ func (b *builder) blank() {
 	}
 }
 
-// list gives a row to each incident.
+// addIncidentList adds one row per incident.
 func (b *builder) list(found []one, chosen int) {
 	when := 0
 	for _, o := range found[:min(len(found), mostShown)] {
@@ -99,7 +99,7 @@ func (b *builder) list(found []one, chosen int) {
 		u := unit{key: "incident " + o.key.finding + "\x00" + o.key.from, d: o.d, time: began(o.d), accept: o.d.ID, opens: o.key, listed: true}
 		room := b.w - 1 - width(lead)
 		rows := []string{cut(clean(o.row.Says), room)}
-		if i == chosen { // it is told whole
+		if i == chosen { // the chosen incident is wrapped, not truncated
 			rows = wrap(clean(o.row.Says), room)
 		}
 		for _, l := range rows {
@@ -115,10 +115,10 @@ func began(d *diagnosis.Diagnosis) diagnosis.Time {
 	return diagnosis.Time{Time: t}
 }
 
-// finding tells why, proves it, and says what to do.
+// addFinding adds the cause, evidence, next steps and details of d.
 func (b *builder) finding(d *diagnosis.Diagnosis) {
 	a := summary.About(b.m.result, d)
-	if width(b.m.headline()) > b.m.w && len(b.p.units) == 0 { // truncated above, and not in a list
+	if width(b.m.headline()) > b.m.w && len(b.p.units) == 0 { // the headline is truncated and no list repeats it
 		b.text(b.m.st.bold.Render, a.Head)
 	}
 	if aside := b.m.untold(); aside != "" {
@@ -136,7 +136,7 @@ func (b *builder) finding(d *diagnosis.Diagnosis) {
 	b.rest(d, a)
 }
 
-// dialPath shows the hops of a failing dial, wrapping only between hops.
+// addDialPath adds the hops of a failing dial, wrapping only between hops.
 func (b *builder) dialPath(hops []diagnosis.Hop) {
 	var lines []string
 	for i, label := range report.DialPath(hops) {
@@ -161,7 +161,7 @@ func (b *builder) dialPath(hops []diagnosis.Hop) {
 	b.add(unit{lines: lines})
 }
 
-// evidence quotes the most informative lines of d, or all of them after Space.
+// addEvidence adds the most informative evidence lines of d, or all of them after Space is pressed.
 func (b *builder) evidence(d *diagnosis.Diagnosis, a *summary.Answer) {
 	rows := slices.Clone(a.Proof)
 	for b.m.h < 30 && len(rows) > 3 { // leave room for the first step
@@ -211,7 +211,7 @@ func (b *builder) evidence(d *diagnosis.Diagnosis, a *summary.Answer) {
 	}
 }
 
-// quote lays out one line of evidence after lead, in the words of the log.
+// formatEvidence lays out one quoted log line, prefixed with lead.
 func (b *builder) quote(lead string, l *summary.Line, context string) []string {
 	text, suffix := l.Says, ""
 	if l.Source != "" {
@@ -235,7 +235,7 @@ func (b *builder) quote(lead string, l *summary.Line, context string) []string {
 	return lines
 }
 
-// steps says what to do; each is a unit with its command and its danger.
+// addSteps adds one item per remediation step and confirmation command.
 func (b *builder) steps(d *diagnosis.Diagnosis) {
 	if len(d.Remediation) > 0 {
 		b.heading("Next steps", "")
@@ -262,7 +262,7 @@ func (b *builder) steps(d *diagnosis.Diagnosis) {
 	}
 }
 
-// lead adds a text to a unit, with what does not fit into a line below it.
+// appendWrapped appends text to u, prefixed with lead and wrapped with a hanging indent.
 func (b *builder) lead(u *unit, lead, text string, style func(...string) string) {
 	for i, l := range wrap(clean(text), min(b.w-2-width(lead), 100)) {
 		if i > 0 {
@@ -272,7 +272,7 @@ func (b *builder) lead(u *unit, lead, text string, style func(...string) string)
 	}
 }
 
-// command adds a command, whole: it is broken only where the screen ends.
+// appendCommand appends a shell command to u. Commands are wrapped, never truncated.
 func (b *builder) command(u *unit, text string) {
 	b.commands++
 	u.offer = b.commands
@@ -281,7 +281,7 @@ func (b *builder) command(u *unit, text string) {
 	}
 }
 
-// rest is what a second look wants: the cause in full, what else it could be, how to prevent it.
+// addDetails adds the full cause, alternative causes, prevention advice and references.
 func (b *builder) rest(d *diagnosis.Diagnosis, a *summary.Answer) {
 	b.heading("Details", "")
 	add := func(key, label, text string) {
@@ -315,7 +315,7 @@ func (b *builder) rest(d *diagnosis.Diagnosis, a *summary.Answer) {
 	}
 }
 
-// nothing says that nothing is wrong, or why that cannot be said.
+// addNoFindings explains that no problem was found, or why the logs could not be assessed.
 func (b *builder) nothing(a *summary.Answer) {
 	if a.Why != "" {
 		b.text(b.m.st.plain.Render, a.Why)
@@ -335,14 +335,14 @@ func (b *builder) nothing(a *summary.Answer) {
 	}
 }
 
-// doubts says what weakens the answer.
+// addCaveats adds the warnings that limit confidence in the result.
 func (b *builder) doubts() {
 	for _, d := range slices.Concat(b.m.whole().Alerts, b.m.whole().Doubts) {
 		b.text(b.m.st.warning.Render, b.m.g.danger+" "+d)
 	}
 }
 
-// also lists what else the logs hold: what healed by itself or follows, and what nobody explained.
+// addOtherFindings adds transient findings, consequences, other warnings and errors, and missing logs.
 func (b *builder) also(a *summary.Answer, others []one) {
 	b.blank()
 	notes := slices.Concat(a.Hidden, a.Notes)
@@ -373,7 +373,7 @@ func (b *builder) also(a *summary.Answer, others []one) {
 	}
 }
 
-// unknown lists the kinds of warnings and errors that nobody explained.
+// addUnrecognized lists the warning and error templates that match no rule.
 func (b *builder) unknown() {
 	all := b.m.result.Unrecognised
 	if len(all) == 0 {
@@ -392,9 +392,9 @@ func (b *builder) unknown() {
 	}
 }
 
-// ordinary lists the kinds of warnings that look bad and are not, the most frequent first.
+// addKnownMessages lists the known warnings and errors that are not part of a finding, most frequent first.
 func (b *builder) ordinary() {
-	told := map[string]bool{} // as findings
+	told := map[string]bool{} // signatures that are evidence for a finding
 	for i := range b.m.result.Diagnoses {
 		for _, e := range b.m.result.Diagnoses[i].Evidence {
 			told[e.Signature] = true
@@ -418,7 +418,7 @@ func (b *builder) ordinary() {
 	}
 }
 
-// last shows the last lines of a log that grows.
+// addLatestLines adds the last few lines of the log.
 func (b *builder) last() {
 	log := b.m.opt.Log
 	n := log.Len()

@@ -1,10 +1,10 @@
 package tui
 
-// maxScroll is the most that one step scrolls, so that no text passes by unseen.
+// maxScroll returns how far one key press may scroll without skipping text.
 func (p *answerPage) maxScroll() int { return max(3, p.h-2) }
 
-// move goes to the next unit, or the one before, and first shows the rest of a long one. More than one row is a way through the text:
-// no line is passed over.
+// move moves the cursor by one item if d is 1 or -1, first scrolling through the rest of a long item. Any other d
+// scrolls by d lines. No line is skipped.
 func (p *answerPage) move(m *Model, d int) {
 	p.sync(m)
 	if len(p.units) == 0 {
@@ -24,14 +24,14 @@ func (p *answerPage) move(m *Model, d int) {
 	p.moment(m)
 }
 
-// step puts the cursor on the next unit, if it can be seen then; else what stands between comes first.
+// step moves the cursor to the next selectable item in direction d. If that item is too far away, step only scrolls.
 func (p *answerPage) step(d int) {
 	at := p.cur + d
 	for at >= 0 && at < len(p.units) && p.units[at].key == "" {
 		at += d
 	}
 	if at < 0 || at >= len(p.units) {
-		if d < 0 { // what stands above the first unit
+		if d < 0 { // show the text above the first item
 			p.scroll.move(-p.maxScroll())
 		}
 		return
@@ -46,7 +46,7 @@ func (p *answerPage) step(d int) {
 	p.reveal(d)
 }
 
-// firstSeen is the first unit that begins in sight, or else the last before it.
+// firstVisibleItem returns the first selectable item that starts in the viewport, or else the last one above it.
 func (p *answerPage) firstSeen() int {
 	n, best := 0, p.cur
 	for i := range p.units {
@@ -60,11 +60,11 @@ func (p *answerPage) firstSeen() int {
 	return best
 }
 
-// reveal shows more of the cursor's unit, and says whether there was more.
+// reveal scrolls to show more of the current item in direction d and reports whether it scrolled.
 func (p *answerPage) reveal(d int) bool {
 	first, last := p.span()
 	by := 0
-	if p.h == 0 { // nothing was drawn yet
+	if p.h == 0 { // the page has not been drawn yet
 		return false
 	}
 	if d > 0 {
@@ -76,7 +76,7 @@ func (p *answerPage) reveal(d int) bool {
 	return by != 0
 }
 
-// span gives the first line of the cursor's unit, and the one behind it.
+// cursorLineRange returns the half-open range of lines that the current item occupies.
 func (p *answerPage) span() (first, last int) {
 	n := 0
 	for i := range p.units {
@@ -86,7 +86,7 @@ func (p *answerPage) span() (first, last int) {
 		n += len(p.units[i].lines)
 	}
 	if last < n {
-		last++ // the last row may say how many there are below
+		last++ // leave room for the "more lines" indicator
 	}
 	return first, last
 }

@@ -11,23 +11,23 @@ import (
 	"zlog/internal/textutil"
 )
 
-// answerPage is the first page: what is wrong, the lines that prove it, what to do, and what else the logs hold. Its cursor
-// goes from unit to unit: an incident, a line, a step. Where several things are wrong, all stand above the chosen one.
+// answerPage is page 1. It shows the selected finding with its evidence and next steps, below a list of incidents if
+// there are several. Its cursor moves between items.
 type answerPage struct {
 	scroll
 	units  []unit
-	cur    int // the unit of the cursor
+	cur    int // index into items
 	chosen incidentKey
-	all    bool                 // all evidence, not only what tells most
-	d      *diagnosis.Diagnosis // the chosen one with its times; nil if nothing was found
-	best   string               // the line that tells most
+	all    bool
+	d      *diagnosis.Diagnosis // the chosen incident; nil if there are no findings
+	best   string               // item key of the most informative evidence line
 	w      int
-	made   answerKey // what units were made of
-	opened bool      // the cursor is where the page put it when it opened
-	partly bool      // the page was scrolled: the cursor's unit need not be in sight
+	made   answerKey // inputs from which items was built
+	opened bool      // the user has not moved the cursor yet
+	partly bool      // the user scrolled, so the current item may be off screen
 }
 
-// answerKey names what the units depend on.
+// answerCacheKey holds the inputs that the Answer page's items depend on.
 type answerKey struct {
 	changes, w int
 	chosen     incidentKey
@@ -36,37 +36,37 @@ type answerKey struct {
 	soFar      bool
 }
 
-// unit is what the cursor can stand on, or a text between (then key is "").
+// answerItem is a block of lines on the Answer page. The cursor can select it unless key is empty.
 type unit struct {
-	key    string // stays the same while the result changes
+	key    string // identifies the item across rebuilds
 	lines  []string
-	d      *diagnosis.Diagnosis // an incident
+	d      *diagnosis.Diagnosis // set if the item is an incident
 	time   diagnosis.Time
-	source string // a line of the log
+	source string // set, with line, if the item is a log line
 	line   int
-	offer  int // the command of a step, from 1
+	offer  int // 1-based index into shellCommands; 0 if there is no command
 	accept string
-	opens  incidentKey // of an incident
-	listed bool        // it is one of several that are wrong
+	opens  incidentKey // the incident that Enter selects
+	listed bool
 }
 
-// incidentKey names an incident: a finding, and which time of several.
+// incidentKey identifies an incident by its finding and, if the finding recurred, its start time.
 type incidentKey struct{ finding, from string }
 
-// one is an incident of the list.
+// incidentEntry is one row of the incident list.
 type one struct {
 	key  incidentKey
-	d    *diagnosis.Diagnosis // with the times of this one
+	d    *diagnosis.Diagnosis // with the times of this occurrence
 	row  summary.Row
 	mark summary.Mark
 }
 
 func keyOf(d *diagnosis.Diagnosis) string { return d.ID + " " + strings.Join(d.Nodes, " ") }
 
-// mostTimes is how often a finding may have come for each time to have a row.
+// maxOccurrenceRows is the number of occurrences above which a finding gets one row instead of one per occurrence.
 const mostTimes = 12
 
-// incidents lists what is wrong, each time that it was; then what only follows from it or heals by itself.
+// incidents returns each occurrence of the main findings in found, and consequences and transient findings in others.
 func (m *Model) incidents() (found, others []one) {
 	a := m.whole()
 	rows := a.List
@@ -104,7 +104,7 @@ func (m *Model) incidents() (found, others []one) {
 			found = append(found, one{incidentKey{keyOf(r.Finding), o.From.String()}, &d, row, row.Mark})
 		}
 	}
-	slices.SortStableFunc(found, func(x, y one) int { // what is over stands below what is not, the last first
+	slices.SortStableFunc(found, func(x, y one) int { // resolved incidents go last, newest first
 		switch {
 		case x.mark != summary.Over && y.mark != summary.Over:
 			return 0
@@ -124,7 +124,7 @@ func (m *Model) incidents() (found, others []one) {
 	return found, others
 }
 
-// whole is the answer to all that was read.
+// overallSummary returns the summary of the whole result. It is cached until the result changes.
 func (m *Model) whole() *summary.Answer {
 	if m.head == nil {
 		m.head = summary.Of(m.result)
@@ -134,7 +134,7 @@ func (m *Model) whole() *summary.Answer {
 
 func (p *answerPage) learn(m *Model) { p.sync(m) }
 
-// sync makes the units anew if the result, the choice or the width changed; the cursor stays on its unit.
+// sync rebuilds the items if the result, the chosen incident or the width changed. The cursor stays on its item.
 func (p *answerPage) sync(m *Model) {
 	key := answerKey{m.changes, p.w, p.chosen, p.all, 0, m.now.Live || m.now.Share < 1}
 	if m.now.Live {
@@ -158,7 +158,7 @@ func (p *answerPage) sync(m *Model) {
 	}
 }
 
-// decide puts the cursor on the line that decides: the one that tells most.
+// selectBestEvidence moves the cursor to the most informative evidence line.
 func (p *answerPage) decide(m *Model) {
 	p.opened, p.partly = false, false
 	p.cur = max(0, slices.IndexFunc(p.units, func(u unit) bool { return u.key != "" }))
@@ -169,7 +169,7 @@ func (p *answerPage) decide(m *Model) {
 	p.moment(m)
 }
 
-// moment shares the line and time under the cursor with the other pages.
+// publishSelection shares the line and time under the cursor with the other pages.
 func (p *answerPage) moment(m *Model) {
 	u := p.unit()
 	if u == nil || u.source == "" && u.time.IsZero() {
@@ -191,7 +191,7 @@ func (p *answerPage) unit() *unit {
 
 func (p *answerPage) enter(m *Model) { p.sync(m) }
 
-// tell makes the page tell of an incident.
+// selectIncident makes the page show the incident with the given key.
 func (p *answerPage) tell(m *Model, key incidentKey) {
 	if key != p.chosen {
 		p.chosen, p.all = key, false
@@ -200,7 +200,7 @@ func (p *answerPage) tell(m *Model, key incidentKey) {
 	}
 }
 
-// another tells of the next incident of the list, or the one before, going round.
+// cycleIncident selects the next (step 1) or previous (step -1) incident in the list, wrapping around.
 func (p *answerPage) another(m *Model, step int) tea.Cmd {
 	p.sync(m)
 	var list []int
@@ -222,7 +222,7 @@ func (p *answerPage) another(m *Model, step int) tea.Cmd {
 	return nil
 }
 
-func (p *answerPage) height() int { return max(1, p.h-1) } // the last row tells how many there are below
+func (p *answerPage) height() int { return max(1, p.h-1) } // excludes the "more lines" indicator
 func (p *answerPage) row() int    { return p.cur }
 
 func (p *answerPage) texts(*Model) []string {
@@ -237,7 +237,7 @@ func (p *answerPage) texts(*Model) []string {
 	return out
 }
 
-// draw shows the units, and on a wide screen what the line under the cursor means beside them.
+// draw renders the items and, on a wide screen, an explanation of the selected log line beside them.
 func (p *answerPage) draw(m *Model, w, h int) []string {
 	if m.changes == 0 {
 		return m.reading(w)
@@ -260,11 +260,11 @@ func (p *answerPage) rows(m *Model, w, h int) []string {
 	p.w = w
 	p.sync(m)
 	var lines []string
-	var unitAt []int // of each line
+	var unitAt []int // item index of each line
 	for i, u := range p.units {
 		for k, l := range u.lines {
 			if here := i == p.cur && u.key != ""; here && k > 0 && u.source == "" {
-				l = m.g.cursor + cut(l, w-1) // the rest of a step keeps the colors of its command and warning
+				l = m.g.cursor + cut(l, w-1) // keep the colors of a step's command and warning
 			} else {
 				l = m.line(l, here, w)
 			}
@@ -273,7 +273,7 @@ func (p *answerPage) rows(m *Model, w, h int) []string {
 	}
 	p.show(len(lines), h)
 	first, last := p.span()
-	if at := p.incidentRow(); p.opened && last > h && at >= 0 && at < p.cur { // of many incidents the list comes first
+	if at := p.incidentRow(); p.opened && last > h && at >= 0 && at < p.cur { // too tall: start in the list
 		p.cur, p.top, p.opened = at, 0, false
 		p.moment(m)
 		return p.rows(m, w, h)
@@ -292,7 +292,7 @@ func (p *answerPage) rows(m *Model, w, h int) []string {
 	return out
 }
 
-// click puts the cursor on a unit, or opens it if it is there.
+// click selects item i, or opens it if it is already selected.
 func (p *answerPage) click(m *Model, i int) tea.Cmd {
 	switch {
 	case p.cur == i:
@@ -306,12 +306,12 @@ func (p *answerPage) click(m *Model, i int) tea.Cmd {
 	return nil
 }
 
-// incidentRow is the unit of the chosen incident in the list, -1 if there is no list.
+// incidentRow returns the item index of the chosen incident in the incident list, or -1 if there is no list.
 func (p *answerPage) incidentRow() int {
 	return slices.IndexFunc(p.units, func(u unit) bool { return u.listed && u.opens == p.chosen })
 }
 
-// into goes to the line, the incident or the command under the cursor.
+// openSelected opens the log line or incident under the cursor, or copies the command or text there.
 func (p *answerPage) into(m *Model) tea.Cmd {
 	p.sync(m)
 	u := p.unit()
@@ -342,12 +342,12 @@ func (p *answerPage) into(m *Model) tea.Cmd {
 	return m.copy("the text", u.text())
 }
 
-// text is what a unit says, in one line.
+// text returns the item's text on one line, without styles.
 func (u *unit) text() string {
 	return strings.Join(strings.Fields(bare(strings.Join(u.lines, " "))), " ")
 }
 
-// firstOf finds the first line of a known kind: its time is known, and it stands near that.
+// findFirstMatch returns the first record that matches the signature of u, searching near the item's time.
 func (m *Model) firstOf(u *unit) (uint32, bool) {
 	kind, ok := strings.CutPrefix(u.key, "known ")
 	if !ok || m.opt.Meaning == nil || m.opt.Log.Len() == 0 {
@@ -365,7 +365,7 @@ func (m *Model) firstOf(u *unit) (uint32, bool) {
 	return 0, false
 }
 
-// command is the one under the cursor, or else the first that loses nothing.
+// currentCommand returns the command under the cursor, or else the finding's default command.
 func (p *answerPage) command() (offer, bool) {
 	all := offers(p.d)
 	if len(all) == 0 {

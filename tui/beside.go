@@ -12,23 +12,23 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// beside is a page over the others: two incidents beside each other, from a moment that both share. The other may be a good case.
+// compareView is an overlay that aligns the events of two incidents side by side. One side may be a healthy run.
 type beside struct {
 	rows
 	a, b  tale
 	pairs []pair
-	first int // the first row that differs, -1 if none does
+	first int // index of the first differing row, or -1
 }
 
-// tale is what happened in an incident.
+// compareSide holds the events in one column of a compareView.
 type tale struct {
 	name string
 	all  []diagnosis.Moment
 	zero time.Time
-	here bool // it is of the logs on the screen
+	here bool // the events come from the logs that are open in the TUI
 }
 
-// pair is a row: what happened here and there; one of the two may be missing.
+// eventPair is one row of a comparison. Either event is nil if it occurred on the other side only.
 type pair struct{ a, b *diagnosis.Moment }
 
 func (p *pair) sign() string {
@@ -41,14 +41,14 @@ func (p *pair) sign() string {
 	return "="
 }
 
-// besideMsg brings the logs that are compared with.
+// compareMsg delivers the logs that were loaded for comparison.
 type besideMsg struct {
 	path string
 	u    *Update
 	err  error
 }
 
-// besides lists the other incidents of these logs.
+// compareChoices returns a prompt item for each incident other than the chosen one.
 func (m *Model) besides() []command {
 	found, others := m.incidents()
 	var out []command
@@ -66,7 +66,7 @@ func (m *Model) besides() []command {
 	return out
 }
 
-// tale tells an incident of these logs, from a little before it began.
+// incidentEvents returns the events during the incident d, with a margin before and after it.
 func (m *Model) tale(d *diagnosis.Diagnosis) tale {
 	t := tale{name: d.Title, here: true}
 	from, to := incident(d)
@@ -83,7 +83,7 @@ func (m *Model) tale(d *diagnosis.Diagnosis) tale {
 	return t
 }
 
-// compareWith reads other logs to put them beside these.
+// compareWith returns a command that loads the logs at path for comparison.
 func (m *Model) compareWith(path string) tea.Cmd {
 	if path == "" {
 		return nil
@@ -108,7 +108,7 @@ func (m *Model) compared(msg besideMsg) tea.Cmd {
 	return m.lay(a, tale{name: msg.path, all: msg.u.Story})
 }
 
-// lay puts two tales beside each other.
+// openCompareView aligns a and b and shows them side by side.
 func (m *Model) lay(a, b tale) tea.Cmd {
 	p := &beside{a: a, b: b, first: -1}
 	p.a.all, p.b.all = single(a.all), single(b.all)
@@ -121,7 +121,7 @@ func (m *Model) lay(a, b tale) tea.Cmd {
 	return nil
 }
 
-// single gives each node a moment of its own where one tells of several.
+// splitByNode replaces each event that names several nodes with one event per node.
 func single(all []diagnosis.Moment) []diagnosis.Moment {
 	var out []diagnosis.Moment
 	for _, o := range all {
@@ -138,8 +138,8 @@ func single(all []diagnosis.Moment) []diagnosis.Moment {
 
 var numbers = regexp.MustCompile(`[0-9]+(\.[0-9]+)?(ms|s|m|h)?|tls:\S+|[0-9a-f]{8}-[0-9a-f-]{20,}`)
 
-// alike gives what two moments must share to be the same. Numbers and addresses do not count; nodes are told apart by their
-// names where both tales have them, else by the order in which they come.
+// comparisonKeys returns a key for each event such that equivalent events have equal keys. Numbers and addresses are
+// ignored. Nodes are identified by name if the two sides share any, otherwise by order of appearance.
 func alike(all []diagnosis.Moment, shared map[string]bool) []string {
 	names, order := map[string]string{}, []string{}
 	for i := range all {
@@ -162,7 +162,7 @@ func alike(all []diagnosis.Moment, shared map[string]bool) []string {
 	return out
 }
 
-// shared gives the nodes that both tales tell of.
+// sharedNodes returns the set of nodes that have events in both a and b.
 func shared(a, b []diagnosis.Moment) map[string]bool {
 	in, out := map[string]bool{}, map[string]bool{}
 	for i := range a {
@@ -176,10 +176,10 @@ func shared(a, b []diagnosis.Moment) map[string]bool {
 	return out
 }
 
-// mostPaired bounds what is compared: the work grows with the square of it.
+// maxComparedEvents limits the events on each side, because alignment takes quadratic time.
 const mostPaired = 1500
 
-// pair finds the longest run of moments that both share, in order; what is between them differs.
+// align pairs the events of both sides by their longest common subsequence.
 func (p *beside) pair() {
 	p.a.all, p.b.all = p.a.all[:min(len(p.a.all), mostPaired)], p.b.all[:min(len(p.b.all), mostPaired)]
 	both := shared(p.a.all, p.b.all)
@@ -209,11 +209,12 @@ func (p *beside) pair() {
 		}
 	}
 	p.n = len(p.pairs)
-	p.first = slices.IndexFunc(p.pairs, func(q pair) bool { return q.b == nil }) // what happened here alone, before what did not
+	// prefer an event on the left side only
+	p.first = slices.IndexFunc(p.pairs, func(q pair) bool { return q.b == nil })
 	if p.first < 0 {
 		p.first = slices.IndexFunc(p.pairs, func(q pair) bool { return q.a == nil })
 	}
-	for i := range p.pairs { // time counts from the last that both share before they part
+	for i := range p.pairs { // offsets count from the last shared event before the first difference
 		if q := p.pairs[i]; q.a != nil && q.b != nil && (p.a.zero.IsZero() || i < p.first) {
 			p.a.zero, p.b.zero = q.a.Time.Time, q.b.Time.Time
 		}
@@ -273,7 +274,7 @@ func (p *beside) draw(m *Model, w, h int) []string {
 	return out[:min(len(out), h)]
 }
 
-// whole tells the row under the cursor in full: there is little room beside each other.
+// drawSelected renders the selected row in full, because the two columns truncate it.
 func (p *beside) whole(m *Model, w int) []string {
 	q := &p.pairs[p.cur]
 	title, who, o := "Selected event", "In both", q.a
@@ -293,7 +294,7 @@ func (p *beside) whole(m *Model, w int) []string {
 	return out
 }
 
-// line is a row: what happened here, and there.
+// formatRow formats row i as two columns that are each half cells wide.
 func (p *beside) line(i, half int) string {
 	side := func(t *tale, o *diagnosis.Moment) string {
 		if o == nil {
@@ -305,7 +306,7 @@ func (p *beside) line(i, half int) string {
 	return side(&p.a, q.a) + " " + q.sign() + " " + side(&p.b, q.b)
 }
 
-// offset writes a time from the moment that both share.
+// formatOffset formats a signed duration.
 func offset(d time.Duration) string {
 	sign := ""
 	if d < 0 {
@@ -317,7 +318,7 @@ func offset(d time.Duration) string {
 	return sign + spell(d)
 }
 
-// differ goes to the next row that differs.
+// nextDifference moves the cursor to the next differing row in direction d.
 func (p *beside) differ(m *Model, d int) tea.Cmd {
 	for i := p.cur + d; i >= 0 && i < len(p.pairs); i += d {
 		if p.pairs[i].sign() != "=" {

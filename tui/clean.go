@@ -6,13 +6,13 @@ import (
 	"zlog/internal/textutil"
 )
 
-// layout replaces the whitespace that would break a one-line cell.
+// whitespaceReplacer replaces the whitespace that would break a one-line cell.
 var layout = strings.NewReplacer("\n", " ⏎ ", "\t", "    ")
 
-// clean returns untrusted text as one line that is safe to draw.
+// sanitize returns untrusted text as one line that is safe to draw.
 func clean(s string) string { return textutil.Escape(layout.Replace(s)) }
 
-// cleanLines splits s into lines and cleans each of them.
+// sanitizeLines splits s into lines and sanitizes each of them.
 func cleanLines(s string) []string {
 	lines := strings.Split(strings.ReplaceAll(s, "\r\n", "\n"), "\n")
 	for i := range lines {
@@ -21,7 +21,7 @@ func cleanLines(s string) []string {
 	return lines
 }
 
-// plainASCII reports whether s consists of printable ASCII characters.
+// isPrintableASCII reports whether s consists of printable ASCII characters.
 func plainASCII(s string) bool {
 	for i := range len(s) {
 		if s[i] < 0x20 || s[i] >= 0x7f {

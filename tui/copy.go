@@ -14,20 +14,21 @@ import (
 	"zlog/internal/event"
 )
 
-// clipboard copies through the terminal with OSC 52, which works over ssh; where the terminal cannot, into a file.
+// clipboard copies text with the OSC 52 escape sequence, which works over SSH. It falls back to a file in dir.
 type clipboard struct {
 	out io.Writer
 	env func(string) string
 	dir string
 }
 
-// mostOSC52 is the longest sequence that is sent; tmux and many terminals drop longer ones (100 000 bytes and less).
+// maxOSC52Bytes limits the escape sequence, because tmux and many terminals drop longer ones.
 const mostOSC52 = 74_994
 
-// sequence gives what to send to the terminal, "" if it cannot copy, and by which way.
+// sequence returns the escape sequence that copies text and a description of the method. Both are empty if the terminal
+// cannot copy the text.
 //
-// tmux answers OSC 52 itself if set-clipboard is on, and passes it on if allow-passthrough is on: both are sent.
-// screen passes on what comes in its own envelope.
+// tmux handles OSC 52 itself if set-clipboard is on and forwards it if allow-passthrough is on, so both forms are sent.
+// GNU screen forwards only sequences in its own wrapper.
 func (c clipboard) sequence(text string) (seq, way string) {
 	osc, term := osc52.New(text), c.env("TERM")
 	switch {
@@ -41,7 +42,7 @@ func (c clipboard) sequence(text string) (seq, way string) {
 	return osc.String(), "to the clipboard (OSC 52)"
 }
 
-// copy gives the command that copies text; what names it in the footer.
+// copy returns a command that copies text. what describes the text in the confirmation message.
 func (m *Model) copy(what, text string) tea.Cmd {
 	if text == "" {
 		return m.refuse("nothing to copy here")
@@ -64,7 +65,8 @@ func (m *Model) copy(what, text string) tea.Cmd {
 	}
 }
 
-// fresh writes a new file, numbered if the name is taken, and gives its path. Logs may hold secrets: mode 0600.
+// writeNewFile creates dir/base+ext, adding a number if that name exists, and returns its path. The mode is 0600
+// because logs may contain secrets.
 func fresh(dir, base, ext string, write func(io.Writer) error) (string, error) {
 	for n := 1; n < 1000; n++ {
 		name := base + ext
@@ -91,7 +93,7 @@ func fresh(dir, base, ext string, write func(io.Writer) error) (string, error) {
 	return "", fmt.Errorf("%s: too many files with this name", filepath.Join(dir, base+ext))
 }
 
-// place is a line of the log under the cursor of whatever page.
+// cursorLine returns the location of the log line under the cursor on the current page.
 func (m *Model) cursorLine() (source string, line int, ok bool) {
 	switch m.view {
 	case viewAnswer:
@@ -116,7 +118,7 @@ func (m *Model) hasLine() bool {
 	return ok
 }
 
-// copyThis copies what is under the cursor: the selected lines, a line with its place, a command, a path, or a text.
+// copyCurrent copies whatever is under the cursor: the selected lines, a log line, a command, a path or text.
 func (m *Model) copyThis() tea.Cmd {
 	u := m.answer.unit()
 	switch {
@@ -136,7 +138,7 @@ func (m *Model) copyThis() tea.Cmd {
 	return m.copyFinding()
 }
 
-// copyLine copies the line under the cursor with its place before it, as grep writes it; zlog reads that, too.
+// copyLine copies the log line under the cursor with a grep-style FILE:LINE: prefix, which zlog can read back.
 func (m *Model) copyLine() tea.Cmd {
 	source, line, ok := m.cursorLine()
 	id, found := m.locate(source, line)
@@ -150,7 +152,7 @@ func (m *Model) placed(e event.Event) string {
 	return m.place(e.Source, e.Line) + ":" + strings.TrimRight(e.Text, "\n")
 }
 
-// mostCopied is how many lines are copied at once; more are better saved.
+// maxCopiedLines limits how many log lines can be copied at once.
 const mostCopied = 2000
 
 func (m *Model) copyRows(from, to int) tea.Cmd {
@@ -174,7 +176,7 @@ func (m *Model) copySelected() tea.Cmd {
 	return m.copyRows(from, to)
 }
 
-// copyView copies what the page shows: the lines of the log, or the text of the page.
+// copyView copies the visible log lines on the Log page, or the screen's text on other pages.
 func (m *Model) copyView() tea.Cmd {
 	if m.view == viewLog {
 		if m.log.count(m) == 0 {
@@ -189,7 +191,7 @@ func (m *Model) copyView() tea.Cmd {
 	return m.copy("the screen", strings.Join(out, "\n"))
 }
 
-// copyCommand copies the command under the cursor, or else the first that loses nothing.
+// copyCommand copies the command under the cursor, or else the finding's default command.
 func (m *Model) copyCommand() tea.Cmd {
 	o, ok := m.answer.command()
 	if !ok {
@@ -198,7 +200,7 @@ func (m *Model) copyCommand() tea.Cmd {
 	return m.copyOffer(o)
 }
 
-// copyOffer copies a command, and says what is dangerous about it.
+// copyShellCommand copies o and shows its warning, if it has one.
 func (m *Model) copyOffer(o offer) tea.Cmd {
 	copied := m.copy("“"+o.text+"”", o.paste)
 	return func() tea.Msg {
@@ -210,7 +212,7 @@ func (m *Model) copyOffer(o offer) tea.Cmd {
 	}
 }
 
-// copyLink copies a command that reopens this view again, with this filter.
+// copyLink copies a zlog command line that reopens the current line and filter.
 func (m *Model) copyLink() tea.Cmd {
 	args := []string{"zlog", "tui"}
 	if source, line, ok := m.cursorLine(); ok {
@@ -228,7 +230,7 @@ func (m *Model) copyLink() tea.Cmd {
 	return m.copy("a command that reopens this view", strings.Join(args, " "))
 }
 
-// quoted writes an argument for a shell.
+// shellQuote quotes s for a POSIX shell, if necessary.
 func quoted(s string) string {
 	if s != "" && !strings.ContainsFunc(s, func(r rune) bool {
 		return !strings.ContainsRune("-_./:=,@%+~", r) && (r < '0' || r > '9') && (r|0x20 < 'a' || r|0x20 > 'z')
@@ -242,7 +244,7 @@ func (m *Model) copyFinding() tea.Cmd {
 	return m.copy("the finding as unredacted Markdown", m.markdown(m.answer.d))
 }
 
-// markdown writes a finding for a ticket, as the report does; "" if there is none.
+// markdown renders d as a Markdown report. It returns "" if d is nil or rendering fails.
 func (m *Model) markdown(d *diagnosis.Diagnosis) string {
 	if d == nil {
 		return ""

@@ -16,7 +16,7 @@ type countMsg struct {
 	next          tea.Cmd // counts the next query
 }
 
-// understand reads what is typed as a query, and begins to count what it finds.
+// previewQuery parses the prompt's text as a query and starts counting its matches.
 func (p *prompt) understand(m *Model) tea.Cmd {
 	p.stop()
 	p.live = counting{seq: p.live.seq + 1, all: -1}
@@ -57,7 +57,7 @@ const (
 	largeLog    = 100_000
 )
 
-// count returns a command that counts the matches of the queries, one per message. The next key cancels it.
+// startCounting returns a command that counts the matches of the queries, one per message. The next key cancels it.
 func (p *prompt) count(m *Model, queries []*query) tea.Cmd {
 	ctx, cancel := context.WithCancel(context.Background())
 	p.live.cancel = cancel
@@ -98,7 +98,7 @@ func (p *prompt) counted(_ *Model, msg countMsg) tea.Cmd {
 	return msg.next
 }
 
-// offer lists what else may be meant: the last word as text, and what the line under the cursor has.
+// addSuggestions suggests variants of q: its last term as literal text, and terms taken from the selected log line.
 func (p *prompt) offer(m *Model, q *query) {
 	add := func(text, says string) {
 		p.items = append(p.items, command{name: strings.TrimSpace(text), desc: says, here: true})
@@ -125,7 +125,7 @@ func (p *prompt) offer(m *Model, q *query) {
 	}
 }
 
-// understood shows what is typed as it is taken, each term with the lines that it finds.
+// drawPreview shows how each term of the query is interpreted and how many lines it matches.
 func (p *prompt) understood(m *Model, w, h int) []string {
 	number := func(n int) string {
 		if n < 0 {
@@ -175,13 +175,13 @@ func (p *prompt) understood(m *Model, w, h int) []string {
 	return out[:min(len(out), max(h, 2))]
 }
 
-// blameMsg names the term that emptied a filter.
+// emptyFilterMsg names the term that caused a filter to match nothing.
 type blameMsg struct {
 	seq  int
 	term string
 }
 
-// blame looks which term emptied the filter: the first that leaves nothing of what those before it kept.
+// findEmptyingTerm returns a command that finds the first filter term that excludes all remaining lines.
 func (l *logPage) blame(m *Model) tea.Cmd {
 	q, seq, log := l.query, l.filter.seq, m.opt.Log
 	if q == nil || len(q.terms) < 2 || len(q.rules()) > 0 {

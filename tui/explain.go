@@ -27,7 +27,7 @@ func (m *Model) explanation(id uint32, w, h int) []string {
 	return append([]string{m.explained(&e, k, w)}, squeeze(parts, h-1, w, m.g.dots)...)
 }
 
-// explained names the line, and says how many there are like it.
+// explanationHeading returns a heading with the record's location, its level and the number of similar lines.
 func (m *Model) explained(e *event.Event, k *Meaning, w int) string {
 	title := m.place(e.Source, e.Line) + " " + m.g.dot + " " + levelName(e.Level)
 	if k.Count == 1 {
@@ -45,13 +45,13 @@ func levelName(l event.Level) string {
 	return l.String()
 }
 
-// saying is a part of what is known of a line.
+// explanationPart is one labeled paragraph of a record's explanation.
 type saying struct {
 	label, text string
 	style       func(...string) string
 }
 
-// sayings gives all that is known of a line, what matters most first.
+// explanationParts returns the paragraphs that explain e, most important first.
 func (m *Model) sayings(e *event.Event, k *Meaning) []saying {
 	plain := m.st.plain.Render
 	proves, _ := m.proves(e)
@@ -76,11 +76,10 @@ func (m *Model) sayings(e *event.Event, k *Meaning) []saying {
 	return out
 }
 
-// margin is the room for the labels of an explanation.
 const margin = 12
 
-// squeeze shows the first lines of each part in at most h lines: two of the first, one of the next two, and more of all, in
-// their order, as there is room.
+// fitParts fits parts into h lines. It reserves two lines for the first part and one each for the next two, then
+// distributes the remaining lines in order. Truncated parts end with dots.
 func squeeze(parts [][]string, h, w int, dots string) []string {
 	shown := make([]int, len(parts))
 	for _, least := range [][]int{{2, 1, 1}, nil} {
@@ -107,14 +106,14 @@ func squeeze(parts [][]string, h, w int, dots string) []string {
 	return out
 }
 
-// harmless says whether a line is harmless here, and when it is elsewhere.
+// harmlessText returns the answer to "Harmless?" for e, taking into account whether e is evidence for a finding.
 func (m *Model) harmless(k *Meaning, e *event.Event) string {
 	proves, healed := m.proves(e)
 	switch {
 	case proves != "" && healed:
 		return "Yes. The problem resolved automatically."
 	case proves != "" && e.Level < event.LevelWarning && e.Level != event.LevelUnknown:
-		return "" // a part of the story that does not alarm
+		return "" // informational context for a finding
 	case proves != "" && k.Harmless != "":
 		return "Not in this case. " + k.Harmless
 	case proves != "":
@@ -127,7 +126,7 @@ func (m *Model) harmless(k *Meaning, e *event.Event) string {
 	return k.Harmless
 }
 
-// meaning asks the rules once a line: the cursor stays where it is over many drawings.
+// cachedMeaning returns what the rules know about e. The last answer is cached because it is needed on every redraw.
 func (m *Model) meaning(id uint32, e *event.Event) *Meaning {
 	if m.meant != nil && m.meantOf == [2]int{int(id), m.changes} {
 		return m.meant
@@ -152,7 +151,7 @@ func (m *Model) meaning(id uint32, e *event.Event) *Meaning {
 	return k
 }
 
-// proves names the findings that a line is evidence of, and says whether all of them healed by themselves.
+// findingsCiting returns the titles of the findings that cite e as evidence, and whether all of them are transient.
 func (m *Model) proves(e *event.Event) (titles string, healed bool) {
 	var out []string
 	healed = true

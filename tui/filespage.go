@@ -10,7 +10,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// filesPage is the fourth page: what was read, and what was not.
+// filesPage is page 4. It lists the input files and any problems with reading them.
 type filesPage struct{ rows }
 
 func (p *filesPage) texts(m *Model) []string {
@@ -74,7 +74,7 @@ func (p *filesPage) draw(m *Model, w, h int) []string {
 	return out
 }
 
-// tail keeps the end of a path, which tells more than its beginning.
+// truncateLeft shortens s to w cells by replacing its start with an ellipsis.
 func tail(s string, w int) string {
 	if width(s) <= w {
 		return s
@@ -118,7 +118,7 @@ func (p *filesPage) detail(m *Model, s *diagnosis.Source, w int) []string {
 	return append([]string{m.heading("Selected file", "Enter: show in log", w)}, sh.lines...)
 }
 
-// unread lists, a line each, the sources that gave nothing, and why; the first ten.
+// describeUnreadSources returns one line for each of the first ten sources that failed or yielded no records.
 func (m *Model) unread() string {
 	t, n := "", 0
 	for i := range m.result.Sources {
@@ -136,7 +136,7 @@ func (m *Model) unread() string {
 	return t
 }
 
-// why says why a source gave nothing.
+// unreadReason explains why s failed or yielded no records.
 func why(s *diagnosis.Source) string {
 	switch {
 	case s.Error != "":
@@ -147,12 +147,12 @@ func why(s *diagnosis.Source) string {
 	return plural(s.Lines, "line") + ", none parsed"
 }
 
-// understood says whether any line was.
+// hasParsedLines reports whether any source yielded a record.
 func (m *Model) understood() bool {
 	return slices.ContainsFunc(m.result.Sources, func(s diagnosis.Source) bool { return s.Events > 0 })
 }
 
-// place names a line, with as much of the folders as tells its file from others.
+// formatLocation returns FILE:LINE, using the shortest path suffix that distinguishes source from the other sources.
 func (m *Model) place(source string, line int) string {
 	short := source
 	for at := len(source); at > 0; {
@@ -167,7 +167,7 @@ func (m *Model) place(source string, line int) string {
 	return m.source(short) + ":" + itoa(line)
 }
 
-// source writes the name of a source.
+// sourceLabel returns the display name of a source.
 func (m *Model) source(name string) string {
 	if name == "-" {
 		return "stdin"

@@ -12,13 +12,13 @@ import (
 	"zlog/internal/report/summary"
 )
 
-// clickable is a span of the screen that answers a click.
+// clickTarget is a range of cells in one screen row that responds to a mouse click.
 type clickable struct {
 	y, x0, x1 int
 	do        func(*Model) tea.Cmd
 }
 
-// View implements tea.Model. Above every page stand the answer, the tabs and the strip; below it the keys, or what is typed.
+// View implements tea.Model. It draws the headline, the tabs, the time strip, the page, and the footer or prompt.
 func (m *Model) View() string {
 	if m.done || m.w <= 0 || m.h <= 0 {
 		return ""
@@ -37,7 +37,7 @@ func (m *Model) View() string {
 	for i := range lines {
 		lines[i] = cut(lines[i], m.w)
 		if m.opt.ASCII {
-			lines[i] = ansi.Truncate(m.fold(lines[i]), m.w, "~") // some stand-ins are wider
+			lines[i] = ansi.Truncate(m.fold(lines[i]), m.w, "~") // some ASCII substitutes are wider
 		}
 	}
 	return strings.Join(lines, "\n")
@@ -45,7 +45,7 @@ func (m *Model) View() string {
 
 func (m *Model) frame() []string {
 	if m.view == viewAnswer {
-		m.answer.sync(m) // the strip shows the time of what is chosen
+		m.answer.sync(m) // the time strip depends on the chosen incident
 	}
 	lines := []string{m.headline(), m.tabs()}
 	if m.beside == nil {
@@ -74,12 +74,12 @@ func (m *Model) frame() []string {
 	return append(append(append(lines, page[:left]...), over...), feet...)
 }
 
-// small says that the screen is too small, in whatever room there is.
+// tooSmallMessage returns the lines to show when the terminal is below the minimum size.
 func (m *Model) small() []string {
 	return wrap(fmt.Sprintf("Too small: %dx%d. zlog needs at least %dx%d. Press Ctrl-C to quit.", m.w, m.h, leastWidth, leastHeight), max(m.w, 4))
 }
 
-// headline is the answer in a line. What came new while a log is followed stays there until it is opened.
+// headline returns the top line of the screen. In follow mode it shows a new finding until the user opens it.
 func (m *Model) headline() string {
 	if m.now.Err != nil {
 		return m.st.critical.Render(m.g.critical + " " + clean(m.now.Err.Error()))
@@ -103,10 +103,10 @@ func (m *Model) headline() string {
 			return left + strings.Repeat(" ", m.w-width(left)-width(t)) + m.st.dim.Render(t)
 		}
 	}
-	return left // the page has room for the rest
+	return left // the Answer page shows the subtitle instead
 }
 
-// untold gives where and when the answer is about if the headline has no room for it.
+// overflowSubtitle returns the summary's nodes and time if they do not fit in the headline, and otherwise "".
 func (m *Model) untold() string {
 	a := m.whole()
 	if strings.Contains(bare(m.headline()), after(a.Aside, " · ")) {
@@ -115,7 +115,7 @@ func (m *Model) untold() string {
 	return a.Aside
 }
 
-// after gives what stands behind a sign, or all if it is not there.
+// afterSeparator returns the part of s after the first sep, or all of s if there is no sep.
 func after(s, sep string) string {
 	if _, rest, ok := strings.Cut(s, sep); ok {
 		return rest
@@ -123,7 +123,7 @@ func after(s, sep string) string {
 	return s
 }
 
-// fresh gives the finding that came new and was not opened yet, nil if there is none.
+// unseenFinding returns the finding that appeared in follow mode and has not been opened yet, or nil.
 func (m *Model) fresh() *diagnosis.Diagnosis {
 	for i := range m.result.Diagnoses {
 		if d := &m.result.Diagnoses[i]; m.news != "" && keyOf(d) == m.news {
@@ -133,7 +133,7 @@ func (m *Model) fresh() *diagnosis.Diagnosis {
 	return nil
 }
 
-// tabs names the pages with their keys, the shown one in brackets, and at the right what the page has to say of itself.
+// tabs renders the tab bar, with the current page in brackets and the status text on the right.
 func (m *Model) tabs() string {
 	var b strings.Builder
 	x, short := 0, 9
@@ -162,7 +162,7 @@ func (m *Model) tabs() string {
 	return b.String() + strings.Repeat(" ", max(1, m.w-x-width(right))) + right
 }
 
-// about tells how far the logs are read, whether they are followed, and where the page is.
+// statusText combines the loading progress, the follow state and the current page's status.
 func (m *Model) about() string {
 	var parts []string
 	if p := m.loading(); p != "" {
@@ -184,7 +184,7 @@ func (m *Model) about() string {
 	return strings.Join(parts, " "+m.g.dot+" ")
 }
 
-// extent tells how much was read.
+// inputSizeText returns the number of nodes, lines and unreadable files.
 func (m *Model) extent() string {
 	lines, failed := 0, 0
 	for _, s := range m.result.Sources {
@@ -200,7 +200,7 @@ func (m *Model) extent() string {
 	return t
 }
 
-// loading tells how far the sources are read.
+// progressText describes the loading progress. It returns "" when loading is complete.
 func (m *Model) loading() string {
 	if len(m.now.Loading) == 0 {
 		return ""
@@ -236,7 +236,7 @@ func (m *Model) liveness() string {
 	return m.st.warning.Render(t + " (F)")
 }
 
-// reading says that there is no answer yet.
+// loadingMessage returns the placeholder that a page shows before the first result.
 func (m *Model) reading(w int) []string {
 	text := "Reading logs. Press 2 to browse them while the analysis runs."
 	switch {
@@ -252,7 +252,8 @@ func (m *Model) reading(w int) []string {
 	return out
 }
 
-// feet shows a prompt, or what the last key did (whole: it may be a path), or the keys that act here.
+// bottomLines renders the open prompt or menu, or else the current note, or else the footer. Notes are wrapped because
+// they may contain a path.
 func (m *Model) feet() []string {
 	if m.prompt != nil {
 		return []string{m.prompt.line(m)}
@@ -281,7 +282,7 @@ func (m *Model) feet() []string {
 	return lines
 }
 
-// footer names the keys that act here.
+// footer lists as many of the enabled keys as fit.
 func (m *Model) footer() string {
 	help := m.st.bold.Render("?") + " help"
 	room := m.w - width(help)
@@ -293,7 +294,7 @@ func (m *Model) footer() string {
 			continue
 		}
 		h := a.key.Help()
-		if a.foot == 1 && m.w >= 72 { // what comes after it stays where it is
+		if a.foot == 1 && m.w >= 72 { // pad, so that the following keys do not shift
 			h.Desc = fit(h.Desc, len("show details"))
 		}
 		t := m.st.bold.Render(h.Key) + " " + h.Desc + "  "
@@ -305,7 +306,7 @@ func (m *Model) footer() string {
 	return b.String() + help
 }
 
-// heading is the title line of a part, with a word at its end.
+// heading renders a section title in a horizontal rule, with the text right at its end if that fits.
 func (m *Model) heading(title, right string, w int) string {
 	title = cut(clean(title), w-7)
 	if right = clean(right); width(title)+width(right)+12 > w {
@@ -318,7 +319,7 @@ func (m *Model) heading(title, right string, w int) string {
 	return out + m.st.dim.Render(strings.Repeat(m.g.rule, max(2, w-width(out)-width(right)))+right)
 }
 
-// side puts two blocks beside each other with a line between them.
+// joinColumns places the blocks a and b side by side, separated by a vertical line.
 func (m *Model) side(a []string, aw int, b []string, bw, h int) []string {
 	out := make([]string, h)
 	for i := range out {
@@ -334,7 +335,7 @@ func (m *Model) side(a []string, aw int, b []string, bw, h int) []string {
 	return out
 }
 
-// line draws a row. The selected row is shown in reverse video, which also works without color.
+// renderRow draws a row. The selected row is shown in reverse video, which also works without color.
 func (m *Model) line(text string, selected bool, w int) string {
 	if !selected {
 		return " " + cut(text, w-1)

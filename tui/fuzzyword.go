@@ -2,7 +2,7 @@ package tui
 
 import "bytes"
 
-// lower appends b with ASCII letters in lower case.
+// appendLower appends b to to, with ASCII letters converted to lower case.
 func lower(to, b []byte) []byte {
 	n := len(to)
 	to = append(to, b...)
@@ -12,7 +12,7 @@ func lower(to, b []byte) []byte {
 	return to
 }
 
-// lowerOf is a table: a branch for each byte is guessed wrong too often.
+// lowerTable maps each byte to its ASCII lower case. A lookup avoids a poorly predicted branch per byte.
 var lowerOf = func() (t [256]byte) {
 	for i := range t {
 		t[i] = byte(i)
@@ -23,7 +23,7 @@ var lowerOf = func() (t [256]byte) {
 	return t
 }()
 
-// fuzzyWord finds the letters of w in order in one word of line, spread over at most twice their number.
+// matchFuzzyWord reports whether one word of line contains the bytes of w in order, within 2*len(w)+1 bytes.
 func fuzzyWord(line, w []byte) bool {
 	most := 2*len(w) + 1
 	for i := 0; ; {

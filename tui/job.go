@@ -10,7 +10,7 @@ import (
 	"zlog/internal/event"
 )
 
-// jobKind says whose answer a jobMsg is.
+// jobKind identifies which scan a jobMsg belongs to.
 type jobKind int
 
 const (
@@ -18,9 +18,9 @@ const (
 	jobSearch
 )
 
-// job is a scan of the log in the background. Its answers grow: each jobMsg replaces the one before.
+// scanJob is a background scan of the log. Its results are cumulative: each jobMsg replaces the previous one.
 type job struct {
-	ids         []uint32 // found so far, in order
+	ids         []uint32 // matches so far, in log order
 	done, total int64
 	running     bool
 	seq         int
@@ -28,18 +28,18 @@ type job struct {
 	err         error
 	query       *query
 	began       time.Time
-	again       bool // over a log that has grown: what was found before stays until all is looked at
-	stale       bool // the log grew meanwhile
+	again       bool // rescanning a log that grew; ids is kept until the scan finishes
+	stale       bool // the log grew during the scan
 }
 
-// jobMsg carries what a job has found so far.
+// jobMsg carries the progress and the matches so far of a scanJob.
 type jobMsg struct {
 	kind        jobKind
 	seq         int
 	ids         []uint32
 	done, total int64
 	last        bool
-	same        bool // ids is not set: nothing new was found
+	same        bool // ids is not set
 	err         error
 	next        <-chan jobMsg
 }
@@ -53,14 +53,14 @@ func (j *job) stop() {
 	j.seq++
 }
 
-// rerunMsg asks for a scan anew, if it is still the one that was asked for.
+// rerunMsg requests another run of a scan. It is ignored if the scan has been replaced since.
 type rerunMsg struct {
 	kind jobKind
 	seq  int
 }
 
-// rerun scans anew because the log has grown. A scan that is under way is not broken off, or it would never come to its
-// end on a log that grows all the time; the next one follows it after a pause as long as it took.
+// rerun scans again because the log has grown. A running scan is not canceled, since it would never finish on a log
+// that grows continuously. Instead, the next scan starts after a pause as long as that one took.
 func (j *job) rerun(m *Model, kind jobKind) tea.Cmd {
 	if j.running {
 		j.stale = true
@@ -73,7 +73,7 @@ func (j *job) rerun(m *Model, kind jobKind) tea.Cmd {
 
 func (j *job) percent() int { return int(100 * j.done / max(j.total, 1)) }
 
-// start begins a scan; what was found before stays until there is an answer.
+// start cancels any running scan and starts one for q. The previous matches remain until new ones arrive.
 func (j *job) start(m *Model, kind jobKind, q *query) tea.Cmd {
 	j.stop()
 	if q == nil {
@@ -89,7 +89,7 @@ func (j *job) start(m *Model, kind jobKind, q *query) tea.Cmd {
 	}
 }
 
-// receive waits for the next message of a goroutine; nil when there are no more.
+// receive returns a command that waits for the next message on ch. The command returns nil once ch is closed.
 func receive[M any](ch <-chan M) tea.Cmd {
 	return func() tea.Msg {
 		if msg, ok := <-ch; ok {
@@ -99,8 +99,8 @@ func receive[M any](ch <-chan M) tea.Cmd {
 	}
 }
 
-// scan runs in its own goroutine. It hands over what it has whenever the screen asks for more, and at least half as
-// much again as before, so that sorting stays cheap; it ends with ctx.
+// scan sends the records that match q to ch until it finishes or ctx is done. It runs in its own goroutine. Partial
+// results are sent only when their number has doubled, which bounds the cost of sorting them.
 func (m *Model) scan(ctx context.Context, head jobMsg, q *query, keep func(*event.Event) bool, ch chan<- jobMsg) {
 	defer close(ch)
 	log := m.opt.Log
@@ -130,7 +130,7 @@ func (m *Model) scan(ctx context.Context, head jobMsg, q *query, keep func(*even
 		}
 		msg := head
 		msg.done, msg.total, msg.same = done, total, true
-		select { // no news but how far it is
+		select { // report progress if the receiver is ready
 		case ch <- msg:
 		default:
 		}
@@ -150,7 +150,7 @@ func (m *Model) scan(ctx context.Context, head jobMsg, q *query, keep func(*even
 	}
 }
 
-// ruled gives the records that the rules in the query matched, nil if it names none.
+// findRuleMatches returns the records that match the rule: terms of q, or nil if q has no such terms.
 func (m *Model) ruled(ctx context.Context, q *query) ([]uint32, error) {
 	rules := q.rules()
 	if len(rules) == 0 {
@@ -169,7 +169,7 @@ func (m *Model) ruled(ctx context.Context, q *query) ([]uint32, error) {
 	return ids, nil
 }
 
-// sift applies the rest of a query to records that rules found.
+// scanRecords applies the other terms of q to the records in ids and passes the matches to found.
 func (m *Model) sift(ctx context.Context, q *query, keep func(*event.Event) bool, ids []uint32, found func([]uint32, int64, int64)) error {
 	match, need := q.match(), q.need()
 	total := int64(len(ids))
@@ -192,7 +192,7 @@ func (m *Model) sift(ctx context.Context, q *query, keep func(*event.Event) bool
 	return nil
 }
 
-// job takes an answer.
+// handleJobMsg applies a filter or search result and returns a command that waits for the next one.
 func (l *logPage) job(m *Model, msg jobMsg) tea.Cmd {
 	j := &l.filter
 	if msg.kind == jobSearch {

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// slow is a log whose scans wait until they are let go.
+// blockingLog is a Log whose scans block until gate is closed.
 type slow struct {
 	*memory
 	gate  chan struct{}
@@ -33,8 +33,7 @@ func newSlow(s *screen) *slow {
 	return l
 }
 
-// TestAFilterComesToItsEndOnALogThatGrows: each new line would begin it anew otherwise; and the lines that came meanwhile
-// are found in the end.
+// New lines must not restart a running scan, but must still be found eventually.
 func TestAFilterComesToItsEndOnALogThatGrows(t *testing.T) {
 	s := newScreen(t, 80, 24)
 	log := newSlow(s)
@@ -63,7 +62,6 @@ func TestAFilterComesToItsEndOnALogThatGrows(t *testing.T) {
 	}
 }
 
-// TestWhatWasFoundStaysWhileItIsLookedForAgain: no flicker, no jump.
 func TestWhatWasFoundStaysWhileItIsLookedForAgain(t *testing.T) {
 	s := newScreen(t, 80, 24)
 	s.press("2", "f")
@@ -84,7 +82,6 @@ func TestWhatWasFoundStaysWhileItIsLookedForAgain(t *testing.T) {
 	}
 }
 
-// TestNoScanOutlivesTheScreen: what looks through the log ends when the screen does.
 func TestNoScanOutlivesTheScreen(t *testing.T) {
 	before := runtime.NumGoroutine()
 	s := newScreen(t, 80, 24)
@@ -95,7 +92,7 @@ func TestNoScanOutlivesTheScreen(t *testing.T) {
 	}
 	cmd := s.m.filterBy(q)
 	done := make(chan struct{})
-	go func() { // as the program does
+	go func() { // Bubble Tea also runs commands in goroutines
 		defer close(done)
 		_ = cmd()
 	}()

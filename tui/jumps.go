@@ -8,7 +8,7 @@ import (
 	"zlog/internal/event"
 )
 
-// jump shows a record, whatever the filter: one that hides it is taken off, and said so.
+// jump moves the cursor to record id. If the filter hides that record, jump turns the filter off and says so.
 func (l *logPage) jump(m *Model, id uint32) {
 	l.leave(m)
 	if l.query != nil {
@@ -20,14 +20,14 @@ func (l *logPage) jump(m *Model, id uint32) {
 		}
 	}
 	l.whole, l.n = false, l.count(m)
-	if l.h < 2 { // it was not drawn yet
+	if l.h < 2 { // the page has not been drawn yet
 		l.h = max(m.h/2, 8)
 	}
 	l.center(l.rowOf(m, id))
 	l.goTo(m, l.cur, false)
 }
 
-// silence goes to the next time in which a node wrote nothing, or nobody did: to the line behind it.
+// jumpToGap moves in direction step to the first line after the next gap in the log or the next node outage.
 func (l *logPage) silence(m *Model, step int) tea.Cmd {
 	if l.count(m) == 0 {
 		return m.refuse("no lines")
@@ -42,7 +42,7 @@ func (l *logPage) silence(m *Model, step int) tea.Cmd {
 		}
 		return quiet
 	})
-	if best >= 0 && step < 0 { // that was the line before the silence
+	if best >= 0 && step < 0 { // searching backward finds the line before the gap
 		best++
 	}
 	for _, s := range m.silences() {
@@ -58,7 +58,8 @@ func (l *logPage) silence(m *Model, step int) tea.Cmd {
 	return nil
 }
 
-// level finds the next or last record of at least a level.
+// jumpToLevel moves in direction step to the next warning if minLevel is LevelWarning, and otherwise to the next record
+// at minLevel or above.
 func (l *logPage) level(m *Model, step int, least event.Level) tea.Cmd {
 	keep := func(e *event.Event) bool { return e.Level >= least }
 	word := "error"
@@ -90,7 +91,7 @@ func (l *logPage) seek(m *Model, step int, keep func(*event.Event) bool, word st
 	return nil
 }
 
-// evidence gives the records that show a diagnosis, in order.
+// evidenceIDs returns the records that are evidence for any finding, in log order.
 func (l *logPage) evidence(m *Model) []uint32 {
 	if l.places == nil && m.opt.Log.Len() > 0 {
 		l.places = []uint32{}
@@ -106,7 +107,7 @@ func (l *logPage) evidence(m *Model) []uint32 {
 	return l.places
 }
 
-// among moves to the next or previous of the records in ids. word names them, in the plural, for messages.
+// jumpAmong moves to the next or previous of the records in ids. noun names them, in the plural, for messages.
 func (l *logPage) among(m *Model, ids []uint32, step int, word string) tea.Cmd {
 	if len(ids) == 0 {
 		return m.refuse("no " + word)
@@ -127,7 +128,7 @@ func (l *logPage) among(m *Model, ids []uint32, step int, word string) tea.Cmd {
 	return nil
 }
 
-// mark sets or takes off a mark.
+// toggleMark sets or removes the mark on the current record.
 func (l *logPage) mark(m *Model) tea.Cmd {
 	if l.count(m) == 0 {
 		return m.refuse("no line to mark")

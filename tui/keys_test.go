@@ -11,8 +11,8 @@ import (
 	"zlog/internal/event"
 )
 
-// keyTests has a test for each action; TestEveryKeyHasATest fails when a bound key has none. before brings the
-// screen to where the key acts, then each key of the action is pressed on a screen of its own.
+// keyTests has a case for each action, which TestActions_EveryKey enforces. The keys in before set up the screen, and
+// then each key of the action is pressed on a separate screen.
 var keyTests = map[string]struct {
 	before []string
 	want   func(s *screen) bool
@@ -122,7 +122,7 @@ func TestEveryKeyHasATest(t *testing.T) {
 		for _, k := range a.key.Keys() {
 			t.Run(a.name+" "+k, func(t *testing.T) {
 				s := newScreen(t, 80, 24)
-				_ = s.text() // pages know their height once they are drawn
+				_ = s.text() // pages learn their height when they are drawn
 				for _, b := range test.before {
 					if b == "LIVE" {
 						u := s.m.now
@@ -148,8 +148,8 @@ func TestEveryKeyHasATest(t *testing.T) {
 	}
 }
 
-// TestWhatIsTypedWhileTheProgramStartsIsDone: keys come before the size of the screen is known and before a line is read, Enter as
-// a terminal sends it that does not give each key as it is yet. The cursor comes to the hit when there is one, and not after another key.
+// Keys can arrive before the screen size is known and before any line is loaded, with Enter sent as Ctrl-J. The cursor
+// must move to the match once there is one, unless another key was pressed in the meantime.
 func TestWhatIsTypedWhileTheProgramStartsIsDone(t *testing.T) {
 	for _, then := range []string{"", "down"} {
 		r, full := sample()
@@ -174,7 +174,6 @@ func TestWhatIsTypedWhileTheProgramStartsIsDone(t *testing.T) {
 	}
 }
 
-// TestOneKeyCopiesWhatIsUnderTheCursor: a line with its place, a command, a text, a path.
 func TestOneKeyCopiesWhatIsUnderTheCursor(t *testing.T) {
 	for keys, want := range map[string]string{
 		"":      "ctrl1.log:10:{",
@@ -253,7 +252,7 @@ func TestTooSmallIsSaidAndKeysAreIgnored(t *testing.T) {
 	}
 }
 
-// TestNoKeyPanicsAtAnySize presses every key in every view at odd sizes, with a result and without one.
+// TestKeys_AllScreenSizes presses every key on every page at unusual sizes, with and without a result.
 func TestNoKeyPanicsAtAnySize(t *testing.T) {
 	for _, size := range [][2]int{{30, 8}, {31, 9}, {40, 10}, {59, 12}, {80, 24}, {109, 8}, {110, 8}, {300, 90}} {
 		for v := range viewNames {
@@ -344,7 +343,8 @@ func TestFollowIsLeftByScrollingAndComesBack(t *testing.T) {
 	}
 }
 
-// TestEveryLineOfTheAnswerCanBeRead: row by row, by half pages and by pages, down and up, also of a step that is longer than the screen.
+// Scrolling by row, half page or page, in either direction, must not skip any line of a step that is taller than the
+// screen.
 func TestEveryLineOfTheAnswerCanBeRead(t *testing.T) {
 	for _, keys := range [][2]string{{"down", "up"}, {"ctrl+d", "ctrl+u"}, {"pgdown", "pgup"}} {
 		for _, key := range keys {
@@ -354,8 +354,8 @@ func TestEveryLineOfTheAnswerCanBeRead(t *testing.T) {
 				all = append(all, fmt.Sprintf("sentence%02d %s.", i, strings.Repeat("word ", 13)))
 			}
 			s.m.answer.d.Remediation[0].Do = strings.Join(all, " ")
-			s.m.answer.d.Summary = strings.Join(all, " ") // stands between the list of incidents and the proof
-			s.m.changes++                                 // it is another result
+			s.m.answer.d.Summary = strings.Join(all, " ") // appears between the incident list and the evidence
+			s.m.changes++                                 // force a rebuild
 			seen := s.text()
 			if key == keys[1] {
 				s.press("end")

@@ -7,7 +7,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// state gives the sign of a lane's state or of a node's role.
+// state returns the symbol for a lane state or node role.
 func (g *signs) state(s string) string {
 	switch s {
 	case "leader":
@@ -40,10 +40,10 @@ func (s *styles) state(state string) func(...string) string {
 	return s.dim.Render
 }
 
-// worst orders the states by how much must not be overlooked: an outage that is narrower than a column is still shown.
+// statePriority ranks the states that share a column, so that an outage narrower than a column is still visible.
 var worst = map[string]int{"down": 5, "seeking": 4, "cut": 3, "leader": 2, "up": 1}
 
-// laneIn gives what a node was between two moments: what is shorter than that shows, if it is trouble.
+// laneStateBetween returns the highest-priority state of lane l between from and to.
 func laneIn(l *diagnosis.Lane, from, to time.Time) string {
 	best := ""
 	for i := range l.Spans {
@@ -52,7 +52,7 @@ func laneIn(l *diagnosis.Lane, from, to time.Time) string {
 			break
 		}
 		if !s.To.Before(from) && (worst[s.State] > worst[best] || best == "") {
-			if s.State != "leader" && s.State != "up" && s.From.Equal(to) { // it begins in the next column
+			if s.State != "leader" && s.State != "up" && s.From.Equal(to) { // it belongs to the next column
 				continue
 			}
 			best = s.State
@@ -68,7 +68,7 @@ func laneIn(l *diagnosis.Lane, from, to time.Time) string {
 	return best
 }
 
-// painted writes the signs of states, those of one state side by side as one piece: to style them takes time.
+// stateWriter builds a row of state symbols. It styles each run of equal states once, because styling is slow.
 type painted struct {
 	m        *Model
 	b        strings.Builder
@@ -83,7 +83,7 @@ func (p *painted) state(state, sign string) {
 	p.run += sign
 }
 
-// text writes what has its own style.
+// writeStyled flushes the pending run and appends s, which is already styled.
 func (p *painted) text(s string) {
 	if p.run != "" {
 		p.b.WriteString(p.m.st.state(p.now)(p.run))
@@ -92,7 +92,7 @@ func (p *painted) text(s string) {
 	p.b.WriteString(s)
 }
 
-// String gives all that was written.
+// String returns the rendered row.
 func (p *painted) String() string {
 	p.text("")
 	return p.b.String()

@@ -1,9 +1,9 @@
 package tui
 
-// list is a cursor over n rows of which h are seen.
+// list is a cursor over n rows, of which h are visible starting at top.
 type list struct{ cur, top, n, h int }
 
-// show sets what there is to show, keeping the cursor in it and in sight.
+// resize sets the number of rows and the viewport height, keeping the cursor valid and visible.
 func (l *list) show(n, h int) {
 	l.n, l.h = n, max(h, 1)
 	l.cur = max(0, min(l.cur, n-1))
@@ -21,14 +21,14 @@ func (l *list) to(row int) {
 	l.show(l.n, l.h)
 }
 
-// center brings a row to the middle of the screen.
+// center moves the cursor to row and scrolls it to the middle of the viewport.
 func (l *list) center(row int) {
 	l.cur = row
 	l.top = row - l.h/2
 	l.show(l.n, l.h)
 }
 
-// scroll is a place in lines without a cursor.
+// scroll is a viewport of h lines over n lines, without a cursor.
 type scroll struct{ top, n, h int }
 
 func (s *scroll) show(n, h int) {

@@ -9,7 +9,7 @@ import (
 	"zlog/internal/event"
 )
 
-// status says where the cursor is, and what the filter keeps.
+// status returns the cursor position and the number of rows.
 func (l *logPage) status(m *Model) string {
 	n := l.count(m)
 	if n == 0 {
@@ -18,7 +18,7 @@ func (l *logPage) status(m *Model) string {
 	return "line " + count(l.cur+1) + " of " + count(n)
 }
 
-// filtered says how much the filter leaves: "12 of 4 813 lines, 2 terms".
+// filterStatus describes the filter's result, as in "12 of 4,813 lines, 2 terms".
 func (l *logPage) filtered(m *Model) string {
 	t := count(len(l.filter.ids)) + " of " + plural(m.opt.Log.Len(), "line") + ", " + plural(len(l.query.terms), "term")
 	if l.filter.running && !l.filter.again {
@@ -27,7 +27,7 @@ func (l *logPage) filtered(m *Model) string {
 	return t
 }
 
-// draw shows the records, and beneath them or at their side what the one under the cursor means.
+// draw renders the log rows, with an explanation of the current record below or beside them.
 func (l *logPage) draw(m *Model, w, h int) []string {
 	var out []string
 	if head := l.headline(m); head != "" {
@@ -60,7 +60,7 @@ func (l *logPage) draw(m *Model, w, h int) []string {
 	return append(append(out, top...), m.explanation(l.under(m), w, low)...)
 }
 
-// headline tells what is filtered and what is searched for.
+// queryHeader returns the line that shows the current filter and search, or "" if there are none.
 func (l *logPage) headline(m *Model) string {
 	var parts []string
 	if l.query != nil {
@@ -74,7 +74,7 @@ func (l *logPage) headline(m *Model) string {
 	return strings.Join(parts, "  ")
 }
 
-// rows draws records, and between them a row for each silence.
+// drawRows renders the visible records, with separator rows for gaps, outages and date changes.
 func (l *logPage) rows(m *Model, w, h, y int) []string {
 	n := l.count(m)
 	l.show(n, h)
@@ -88,7 +88,7 @@ func (l *logPage) rows(m *Model, w, h, y int) []string {
 	}
 	nw := m.nodeWidth()
 	var out []string
-	var rowAt []int // the record of each line drawn, -1 for a silence
+	var rowAt []int // log row of each output line; -1 for a separator
 	cursor := 0
 	before := time.Time{}
 	if l.top > 0 {
@@ -117,7 +117,7 @@ func (l *logPage) rows(m *Model, w, h, y int) []string {
 	return m.inSight(out, rowAt, cursor, y, w, h)
 }
 
-// momentOf asks the log once a row: while it is written to, each question may have to wait.
+// cachedTime returns the time of record id. The last lookup is cached because the log may block while it is written.
 func (l *logPage) momentOf(m *Model, id uint32) time.Time {
 	if l.asked != id || l.told.IsZero() {
 		l.asked, l.told = id, m.opt.Log.Moment(id)
@@ -125,16 +125,16 @@ func (l *logPage) momentOf(m *Model, id uint32) time.Time {
 	return l.told
 }
 
-// silence is a time in which a node wrote nothing: what no line can say.
+// outage is a period during which a node was down.
 type silence struct {
 	from, to time.Time
 	text     string
 }
 
-// leastSilence is how long a log may be quiet without a word about it.
+// minGap is the shortest time without log lines that is shown as a gap.
 const leastSilence = time.Minute
 
-// silences are made of the spans in which a node was down.
+// outages returns the periods during which a node was down, sorted by start time. They are cached per result.
 func (m *Model) silences() []silence {
 	if m.quietOf == m.changes && m.quiet != nil {
 		return m.quiet
@@ -158,7 +158,7 @@ func (m *Model) silences() []silence {
 	return m.quiet
 }
 
-// between gives what to say between two records: a new day, a silence of one node, or of all.
+// separators returns the rows to insert between records at times a and b: node outages, a gap or a date change.
 func (l *logPage) between(m *Model, a, b time.Time) []string {
 	var out []string
 	wrapped := func(s string) string { return m.g.gap + " " + s + " " + m.g.gap }
@@ -182,7 +182,7 @@ func (l *logPage) between(m *Model, a, b time.Time) []string {
 	return out
 }
 
-// line draws one record.
+// drawRecord renders one log row, including cursor and selection highlighting.
 func (l *logPage) line(m *Model, e *event.Event, id uint32, selected bool, w, nw int) string {
 	text := l.text(m, e, id, w, nw)
 	if selected && l.find != nil {
@@ -232,10 +232,10 @@ func (l *logPage) text(m *Model, e *event.Event, id uint32, w, nw int) string {
 	return left + text
 }
 
-// upright is the strip along the lines: what each node was when this one was written. Two that lead stand side by side. The
-// writer's place has the sign of the line's level.
+// laneGutter renders one symbol per node for its state at the given time, so that two leaders appear side by side. The
+// column of the node that logged the record shows the level symbol instead.
 func (m *Model) upright(lanes []diagnosis.Lane, node string, at time.Time, level string, style func(...string) string) string {
-	if end := m.result.Timeline.To.Time; at.After(end) { // it came after the answer
+	if end := m.result.Timeline.To.Time; at.After(end) { // the record is newer than the result
 		at = end
 	}
 	found := false
@@ -249,7 +249,7 @@ func (m *Model) upright(lanes []diagnosis.Lane, node string, at time.Time, level
 		state := laneIn(&lanes[i], at, at)
 		p.state(state, m.g.upright(state)+" ")
 	}
-	if !found { // a program without a lane, or of another cluster
+	if !found { // the node has no lane or is in another cluster
 		p.text(style(level) + " ")
 	} else if len(lanes) < len(m.result.Timeline.Lanes) {
 		p.text("  ")
@@ -257,7 +257,7 @@ func (m *Model) upright(lanes []diagnosis.Lane, node string, at time.Time, level
 	return p.String()
 }
 
-// wholeRecord shows the line under the cursor as it was written, and all that it says.
+// drawDetails renders the detail view of the current record.
 func (l *logPage) wholeRecord(m *Model, w, h int) []string {
 	if !l.has || h < 2 {
 		return nil
@@ -272,7 +272,7 @@ func (l *logPage) wholeRecord(m *Model, w, h int) []string {
 	return append([]string{m.heading(title, right, w)}, lines[l.record.top:min(l.record.top+h-1, len(lines))]...)
 }
 
-// empty says why no line is shown: every reason.
+// emptyMessage explains why the page has no rows.
 func (l *logPage) empty(m *Model, w int) []string {
 	text := "No lines could be parsed." + m.unread()
 	switch {

@@ -7,37 +7,37 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 )
 
-// logPage is the second page: every record of all nodes in one order, filtered or not, with search, marks and jumps.
+// logPage is page 2. It shows the merged records of all nodes, with filtering, search, marks and jumps.
 type logPage struct {
 	list
-	id      uint32 // the record that the cursor clings to when rows move; a filter may hide it (see under)
+	id      uint32 // record that the cursor tracks as rows move; a filter may hide it
 	has     bool
 	version uint64
-	left    int // columns scrolled sideways
+	left    int // horizontal scroll offset in cells
 	follow  bool
-	seen    int // rows in the log when follow mode was left
+	seen    int // length of the log when follow mode was paused
 	whole   bool
 	record  scroll
 	moment  time.Time
 	marks   map[uint32]bool
 	search  job
 	filter  job
-	query   *query  // the filter, nil for none
-	blamed  string  // the term that emptied the filter
+	query   *query  // the filter, or nil
+	blamed  string  // the term that made the filter match nothing
 	off     *query  // the filter that x turned off
-	find    *search // what is searched for, nil for nothing
-	anchor  bool    // lines are selected, from start to the cursor
+	find    *search // nil if there is no search
+	anchor  bool    // the rows from selectionStart to the cursor are selected
 	start   uint32
-	kept    uint32 // the cursor's record when the filter was set, and the rows above it
+	kept    uint32 // cursor record and viewport offset before the filter was set
 	above   int
-	asked   uint32 // see momentOf
+	asked   uint32 // see cachedTime
 	told    time.Time
-	both    []uint32 // hits that the filter keeps, made of bothOf
+	both    []uint32 // search matches that pass the filter
 	bothOf  [4]int
-	places  []uint32 // records that are evidence, in order; nil when not known
+	places  []uint32 // see evidenceIDs; nil until computed
 }
 
-// under gives the record at the cursor.
+// currentID returns the ID of the record under the cursor.
 func (l *logPage) under(m *Model) uint32 {
 	if n := l.count(m); n > 0 {
 		return l.at(m, min(l.cur, n-1))
@@ -47,7 +47,7 @@ func (l *logPage) under(m *Model) uint32 {
 
 func newLogPage() *logPage { return &logPage{marks: map[uint32]bool{}, follow: true} }
 
-// rows gives how many rows there are to show: those the filter keeps, else all.
+// rowCount returns the number of rows that pass the filter.
 func (l *logPage) count(m *Model) int {
 	if l.query != nil {
 		return len(l.filter.ids)
@@ -62,7 +62,7 @@ func (l *logPage) at(m *Model, row int) uint32 {
 	return m.opt.Log.At(row)
 }
 
-// rowOf gives the row of a record, or the one that comes next.
+// rowOf returns the row of record id or, if the filter hides it, the next row.
 func (l *logPage) rowOf(m *Model, id uint32) int {
 	if m.opt.Log.Len() == 0 {
 		return 0
@@ -74,7 +74,7 @@ func (l *logPage) rowOf(m *Model, id uint32) int {
 	return min(sort.Search(len(l.filter.ids), func(i int) bool { return m.opt.Log.Row(l.filter.ids[i]) >= row }), max(0, len(l.filter.ids)-1))
 }
 
-// goTo puts the cursor on a row and makes its time the selected moment.
+// goTo moves the cursor to row and shares its line and time with the other pages.
 func (l *logPage) goTo(m *Model, row int, centered bool) {
 	l.n = l.count(m)
 	if l.n == 0 {
@@ -121,7 +121,7 @@ func (l *logPage) enter(m *Model) {
 	m.at, l.moment = at, at
 }
 
-// refresh takes in what was added: the cursor stays on its record, or at the end in follow mode.
+// refresh updates the page after the log has changed. The cursor stays on its record, or at the end in follow mode.
 func (l *logPage) refresh(m *Model) tea.Cmd {
 	v := m.opt.Log.Version()
 	if v == l.version {
@@ -140,7 +140,7 @@ func (l *logPage) refresh(m *Model) tea.Cmd {
 	return tea.Batch(cmds...)
 }
 
-// settle finds the cursor's record again after rows moved.
+// restoreCursor moves the cursor back to its record after the rows have changed.
 func (l *logPage) settle(m *Model) {
 	if l.n = l.count(m); l.n == 0 {
 		l.cur, l.top = 0, 0
@@ -157,12 +157,12 @@ func (l *logPage) settle(m *Model) {
 		l.cur, l.top = row, row-off
 		l.show(l.n, l.h)
 	}
-	if t := m.opt.Log.Moment(l.under(m)); m.view == viewLog && !t.IsZero() { // a filter may hide the cursor's own line
+	if t := m.opt.Log.Moment(l.under(m)); m.view == viewLog && !t.IsZero() { // a filter may hide l.id
 		l.moment, m.at = t, t
 	}
 }
 
-// leave ends follow mode.
+// stopFollowing pauses follow mode.
 func (l *logPage) leave(m *Model) {
 	if l.follow && m.now.Live {
 		l.seen = m.opt.Log.Len()
@@ -212,7 +212,7 @@ func (l *logPage) into(m *Model) tea.Cmd {
 	return nil
 }
 
-// filterBy keeps only what a query finds; nil keeps all. Esc brings back what was before.
+// filterBy sets the log filter to q, or clears it if q is nil. Esc restores the previous filter.
 func (m *Model) filterBy(q *query) tea.Cmd {
 	was := m.log.query
 	if was == nil && q == nil || was != nil && q != nil && was.text == q.text {
@@ -229,16 +229,16 @@ func (l *logPage) apply(m *Model, q *query) tea.Cmd {
 	}
 	l.query, l.off, l.filter.ids = q, nil, nil
 	if q == nil {
-		if l.settle(m); l.id == l.kept { // nobody moved: all is where it was
+		if l.settle(m); l.id == l.kept { // the cursor did not move, so restore the viewport too
 			l.top = l.cur - l.above
 			l.show(l.n, l.h)
 		}
 		return nil
 	}
-	return l.filter.start(m, jobFilter, q) // who follows goes on following
+	return l.filter.start(m, jobFilter, q) // follow mode stays on
 }
 
-// toggle turns the filter off, or on again. The cursor comes back to its line.
+// toggleFilter turns the filter off or back on, keeping the cursor on its record.
 func (l *logPage) toggle(m *Model) tea.Cmd {
 	q, off := l.off, l.query
 	cmd := l.apply(m, q)
@@ -246,7 +246,7 @@ func (l *logPage) toggle(m *Model) tea.Cmd {
 	return cmd
 }
 
-// selects begins a selection at the cursor, or ends it.
+// toggleSelection starts a selection at the cursor, or cancels it.
 func (l *logPage) selects(m *Model) tea.Cmd {
 	if l.anchor = !l.anchor; l.anchor {
 		l.start = l.under(m)
@@ -254,7 +254,7 @@ func (l *logPage) selects(m *Model) tea.Cmd {
 	return nil
 }
 
-// selection gives the rows from where the selection began to the cursor.
+// selection returns the first and last selected rows.
 func (l *logPage) selection(m *Model) (from, to int) {
 	from, to = l.rowOf(m, l.start), l.cur
 	if from > to {
@@ -263,7 +263,7 @@ func (l *logPage) selection(m *Model) (from, to int) {
 	return from, to
 }
 
-// within says whether a record is selected.
+// isSelected reports whether record id is within the selection.
 func (l *logPage) within(m *Model, id uint32) bool {
 	from, to := l.selection(m)
 	row := l.rowOf(m, id)

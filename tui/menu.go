@@ -6,7 +6,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 )
 
-// menu asks for one more letter.
+// menu is a one-line list of choices, each selected by a single key.
 type menu struct {
 	title string
 	items []menuItem
@@ -38,7 +38,7 @@ func (n *menu) line(m *Model) string {
 	return strings.Join(parts, "  ")
 }
 
-// copyMenu asks what to copy.
+// copyMenu opens the menu of things that can be copied.
 func (m *Model) copyMenu() tea.Cmd {
 	n := &menu{title: "copy"}
 	add := func(key, says string, do func(*Model) tea.Cmd) { n.items = append(n.items, menuItem{key, says, do}) }

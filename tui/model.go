@@ -10,13 +10,13 @@ import (
 	"zlog/internal/report/summary"
 )
 
-// The smallest screen that can be drawn. Below, keys are ignored and a message says why.
+// The minimum terminal size. Below it, keys are ignored and only a message is shown.
 const (
 	leastWidth  = 30
 	leastHeight = 8
 )
 
-// Model is the whole state of the screen.
+// Model holds the entire state of the TUI.
 type Model struct {
 	opt  Options
 	st   *styles
@@ -24,10 +24,10 @@ type Model struct {
 	w, h int
 
 	now     Update
-	result  *diagnosis.Result // now.Result or an empty one
-	head    *summary.Answer   // to all of it; nil until it is asked for
-	changes int               // results so far
-	news    string            // key of a finding that came while the log was followed and was not opened yet
+	result  *diagnosis.Result // never nil
+	head    *summary.Answer   // see overallSummary
+	changes int               // incremented for each result; 0 before the first
+	news    string            // findingKey of a new finding that has not been opened yet
 
 	view     viewID
 	pages    [viewCount]page
@@ -35,26 +35,26 @@ type Model struct {
 	log      *logPage
 	time     *timePage
 	strip    strip
-	beside   *beside   // two incidents beside each other, over any page
-	at       time.Time // the moment of the cursor, the same on all pages
+	beside   *beside   // overlays the page if not nil
+	at       time.Time // shared by all pages
 	selected selectedLine
 
-	trail       []step // what Esc takes back, the last first
+	trail       []step // undo stack for Esc
 	prompt      *prompt
 	menu        *menu
-	note        string // what the last key did, until the next
-	warn        bool   // note tells of a failure
-	unexplained bool   // the explanation of the line is off
+	note        string // shown in the footer until the next key
+	warn        bool
+	unexplained bool
 	mouseOn     bool
 	clip        clipboard
 	acts        []action
 
-	early   []tea.KeyMsg // typed before the size of the screen is known
+	early   []tea.KeyMsg // typed before the screen size was known
 	click   []clickable
-	bodyTop int // the row in which the page begins
+	bodyTop int // screen row at which the page starts
 	done    bool
 
-	// What is asked for once a moment or a line, and not once a drawing.
+	// Caches for values that every redraw needs.
 	stateKept []diagnosis.State
 	stateAt   time.Time
 	stateOf   int
@@ -64,7 +64,7 @@ type Model struct {
 	quietOf   int
 }
 
-// selectedLine is the log line that was last selected on any page. It applies only while Model.at equals at.
+// selectedLine is the log line that was last selected on any page. It applies only while Model.cursorTime equals at.
 type selectedLine struct {
 	source string
 	line   int
@@ -79,7 +79,7 @@ func (m *Model) selectLine(source string, line int, at time.Time) {
 	m.selected = selectedLine{source, line, m.at}
 }
 
-// New makes the model. It shows nothing until it is told its size.
+// New returns a Model. It draws nothing until it receives the window size.
 func New(opt Options) *Model {
 	if opt.Env == nil {
 		opt.Env = func(string) string { return "" }
@@ -159,7 +159,7 @@ func (m *Model) take(msg tea.Msg) tea.Cmd {
 	case noteMsg:
 		m.note, m.warn = msg.text, msg.bad
 	case tea.KeyMsg:
-		if m.w == 0 { // typed while the program started: nothing is lost
+		if m.w == 0 { // replay the key once the screen size is known
 			m.early = append(m.early, msg)
 			return nil
 		}
@@ -170,12 +170,12 @@ func (m *Model) take(msg tea.Msg) tea.Cmd {
 	return nil
 }
 
-// typed takes keys, one after the other also if they came at once.
+// handleKeys handles keys in order, splitting messages that contain several runes.
 func (m *Model) typed(keys []tea.KeyMsg) tea.Cmd {
 	var cmds []tea.Cmd
 	for _, k := range keys {
 		switch {
-		case k.Type == tea.KeyCtrlJ: // Enter, from before the terminal gave each key as it is
+		case k.Type == tea.KeyCtrlJ: // Enter, typed before the terminal was in raw mode
 			k = tea.KeyMsg{Type: tea.KeyEnter}
 		case k.Type == tea.KeyRunes && !k.Paste:
 			for _, r := range k.Runes {
@@ -188,7 +188,7 @@ func (m *Model) typed(keys []tea.KeyMsg) tea.Cmd {
 	return tea.Batch(cmds...)
 }
 
-// noteMsg is told in the footer until the next key.
+// noteMsg sets the note that the footer shows until the next key.
 type noteMsg struct {
 	text string
 	bad  bool
@@ -196,13 +196,13 @@ type noteMsg struct {
 
 func (m *Model) say(text string) { m.note, m.warn = text, false }
 
-// refuse says why a key does nothing here.
+// notifyError shows text as an error in the footer. It always returns nil, so that handlers can return its result.
 func (m *Model) refuse(text string) tea.Cmd {
 	m.note, m.warn = text, true
 	return nil
 }
 
-// learn takes an update. What is selected stays selected; that there is news, or no more to come, is told.
+// applyUpdate applies u, keeping the selection. It announces new findings and the end of the input.
 func (m *Model) learn(u Update) {
 	fresh := u.Result != nil && u.Result != m.now.Result
 	if m.now.Live && !u.Live && u.Err == nil {
@@ -216,11 +216,11 @@ func (m *Model) learn(u Update) {
 		m.set(u.Result)
 	}
 	if m.view == viewAnswer && m.answer.d != nil && keyOf(m.answer.d) == m.news {
-		m.news = "" // it is what the page tells of
+		m.news = "" // the finding is already on screen
 	}
 }
 
-// set shows another result.
+// setResult replaces the displayed result and invalidates the caches that depend on it.
 func (m *Model) set(r *diagnosis.Result) {
 	m.result, m.head = r, nil
 	m.changes++
@@ -228,7 +228,7 @@ func (m *Model) set(r *diagnosis.Result) {
 	m.answer.learn(m)
 }
 
-// newest gives the first root cause that was not known before, nil if there is none.
+// firstNewRootCause returns the first root cause in r that is not in the current result, or nil.
 func (m *Model) newest(r *diagnosis.Result) *diagnosis.Diagnosis {
 	if r == nil {
 		return nil
@@ -243,10 +243,10 @@ func (m *Model) newest(r *diagnosis.Result) *diagnosis.Diagnosis {
 	return nil
 }
 
-// dates says whether the logs are of several days.
+// spansDays reports whether the logs cover more than one day.
 func (m *Model) dates() bool { return m.changes > 0 && m.whole().Clock.Days }
 
-// stop ends what runs in the background.
+// stop cancels all background scans.
 func (m *Model) stop() {
 	m.log.search.stop()
 	m.log.filter.stop()
@@ -255,7 +255,7 @@ func (m *Model) stop() {
 	}
 }
 
-// press takes a key: to an open prompt or menu first, else to the action that it is bound to here.
+// handleKey sends k to the open prompt or menu, or else runs the enabled action that is bound to it.
 func (m *Model) press(k tea.KeyMsg) tea.Cmd {
 	if k.Type == tea.KeyCtrlC {
 		m.done = true
@@ -266,7 +266,7 @@ func (m *Model) press(k tea.KeyMsg) tea.Cmd {
 	}
 	m.note = ""
 	if m.log.find != nil {
-		m.log.find.pending = 0 // whoever goes on does not want to be taken to the hit later
+		m.log.find.pending = 0 // any key cancels a pending jump to a match
 	}
 	switch {
 	case k.Paste && m.prompt == nil:
@@ -308,7 +308,7 @@ func (m *Model) page() page {
 	return m.pages[m.view]
 }
 
-// node names the node that wrote an event.
+// node returns the name of the node that wrote the given source and stream.
 func (m *Model) node(source, stream string) string {
 	if m.now.NodeOf == nil {
 		return ""
@@ -324,7 +324,7 @@ func (m *Model) nodeWidth() int {
 	return min(n, 14)
 }
 
-// nodeStyle gives each node a colour of its own, in order; the name stands beside it always.
+// nodeStyle renders text in the color assigned to node.
 func (m *Model) nodeStyle(node, text string) string {
 	for i := range m.result.Nodes {
 		if m.result.Nodes[i].Name == node {

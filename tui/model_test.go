@@ -18,7 +18,7 @@ import (
 	"zlog/internal/event"
 )
 
-// memory is a Log of events held in memory, as they stand.
+// memoryLog is an in-memory Log. Record IDs equal row numbers.
 type memory struct{ events []event.Event }
 
 func (l *memory) Version() uint64            { return uint64(len(l.events)) }
@@ -85,8 +85,8 @@ var start = time.Date(2026, 11, 22, 19, 36, 0, 0, time.UTC)
 
 func at(s int) diagnosis.Time { return diagnosis.Time{Time: start.Add(time.Duration(s) * time.Second)} }
 
-// sample is a result with everything in it, and the log behind it: 60 lines, an error in every tenth, a warning in
-// every seventh.
+// sampleResult returns a fully populated result and its log: 60 lines, of which every tenth is an error and every
+// seventh a warning.
 func sample() (*diagnosis.Result, *memory) {
 	log := &memory{}
 	for i := range 60 {
@@ -127,11 +127,11 @@ func sample() (*diagnosis.Result, *memory) {
 	}, log
 }
 
-// screen drives a model without a terminal.
+// testScreen drives a Model without a terminal.
 type screen struct {
 	t *testing.T
 	m *Model
-	// quit tells that the model asked to leave; sent what it asked of the terminal by type.
+	// quit records whether the model asked to exit. sent holds the types of its other requests to the terminal.
 	quit bool
 	sent []string
 	dir  string
@@ -225,7 +225,7 @@ func (s *screen) files() []string {
 	return found
 }
 
-// file gives the content of the only file written.
+// onlyFileContent returns the content of the file that was written. It fails the test unless there is exactly one.
 func (s *screen) file() string {
 	f := s.files()
 	if len(f) != 1 {

@@ -4,16 +4,16 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 )
 
-// step is something that Esc takes back: the way to another page, a filter, a search, what was accepted.
+// historyEntry is something that Esc can undo: a page change, a filter, a search or an ignored finding.
 type step struct {
-	page viewID // to go back to; -1 for what is no page
+	page viewID // page to return to; -1 if undo is set
 	undo func(*Model) tea.Cmd
 }
 
-// mostSteps bounds how far back Esc goes.
+// maxHistory limits how many steps Esc can undo.
 const mostSteps = 50
 
-// did notes what Esc is to take back.
+// pushUndo records a function for Esc to call.
 func (m *Model) did(undo func(*Model) tea.Cmd) {
 	m.trail = append(m.trail, step{-1, undo})
 	if len(m.trail) > mostSteps {
@@ -21,7 +21,7 @@ func (m *Model) did(undo func(*Model) tea.Cmd) {
 	}
 }
 
-// show changes the page; Esc comes back.
+// showPage switches to page v and records the change for Esc.
 func (m *Model) show(v viewID) tea.Cmd {
 	m.beside = nil
 	if v == viewAnswer {
@@ -43,7 +43,7 @@ func (m *Model) show(v viewID) tea.Cmd {
 	return nil
 }
 
-// openNews chooses the finding that came new: from now on it is one among the others.
+// selectUnseenFinding selects the newly appeared finding, if there is one, and marks it as seen.
 func (m *Model) openNews() {
 	if m.fresh() != nil {
 		m.answer.chosen = incidentKey{m.news, ""}
@@ -53,15 +53,15 @@ func (m *Model) openNews() {
 	m.news = ""
 }
 
-// into goes one level deeper: answer, log, the line as written.
+// openSelected opens the row under the cursor on the current page.
 func (m *Model) into() tea.Cmd {
 	return m.page().into(m)
 }
 
-// open shows a line in the log, with what stands around it.
+// openLine switches to the Log page and moves the cursor to the given line.
 func (m *Model) open(source string, line int) tea.Cmd {
 	id, ok := m.locate(source, line)
-	for n := 1; !ok && line == 1 && n < 1000; n++ { // a source need not begin with a record
+	for n := 1; !ok && line == 1 && n < 1000; n++ { // a source may start with unparsed lines
 		id, ok = m.locate(source, n)
 	}
 	if !ok {
@@ -79,7 +79,7 @@ func (m *Model) open(source string, line int) tea.Cmd {
 	return nil
 }
 
-// locate finds a line in the log.
+// locate returns the ID of the record at the given line, and whether there is one.
 func (m *Model) locate(source string, line int) (uint32, bool) {
 	if source == "" || m.opt.Log.Len() == 0 {
 		return 0, false
@@ -87,7 +87,7 @@ func (m *Model) locate(source string, line int) (uint32, bool) {
 	return m.opt.Log.Find(source, line)
 }
 
-// escape takes back the last thing that was done.
+// escape closes the current overlay or selection, or else undoes the last history entry.
 func (m *Model) escape() tea.Cmd {
 	if m.beside != nil {
 		m.beside = nil
@@ -119,7 +119,7 @@ func (m *Model) escape() tea.Cmd {
 	return nil
 }
 
-// quit goes back, and leaves from the answer.
+// quit exits the TUI from the Answer page. Elsewhere it acts like Esc.
 func (m *Model) quit() tea.Cmd {
 	if m.view != viewAnswer || m.beside != nil {
 		return m.escape()
@@ -128,7 +128,7 @@ func (m *Model) quit() tea.Cmd {
 	return tea.Quit
 }
 
-// something says whether the shown page has a row at its cursor.
+// hasSelection reports whether the current page has a row under its cursor.
 func (m *Model) something() bool {
 	switch m.view {
 	case viewAnswer:
@@ -141,7 +141,7 @@ func (m *Model) something() bool {
 	return m.page().row() < len(m.result.Sources)
 }
 
-// mouse answers the wheel and clicks, once F2 took the mouse.
+// handleMouse handles wheel and click events, which arrive only while mouse capture is on.
 func (m *Model) mouse(e tea.MouseMsg) tea.Cmd {
 	if m.tooSmall() {
 		return nil
@@ -170,7 +170,7 @@ func (m *Model) mouse(e tea.MouseMsg) tea.Cmd {
 	return nil
 }
 
-// takeMouse gives clicks and the wheel to zlog, or back to the terminal, which then selects text by dragging.
+// toggleMouse turns mouse capture on or off. While it is off, the terminal selects text on drag.
 func (m *Model) takeMouse() tea.Cmd {
 	if m.mouseOn = !m.mouseOn; m.mouseOn {
 		m.say("mouse capture on: click and scroll; press F2 to select text again")

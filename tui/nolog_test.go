@@ -7,7 +7,7 @@ import (
 	"zlog/internal/event"
 )
 
-// noLog is the Log of a result without lines.
+// noLog is an empty Log.
 type noLog struct{}
 
 func (noLog) Version() uint64                            { return 0 }

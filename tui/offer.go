@@ -2,16 +2,16 @@ package tui
 
 import "zlog/internal/diagnosis"
 
-// offer is a command that can be copied.
+// shellCommand is a command from a finding that the user can copy.
 type offer struct {
 	text   string
-	paste  string // what is copied: text, and above it where, for which releases and how dangerous
+	paste  string // text, preceded by comments about the host, versions and risk
 	danger string
-	safe   bool // a confirm step: it only reads
+	safe   bool // a confirmation command, which changes nothing
 }
 
-// choose gives the command that is copied if none was selected: the first whose step is not dangerous, else the first
-// that only reads.
+// defaultCommandIndex returns the command to copy if none is selected: the first remediation without a warning, or else
+// the first read-only command.
 func choose(all []offer) int {
 	for i, o := range all {
 		if o.danger == "" && !o.safe {
@@ -26,7 +26,7 @@ func choose(all []offer) int {
 	return 0
 }
 
-// offers lists a finding's commands, those to do before those to make sure.
+// shellCommands returns the remediation commands of d, followed by its confirmation commands.
 func offers(d *diagnosis.Diagnosis) []offer {
 	var out []offer
 	if d == nil {

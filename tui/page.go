@@ -2,10 +2,9 @@ package tui
 
 import tea "github.com/charmbracelet/bubbletea"
 
-// viewID numbers the pages as the keys 1 to 4 do.
+// viewID identifies a page, in the order of the keys 1 to 4.
 type viewID int
 
-// The pages.
 const (
 	viewAnswer viewID = iota
 	viewLog
@@ -16,20 +15,20 @@ const (
 
 var viewNames = [viewCount]string{"Answer", "Log", "Time", "Files"}
 
-// page is what stands below the strip.
+// page is the main area of the screen, below the time strip.
 type page interface {
-	draw(m *Model, w, h int) []string // at most h lines of at most w cells
-	enter(m *Model)                   // the page is shown
+	draw(m *Model, w, h int) []string // returns at most h lines of at most w cells
+	enter(m *Model)                   // called when the page becomes visible
 	move(m *Model, rows int)
-	edge(m *Model, end bool) // to the first or last row
-	height() int             // rows that a page key moves by
+	edge(m *Model, end bool) // moves to the first or last row
+	height() int             // rows that PgUp and PgDn move by
 	row() int
-	into(m *Model) tea.Cmd   // one level deeper
-	texts(m *Model) []string // of the rows, for / and n; nil if the page searches by itself
+	into(m *Model) tea.Cmd   // handles Enter
+	texts(m *Model) []string // the rows as text, for saving; nil for the Log page
 	status(m *Model) string
 }
 
-// rows is what the pages that are lists have in common.
+// listPage implements the navigation methods of page for a plain list.
 type rows struct{ list }
 
 func (r *rows) enter(*Model)         {}
@@ -44,10 +43,11 @@ func (r *rows) edge(_ *Model, end bool) {
 func (r *rows) height() int { return r.h }
 func (r *rows) row() int    { return r.cur }
 
-// inSight cuts lines, of which some are no rows (rowAt has -1), to h with the cursor's among them, and has the rows answer clicks.
+// clipToViewport cuts out to h lines that include the line at index cursor, and makes the rows clickable. rowAt holds
+// the list row of each line, or -1 for a separator.
 func (m *Model) inSight(out []string, rowAt []int, cursor, y, w, h int) []string {
 	if over := len(out) - h; over > 0 {
-		from := min(over, max(0, cursor-h+3)) // what follows the cursor may be a silence
+		from := min(over, max(0, cursor-h+3)) // leave room for separators below the cursor
 		out, rowAt = out[from:from+h], rowAt[from:from+h]
 	}
 	for i, row := range rowAt {
@@ -58,7 +58,7 @@ func (m *Model) inSight(out []string, rowAt []int, cursor, y, w, h int) []string
 	return out
 }
 
-// clickRow makes a list row answer a click.
+// addRowClickTarget makes a click on screen row y select the list row, or open it if it is already selected.
 func (m *Model) clickRow(row, y, w int) {
 	m.click = append(m.click, clickable{y, 0, w, func(m *Model) tea.Cmd {
 		if d := row - m.page().row(); d != 0 {

@@ -13,20 +13,20 @@ import (
 	"zlog/internal/event"
 )
 
-// plain is the screen line by line, for screen readers and terminals that cannot draw: a command is read, lines are
-// written, nothing is drawn over.
+// plainSession is the line-oriented interface for screen readers and dumb terminals. It reads commands and appends
+// output, without ever redrawing.
 type plain struct {
 	m     *Model
-	at    int // the finding that is read, from 0
+	at    int // current finding, from 0
 	out   *bufio.Writer
 	verbs []verb
 	quit  bool
-	last  string // what Enter alone does again
+	last  string // repeated by an empty line
 }
 
-// verb is a command; the help is made from the table.
+// plainCommand is a command of plain mode. The help text is generated from plainCommands.
 type verb struct {
-	names []string // the first is shown
+	names []string // the canonical name, then aliases
 	args  string
 	help  string
 	do    func(p *plain, arg string)
@@ -60,7 +60,7 @@ func verbs() []verb {
 	}
 }
 
-// Plain is Run without a screen: commands are lines from in, answers are lines to out.
+// Plain runs the line-oriented alternative to Run. It reads commands from in and writes responses to out.
 func Plain(ctx context.Context, opt Options, in io.Reader, out io.Writer) error {
 	opt.Color = false
 	m := New(opt)
@@ -97,7 +97,7 @@ func Plain(ctx context.Context, opt Options, in io.Reader, out io.Writer) error 
 			if !ok {
 				return p.out.Flush()
 			}
-			select { // a command is about the newest answer
+			select { // apply a pending update first, so that the command sees the newest result
 			case u, ok := <-updates:
 				if ok {
 					p.learn(u)
@@ -110,14 +110,14 @@ func Plain(ctx context.Context, opt Options, in io.Reader, out io.Writer) error 
 	return p.out.Flush()
 }
 
-// say writes a sentence, broken at spaces where the terminal's line ends.
+// printWrapped prints a formatted message, wrapped to the terminal width.
 func (p *plain) say(format string, args ...any) {
 	for _, l := range wrap(p.m.fold(fmt.Sprintf(format, args...)), p.m.w) {
 		fmt.Fprintln(p.out, l)
 	}
 }
 
-// whole writes what is to be copied or read as it stands, unbroken.
+// printUnwrapped prints a formatted message on one line, so that it can be copied intact.
 func (p *plain) whole(format string, args ...any) {
 	fmt.Fprintln(p.out, p.m.fold(fmt.Sprintf(format, args...)))
 }
@@ -129,7 +129,7 @@ func (p *plain) note() {
 	}
 }
 
-// run carries a command out to its end and says what came of it.
+// run executes cmd and its follow-up commands synchronously, then prints the resulting note.
 func (p *plain) run(cmd tea.Cmd) {
 	for cmd != nil {
 		msg := cmd()
@@ -147,7 +147,7 @@ func (p *plain) run(cmd tea.Cmd) {
 	p.note()
 }
 
-// learn says what changed, not what stayed.
+// applyUpdate applies u and prints only what changed.
 func (p *plain) learn(u Update) {
 	before := map[string]bool{}
 	for _, d := range p.m.result.Diagnoses {

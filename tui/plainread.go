@@ -29,7 +29,7 @@ func (p *plain) findings() {
 	}
 }
 
-// finding reads the n-th diagnosis; the cursor of the findings is the number of it.
+// printFinding prints finding n, counting from 1, and makes it the current finding.
 func (p *plain) finding(n int) {
 	all := p.m.result.Diagnoses
 	if n < 1 || n > len(all) {
@@ -77,7 +77,7 @@ func (p *plain) copyable(label, text string) {
 	}
 }
 
-// diagnosis is the finding that is read, nil if there is none.
+// currentFinding returns the finding that commands apply to, or nil if there are no findings.
 func (p *plain) diagnosis() *diagnosis.Diagnosis {
 	if all := p.m.result.Diagnoses; p.at < len(all) {
 		return &all[p.at]
@@ -85,7 +85,7 @@ func (p *plain) diagnosis() *diagnosis.Diagnosis {
 	return nil
 }
 
-// copy copies the n-th command of the finding, or the one that zlog would choose.
+// copy copies command n of the current finding, or its default command if n is empty.
 func (p *plain) copy(n string) {
 	all := offers(p.diagnosis())
 	if len(all) == 0 {
@@ -127,7 +127,7 @@ func (p *plain) open(n int) {
 
 const plainPage = 20
 
-// lines reads twenty records from the cursor on and puts the cursor behind them.
+// printLogPage prints plainPageSize records starting at the cursor and moves the cursor past them.
 func (p *plain) lines() {
 	l, n := p.m.log, p.m.log.count(p.m)
 	l.n = n
@@ -158,7 +158,7 @@ func (p *plain) jump(least event.Level) {
 	p.here()
 }
 
-// here reads the line under the cursor, and what it means.
+// printCurrentLine prints the record under the cursor and its meaning.
 func (p *plain) here() {
 	l := p.m.log
 	if !l.has {

@@ -11,45 +11,44 @@ import (
 	"github.com/sahilm/fuzzy"
 )
 
-// promptKind is what a prompt asks for.
+// promptKind identifies what a prompt asks for.
 type promptKind int
 
-// The prompts.
 const (
 	promptSearch  promptKind = iota
-	promptFilter             // in the language of searches
-	promptPalette            // a command by a few letters
-	promptHelp               // the same on the whole page, with how to write a filter
-	promptAccept             // why a finding is accepted
-	promptBeside             // what to compare with
-	promptOpen               // more logs
+	promptFilter             // same syntax as a search
+	promptPalette            // fuzzy search for an action
+	promptHelp               // full-page palette with syntax notes
+	promptAccept             // the reason for ignoring a finding
+	promptBeside             // an incident or path to compare with
+	promptOpen               // the path of more logs
 )
 
-// prompt is the line at the bottom while something is typed.
+// prompt is the input line at the bottom of the screen, with its suggestions.
 type prompt struct {
 	kind  promptKind
 	in    textinput.Model
-	items []command // to choose from, best first
+	items []command // current choices, best first
 	all   []command
-	cur   int    // the chosen one, -1 for what is typed
-	bad   string // why what is typed cannot be used as it stands
+	cur   int    // index into items; -1 selects the typed text
+	bad   string // parse error or warning about the typed text
 	live  counting
-	about string // of promptAccept: the pattern
+	about string // for promptIgnore
 }
 
-// command is one entry of a list to choose from.
+// promptItem is one choice in the list above a prompt.
 type command struct {
 	name, key, desc string
 	here            bool
 	do              func(*Model) tea.Cmd
 }
 
-// ask opens a prompt. A filter or search that is on can be changed.
+// openPrompt opens a prompt of the given kind. The filter prompt starts with the current filter.
 func (m *Model) ask(kind promptKind) tea.Cmd {
 	in := textinput.New()
 	in.Prompt = ""
 	in.TextStyle, in.Cursor.Style = m.st.plain, m.st.cursor
-	in.Cursor.SetMode(2) // no blinking: the screen is drawn only when something changes
+	in.Cursor.SetMode(2) // no blinking, so that the screen is redrawn only on changes
 	p := &prompt{kind: kind, in: in, cur: -1}
 	m.prompt = p
 	switch kind {
@@ -67,7 +66,7 @@ func (m *Model) ask(kind promptKind) tea.Cmd {
 	return p.typed(m)
 }
 
-// filterText is what the filter begins with: the one that is on, or the selected time.
+// filterText returns the initial text of the filter prompt: the current filter, plus the selected time range.
 func (m *Model) filterText() string {
 	l := m.log
 	text := ""
@@ -84,10 +83,10 @@ func (m *Model) filterText() string {
 	return text
 }
 
-// steps are the keys that move through what can be chosen.
+// promptMoveKeys maps keys to the number of items by which they move a prompt's cursor.
 var steps = map[string]int{"down": 1, "tab": 1, "ctrl+n": 1, "up": -1, "shift+tab": -1, "ctrl+p": -1, "pgdown": 10, "pgup": -10}
 
-// press takes a key while the prompt is open.
+// handleKey handles a key while the prompt is open.
 func (p *prompt) press(m *Model, k tea.KeyMsg) tea.Cmd {
 	key, was := k.String(), p.in.Value()
 	if was == "" && (key == "backspace" || p.kind == promptHelp && (key == "?" || key == "q")) {
@@ -112,7 +111,7 @@ func (p *prompt) press(m *Model, k tea.KeyMsg) tea.Cmd {
 
 func (p *prompt) step(d int) { p.cur = max(p.least(), min(p.cur+d, len(p.items)-1)) }
 
-// least is where the cursor of the list begins: what is typed counts, too, unless one must be chosen.
+// minCursor returns the lowest cursor position: 0 if an item must be chosen, or -1 if the typed text is valid too.
 func (p *prompt) least() int {
 	if p.kind == promptPalette || p.kind == promptHelp {
 		return 0
@@ -120,7 +119,7 @@ func (p *prompt) least() int {
 	return -1
 }
 
-// typed looks at what stands in the prompt.
+// handleInput updates the suggestions after the typed text has changed.
 func (p *prompt) typed(m *Model) tea.Cmd {
 	switch p.kind {
 	case promptPalette, promptHelp, promptBeside:
@@ -183,14 +182,14 @@ func (p *prompt) stop() {
 	}
 }
 
-// line draws the prompt in the footer.
+// line renders the prompt's label and input field.
 func (p *prompt) line(m *Model) string {
 	label := [...]string{"search /", "filter ", ":", "search help: ", "reason: ", "compare with: ", "add logs: "}[p.kind]
 	p.in.Width = max(4, m.w-width(label)-2)
 	return m.st.accent.Render(label) + p.in.View()
 }
 
-// suggest draws what stands above the prompt.
+// drawPanel renders the suggestions or hints above the prompt.
 func (p *prompt) suggest(m *Model, w, h int) []string {
 	switch p.kind {
 	case promptFilter, promptSearch:
@@ -224,7 +223,7 @@ func (p *prompt) suggest(m *Model, w, h int) []string {
 	return out
 }
 
-// complete lists what fits what is typed, best first.
+// filterItems sets items to the fuzzy matches for the typed text, best first.
 func (p *prompt) complete() {
 	text := strings.TrimSpace(p.in.Value())
 	p.items = p.all
@@ -240,7 +239,7 @@ func (p *prompt) complete() {
 	for _, hit := range fuzzy.Find(text, names) {
 		p.items = append(p.items, p.all[hit.Index])
 	}
-	rank := func(c command) int { // what is called so goes before what has the letters, and what acts here before the rest
+	rank := func(c command) int { // prefix matches first, then enabled items
 		n := 0
 		if !strings.HasPrefix(c.name, text) {
 			n = 2
@@ -252,12 +251,12 @@ func (p *prompt) complete() {
 	}
 	slices.SortStableFunc(p.items, func(a, b command) int { return rank(a) - rank(b) })
 	if p.cur = min(0, len(p.items)-1); p.kind == promptBeside && strings.ContainsAny(text, "/.") {
-		p.cur = -1 // a path
+		p.cur = -1 // the text looks like a path
 	}
 }
 
-// commands gives every action by name, those that act here first, and what has no key of its own; with notes on what is typed and
-// shown.
+// paletteItems returns an item for each action and report format, enabled ones first. If notes is true, it appends
+// notes on the query syntax and the symbols.
 func (m *Model) commands(notes bool) []command {
 	var here, not []command
 	for i := range m.acts {
@@ -298,13 +297,13 @@ func (m *Model) commands(notes bool) []command {
 	return here
 }
 
-// counting is the count of what a query finds while it is typed.
+// matchCounts holds the live match counts of the query being typed. A count is -1 until it is known.
 type counting struct {
 	q      *query
 	seq    int
 	cancel context.CancelFunc
-	all    int   // lines that all terms keep, -1: not counted yet
-	each   []int // and each alone
-	offers []int // and each of the offers
+	all    int   // lines that match the whole query
+	each   []int // lines that match each term alone
+	offers []int // lines that match each suggestion
 	phrase int   // lines that contain the query as a phrase
 }

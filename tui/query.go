@@ -11,40 +11,40 @@ import (
 	"zlog/internal/event"
 )
 
-// query is what is typed into a filter or a search, and what it means. All terms must hold.
+// query is a parsed filter or search. A record matches if it satisfies every term.
 //
-//	word  this|that  !not  "exact text"  key=value  /expression/  ~ltrs
-//	ctrl2  error  20:00:50-20:00:58           a node, a level, a time mean themselves; in quotes they are text
+//	word  this|that  !not  "exact text"  key=value  /regex/  ~fuzzy
+//	ctrl2  error  20:00:50-20:00:58    (a node, a level, a time range; quote them to match text)
 //	level>=warn  node=ctrl2,ctrl3  rule:raft-*  source:ctrl1*  since:10m  until:19:40
 type query struct {
 	text   string
 	terms  []term
-	doubts []string       // what may be meant otherwise than it is taken
-	paint  *regexp.Regexp // finds in a line what the terms looked for; nil if they look at no text
-	day    time.Time      // that times of day are of
+	doubts []string       // about possible typos
+	paint  *regexp.Regexp // finds the text to highlight; nil if no term matches text
+	day    time.Time      // the date that times of day refer to
 }
 
-// term is one condition: on what is known of a record without reading it (head), or on a line as written.
+// term is one condition of a query. It tests a record's metadata, its raw line or the rules that match it.
 type term struct {
 	text  string // as typed
-	says  string // what it is taken for
+	says  string // how the term was interpreted, for the preview
 	not   bool
 	head  func(h *heads) bool
 	match func(line, low []byte) bool
-	need  []byte // stands in lower case in every line that is found; nil: nothing must
+	need  []byte // lower-case text that every match contains, or nil
 	rule  string
-	shows string // expression that finds it in a line
+	shows string // regular expression for the text to highlight
 }
 
-// heads is what a condition on a record is given.
+// recordMeta is the input to a term that tests a record's metadata.
 type heads struct {
 	e    *event.Event
 	node func() string
-	end  time.Time // of the log
+	end  time.Time // time of the last record in the log
 	day  time.Time
 }
 
-// names is what the words of a query may mean.
+// knownNames holds the node and source names that a query can refer to.
 type names struct{ nodes, sources []string }
 
 func (m *Model) names() names {
@@ -58,18 +58,18 @@ func (m *Model) names() names {
 	return n
 }
 
-// parse reads a query with the names of what was read. An empty one is nil.
+// parseQuery parses s using the names in the current result. It returns nil for an empty query.
 func (m *Model) parse(s string) (*query, error) { return parseQuery(s, m.names()) }
 
 func parseQuery(s string, known names) (*query, error) {
-	s = strings.TrimSpace(strings.ToValidUTF8(s, "\ufffd")) // plain mode reads bytes
+	s = strings.TrimSpace(strings.ToValidUTF8(s, "\ufffd")) // plain mode may read invalid UTF-8
 	q := &query{text: s}
 	if s == "" {
 		return nil, nil
 	}
 	if pasted(s) {
 		q.terms = []term{exactly(s)}
-		q.terms[0].shows = "" // all of it
+		q.terms[0].shows = "" // do not highlight the whole line
 	} else {
 		parts, err := tokens(s)
 		if err != nil {
@@ -94,15 +94,15 @@ func parseQuery(s string, known names) (*query, error) {
 		}
 	}
 	if len(shows) > 0 {
-		q.paint, _ = regexp.Compile("(?i)" + strings.Join(shows, "|")) // each is quoted or was compiled before
+		q.paint, _ = regexp.Compile("(?i)" + strings.Join(shows, "|")) // each part is known to be valid
 	}
 	return q, nil
 }
 
-// pastedLine is how lines of a log begin.
+// logLinePrefix matches the start of a log line in the common formats.
 var pastedLine = regexp.MustCompile(`^(\{"|time="|\[ *\d+\.\d+\] |\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d\S* \S)`)
 
-// pasted says whether a whole line of a log was pasted: it is looked for as it stands.
+// isPastedLine reports whether s looks like a whole log line, which is searched for literally.
 func pasted(s string) bool { return pastedLine.MatchString(s) || len(s) > 160 }
 
 type token struct {
@@ -112,7 +112,7 @@ type token struct {
 	not   bool
 }
 
-// tokens splits at spaces that are not in quotes or within /an expression/.
+// tokenize splits s at spaces that are not inside quotes or a /regex/.
 func tokens(s string) ([]token, error) {
 	var out []token
 	for s = strings.TrimLeft(s, " "); s != ""; s = strings.TrimLeft(s, " ") {
@@ -180,13 +180,14 @@ func (q *query) term(t token, known names) (term, error) {
 	return made, err
 }
 
-// exactly looks for a text as it stands, in any case.
+// exactTerm returns a term that matches s literally, ignoring case.
 func exactly(s string) term {
 	text := []byte(strings.ToLower(s))
 	return term{text: `"` + s + `"`, says: "exact text", need: text, match: func(_, low []byte) bool { return bytes.Contains(low, text) }, shows: regexp.QuoteMeta(s)}
 }
 
-// words reads this|that, /expression/ and ~ltrs. A word with the signs of an expression is found as one, too.
+// parseTextTerm parses word, this|that, /regex/ and ~fuzzy. A word that contains regular expression metacharacters
+// matches both literally and as a regular expression.
 func words(s string) (term, error) {
 	if len(s) > 2 && s[0] == '/' && s[len(s)-1] == '/' {
 		re, err := regexp.Compile("(?i)" + s[1:len(s)-1])
@@ -234,7 +235,7 @@ func words(s string) (term, error) {
 	return t, nil
 }
 
-// itself takes the names of nodes, levels and times for what they are.
+// parseImplicitTerm parses s as node names, a level or a time range, and reports whether it is one of those.
 func itself(s string, known names) (term, bool) {
 	parts := strings.Split(s, "|")
 	if !slices.ContainsFunc(parts, func(p string) bool { return !slices.Contains(known.nodes, p) }) {
@@ -269,7 +270,7 @@ func itself(s string, known names) (term, bool) {
 	}}, true
 }
 
-// dayTime reads 20:00, 20:00:50 and 20:00:50.123.
+// parseTimeOfDay parses 20:00, 20:00:50 or 20:00:50.123 as a duration since midnight.
 func dayTime(s string) (time.Duration, bool) {
 	for _, layout := range []string{"15:04:05", "15:04"} {
 		if t, err := time.Parse(layout, s); err == nil {
@@ -279,7 +280,7 @@ func dayTime(s string) (time.Duration, bool) {
 	return 0, false
 }
 
-// lasts is how long a time lasts that is written so: 20:00 is a minute, 20:00:50 a second.
+// timePrecision returns the precision of the time of day s: a minute for 20:00, a second for 20:00:50.
 func lasts(s string) time.Duration {
 	switch {
 	case strings.Contains(s, "."):
@@ -290,7 +291,7 @@ func lasts(s string) time.Duration {
 	return time.Minute
 }
 
-// keep gives the test of what is known of a record without reading it, nil if there is none to make.
+// metaFilter returns a predicate for the terms that test record metadata, or nil if there are none.
 func (q *query) keep(m *Model) func(*event.Event) bool {
 	var tests []term
 	for _, t := range q.terms {
@@ -305,13 +306,13 @@ func (q *query) keep(m *Model) func(*event.Event) bool {
 	if n := m.opt.Log.Len(); n > 0 {
 		end = m.opt.Log.Moment(m.opt.Log.At(n - 1))
 	}
-	if q.day.IsZero() { // times of day are of the day of the cursor, or of the last
+	if q.day.IsZero() { // use the cursor's date, or else the last date in the log
 		if q.day = end.Truncate(24 * time.Hour); !m.at.IsZero() {
 			q.day = m.at.Truncate(24 * time.Hour)
 		}
 	}
 	nodeOf, day := m.now.NodeOf, q.day
-	h := &heads{end: end, day: day} // one scan uses it, one record after the other
+	h := &heads{end: end, day: day} // reused, so the predicate is not safe for concurrent use
 	h.node = func() string {
 		if nodeOf == nil {
 			return ""
@@ -329,8 +330,8 @@ func (q *query) keep(m *Model) func(*event.Event) bool {
 	}
 }
 
-// need gives a text that every line that is found holds, in lower case; nil if there is none. Scans look for it first,
-// which is several times as fast as looking at each line.
+// requiredText returns lower-case text that every matching line contains, or nil. Scans search for it first, which is
+// several times faster than testing each line.
 func (q *query) need() []byte {
 	var best []byte
 	for _, t := range q.terms {
@@ -341,7 +342,7 @@ func (q *query) need() []byte {
 	return best
 }
 
-// match gives the test of a raw line, nil if there is none to make.
+// lineFilter returns a predicate for the terms that test the raw line, or nil if there are none.
 func (q *query) match() func([]byte) bool {
 	var tests []term
 	for _, t := range q.terms {
@@ -364,7 +365,7 @@ func (q *query) match() func([]byte) bool {
 	}
 }
 
-// rules gives the patterns of rules that are asked for.
+// rules returns the patterns of the query's rule: terms.
 func (q *query) rules() []string {
 	var out []string
 	for _, t := range q.terms {

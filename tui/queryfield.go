@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// field is a term that asks for a field of the line as written, in whatever format: peerId=ctrl3.
+// fieldMatcher matches a field such as peerId=ctrl3 in a raw line of any log format.
 type field struct {
 	key, value string
 	not        bool
@@ -16,10 +16,10 @@ type field struct {
 
 var fieldTerm = regexp.MustCompile(`^([A-Za-z_][\w.-]*)(!?=)(.+)$`)
 
-// parseField reads key=value and key!=value. The value may be in quotes, and * in it stands for anything.
+// parseField parses key=value and key!=value. The value may be quoted and may contain * wildcards.
 //
-// The line is not parsed for it: key and value stand beside each other in all formats, with no more between them than
-// signs. So a line is tested without being read twice, and what the log shows can be typed.
+// Every log format separates a key from its value by punctuation only, so a regular expression can match the field
+// without parsing the line.
 func parseField(t token) (field, bool) {
 	m := fieldTerm.FindStringSubmatch(t.text)
 	if m == nil {
@@ -30,15 +30,16 @@ func parseField(t token) (field, bool) {
 		f.value = "*"
 	}
 	key := regexp.QuoteMeta(f.key)
-	if i := strings.LastIndexByte(f.key, '.'); i >= 0 { // a field within a field is written by its own name
+	if i := strings.LastIndexByte(f.key, '.'); i >= 0 { // a nested field is logged under its last name
 		key = "(?:" + key + "|" + regexp.QuoteMeta(f.key[i+1:]) + ")"
 	}
 	value := strings.ReplaceAll(regexp.QuoteMeta(f.value), `\*`, `[^"\]]*`)
-	f.re = regexp.MustCompile(`(?i)(?:^|[^\w.-])` + key + `\\?"?\s*[:=]\s*[\\\["{]*` + value + `(?:$|[^\w.:-])`) // quoted: always valid
+	// all input is quoted
+	f.re = regexp.MustCompile(`(?i)(?:^|[^\w.-])` + key + `\\?"?\s*[:=]\s*[\\\["{]*` + value + `(?:$|[^\w.:-])`)
 	return f, true
 }
 
-// need gives a text in lower case that every line that is found holds, nil if there is none.
+// requiredText returns lower-case text that every matching line contains, or nil.
 func (f *field) need() []byte {
 	if f.not || !plainASCII(f.value) {
 		return nil
@@ -55,11 +56,11 @@ func (f *field) need() []byte {
 	return []byte(strings.ToLower(best))
 }
 
-// keys are those that a filter knows, and what they want.
+// filterKeys lists the built-in filter keys, each with an example.
 var keys = []struct{ name, want string }{{"level", "level>=warn"}, {"node", "node=ctrl2"}, {"rule", "rule:raft-*"}, {"source", "source:ctrl1*"},
 	{"since", "since:10m"}, {"until", "until:19:40"}}
 
-// suspect notes that a key which is not known looks like one that is.
+// checkKeyTypo adds a warning if key looks like a misspelling of a built-in filter key.
 func (q *query) suspect(key, sign, taken string) {
 	for _, k := range keys {
 		if near(strings.ToLower(key), k.name) {
@@ -69,7 +70,7 @@ func (q *query) suspect(key, sign, taken string) {
 	}
 }
 
-// near says whether a is b with a letter wrong, missing, too many or in the wrong place, or b without some letters.
+// isLikelyTypo reports whether a equals b, is one edit or transposition away from b, or is an abbreviation of b.
 func near(a, b string) bool {
 	if a == b || len(a) < 3 {
 		return a == b
@@ -98,7 +99,8 @@ func near(a, b string) bool {
 	return at == len(a) && a[0] == b[0]
 }
 
-// doubt says what of a filter may be a mistake, "" if nothing: a key that is nearly one, a node or source that is not there.
+// warningText describes likely mistakes in q: misspelled keys and unknown nodes or sources. It returns "" if there are
+// none.
 func (q *query) doubt(m *Model) string {
 	out := slices.Clone(q.doubts)
 	known := m.names()

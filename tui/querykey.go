@@ -10,7 +10,8 @@ import (
 	"zlog/internal/event"
 )
 
-// keyed reads the terms that have a name: level, node, rule, source, since, until.
+// parseKeyedTerm parses a term that starts with level, node, rule, source, since or until. ok is false for any other
+// term.
 func keyed(s string) (t term, ok bool, err error) {
 	switch {
 	case hasKey(s, "level"):
@@ -53,7 +54,7 @@ func hasKey(s, key string) bool {
 	return ok && rest != "" && strings.ContainsRune(":=<>!", rune(rest[0]))
 }
 
-// operator splits ">=warn" into operator and value.
+// splitOperator splits ">=warn" into its operator and value.
 func operator(s string) (op, value string) {
 	n := 0
 	for n < len(s) && n < 2 && strings.IndexByte(":=<>!", s[n]) >= 0 {
@@ -84,7 +85,7 @@ func levelTerm(s string) (term, error) {
 	return term{says: "log level", head: func(h *heads) bool { return holds(h.e.Level) }}, nil
 }
 
-// parseBound reads a moment, a time of day, or a span before the end of the log.
+// parseTimeBound parses a timestamp, a time of day, or a duration before the end of the log.
 func parseBound(s string) (func(h *heads) time.Time, error) {
 	if d, err := time.ParseDuration(s); err == nil {
 		return func(h *heads) time.Time { return h.end.Add(-d) }, nil
@@ -104,7 +105,7 @@ func anyWild(patterns []string, name string) bool {
 	return slices.ContainsFunc(patterns, func(p string) bool { return wild(p, name) })
 }
 
-// wild reports whether a name matches a pattern with *.
+// matchGlob reports whether name equals pattern or matches it as a path.Match pattern.
 func wild(pattern, name string) bool {
 	ok, err := path.Match(pattern, name)
 	return err == nil && ok || pattern == name

@@ -14,7 +14,7 @@ import (
 
 func itoa(n int) string { return strconv.Itoa(n) }
 
-// errorFields are the names of the fields that say why something failed.
+// errorFields lists the fields that hold the reason for a failure.
 var errorFields = []string{"error", "err", "reason", "cause"}
 
 // message formats a record on one line: the message, its error, then the other fields.
@@ -82,7 +82,7 @@ func clip(s string, n int) string {
 	return s[:n] + "…"
 }
 
-// recordLines shows a whole record: what it says, its data, all that is known of it, where it comes from.
+// recordLines renders the detail view of e: its message, fields, explanation, origin and raw text.
 func (m *Model) recordLines(e *event.Event, w int) []string {
 	s := &sheet{m: m, w: w, ind: 11}
 	for _, f := range e.Fields {

@@ -8,8 +8,8 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 )
 
-// save writes what the view shows, filtered as it is, into a new file and tells its path. The log is saved as it was
-// written, line by line; other views as text.
+// save writes the current view to a new file and reports its path. The Log page saves the raw lines that pass the
+// filter, the Answer page saves Markdown, and other pages save their text.
 func (m *Model) save() tea.Cmd {
 	dir := m.opt.Dir
 	if !in(viewLog)(m) {
@@ -29,7 +29,7 @@ func (m *Model) save() tea.Cmd {
 	if n == 0 {
 		return m.refuse("nothing to save here")
 	}
-	var ids []uint32 // of a filtered view; nil for all
+	var ids []uint32 // nil if there is no filter
 	if m.log.query != nil {
 		ids = m.log.filter.ids
 	}

@@ -11,15 +11,15 @@ import (
 	"zlog/internal/textutil"
 )
 
-// search is what is searched for, in the language of filters.
+// search is the state of an active search. Searches use the filter syntax.
 type search struct {
 	*query
-	pending int    // the direction to go in when there is an answer
-	past    bool   // the cursor's line does not count: others are looked for
+	pending int    // direction in which to jump once matches arrive; 0 for none
+	past    bool   // the first jump skips a match on the cursor's line
 	terms   *query // if query is a phrase: the same words as separate terms, for when the phrase does not occur
 }
 
-// mark marks what was found in text that has no styles yet.
+// highlightMatches highlights the matches in text, which must not be styled yet.
 func (n *search) mark(m *Model, text string) string {
 	if n.query.paint == nil {
 		return text
@@ -32,8 +32,8 @@ func (n *search) mark(m *Model, text string) string {
 	})
 }
 
-// show marks what was found. If none of it is in sight, because the line is long or because it stands in what the row
-// leaves out (such as the function that logged), a piece of the line as written stands at the end, with the hit in it.
+// highlightRow highlights the matches in text. If the match is not visible, because the row truncates or omits that
+// part of the raw line, it appends an excerpt of raw that contains the match.
 func (n *search) show(m *Model, text, raw string, room int) string {
 	if n.query.paint == nil || n.query.paint.MatchString(text) {
 		return n.mark(m, text)
@@ -55,7 +55,7 @@ func (n *search) show(m *Model, text, raw string, room int) string {
 	return n.mark(m, cut(text, room-width(piece))+piece)
 }
 
-// onCursor marks what was found in the cursor's row, which is drawn in the cursor's style.
+// highlightCursorRow renders text in the cursor style, with the matches highlighted.
 func (n *search) onCursor(m *Model, text string) string {
 	if n.query.paint == nil {
 		return m.st.cursor.Render(text)
@@ -71,7 +71,7 @@ func (n *search) onCursor(m *Model, text string) string {
 	return b.String() + m.st.cursor.Render(text[at:])
 }
 
-// hits gives the records that were found, of those that the filter keeps.
+// hits returns the search matches that pass the filter.
 func (l *logPage) hits() []uint32 {
 	if l.query == nil {
 		return l.search.ids
@@ -81,7 +81,7 @@ func (l *logPage) hits() []uint32 {
 		for _, id := range l.filter.ids {
 			most = max(most, id)
 		}
-		kept := make([]uint64, most/64+1) // a bit a record: there may be millions, and the screen waits
+		kept := make([]uint64, most/64+1) // a bitset, because there may be millions of records
 		for _, id := range l.filter.ids {
 			kept[id/64] |= 1 << (id % 64)
 		}
@@ -95,7 +95,7 @@ func (l *logPage) hits() []uint32 {
 	return l.both
 }
 
-// found says which hit the cursor is at, and of how many.
+// searchStatus returns the number of matches and the cursor's position among them.
 func (l *logPage) found(m *Model) string {
 	t := "no matches"
 	ids := l.hits()
@@ -114,7 +114,7 @@ func (l *logPage) found(m *Model) string {
 	return t
 }
 
-// hitBeyond says whether there is a hit in the direction of step.
+// hasHitAhead reports whether a forward, unfiltered search already has a match at or after the cursor.
 func (l *logPage) hitBeyond(m *Model, step int) bool {
 	n := len(l.search.ids)
 	if n == 0 || step < 0 {
@@ -123,7 +123,7 @@ func (l *logPage) hitBeyond(m *Model, step int) bool {
 	return m.opt.Log.Row(l.search.ids[n-1]) >= l.cur && l.query == nil
 }
 
-// nextHit goes to the next hit; here counts if the search has just begun.
+// nextHit moves to the next match in direction step. If here is true, a match under the cursor counts.
 func (l *logPage) nextHit(m *Model, step int, here bool) tea.Cmd {
 	if l.find == nil {
 		return m.refuse("no active search; press / to search")
@@ -149,7 +149,7 @@ func (l *logPage) nextHit(m *Model, step int, here bool) tea.Cmd {
 	return l.among(m, ids, step, "matches")
 }
 
-// searchFor goes to the next line that a query finds, from the cursor on; nil ends the search.
+// searchFor starts a search for q from the cursor, or ends the search if q is nil. Esc restores the previous search.
 func (m *Model) searchFor(q *query) tea.Cmd {
 	was := m.log.find
 	if was != nil || q != nil {
@@ -167,7 +167,7 @@ func (m *Model) searchFor(q *query) tea.Cmd {
 	return cmd
 }
 
-// alike goes to the next line that says what the one under the cursor says.
+// searchSameMessage searches for the next line with the same message as the current one.
 func (m *Model) alike() tea.Cmd {
 	e := m.opt.Log.Events([]uint32{m.log.under(m)})[0]
 	text := constant(e.Msg)
@@ -183,8 +183,8 @@ func (m *Model) alike() tea.Cmd {
 	return cmd
 }
 
-// constant gives the longest part of a message that is the same in every line of its kind and in every format: words without a
-// number, an id or a sign that JSON writes otherwise.
+// longestFixedText returns the longest run of words in msg that should be identical in every instance of the message
+// and in every log format. It excludes words with digits or with characters that JSON escapes.
 func constant(msg string) string {
 	best := ""
 	from := 0

@@ -2,18 +2,18 @@ package tui
 
 import "strings"
 
-// sheet collects lines with a label in the margin.
+// labeledText lays out paragraphs with labels in the left margin.
 type sheet struct {
 	m     *Model
 	w     int
-	ind   int // width of the margin
+	ind   int // width of the label margin
 	lines []string
 }
 
-// narrow is the width below which labels stand above their text.
+// minInlineLabelWidth is the screen width below which labels go above their text instead of beside it.
 const narrow = 48
 
-// para adds text under a label; the label stands beside its first line, or above it where there is little room.
+// addParagraph wraps text and adds it with the given label. Empty text is skipped.
 func (s *sheet) para(label, text string, style func(...string) string) {
 	if text == "" {
 		return

@@ -13,32 +13,32 @@ import (
 	"zlog/internal/report/summary"
 )
 
-// strip is what stands above every page: a lane a node, the spread of warnings and errors, and the moment of the cursor. It
-// shows all of the logs, or the time of the chosen incident while the moment is in it and it would be a few columns of them.
+// timeStrip is the timeline above every page: one lane per node, a histogram of warnings and errors, and the cursor
+// time. It shows the whole log, but zooms in automatically on a short incident that contains the cursor.
 type strip struct {
 	from, to time.Time
 	cols     int
-	zoomed   int       // halved so often around the moment; -1: all is shown though the incident is short
-	center   time.Time // of a zoomed strip
-	counts   []int     // warnings and errors a column
-	counted  spreadKey // what counts was made of
+	zoomed   int       // how often the range is halved; 0 is automatic, -1 is the whole log
+	center   time.Time // center of the range while zoomed in
+	counts   []int     // warnings and errors per column
+	counted  spreadKey // inputs from which counts was computed
 	asked    spreadKey
 }
 
-// spreadKey names what the spread of errors was counted for.
+// histogramKey holds the inputs that the error histogram depends on.
 type spreadKey struct {
 	version  int
 	from, to int64
 	cols     int
 }
 
-// spreadMsg brings what was counted.
+// histogramMsg delivers a computed error histogram.
 type spreadMsg struct {
 	key    spreadKey
 	counts []int
 }
 
-// window chooses the time range to show.
+// chooseRange sets the time range to show.
 func (s *strip) window(m *Model) {
 	a, b := m.result.Timeline.From.Time, m.result.Timeline.To.Time
 	s.from, s.to = a, b
@@ -75,16 +75,16 @@ func earlier(a, b time.Time) time.Time {
 	return b
 }
 
-// measure sets how much the strip shows, before it is drawn or counted.
+// measure sets the strip's width and time range. It must be called before drawing or counting.
 func (s *strip) measure(m *Model) {
 	s.cols = max(m.w-m.laneName()-3-m.roleWidth(), 8)
 	s.window(m)
 }
 
-// laneName returns the width of the label column.
+// laneLabelWidth returns the width of the label column.
 func (m *Model) laneName() int { return max(m.nodeWidth(), len("incident")) }
 
-// roleWidth is the room at the right for what each node is.
+// roleWidth returns the width of the column that shows each node's role.
 func (m *Model) roleWidth() int {
 	switch {
 	case m.w >= 100:
@@ -95,7 +95,8 @@ func (m *Model) roleWidth() int {
 	return 0
 }
 
-// around shows a span of the logs. Only when the moment leaves it does it move on, so that it stands still while one reads.
+// centerOn shows a window of length span within [a, b]. The window moves only when at leaves it, so that it stays still
+// while the user reads.
 func (s *strip) around(a, b time.Time, span time.Duration, at time.Time) {
 	if !at.IsZero() && at.Sub(s.center).Abs() > span/2 {
 		s.center = at
@@ -104,7 +105,7 @@ func (s *strip) around(a, b time.Time, span time.Duration, at time.Time) {
 	s.center, s.to = s.from.Add(span/2), earlier(b, s.from.Add(span))
 }
 
-// incident gives from when until when a finding's trouble lasted, the last time if it came several times.
+// incidentRange returns the start and end of the most recent occurrence of d.
 func incident(d *diagnosis.Diagnosis) (time.Time, time.Time) {
 	from, to := d.From.Time, d.Until.Time
 	if from.IsZero() {
@@ -119,7 +120,7 @@ func incident(d *diagnosis.Diagnosis) (time.Time, time.Time) {
 	return from, to
 }
 
-// column gives where a moment stands, -1 outside.
+// column returns the column that contains t, or -1 if t is out of range.
 func (s *strip) column(t time.Time) int {
 	if t.Before(s.from) || t.After(s.to) || s.cols == 0 || !s.to.After(s.from) {
 		return -1
@@ -127,15 +128,15 @@ func (s *strip) column(t time.Time) int {
 	return min(int(float64(t.Sub(s.from))/float64(s.to.Sub(s.from))*float64(s.cols)), s.cols-1)
 }
 
-// at gives the time at which a column begins.
+// columnStart returns the time at which col begins.
 func (s *strip) at(col int) time.Time {
 	return s.from.Add(time.Duration(float64(s.to.Sub(s.from)) * float64(col) / float64(max(s.cols, 1))))
 }
 
-// middle gives the moment that a column stands for.
+// columnMiddle returns the time at the center of col.
 func (s *strip) middle(col int) time.Time { return s.at(col).Add(s.at(col+1).Sub(s.at(col)) / 2) }
 
-// ofCluster returns the lanes sorted by name. With several clusters, it returns only those of the selected finding.
+// clusterLanes returns the lanes sorted by name. With several clusters, it returns only those of the selected finding.
 func (m *Model) ofCluster() []diagnosis.Lane {
 	byName := func(a, b diagnosis.Lane) int { return strings.Compare(a.Node, b.Node) }
 	all, d := slices.SortedFunc(slices.Values(m.result.Timeline.Lanes), byName), m.answer.d
@@ -174,7 +175,7 @@ func (m *Model) lanes(room int) []*diagnosis.Lane {
 	return out
 }
 
-// laneRoom is how many lanes stand above a page: the page needs the rest.
+// maxLanes returns how many lanes the time strip may use at the current screen height.
 func (m *Model) laneRoom() int {
 	switch {
 	case m.h < 16:
@@ -189,7 +190,7 @@ func (m *Model) laneRoom() int {
 	return 9
 }
 
-// drawStrip draws at most so many lanes, the spread and the times; nothing if no node can be placed in time.
+// drawStrip renders at most room lanes, the histogram and the time axis. It returns nil if there is no time range.
 func (m *Model) drawStrip(w, room int) []string {
 	lanes := m.lanes(room)
 	if len(lanes) == 0 || m.result.Timeline.To.Sub(m.result.Timeline.From.Time) < time.Second {
@@ -228,7 +229,7 @@ func (m *Model) drawStrip(w, room int) []string {
 	return out
 }
 
-// states is the cluster at the moment; it is asked for once a moment.
+// states returns the state of each node at the cursor time. The last answer is cached.
 func (m *Model) states() []diagnosis.State {
 	if m.now.States == nil {
 		return nil
@@ -252,7 +253,7 @@ func (s *strip) lane(m *Model, l *diagnosis.Lane, here int) string {
 	return p.String()
 }
 
-// incidents marks the columns during which any of the findings was present.
+// drawIncidents marks the columns during which any of the findings was present.
 func (s *strip) incidents(m *Model, found []*diagnosis.Diagnosis, here int) string {
 	present := make([]bool, s.cols)
 	for _, d := range found {
@@ -277,13 +278,13 @@ func (s *strip) incidents(m *Model, found []*diagnosis.Diagnosis, here int) stri
 	return p.String()
 }
 
-// spread draws how many warnings and errors there were, a column at a time; errors that evidence shows are marked.
+// drawHistogram renders the number of warnings and errors in each column as a bar.
 func (s *strip) spread(m *Model, nw, here int) string {
 	var b strings.Builder
 	b.WriteString(" " + m.st.dim.Render(fit("errors", nw)) + " ")
 	most := 0
 	if len(s.counts) == s.cols {
-		most = max(slices.Max(s.counts), len(m.g.bars)) // one error is little, also where it is the most
+		most = max(slices.Max(s.counts), len(m.g.bars)) // a single error must not draw a full bar
 	}
 	for c := range s.cols {
 		switch {
@@ -299,7 +300,7 @@ func (s *strip) spread(m *Model, nw, here int) string {
 	return b.String()
 }
 
-// axis writes times below the lanes, and the moment at its end.
+// drawAxis renders the time labels below the lanes, with the cursor time on the right.
 func (s *strip) axis(m *Model, nw, w int) string {
 	layout, step := "15:04:05", 20
 	if s.to.Sub(s.from) > 36*time.Hour {
@@ -327,9 +328,10 @@ func (s *strip) axis(m *Model, nw, w int) string {
 	return m.st.dim.Render(strings.TrimRight(string(cells[:w]), " "))
 }
 
-// count asks for the spread of errors of what is shown, if it is not that already. It walks the index, not the logs.
+// requestHistogram returns a command that counts the warnings and errors in the visible range, or nil if the counts are
+// current. It reads only the index.
 func (s *strip) count(m *Model) tea.Cmd {
-	// Anew for each answer, and while the logs are read each time that they have doubled.
+	// Recount for each new result and, while loading, whenever the log has doubled in length.
 	key := spreadKey{m.changes*64 + bits.Len(uint(m.opt.Log.Len())), s.from.UnixNano(), s.to.UnixNano(), s.cols}
 	if key == s.asked || s.cols == 0 || !s.to.After(s.from) || m.opt.Log.Len() == 0 || s.busy() {
 		return nil
@@ -338,7 +340,7 @@ func (s *strip) count(m *Model) tea.Cmd {
 	log, frame := m.opt.Log, *s
 	return func() tea.Msg {
 		counts := make([]int, key.cols)
-		seen := 0 // the log is let go again and again: others write to it, and the screen waits for them
+		seen := 0 // return from Next regularly to release the log's lock
 		for row := log.Near(frame.from) - 1; ; {
 			bad := false
 			row = log.Next(row, 1, func(e *event.Event) bool {
@@ -361,16 +363,16 @@ func (s *strip) count(m *Model) tea.Cmd {
 	}
 }
 
-// busy says whether a count is under way.
+// busy reports whether a histogram is being computed.
 func (s *strip) busy() bool { return s.asked != s.counted }
 
-// scale zooms into the strip around the moment, or out of it.
+// zoomBy zooms in (d > 0) or out around the cursor time.
 func (s *strip) scale(m *Model, d int) tea.Cmd {
 	a, b := m.result.Timeline.From.Time, m.result.Timeline.To.Time
 	if !b.After(a) {
 		return m.refuse("the logs have no time range to zoom into")
 	}
-	if s.zoomed == 0 { // from what is shown, which may be the incident
+	if s.zoomed == 0 { // start from the automatically chosen range
 		for s.zoomed < 40 && b.Sub(a)>>(s.zoomed+1) >= s.to.Sub(s.from) {
 			s.zoomed++
 		}
@@ -382,7 +384,7 @@ func (s *strip) scale(m *Model, d int) tea.Cmd {
 	return nil
 }
 
-// fit zooms until a span is as large as it can be and still in sight.
+// zoomToRange zooms in as far as possible while keeping [from, to] visible.
 func (s *strip) fit(m *Model, from, to time.Time) tea.Cmd {
 	a, b := m.result.Timeline.From.Time, m.result.Timeline.To.Time
 	if !b.After(a) || from.IsZero() {
@@ -397,7 +399,7 @@ func (s *strip) fit(m *Model, from, to time.Time) tea.Cmd {
 	return nil
 }
 
-// goToTime makes a moment the one of the cursor, on whatever page.
+// goToTime moves the current page's cursor to t.
 func (m *Model) goToTime(t time.Time) tea.Cmd {
 	m.at = t
 	m.page().enter(m)

@@ -13,8 +13,8 @@ import (
 	"zlog/internal/report/summary"
 )
 
-// styles use the terminal's own 16 colours, so that light and dark backgrounds both work. Nothing is said by colour
-// alone: each has a word or a sign beside it.
+// styles holds the text styles. They use the terminal's 16 colors, so that both light and dark backgrounds work. Color
+// is never the only indicator: a word or symbol always accompanies it.
 type styles struct {
 	title, dim, bold, accent, command, danger, good lipgloss.Style
 	cursor, hit                                     lipgloss.Style
@@ -25,10 +25,10 @@ type styles struct {
 
 func newStyles(color bool) *styles {
 	r := lipgloss.NewRenderer(io.Discard)
-	r.SetHasDarkBackground(true) // not asked: no style depends on it
+	r.SetHasDarkBackground(true) // avoids querying the terminal; no style depends on it
 	r.SetColorProfile(termenv.ANSI)
 	c := func(n string) lipgloss.Style {
-		if !color { // bold, faint and reversed text stay
+		if !color { // bold, faint and reverse video still apply
 			return r.NewStyle()
 		}
 		return r.NewStyle().Foreground(lipgloss.Color(n))
@@ -63,7 +63,7 @@ func (s *styles) level(l event.Level) lipgloss.Style {
 	return s.plain
 }
 
-// signs are the characters beyond letters, with ASCII stand-ins for terminals without them.
+// symbols holds the glyphs that the TUI draws, in either Unicode or ASCII.
 type signs struct {
 	critical, failure, warning, info, good, unclear, wanted string
 	rule, cursor, dots, dot, times                          string
@@ -71,7 +71,7 @@ type signs struct {
 	leader, follower, cut, candidate, running, down, silent string
 	closed, dn, incident                                    string
 	gap, pause, quiet                                       string
-	bars                                                    []string // how many, from few to most
+	bars                                                    []string // histogram bars, lowest first
 }
 
 func newSigns(ascii bool) *signs {
@@ -83,7 +83,7 @@ func newSigns(ascii bool) *signs {
 		"█", "━", "┅", "≈", "─", "╳", " ", "▸", "▾", "▒", "‥", "‖", "•", []string{"▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"}}
 }
 
-// upright gives the sign of a state in the strip along the lines of the log, which is drawn from top to bottom.
+// verticalState returns the symbol for state s in the Log page's gutter, where lanes run from top to bottom.
 func (g *signs) upright(s string) string {
 	if s == "up" && g.follower == "━" {
 		return g.here
@@ -91,7 +91,7 @@ func (g *signs) upright(s string) string {
 	return g.state(s)
 }
 
-// levelSign gives the sign of a line's level.
+// levelSymbol returns the symbol and style for a log level.
 func (m *Model) levelSign(level string) (string, func(...string) string) {
 	l := event.ParseLevel(level)
 	style := m.st.level(l).Render
@@ -106,7 +106,7 @@ func (m *Model) levelSign(level string) (string, func(...string) string) {
 	return m.g.dot, m.st.dim.Render
 }
 
-// mark gives the sign of how things stand.
+// statusSymbol returns the symbol and style for a summary status.
 func (m *Model) mark(a summary.Mark) (string, func(...string) string) {
 	switch a {
 	case summary.Wrong:
@@ -134,7 +134,8 @@ func (g *signs) severity(v diagnosis.Severity) string {
 	return g.info
 }
 
-// fold makes text fit for a terminal without characters beyond ASCII. What has no stand-in becomes ?, a cell each.
+// toASCII transliterates s if the terminal is limited to ASCII. A character without a substitute becomes one ? per
+// cell.
 func (m *Model) fold(s string) string {
 	if !m.opt.ASCII || plainASCII(s) {
 		return s
@@ -157,7 +158,7 @@ func (m *Model) fold(s string) string {
 var folder = strings.NewReplacer("–", "-", "—", "-", "…", "~", "·", "-", "⏎", "/", "←", "<", "→", ">", "↓", "v", "↑", "^", "“", `"`, "”", `"`, "‥", "..", "‖", "|", "•", ".",
 	"✔", "+", "✘", "X", "×", "x", "≥", ">=", "’", "'")
 
-// nodeColors are those of the 16 that can be read on light and on dark backgrounds, and say nothing else.
+// nodeColors are the ANSI colors that are legible on light and dark backgrounds and do not signal a problem.
 var nodeColors = []string{"6", "5", "4", "2"}
 
 func (s *styles) node(i int) lipgloss.Style { return s.nodes[i%len(s.nodes)] }

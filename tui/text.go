@@ -13,10 +13,9 @@ import (
 	"zlog/internal/textutil"
 )
 
-// bare takes the styles off.
 func bare(s string) string { return ansi.Strip(s) }
 
-// width is the cells that s takes on the screen; styles take none.
+// width returns the number of terminal cells that s occupies, ignoring escape sequences.
 func width(s string) int {
 	for i := 0; i < len(s); i++ {
 		if s[i] < 0x20 || s[i] >= 0x7f {
@@ -26,7 +25,7 @@ func width(s string) int {
 	return len(s)
 }
 
-// fit cuts or fills s to exactly w cells.
+// fitWidth truncates or pads s to exactly w cells.
 func fit(s string, w int) string {
 	if w <= 0 {
 		return ""
@@ -39,7 +38,7 @@ func fit(s string, w int) string {
 	return s + strings.Repeat(" ", w-n)
 }
 
-// cut shortens s to w cells, with an ellipsis where something is left out.
+// truncate shortens s to at most w cells, ending with an ellipsis if anything was removed.
 func cut(s string, w int) string {
 	if w <= 0 {
 		return ""
@@ -47,7 +46,7 @@ func cut(s string, w int) string {
 	return ansi.Truncate(s, w, "…")
 }
 
-// from leaves out the first n cells of s.
+// skipCells returns s without its first n cells.
 func from(s string, n int) string {
 	if n <= 0 {
 		return s
@@ -55,8 +54,8 @@ func from(s string, n int) string {
 	return ansi.TruncateLeft(s, n, "")
 }
 
-// wrap breaks s into lines of at most w cells, at spaces only, so that ids and paths can be copied whole; words that
-// are too long are broken where the line ends.
+// wrap breaks s into lines of at most w cells. It breaks at spaces, so that IDs and paths can be copied intact, and
+// splits a word only if it is longer than a line.
 func wrap(s string, w int) []string {
 	w = max(w, 4)
 	var out []string
@@ -110,7 +109,7 @@ func bytesText(n int64) string {
 	return fmt.Sprintf("%d B", n)
 }
 
-// clock writes a time of day; what it was counted from is shown in full elsewhere.
+// formatClock formats the UTC time of day with milliseconds, or returns blanks of equal width for the zero time.
 func clock(t time.Time) string {
 	if t.IsZero() {
 		return "            "
@@ -118,7 +117,7 @@ func clock(t time.Time) string {
 	return t.UTC().Format("15:04:05.000")
 }
 
-// day writes the date of a time, "" for times that have none: such logs count from midnight.
+// formatDay formats the date of t. It returns "" for times from logs that have no dates.
 func day(t time.Time) string {
 	if !summary.Dated(diagnosis.Time{Time: t}) {
 		return ""
@@ -143,7 +142,7 @@ func full(t time.Time) string {
 	return t.UTC().Format("2006-01-02 15:04:05.000")
 }
 
-// span writes from when and for how long.
+// formatTimeRange formats the range from a to b as a start and either a duration or, if it is long, an end.
 func span(a, b time.Time) string {
 	switch {
 	case a.IsZero():
@@ -156,7 +155,7 @@ func span(a, b time.Time) string {
 	return full(a) + " to " + full(b)
 }
 
-// spell writes a duration as people do.
+// formatDuration formats the absolute value of d in a single unit, as in "1.5 s" or "12 min".
 func spell(d time.Duration) string {
 	switch d = d.Abs(); {
 	case d < time.Second:

@@ -67,7 +67,7 @@ func TestWrapKeepsWordsWhole(t *testing.T) {
 func TestFilters(t *testing.T) {
 	for _, test := range []struct {
 		filter string
-		want   int // rows of the sample that are kept
+		want   int // matching rows of the sample log
 		terms  int
 	}{
 		{"level>=warn", 14, 1},
@@ -143,7 +143,6 @@ func TestWordsAreTextOrExpressions(t *testing.T) {
 	}
 }
 
-// TestAPastedLineIsFoundAsItStands: its words are no terms.
 func TestAPastedLineIsFoundAsItStands(t *testing.T) {
 	for _, line := range []string{`{"level":"error","msg":"a|b !c (d","peer":"x"}`, `time="2026-11-27T04:16:52Z" level=warning msg="[edge] defaulted to 30m0s"`} {
 		q, err := parseQuery(line, names{})
@@ -204,7 +203,7 @@ func TestPlainReadsItAllOut(t *testing.T) {
 	}
 }
 
-// pipe is a reader that gives what is sent to it, and then waits.
+// blockingReader returns the strings sent to lines, and blocks instead of returning EOF.
 type pipe struct {
 	lines chan string
 	left  string

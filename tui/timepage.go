@@ -11,10 +11,10 @@ import (
 	"zlog/internal/report/summary"
 )
 
-// timePage is the third page: the strip with all its lanes, what happened beneath it, and how the nodes stood at the moment.
+// timePage is page 3. It lists the events in time order and shows each node's state at the cursor time.
 type timePage struct {
 	list
-	names   int // how wide names are, made of result namesOf
+	names   int // width of the node column, cached per result version
 	namesOf int
 }
 
@@ -39,7 +39,7 @@ func (p *timePage) sync(m *Model) {
 	p.center(row)
 }
 
-// move walks what happened, row by row; the moment goes along.
+// move moves the cursor by d events and shares the new line and time with the other pages.
 func (p *timePage) move(m *Model, d int) {
 	p.show(len(m.now.Story), p.h)
 	p.list.move(d)
@@ -68,7 +68,7 @@ func (p *timePage) texts(m *Model) []string {
 	return out
 }
 
-// step moves the moment sideways by columns of the strip.
+// moveByColumns moves the cursor time by d columns of the time strip.
 func (p *timePage) step(m *Model, d int) tea.Cmd {
 	s := &m.strip
 	if s.cols == 0 || !s.to.After(s.from) {
@@ -85,7 +85,7 @@ func (p *timePage) step(m *Model, d int) tea.Cmd {
 	return nil
 }
 
-// timed says whether there is time to move in.
+// hasTimeRange reports whether the timeline has any lanes and a nonzero duration.
 func (m *Model) timed() bool {
 	t := &m.result.Timeline
 	return len(t.Lanes) > 0 && t.To.After(t.From.Time)
@@ -142,7 +142,7 @@ func (m *Model) legend(w int) string {
 	return line
 }
 
-// moments lists what happened. A day that begins and a long quiet have rows of their own.
+// drawEvents renders the visible events, with separator rows for date changes and long pauses.
 func (p *timePage) moments(m *Model, w, h, y int) []string {
 	all := m.now.Story
 	p.show(len(all), h)
@@ -191,7 +191,7 @@ func (p *timePage) moments(m *Model, w, h, y int) []string {
 	return m.inSight(out, marks, cursor, y, w, h)
 }
 
-// between says what lies before a moment: a new day, or a long time in which nothing happened.
+// separator returns the row to insert before event i for a date change or a long pause, or "".
 func (p *timePage) between(m *Model, i int) string {
 	now := m.now.Story[i].Time.Time
 	if i == 0 {
@@ -220,7 +220,7 @@ func (p *timePage) into(m *Model) tea.Cmd {
 	return m.show(viewLog)
 }
 
-// standing is a table of the nodes at the moment, if there is room for all of them.
+// nodeStateTable renders each node's state at the cursor time. It returns nil if the table does not fit in h lines.
 func (m *Model) standing(w, h int) []string {
 	var all []diagnosis.State
 	lanes := m.ofCluster()
@@ -279,7 +279,7 @@ func stateFacts(s *diagnosis.State) []string {
 	return append(down, up...)
 }
 
-// moment writes the time of the cursor, with its day if the logs are of several.
+// cursorTimeText formats the cursor time, including the date if the logs span several days.
 func (m *Model) moment() string {
 	switch {
 	case m.at.IsZero():

@@ -1,12 +1,12 @@
-// Package tui shows a result on a terminal: the findings first, and the logs behind them.
+// Package tui is the interactive terminal interface for browsing findings and the logs behind them.
 //
 //	Update (result, progress) ─┐
 //	keys, mouse, size ─────────┼─► Model.Update ─► Model.View ─► screen
 //	scans of the log ──────────┘
 //
-// It follows the Elm shape: the Model is changed by messages only, and the screen is drawn from the Model alone. All
-// that a key can do is an action in one table, from which the footer, the help and the palette are made. The package
-// reads no files and knows no formats: results come as Updates, lines from a Log.
+// It follows the Elm architecture: only messages change the Model, and the screen is drawn from the Model alone. Every
+// key binding is an action in one table, from which the footer, the help and the palette are generated. The package
+// does not read or parse logs: results arrive as Updates, and lines come from a Log.
 package tui
 
 import (
@@ -15,96 +15,96 @@ import (
 	"os"
 	"time"
 
-	_ "a.zlog/terminit" // before bubbletea, see there
+	_ "a.zlog/terminit" // must be initialized before bubbletea; see its package comment
 	tea "github.com/charmbracelet/bubbletea"
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 )
 
-// Log gives the records of all sources in one order. Records are named by ids that stay the same while the log
-// grows; rows are places in the order and may move. All methods may be called while the log grows.
+// Log provides the merged records of all sources. A record's ID is stable, but its row, which is its position in the
+// merged order, may change as the log grows. All methods may be called while the log grows.
 type Log interface {
-	Version() uint64                   // rises when Len or the order changed
-	Len() int                          // rows
-	At(row int) uint32                 // the record at a row
-	Row(id uint32) int                 // the inverse
+	Version() uint64                   // increases whenever Len or the order changes
+	Len() int                          // number of rows
+	At(row int) uint32                 // ID of the record at row
+	Row(id uint32) int                 // inverse of At
 	Head(id uint32) event.Event        // source, line, stream, time and level, without reading from disk
-	Moment(id uint32) time.Time        // its time on the common clock
-	Events(ids []uint32) []event.Event // whole records
+	Moment(id uint32) time.Time        // time corrected for clock skew
+	Events(ids []uint32) []event.Event // complete records
 	Find(source string, line int) (uint32, bool)
-	Near(at time.Time) int // the first row at or after a moment
+	Near(at time.Time) int // first row at or after the given time
 	Next(row, step int, keep func(*event.Event) bool) int
-	Arrange(ids []uint32) []uint32 // in the order, each once
-	// Scan hands over, in batches, the records that a Scan asks for, with how much of how much was looked at.
+	Arrange(ids []uint32) []uint32 // sorts ids by row and removes duplicates
+	// Scan calls found with batches of the records that match q, and with the progress so far.
 	Scan(ctx context.Context, q Scan, found func(ids []uint32, done, total int64)) error
 }
 
-// Scan says which records are wanted: those that Keep accepts by their head, and of which one raw line holds Need (in
-// lower case, found in any case) and is accepted by Match. What is nil asks for nothing.
+// Scan selects the records whose metadata satisfies Keep and that have a raw line that contains Need and satisfies
+// Match. Need is in lower case and matches in any case. A nil field imposes no condition.
 type Scan = struct {
 	Keep  func(*event.Event) bool
 	Need  []byte
 	Match func(line []byte) bool
 }
 
-// Update is what is known by now. Each replaces the one before it.
+// Update is a snapshot of the loading and analysis state. Each Update replaces the previous one.
 type Update struct {
-	Result  *diagnosis.Result                    // nil as long as there is no answer
-	Share   float64                              // of the input that Result rests on, 1 for all
-	Loading []Progress                           // sources still being read; empty when all are
-	Live    bool                                 // more lines may come
-	Story   []diagnosis.Moment                   // all that happened, in order
-	States  func(at time.Time) []diagnosis.State // the cluster as of a moment
+	Result  *diagnosis.Result                    // nil until the first analysis finishes
+	Share   float64                              // fraction of the input that Result is based on
+	Loading []Progress                           // sources that are still being read
+	Live    bool                                 // more lines may arrive
+	Story   []diagnosis.Moment                   // all events, in time order
+	States  func(at time.Time) []diagnosis.State // returns each node's state at a given time
 	NodeOf  func(source, stream string) string
-	Err     error // why there will be no answer
+	Err     error // why loading failed
 }
 
-// Progress is how far a source has been read. Total is 0 if that is not known.
+// Progress reports how many bytes of a source have been read. Total is 0 if the size is unknown.
 type Progress struct {
 	Source      string
 	Done, Total int64
 }
 
-// Meaning is what is known of a line: what the rules say about it, and how often there is one like it.
+// Meaning describes what the rules know about a log line, and how often similar lines occur.
 type Meaning struct {
-	ID       string // of the signature; "" if no rule knows the line
+	ID       string // signature ID; empty if no rule matches the line
 	Title    string
 	Means    string
-	Harmless string   // when it is no trouble, "" if always
-	Causes   []string // the most frequent first
-	Template string   // of a line that no rule knows
+	Harmless string   // the conditions under which the line is harmless
+	Causes   []string // most frequent first
+	Template string   // message template, if no rule matches the line
 
-	Count   int    // of lines alike
-	Normal  string // why it is harmless here
-	Because string // the reason that an unknown line ends with
+	Count   int    // number of similar lines
+	Normal  string // why the line is harmless in these logs
+	Because string // the error at the end of an unrecognized line
 }
 
-// Options is all that the screen needs from outside. Without Accept or Open that cannot be done.
+// Options holds the TUI's settings and dependencies. Accept and Open may be nil, which disables their keys.
 type Options struct {
 	Updates <-chan Update
-	Log     Log                           // must be given
-	Meaning func(e *event.Event) *Meaning // nil for nothing at all
-	// RuleLines finds every line that a signature whose id matches the pattern (* allowed) matched.
+	Log     Log                           // required
+	Meaning func(e *event.Event) *Meaning // optional
+	// RuleLines calls found for each line that matches a signature whose ID matches pattern, which may contain *.
 	RuleLines func(ctx context.Context, pattern string, found func(source string, line int)) error
-	Report    func(kind string, w io.Writer, r *diagnosis.Result) error // kinds as in ReportKinds
+	Report    func(kind string, w io.Writer, r *diagnosis.Result) error // kind is one of Kinds
 	Redacted  func(kind string, w io.Writer, r *diagnosis.Result) error // like Report, but redacted and slow
-	Kinds     []string                                                  // kinds of report, the preferred first
-	// Accept leaves a finding or a kind of line out of a result, and of those to come; undo takes it back.
+	Kinds     []string                                                  // report formats, preferred first
+	// Accept ignores a finding or message type in r and in later results. Calling undo reverts that.
 	Accept func(r *diagnosis.Result, pattern, reason string) (left *diagnosis.Result, undo func() error, err error)
-	Load   func(path string) (*Update, error) // reads other logs, to compare with
-	Open   func(path string) error            // notes more logs, to be read when the screen comes back
-	Args   []string                           // with which these logs are opened again
-	At     string                             // FILE:LINE to begin at
-	Filter string                             // to begin with
+	Load   func(path string) (*Update, error) // loads other logs for comparison
+	Open   func(path string) error            // adds a path to read when the TUI restarts
+	Args   []string                           // command-line arguments that reopen these logs
+	At     string                             // initial position, as FILE:LINE
+	Filter string                             // initial filter
 	Env    func(string) string
-	Dir    string // where files are written
-	ASCII  bool   // no signs beyond ASCII
+	Dir    string // directory for saved files
+	ASCII  bool   // draw only ASCII characters
 	Color  bool
-	Width  int // of a line in Plain, 0: 80
+	Width  int // line width for Plain; 0 means 80
 }
 
-// Run shows the screen until the user leaves it or ctx is done. Keys come from keys, the terminal's input.
+// Run runs the TUI until the user quits or ctx is done. It reads terminal input from keys.
 func Run(ctx context.Context, opt Options, keys io.Reader, out *os.File) error {
 	m := New(opt)
 	m.clip.out = out // an os.File serializes writes, so a copy never lands in the middle of a frame

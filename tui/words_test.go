@@ -11,7 +11,7 @@ import (
 	"zlog/internal/fuzzseed"
 )
 
-// typed types a text key by key.
+// typeText presses one key for each rune of text.
 func (s *screen) typed(text string) {
 	for _, r := range text {
 		s.press(string(r))
@@ -116,8 +116,6 @@ func TestHitsAreCountedWithinTheFilter(t *testing.T) {
 	}
 }
 
-// TestTheFooterNamesOnlyWhatActsHere: every key that a footer names does something on that page, and an empty page does not
-// offer to open a line.
 func TestTheFooterNamesOnlyWhatActsHere(t *testing.T) {
 	for v := range viewNames {
 		for _, w := range []int{50, 80, 120, 200} {
@@ -194,7 +192,7 @@ func TestTabsAreAllThereAtAnyWidth(t *testing.T) {
 	}
 }
 
-// TestANewProblemStaysAtTheTopUntilItIsOpened: on every page, over any key; and in the past tense once it is over.
+// The new finding must stay in the headline on every page, and be marked as resolved once it ends.
 func TestANewProblemStaysAtTheTopUntilItIsOpened(t *testing.T) {
 	s := newScreen(t, 100, 24)
 	u := s.m.now
@@ -230,7 +228,7 @@ func TestANewProblemStaysAtTheTopUntilItIsOpened(t *testing.T) {
 	}
 }
 
-// TestTheCursorStaysWhileLinesCome: an answer without findings is made anew with each line that comes.
+// Without findings, the Answer page is rebuilt for every new line.
 func TestTheCursorStaysWhileLinesCome(t *testing.T) {
 	s := newScreen(t, 100, 30)
 	u := s.m.now
@@ -321,7 +319,7 @@ func TestAFindingIsSavedAsMarkdown(t *testing.T) {
 	}
 }
 
-// TestTheMomentIsThatOfTheCursor, also where a filter hides the line that the cursor was on, and when that is back.
+// The cursor time must change when a filter hides the cursor's line, and change back when the filter is removed.
 func TestTheMomentIsThatOfTheCursor(t *testing.T) {
 	s := newScreen(t, 120, 36)
 	s.press("2", "home", "f")
@@ -336,7 +334,7 @@ func TestTheMomentIsThatOfTheCursor(t *testing.T) {
 	}
 }
 
-// TestEscTakesBackTheLastThingFirst: a search, then a filter: the filter goes, the search stays. x twice changes nothing.
+// After a search and then a filter, Esc removes only the filter. Toggling the filter with x does not affect this.
 func TestEscTakesBackTheLastThingFirst(t *testing.T) {
 	s := newScreen(t, 100, 30)
 	s.press("2", "g", "/")
@@ -363,7 +361,7 @@ func TestEscTakesBackTheLastThingFirst(t *testing.T) {
 	}
 }
 
-// TestWhatATypedFilterKeepsIsCounted: each term, and all, before Enter; and an empty result names the term that emptied it.
+// The prompt counts matches per term and in total, and an empty result names the term that caused it.
 func TestWhatATypedFilterKeepsIsCounted(t *testing.T) {
 	s := newScreen(t, 100, 30)
 	s.press("2", "f")
@@ -400,7 +398,6 @@ func TestWhatIsAcceptedIsTakenBackByEsc(t *testing.T) {
 	}
 }
 
-// TestALinkOpensTheSamePlace under the same filter.
 func TestALinkOpensTheSamePlace(t *testing.T) {
 	s := newScreen(t, 100, 30)
 	s.press("2", "f")
@@ -429,7 +426,7 @@ func TestSelectedLinesAreCopiedFilteredAndZoomedInto(t *testing.T) {
 	}
 }
 
-// FuzzQuery: whatever is typed is a filter or a mistake, and a search; what a filter needs is in each line that it keeps.
+// FuzzQuery checks that no input panics, and that every line a query matches contains the query's required text.
 func FuzzQuery(f *testing.F) {
 	for _, s := range []string{"level>=warn node=x", `a="b c" d!=e*`, "\xff=\xfe", `"`, "!", "=", "a=*", "since:", "a.b=[(", "\\", "rule:[", "x=\"", "(?i"} {
 		fuzzseed.Add(f, s, `{"level":"warn","a":"b c","msg":"x"}`)

@@ -31,7 +31,7 @@ func (l *Loader) Accept(r *diagnosis.Result, pattern, reason string) (*diagnosis
 	return l.accepted.accept(r, pattern, reason)
 }
 
-// accept writes a pattern with its reason into .zlogignore and leaves it out of a result.
+// accept appends pattern and reason to the ignore file. It returns r without the matches, and an undo function.
 func (s *ignoreList) accept(r *diagnosis.Result, pattern, reason string) (*diagnosis.Result, func() error, error) {
 	if err := (&diagnosis.Accepted{}).Ignore(s.file, pattern); err != nil {
 		return nil, nil, err
@@ -86,7 +86,7 @@ func (s *ignoreList) remove(pattern, entry string) error {
 	return os.WriteFile(s.file, []byte(left), 0o644)
 }
 
-// hide gives a result without what was accepted, judged anew.
+// apply returns r without the ignored findings and with its verdict recomputed. It does not modify r.
 func (s *ignoreList) hide(r *diagnosis.Result) *diagnosis.Result {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -95,7 +95,7 @@ func (s *ignoreList) hide(r *diagnosis.Result) *diagnosis.Result {
 	}
 	a := &diagnosis.Accepted{}
 	if a.Ignore(s.file, strings.Join(s.patterns, "\n")) != nil {
-		return r // cannot be: each was read before
+		return r // unreachable: accept validated each pattern
 	}
 	left, before := *r, r.Hidden
 	a.Hide(&left)

@@ -13,7 +13,7 @@ import (
 	"zlog/parser"
 )
 
-// followFiles copies new data into the spools of the followed files, across rotation, and adds a feed for each new
+// followFiles copies new data into the spools of the followed files, across rotation, and adds an input for each new
 // file. It returns when ctx is done.
 func (l *Loader) followFiles(ctx context.Context) {
 	defer func() {
@@ -54,7 +54,7 @@ func (l *Loader) followFiles(ctx context.Context) {
 			}
 			return nil
 		},
-		Moved: func(*follow.File, string) {}, // its lines stay in its feed
+		Moved: func(*follow.File, string) {}, // a rotated file keeps its input
 		Ended: func(f *follow.File) {
 			if t := by[f]; t != nil {
 				_ = t.flush()
@@ -76,13 +76,13 @@ func (l *Loader) filePaths() []string {
 	return slices.DeleteFunc(slices.Clone(l.opt.Paths), func(p string) bool { return p == "-" || fileio.IsPipe(p) })
 }
 
-// writtenHere reports whether the TUI itself saved the file. Such files are not followed.
+// isTUIOutput reports whether the TUI itself saved the file. Such files are not followed.
 func writtenHere(name string) bool {
 	base := filepath.Base(name)
 	return strings.HasPrefix(base, "zlog-view") || strings.HasPrefix(base, "zlog-copy") || strings.HasPrefix(base, "zlog-report")
 }
 
-// feeds gives the sources there are by now.
+// allInputs returns a snapshot of the inputs.
 func (l *Loader) feeds() []*feed {
 	l.feedMu.Lock()
 	defer l.feedMu.Unlock()
@@ -98,7 +98,7 @@ func (l *Loader) feed(name string) *feed {
 	return nil
 }
 
-// appeared gives the feed of a followed file, a new one if it was not there before.
+// ensureFollowedInput returns the input for a followed file, creating it if the file is new.
 func (l *Loader) appeared(name string) (*feed, error) {
 	if s := l.feed(name); s != nil {
 		return s, nil
@@ -116,28 +116,28 @@ func (l *Loader) appeared(name string) (*feed, error) {
 	return s, nil
 }
 
-// cannot notes a file that cannot be followed, for the answer to tell.
+// recordUnreadable records that a file cannot be followed, so that the next result reports it.
 func (l *Loader) cannot(name string, err error) {
 	l.feedMu.Lock()
 	defer l.feedMu.Unlock()
 	l.bad = append(l.bad, diagnosis.Source{Name: name, Error: err.Error()})
 }
 
-// unread gives the sources that could not be read.
+// unreadableSources returns the sources that could not be read.
 func (l *Loader) unread() []diagnosis.Source {
 	l.feedMu.Lock()
 	defer l.feedMu.Unlock()
 	return slices.Clone(l.bad)
 }
 
-// tail is a file while it is followed. What stands after its last whole line waits, so that the lines of a file that was
-// rotated away, which is still written to for a moment, do not mix with those of the file that took its name.
+// lineBuffer writes only complete lines of a followed file to its spooler. A rotated file may still be written to
+// briefly, and its lines must not interleave with those of the file that replaced it.
 type tail struct {
 	pump *pump
 	part []byte
 }
 
-// maxPartialLine bounds what waits for the end of its line.
+// maxPartialLine limits how many bytes of an unterminated line are buffered.
 const maxPartialLine = 1 << 20
 
 func (t *tail) write(p []byte) error {

@@ -12,8 +12,8 @@ import (
 	"zlog/tui/index"
 )
 
-// fill reads every record of every source into the index. Static sources first, one after the other; then what
-// grows, a segment of whole lines at a time.
+// indexAll adds every record to the index: first the static sources, one at a time, then the growing ones as complete
+// lines arrive.
 func (l *Loader) fill(ctx context.Context) error {
 	o := &ordering{l: l, next: 256}
 	growing := l.following.Load()
@@ -34,7 +34,7 @@ func (l *Loader) fill(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// fillOne reads a file or archive. What cannot be read is the answer's to tell.
+// indexFile indexes a static file or archive. Read errors are left for the analysis to report.
 func (l *Loader) fillOne(ctx context.Context, s *feed, o *ordering) error {
 	name := s.src.Name
 	opt := parser.Options{Limits: l.analysis.Limits, Loose: true, Progress: func(n int64) {
@@ -63,7 +63,8 @@ func (l *Loader) fillOne(ctx context.Context, s *feed, o *ordering) error {
 	return err
 }
 
-// keep fills the index from something whose bytes are not its lines: the text of each record goes to the spool.
+// spoolRecords indexes a compressed file or archive. It copies the text of each record that read emits to the spool,
+// because the index cannot read it back from the source.
 func (l *Loader) keep(ctx context.Context, read func(emit func(*event.Event))) error {
 	if l.spool == nil {
 		spool, err := fileio.CreateTemp()
@@ -96,8 +97,8 @@ func (l *Loader) keep(ctx context.Context, read func(emit func(*event.Event))) e
 	return ctx.Err()
 }
 
-// ordering orders the index now and then while it grows: each time it has half as many records again, so that all
-// orderings together cost no more than three.
+// sortScheduler sorts the index whenever it has grown by half, so that all the sorts together cost at most three times
+// as much as the last one.
 type ordering struct {
 	l    *Loader
 	next int
@@ -123,15 +124,15 @@ func (o *ordering) tell(ctx context.Context) {
 	o.l.publish(ctx, func(u *tui.Update) { u.Loading = o.l.progress() })
 }
 
-// segment is what of a growing source is in the index.
+// growingSource tracks how much of a pipe or followed file has been indexed.
 type segment struct {
 	s     *feed
 	f     *index.File
 	lines int
-	cut   bool // the last record went to the segment's end
+	cut   bool // the last record may continue in the next batch
 }
 
-// grow adds what the pumps bring until all have ended.
+// indexGrowing indexes new data from the spoolers until all of them have finished.
 func (l *Loader) grow(ctx context.Context) error {
 	var segs []*segment
 	known := map[*feed]bool{}
@@ -164,7 +165,7 @@ func (l *Loader) grow(ctx context.Context) error {
 	}
 }
 
-// add takes the whole lines that came since.
+// indexNewLines indexes the complete lines that g has gained since the last call.
 func (l *Loader) add(ctx context.Context, g *segment, ended bool) error {
 	to := g.s.pump.lines()
 	if to == 0 && !ended {
@@ -174,7 +175,7 @@ func (l *Loader) add(ctx context.Context, g *segment, ended bool) error {
 		if !ended || g.cut {
 			return nil
 		}
-		g.cut = true // read once, as a whole
+		g.cut = true // an archive is read only once
 		return l.keep(ctx, func(emit func(*event.Event)) {
 			l.read(ctx, g.s.src.Name, g.s.pump.whole(), parser.Options{}, emit)
 		})
@@ -188,7 +189,7 @@ func (l *Loader) add(ctx context.Context, g *segment, ended bool) error {
 	first, last := true, 0
 	base := g.lines
 	l.read(ctx, g.s.src.Name, g.f.Reader(to), parser.Options{}, func(e *event.Event) {
-		if first && g.cut && e.Line > 1 { // what stands before the first record goes on with the one before
+		if first && g.cut && e.Line > 1 { // leading lines continue the previous record
 			g.f.Extend(e.Line - 1)
 		}
 		first = false

@@ -50,20 +50,20 @@ type Loader struct {
 	spool     *os.File      // holds the records of archives
 	err       error
 
-	feedMu  sync.Mutex // guards sources and bad
+	feedMu  sync.Mutex // guards inputs and unreadable
 	sources []*feed
 	bad     []diagnosis.Source
 
-	mu     sync.Mutex // guards latest and done
+	mu     sync.Mutex // guards latest and indexedBytes
 	latest tui.Update
 	done   map[string]int64 // bytes indexed, by source; -1 when complete
 }
 
-// feed is one source and how its lines are read back.
+// input is a source and the means of reading its lines back.
 type feed struct {
 	src       *parser.Source
 	container bool  // compressed or an archive: its records are spooled as text
-	pump      *pump // of a pipe or a followed file: its bytes are spooled
+	pump      *pump // set for a pipe or a followed file
 }
 
 // Start begins loading. The caller must cancel ctx and then call Close.
@@ -159,7 +159,7 @@ func (l *Loader) run(ctx context.Context) error {
 	live := false
 	for _, s := range sources {
 		i := &feed{src: s}
-		if spool, ok := s.Spool().(*os.File); ok { // fetched from a store: all of it is there
+		if spool, ok := s.Spool().(*os.File); ok { // already fetched in full from a log store
 			i.pump = &pump{name: s.Name, spool: spool, n: s.Size(), line: s.Size(), end: true}
 		} else if s.Name == "-" || s.Size() == 0 && fileio.IsPipe(s.Name) || l.opt.Follow && !isContainer(s.Name) {
 			if i.pump, err = newPump(s.Name, l.opt.Stdin); err != nil {
@@ -235,7 +235,7 @@ func (l *Loader) analyzeAll(ctx context.Context, live bool) error {
 	}
 }
 
-// pumpsDone reports whether every source has stopped growing.
+// spoolersDone reports whether every source has stopped growing.
 func (l *Loader) pumpsDone() bool {
 	if l.following.Load() {
 		return false
@@ -248,7 +248,8 @@ func (l *Loader) pumpsDone() bool {
 	return true
 }
 
-// grown waits, at least for pause, until the sources have grown beyond what was seen, or ended.
+// waitForGrowth waits for at least pause, until the spooled size differs from seen or all input has ended. It returns
+// false if ctx is done first.
 func (l *Loader) grown(ctx context.Context, seen int64, pause time.Duration) bool {
 	for {
 		select {
@@ -281,7 +282,7 @@ func (l *Loader) analyze(ctx context.Context, limit int64, share float64) error 
 		switch {
 		case s.pump != nil:
 			if s.pump.packed() && !s.pump.ended() {
-				continue // an archive in a pipe: nothing can be said before its end
+				continue // a piped archive cannot be read until it is complete
 			}
 			r = s.pump.whole()
 		case limit > 0 && s.container:

@@ -73,7 +73,7 @@ func (l *Loader) RuleLines(ctx context.Context, pattern string, found func(sourc
 	return nil
 }
 
-// nodeNames gives a fast NodeOf: a source's stream is that of the source where the stream is not known.
+// cachedNodeNames returns a memoized st.NodeOf that falls back to the stream name, then to the file's base name.
 func nodeNames(st *cluster.Story) func(source, stream string) string {
 	var mu sync.Mutex
 	known := map[[2]string]string{}

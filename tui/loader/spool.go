@@ -13,16 +13,16 @@ import (
 	"zlog/internal/fileio"
 )
 
-// pump copies a pipe into a spool, or is given what a followed file gains (see followFiles). Bytes are only ever added.
+// spooler copies a pipe or a followed file into an append-only temporary file, so that it can be read repeatedly.
 type pump struct {
 	name     string
-	in       io.Reader // nil: what has that name is opened
+	in       io.Reader // if nil, run opens the file called name
 	followed bool
 	spool    *os.File
 
 	mu   sync.Mutex
 	n    int64 // bytes in the spool
-	line int64 // bytes up to the end of the last whole line
+	line int64 // offset after the last complete line
 	end  bool
 }
 
@@ -52,7 +52,7 @@ func (p *pump) ended() bool {
 	return p.end
 }
 
-// lines gives the bytes that are whole lines, all when no more will come.
+// completeBytes returns the number of bytes in complete lines, or the full size once the input has ended.
 func (p *pump) lines() int64 {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -62,10 +62,10 @@ func (p *pump) lines() int64 {
 	return p.line
 }
 
-// whole gives a reader of what is there.
+// newReader returns a reader for the complete lines spooled so far.
 func (p *pump) whole() io.Reader { return io.NewSectionReader(p.spool, 0, p.lines()) }
 
-// packed says whether what comes is compressed or an archive.
+// isContainer reports whether the spooled data is compressed or an archive.
 func (p *pump) packed() bool {
 	head := make([]byte, 512)
 	n, _ := p.spool.ReadAt(head[:min(512, p.size())], 0)
@@ -98,14 +98,14 @@ func (p *pump) run(ctx context.Context) {
 	}
 }
 
-// finish says that no more will come.
+// finish marks the input as ended.
 func (p *pump) finish() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.end = true
 }
 
-// copy reads a pipe; the read is broken off when ctx is done.
+// copy spools in until EOF. A blocked read is canceled when ctx is done.
 func (p *pump) copy(ctx context.Context, in io.Reader) {
 	r, err := cancelreader.NewReader(in)
 	if err != nil {
@@ -118,10 +118,10 @@ func (p *pump) copy(ctx context.Context, in io.Reader) {
 	_, _ = io.CopyBuffer(onlyWriter{p}, r, make([]byte, 256<<10))
 }
 
-// onlyWriter hides that the other side could read by itself.
+// writerOnly hides any ReadFrom method, so that io.CopyBuffer uses the given buffer.
 type onlyWriter struct{ io.Writer }
 
-// lastLine gives the end of the last whole line within the first limit bytes.
+// lastLineEnd returns the offset after the last complete line within the first limit bytes of f.
 func lastLine(f *os.File, limit int64) int64 {
 	buf := make([]byte, min(limit, 1<<20))
 	n, _ := f.ReadAt(buf, limit-int64(len(buf)))
@@ -131,7 +131,7 @@ func lastLine(f *os.File, limit int64) int64 {
 	return limit
 }
 
-// isContainer looks whether a file's bytes are not its lines: compressed, or an archive.
+// isContainer reports whether the named file is compressed or an archive.
 func isContainer(name string) bool {
 	f, err := os.Open(name)
 	if err != nil {
