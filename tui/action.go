@@ -12,27 +12,27 @@ import (
 // action is a command bound to a key. The footer, the help and the palette are generated from the action table. If
 // several actions share a key, the first enabled one runs.
 type action struct {
-	name   string // identifies the action in the palette and in tests
-	key    key.Binding
-	foot   int               // position in the footer, from 1; 0 omits it
-	when   func(*Model) bool // nil means always enabled
-	where  string            // shown when the key is pressed while the action is disabled
-	do     func(*Model) tea.Cmd
-	hidden bool // legacy key: it works but is not listed
+	name         string // identifies the action in the palette and in tests
+	key          key.Binding
+	footerRank   int               // position in the footer, from 1; 0 omits it
+	enabled      func(*Model) bool // nil means always enabled
+	disabledHint string            // shown when the key is pressed while the action is disabled
+	run          func(*Model) tea.Cmd
+	hidden       bool // legacy key: it works but is not listed
 }
 
-func bind(help, desc string, keys ...string) key.Binding {
+func newBinding(help, desc string, keys ...string) key.Binding {
 	return key.NewBinding(key.WithKeys(keys...), key.WithHelp(help, desc))
 }
 
-func in(views ...viewID) func(*Model) bool {
-	return func(m *Model) bool { return m.beside == nil && slices.Contains(views, m.view) }
+func onPage(views ...viewID) func(*Model) bool {
+	return func(m *Model) bool { return m.compare == nil && slices.Contains(views, m.view) }
 }
 
-func (m *Model) here() []*action {
+func (m *Model) availableActions() []*action {
 	var out []*action
-	for i := range m.acts {
-		if a := &m.acts[i]; !a.hidden && (a.when == nil || a.when(m)) {
+	for i := range m.actions {
+		if a := &m.actions[i]; !a.hidden && (a.enabled == nil || a.enabled(m)) {
 			out = append(out, a)
 		}
 	}
@@ -40,21 +40,21 @@ func (m *Model) here() []*action {
 }
 
 const (
-	inLog   = "only on the Log page"
-	inJumps = "only on the Log and Time pages"
-	inTime  = "only on the Time page"
-	onLine  = "needs a selected row"
+	hintLogOnly   = "only on the Log page"
+	hintLogOrTime = "only on the Log and Time pages"
+	hintTimeOnly  = "only on the Time page"
+	hintNeedsRow  = "needs a selected row"
 )
 
 // both returns a predicate that holds when a and b both hold.
-func also(a, b func(*Model) bool) func(*Model) bool {
+func both(a, b func(*Model) bool) func(*Model) bool {
 	return func(m *Model) bool { return a(m) && b(m) }
 }
 
 // actions returns all key bindings, in order of precedence.
 func actions() []action {
 	var out []action
-	for _, part := range [][]action{openActions(), besideActions(), logActions(), takeActions(), timeActions(), pageActions(), moveActions(), programActions()} {
+	for _, part := range [][]action{openActions(), compareActions(), logActions(), exportActions(), timeActions(), pageActions(), moveActions(), programActions()} {
 		out = append(out, part...)
 	}
 	return out
@@ -62,215 +62,223 @@ func actions() []action {
 
 // openActions returns the actions that open the selected row or go back.
 func openActions() []action {
-	onKind := func(test func(u *unit) bool) func(*Model) bool {
-		return also(in(viewAnswer), func(m *Model) bool { u := m.answer.unit(); return u != nil && test(u) })
+	onKind := func(test func(u *answerItem) bool) func(*Model) bool {
+		return both(onPage(viewAnswer), func(m *Model) bool { u := m.answer.currentItem(); return u != nil && test(u) })
 	}
 	unfold := func(m *Model) tea.Cmd {
-		m.answer.all = !m.answer.all
+		m.answer.showAllEvidence = !m.answer.showAllEvidence
 		m.answer.sync(m)
 		return nil
 	}
-	into := (*Model).into
-	several := also(in(viewAnswer), func(m *Model) bool { found, _ := m.incidents(); return len(found) > 1 })
+	into := (*Model).openSelected
+	several := both(onPage(viewAnswer), func(m *Model) bool { found, _ := m.incidents(); return len(found) > 1 })
 	another := func(step int) func(*Model) tea.Cmd {
-		return func(m *Model) tea.Cmd { return m.answer.another(m, step) }
+		return func(m *Model) tea.Cmd { return m.answer.cycleIncident(m, step) }
 	}
 	return []action{
-		{name: "open-line", key: bind("Enter", "show in log", "enter"), foot: 1,
-			when:  onKind(func(u *unit) bool { return u.source != "" || u.d == nil && u.offer == 0 && !u.time.IsZero() }),
-			where: onLine, do: into},
-		{name: "copy-step", key: bind("Enter", "copy command", "enter"), foot: 1,
-			when: onKind(func(u *unit) bool { return u.offer > 0 }), where: onLine, do: into},
-		{name: "copy-text", key: bind("Enter", "copy text", "enter"), foot: 1,
-			when:  onKind(func(u *unit) bool { return u.source == "" && u.d == nil && u.offer == 0 && u.time.IsZero() }),
-			where: onLine, do: into},
-		{name: "open-incident", key: bind("Enter", "go to evidence", "enter"), foot: 1,
-			when: onKind(func(u *unit) bool { return u.d != nil }), where: onLine, do: into},
-		{name: "details", key: bind("Enter", "show details", "enter"), foot: 1,
-			when: also(in(viewLog), (*Model).something), where: inLog, do: into},
-		{name: "open", key: bind("Enter", "open in log", "enter"), foot: 1,
-			when:  func(m *Model) bool { return m.beside != nil || in(viewTime, viewFiles)(m) && m.something() },
-			where: onLine, do: into},
-		{name: "next-incident", key: bind("J", "next incident", "J"), foot: 2,
-			when: several, where: "needs several incidents, on the Answer page", do: another(1)},
-		{name: "previous-incident", key: bind("K", "previous incident", "K"),
-			when: several, where: "needs several incidents, on the Answer page", do: another(-1)},
-		{name: "all-evidence", key: bind("Space", "all evidence", " "), foot: 3,
-			when:  also(in(viewAnswer), func(m *Model) bool { return m.answer.d != nil && len(m.answer.d.Evidence) > 2 }),
-			where: "needs a finding, on the Answer page", do: unfold},
-		{name: "back", key: bind("Esc", "back/undo", "esc"), foot: 9,
-			when:  func(m *Model) bool { return len(m.trail) > 0 || m.beside != nil || m.log.whole || m.log.anchor },
-			where: "nothing to undo", do: (*Model).escape},
-		{name: "quit", key: bind("q", "back, then quit", "q"), do: (*Model).quit},
+		{name: "open-line", key: newBinding("Enter", "show in log", "enter"), footerRank: 1,
+			enabled: onKind(func(u *answerItem) bool {
+				return u.source != "" || u.finding == nil && u.commandNumber == 0 && !u.time.IsZero()
+			}),
+			disabledHint: hintNeedsRow, run: into},
+		{name: "copy-step", key: newBinding("Enter", "copy command", "enter"), footerRank: 1,
+			enabled: onKind(func(u *answerItem) bool { return u.commandNumber > 0 }), disabledHint: hintNeedsRow, run: into},
+		{name: "copy-text", key: newBinding("Enter", "copy text", "enter"), footerRank: 1,
+			enabled: onKind(func(u *answerItem) bool {
+				return u.source == "" && u.finding == nil && u.commandNumber == 0 && u.time.IsZero()
+			}),
+			disabledHint: hintNeedsRow, run: into},
+		{name: "open-incident", key: newBinding("Enter", "go to evidence", "enter"), footerRank: 1,
+			enabled: onKind(func(u *answerItem) bool { return u.finding != nil }), disabledHint: hintNeedsRow, run: into},
+		{name: "details", key: newBinding("Enter", "show details", "enter"), footerRank: 1,
+			enabled: both(onPage(viewLog), (*Model).hasSelection), disabledHint: hintLogOnly, run: into},
+		{name: "open", key: newBinding("Enter", "open in log", "enter"), footerRank: 1,
+			enabled:      func(m *Model) bool { return m.compare != nil || onPage(viewTime, viewFiles)(m) && m.hasSelection() },
+			disabledHint: hintNeedsRow, run: into},
+		{name: "next-incident", key: newBinding("J", "next incident", "J"), footerRank: 2,
+			enabled: several, disabledHint: "needs several incidents, on the Answer page", run: another(1)},
+		{name: "previous-incident", key: newBinding("K", "previous incident", "K"),
+			enabled: several, disabledHint: "needs several incidents, on the Answer page", run: another(-1)},
+		{name: "all-evidence", key: newBinding("Space", "all evidence", " "), footerRank: 3,
+			enabled:      both(onPage(viewAnswer), func(m *Model) bool { return m.answer.finding != nil && len(m.answer.finding.Evidence) > 2 }),
+			disabledHint: "needs a finding, on the Answer page", run: unfold},
+		{name: "back", key: newBinding("Esc", "back/undo", "esc"), footerRank: 9,
+			enabled: func(m *Model) bool {
+				return len(m.history) > 0 || m.compare != nil || m.log.showDetails || m.log.selecting
+			},
+			disabledHint: "nothing to undo", run: (*Model).escape},
+		{name: "quit", key: newBinding("q", "back, then quit", "q"), run: (*Model).quit},
 	}
 }
 
 // compareActions returns the actions that open and navigate the comparison of two incidents.
-func besideActions() []action {
-	open := func(m *Model) bool { return m.beside != nil }
-	differ := func(d int) func(*Model) tea.Cmd { return func(m *Model) tea.Cmd { return m.beside.differ(m, d) } }
-	ask := func(m *Model) tea.Cmd { return m.ask(promptBeside) }
-	compares := func(m *Model) bool { return m.changes > 0 }
+func compareActions() []action {
+	open := func(m *Model) bool { return m.compare != nil }
+	differ := func(d int) func(*Model) tea.Cmd {
+		return func(m *Model) tea.Cmd { return m.compare.nextDifference(m, d) }
+	}
+	ask := func(m *Model) tea.Cmd { return m.openPrompt(promptCompare) }
+	compares := func(m *Model) bool { return m.resultVersion > 0 }
 	return []action{
-		{name: "next-difference", key: bind("d", "next difference", "d"), foot: 2,
-			when: open, where: "only while comparing; press c", do: differ(1)},
-		{name: "previous-difference", key: bind("D", "previous difference", "D"),
-			when: open, where: "only while comparing; press c", do: differ(-1)},
-		{name: "compare", key: bind("c", "compare with another incident", "c"),
-			when: compares, where: "not until the analysis finishes", do: ask},
-		{name: "compare-here", key: bind("W", "compare with another incident", "W"),
-			when: also(in(viewAnswer), compares), where: "only on the Answer page", do: ask, hidden: true},
+		{name: "next-difference", key: newBinding("d", "next difference", "d"), footerRank: 2,
+			enabled: open, disabledHint: "only while comparing; press c", run: differ(1)},
+		{name: "previous-difference", key: newBinding("D", "previous difference", "D"),
+			enabled: open, disabledHint: "only while comparing; press c", run: differ(-1)},
+		{name: "compare", key: newBinding("c", "compare with another incident", "c"),
+			enabled: compares, disabledHint: "not until the analysis finishes", run: ask},
+		{name: "compare-here", key: newBinding("W", "compare with another incident", "W"),
+			enabled: both(onPage(viewAnswer), compares), disabledHint: "only on the Answer page", run: ask, hidden: true},
 	}
 }
 
 // logActions returns the actions that search, filter and jump through the log.
 func logActions() []action {
-	jumps := also(in(viewLog, viewTime), func(m *Model) bool { return m.log.count(m) > 0 })
-	searched := func(m *Model) bool { return m.log.find != nil }
-	filtered := func(m *Model) bool { return m.log.query != nil || m.log.off != nil }
+	jumps := both(onPage(viewLog, viewTime), func(m *Model) bool { return m.log.rowCount(m) > 0 })
+	searched := func(m *Model) bool { return m.log.activeSearch != nil }
+	filtered := func(m *Model) bool { return m.log.query != nil || m.log.disabledQuery != nil }
 	jump := func(do func(m *Model) tea.Cmd) func(*Model) tea.Cmd {
-		return func(m *Model) tea.Cmd { return m.inLog(func() tea.Cmd { return do(m) }) }
+		return func(m *Model) tea.Cmd { return m.withLogCursor(func() tea.Cmd { return do(m) }) }
 	}
 	evidence := func(step int) func(*Model) tea.Cmd {
-		return jump(func(m *Model) tea.Cmd { return m.log.among(m, m.log.evidence(m), step, "evidence lines") })
+		return jump(func(m *Model) tea.Cmd { return m.log.jumpAmong(m, m.log.evidenceIDs(m), step, "evidence lines") })
 	}
 	level := func(step int, least event.Level) func(*Model) tea.Cmd {
-		return jump(func(m *Model) tea.Cmd { return m.log.level(m, step, least) })
+		return jump(func(m *Model) tea.Cmd { return m.log.jumpToLevel(m, step, least) })
 	}
 	silence := func(step int) func(*Model) tea.Cmd {
-		return jump(func(m *Model) tea.Cmd { return m.log.silence(m, step) })
+		return jump(func(m *Model) tea.Cmd { return m.log.jumpToGap(m, step) })
 	}
 	hit := func(step int) func(*Model) tea.Cmd {
-		return func(m *Model) tea.Cmd { _ = m.show(viewLog); return m.log.nextHit(m, step, false) }
+		return func(m *Model) tea.Cmd { _ = m.showPage(viewLog); return m.log.nextHit(m, step, false) }
 	}
 	return []action{
-		{name: "search", key: bind("/", "search", "/"), foot: 4,
-			do: func(m *Model) tea.Cmd { return m.ask(promptSearch) }},
-		{name: "next-match", key: bind("n", "next match", "n"), foot: 2,
-			when: searched, where: "needs a search; press /", do: hit(1)},
-		{name: "previous-match", key: bind("N", "previous match", "N"),
-			when: searched, where: "needs a search; press /", do: hit(-1)},
-		{name: "same-message", key: bind("*", "next line with this message", "*"),
-			when: also(in(viewLog), (*Model).something), where: inLog, do: (*Model).alike},
-		{name: "filter", key: bind("f", "filter", "f"), foot: 4,
-			do: func(m *Model) tea.Cmd { return m.ask(promptFilter) }},
-		{name: "filter-off", key: bind("x", "toggle filter", "x"), foot: 3,
-			when:  also(in(viewLog), filtered),
-			where: "needs a filter; press f", do: func(m *Model) tea.Cmd { return m.log.toggle(m) }},
-		{name: "next-error", key: bind("e", "error", "e"), foot: 5,
-			when: jumps, where: inJumps, do: level(1, event.LevelError)},
-		{name: "previous-error", key: bind("E", "previous error", "E"),
-			when: jumps, where: inJumps, do: level(-1, event.LevelError)},
-		{name: "next-warning", key: bind("w", "next warning", "w"),
-			when: jumps, where: inJumps, do: level(1, event.LevelWarning)},
-		{name: "previous-warning", key: bind("W", "previous warning", "W"),
-			when: jumps, where: inJumps, do: level(-1, event.LevelWarning)},
-		{name: "next-evidence", key: bind("d", "evidence", "d"), foot: 5,
-			when: jumps, where: inJumps, do: evidence(1)},
-		{name: "previous-evidence", key: bind("D", "previous evidence", "D"),
-			when: jumps, where: inJumps, do: evidence(-1)},
-		{name: "next-gap", key: bind("s", "gap", "s"), foot: 5, when: jumps, where: inJumps, do: silence(1)},
-		{name: "previous-gap", key: bind("S", "previous gap", "S"), when: jumps, where: inJumps, do: silence(-1)},
-		{name: "mark", key: bind("m", "toggle mark", "m"),
-			when:  also(in(viewLog), (*Model).something),
-			where: inLog, do: func(m *Model) tea.Cmd { return m.log.mark(m) }},
-		{name: "next-mark", key: bind("'", "next mark", "'"),
-			when:  func(m *Model) bool { return len(m.log.marks) > 0 },
-			where: "needs a mark; press m on the Log page", do: func(m *Model) tea.Cmd {
-				_ = m.show(viewLog)
-				return m.log.among(m, m.log.marked(m), 1, "marks")
+		{name: "search", key: newBinding("/", "search", "/"), footerRank: 4,
+			run: func(m *Model) tea.Cmd { return m.openPrompt(promptSearch) }},
+		{name: "next-match", key: newBinding("n", "next match", "n"), footerRank: 2,
+			enabled: searched, disabledHint: "needs a search; press /", run: hit(1)},
+		{name: "previous-match", key: newBinding("N", "previous match", "N"),
+			enabled: searched, disabledHint: "needs a search; press /", run: hit(-1)},
+		{name: "same-message", key: newBinding("*", "next line with this message", "*"),
+			enabled: both(onPage(viewLog), (*Model).hasSelection), disabledHint: hintLogOnly, run: (*Model).searchSameMessage},
+		{name: "filter", key: newBinding("f", "filter", "f"), footerRank: 4,
+			run: func(m *Model) tea.Cmd { return m.openPrompt(promptFilter) }},
+		{name: "filter-off", key: newBinding("x", "toggle filter", "x"), footerRank: 3,
+			enabled:      both(onPage(viewLog), filtered),
+			disabledHint: "needs a filter; press f", run: func(m *Model) tea.Cmd { return m.log.toggleFilter(m) }},
+		{name: "next-error", key: newBinding("e", "error", "e"), footerRank: 5,
+			enabled: jumps, disabledHint: hintLogOrTime, run: level(1, event.LevelError)},
+		{name: "previous-error", key: newBinding("E", "previous error", "E"),
+			enabled: jumps, disabledHint: hintLogOrTime, run: level(-1, event.LevelError)},
+		{name: "next-warning", key: newBinding("w", "next warning", "w"),
+			enabled: jumps, disabledHint: hintLogOrTime, run: level(1, event.LevelWarning)},
+		{name: "previous-warning", key: newBinding("W", "previous warning", "W"),
+			enabled: jumps, disabledHint: hintLogOrTime, run: level(-1, event.LevelWarning)},
+		{name: "next-evidence", key: newBinding("d", "evidence", "d"), footerRank: 5,
+			enabled: jumps, disabledHint: hintLogOrTime, run: evidence(1)},
+		{name: "previous-evidence", key: newBinding("D", "previous evidence", "D"),
+			enabled: jumps, disabledHint: hintLogOrTime, run: evidence(-1)},
+		{name: "next-gap", key: newBinding("s", "gap", "s"), footerRank: 5, enabled: jumps, disabledHint: hintLogOrTime, run: silence(1)},
+		{name: "previous-gap", key: newBinding("S", "previous gap", "S"), enabled: jumps, disabledHint: hintLogOrTime, run: silence(-1)},
+		{name: "mark", key: newBinding("m", "toggle mark", "m"),
+			enabled:      both(onPage(viewLog), (*Model).hasSelection),
+			disabledHint: hintLogOnly, run: func(m *Model) tea.Cmd { return m.log.toggleMark(m) }},
+		{name: "next-mark", key: newBinding("'", "next mark", "'"),
+			enabled:      func(m *Model) bool { return len(m.log.marks) > 0 },
+			disabledHint: "needs a mark; press m on the Log page", run: func(m *Model) tea.Cmd {
+				_ = m.showPage(viewLog)
+				return m.log.jumpAmong(m, m.log.markedIDs(m), 1, "marks")
 			}},
-		{name: "explain", key: bind("p", "toggle explanation", "p"),
-			when:  in(viewLog),
-			where: inLog, do: func(m *Model) tea.Cmd { m.unexplained = !m.unexplained; return nil }},
-		{name: "log-alone", key: bind("+", "toggle explanation", "+"),
-			when:  in(viewLog),
-			where: inLog, do: func(m *Model) tea.Cmd { m.unexplained = !m.unexplained; return nil }, hidden: true},
-		{name: "select", key: bind("v", "select", "v"), foot: 6,
-			when:  also(in(viewLog), (*Model).something),
-			where: inLog, do: func(m *Model) tea.Cmd { return m.log.selects(m) }},
-		{name: "follow", key: bind("F", "follow new lines", "F"), foot: 3,
-			when:  func(m *Model) bool { return m.now.Live },
-			where: "only with --follow or piped input", do: func(m *Model) tea.Cmd {
-				_ = m.show(viewLog)
-				m.log.edge(m, true)
-				m.log.settle(m)
+		{name: "explain", key: newBinding("p", "toggle explanation", "p"),
+			enabled:      onPage(viewLog),
+			disabledHint: hintLogOnly, run: func(m *Model) tea.Cmd { m.hideExplanation = !m.hideExplanation; return nil }},
+		{name: "log-alone", key: newBinding("+", "toggle explanation", "+"),
+			enabled:      onPage(viewLog),
+			disabledHint: hintLogOnly, run: func(m *Model) tea.Cmd { m.hideExplanation = !m.hideExplanation; return nil }, hidden: true},
+		{name: "select", key: newBinding("v", "select", "v"), footerRank: 6,
+			enabled:      both(onPage(viewLog), (*Model).hasSelection),
+			disabledHint: hintLogOnly, run: func(m *Model) tea.Cmd { return m.log.toggleSelection(m) }},
+		{name: "follow", key: newBinding("F", "follow new lines", "F"), footerRank: 3,
+			enabled:      func(m *Model) bool { return m.latest.Live },
+			disabledHint: "only with --follow or piped input", run: func(m *Model) tea.Cmd {
+				_ = m.showPage(viewLog)
+				m.log.moveToEdge(m, true)
+				m.log.restoreCursor(m)
 				return nil
 			}},
 	}
 }
 
 // exportActions returns the actions that copy, save, ignore findings or add logs.
-func takeActions() []action {
-	accepts := func(m *Model) bool { return m.opt.Accept != nil && m.acceptable() != "" }
-	answered := func(m *Model) bool { return m.changes > 0 }
+func exportActions() []action {
+	accepts := func(m *Model) bool { return m.opt.Accept != nil && m.ignorePattern() != "" }
+	answered := func(m *Model) bool { return m.resultVersion > 0 }
 	return []action{
-		{name: "copy", key: bind("y", "copy…", "y"), foot: 2, do: (*Model).copyMenu},
-		{name: "copy-this", key: bind("Y", "copy row", "Y"), foot: 8,
-			when: (*Model).something, where: onLine, do: (*Model).copyThis},
-		{name: "ignore", key: bind("i", "ignore", "i"), foot: 6,
-			when: accepts, where: "needs a finding or an unrecognized message", do: func(m *Model) tea.Cmd {
-				cmd := m.ask(promptAccept)
-				m.prompt.about = m.acceptable()
+		{name: "copy", key: newBinding("y", "copy…", "y"), footerRank: 2, run: (*Model).copyMenu},
+		{name: "copy-this", key: newBinding("Y", "copy row", "Y"), footerRank: 8,
+			enabled: (*Model).hasSelection, disabledHint: hintNeedsRow, run: (*Model).copyCurrent},
+		{name: "ignore", key: newBinding("i", "ignore", "i"), footerRank: 6,
+			enabled: accepts, disabledHint: "needs a finding or an unrecognized message", run: func(m *Model) tea.Cmd {
+				cmd := m.openPrompt(promptIgnore)
+				m.prompt.ignorePattern = m.ignorePattern()
 				return cmd
 			}},
-		{name: "save", key: bind("^s", "save this view (unredacted)", "ctrl+s"), do: (*Model).save},
-		{name: "report", key: bind("r", "save report", "r"), foot: 7,
-			when: answered,
-			do:   func(m *Model) tea.Cmd { return m.writeReport("") }, where: "not until the analysis finishes"},
-		{name: "open-more", key: bind("o", "open more logs", "o"),
-			when:  func(m *Model) bool { return m.opt.Open != nil },
-			where: "not with piped input", do: func(m *Model) tea.Cmd { return m.ask(promptOpen) }},
+		{name: "save", key: newBinding("^s", "save this view (unredacted)", "ctrl+s"), run: (*Model).save},
+		{name: "report", key: newBinding("r", "save report", "r"), footerRank: 7,
+			enabled: answered,
+			run:     func(m *Model) tea.Cmd { return m.writeReport("") }, disabledHint: "not until the analysis finishes"},
+		{name: "open-more", key: newBinding("o", "open more logs", "o"),
+			enabled:      func(m *Model) bool { return m.opt.Open != nil },
+			disabledHint: "not with piped input", run: func(m *Model) tea.Cmd { return m.openPrompt(promptOpen) }},
 	}
 }
 
 // timeActions returns the actions that move horizontally and zoom.
 func timeActions() []action {
-	timed := also(in(viewTime), (*Model).timed)
-	strip := func(m *Model) bool { return m.beside == nil && m.timed() }
-	step := func(d int) func(*Model) tea.Cmd { return func(m *Model) tea.Cmd { return m.time.step(m, d) } }
+	timed := both(onPage(viewTime), (*Model).hasTimeRange)
+	strip := func(m *Model) bool { return m.compare == nil && m.hasTimeRange() }
+	step := func(d int) func(*Model) tea.Cmd { return func(m *Model) tea.Cmd { return m.time.moveByColumns(m, d) } }
 	columns := func(d int) func(*Model) tea.Cmd {
-		return func(m *Model) tea.Cmd { m.log.left = max(0, min(m.log.left+d, 100_000)); return nil }
+		return func(m *Model) tea.Cmd { m.log.scrollX = max(0, min(m.log.scrollX+d, 100_000)); return nil }
 	}
 	half := func(m *Model) tea.Cmd { return columns(max(8, m.w/2))(m) }
 	scale := func(d int) func(*Model) tea.Cmd { return func(m *Model) tea.Cmd { return m.zoom(d) } }
 	return []action{
-		{name: "earlier", key: bind("h/←", "earlier", "h", "left"), foot: 3, when: timed, where: inTime, do: step(-1)},
-		{name: "later", key: bind("l/→", "later", "l", "right"), foot: 3, when: timed, where: inTime, do: step(1)},
-		{name: "left", key: bind("h/←", "scroll left", "h", "left"), when: in(viewLog), where: inLog, do: columns(-8)},
-		{name: "right", key: bind("l/→", "scroll right", "l", "right"),
-			when: in(viewLog), where: inLog, do: columns(8)},
-		{name: "far-left", key: bind("H", "scroll to line start", "H"),
-			when: in(viewLog), where: inLog, do: columns(-100_000)},
-		{name: "far-right", key: bind("L", "scroll right half a screen", "L"),
-			when: in(viewLog), where: inLog, do: half},
-		{name: "far-earlier", key: bind("H", "ten columns earlier", "H"), when: timed, where: inTime, do: step(-10)},
-		{name: "far-later", key: bind("L", "ten columns later", "L"), when: timed, where: inTime, do: step(10)},
-		{name: "zoom-in", key: bind("z", "zoom", "z", ">"), foot: 6,
-			when: strip, where: "needs timestamps", do: scale(1)},
-		{name: "zoom-out", key: bind("Z", "zoom out", "Z", "<"),
-			when: strip, where: "needs timestamps", do: scale(-1)},
+		{name: "earlier", key: newBinding("h/←", "earlier", "h", "left"), footerRank: 3, enabled: timed, disabledHint: hintTimeOnly, run: step(-1)},
+		{name: "later", key: newBinding("l/→", "later", "l", "right"), footerRank: 3, enabled: timed, disabledHint: hintTimeOnly, run: step(1)},
+		{name: "left", key: newBinding("h/←", "scroll left", "h", "left"), enabled: onPage(viewLog), disabledHint: hintLogOnly, run: columns(-8)},
+		{name: "right", key: newBinding("l/→", "scroll right", "l", "right"),
+			enabled: onPage(viewLog), disabledHint: hintLogOnly, run: columns(8)},
+		{name: "far-left", key: newBinding("H", "scroll to line start", "H"),
+			enabled: onPage(viewLog), disabledHint: hintLogOnly, run: columns(-100_000)},
+		{name: "far-right", key: newBinding("L", "scroll right half a screen", "L"),
+			enabled: onPage(viewLog), disabledHint: hintLogOnly, run: half},
+		{name: "far-earlier", key: newBinding("H", "ten columns earlier", "H"), enabled: timed, disabledHint: hintTimeOnly, run: step(-10)},
+		{name: "far-later", key: newBinding("L", "ten columns later", "L"), enabled: timed, disabledHint: hintTimeOnly, run: step(10)},
+		{name: "zoom-in", key: newBinding("z", "zoom", "z", ">"), footerRank: 6,
+			enabled: strip, disabledHint: "needs timestamps", run: scale(1)},
+		{name: "zoom-out", key: newBinding("Z", "zoom out", "Z", "<"),
+			enabled: strip, disabledHint: "needs timestamps", run: scale(-1)},
 	}
 }
 
 // pageActions returns the actions that switch pages.
 func pageActions() []action {
 	view := func(v viewID, k string) action {
-		return action{name: "page-" + viewNames[v], key: bind(k, viewNames[v], k), do: func(m *Model) tea.Cmd { return m.show(v) }}
+		return action{name: "page-" + viewNames[v], key: newBinding(k, viewNames[v], k), run: func(m *Model) tea.Cmd { return m.showPage(v) }}
 	}
-	old := func(k string, v viewID) action { // keys of pages that earlier releases had
+	legacy := func(k string, v viewID) action { // keys of pages that earlier releases had
 		a := view(v, k)
 		a.name, a.hidden = "former-"+k, true
 		return a
 	}
 	turn := func(d viewID) func(*Model) tea.Cmd {
-		return func(m *Model) tea.Cmd { return m.show((m.view + d) % viewCount) }
+		return func(m *Model) tea.Cmd { return m.showPage((m.view + d) % viewCount) }
 	}
 	return []action{
 		view(viewAnswer, "1"), view(viewLog, "2"), view(viewTime, "3"), view(viewFiles, "4"),
-		old("5", viewTime), old("6", viewAnswer), old("7", viewFiles),
-		{name: "next-page", key: bind("Tab", "next page", "tab"), do: turn(1)},
-		{name: "previous-page", key: bind("S-Tab", "previous page", "shift+tab"), do: turn(viewCount - 1)},
+		legacy("5", viewTime), legacy("6", viewAnswer), legacy("7", viewFiles),
+		{name: "next-page", key: newBinding("Tab", "next page", "tab"), run: turn(1)},
+		{name: "previous-page", key: newBinding("S-Tab", "previous page", "shift+tab"), run: turn(viewCount - 1)},
 	}
 }
 
@@ -288,39 +296,39 @@ func moveActions() []action {
 	}
 	edge := func(end bool) func(*Model) tea.Cmd {
 		return func(m *Model) tea.Cmd {
-			m.page().edge(m, end)
+			m.page().moveToEdge(m, end)
 			return nil
 		}
 	}
 	return []action{
-		{name: "down", key: bind("j/↓", "down", "j", "down"), do: move(1)},
-		{name: "up", key: bind("k/↑", "up", "k", "up"), do: move(-1)},
-		{name: "half-down", key: bind("^d", "half a page down", "ctrl+d"), do: pages(1, 2)},
-		{name: "half-up", key: bind("^u", "half a page up", "ctrl+u"), do: pages(-1, 2)},
-		{name: "page-down", key: bind("PgDn/^f", "page down", "pgdown", "ctrl+f"), do: pages(1, 1)},
-		{name: "page-up", key: bind("PgUp/^b", "page up", "pgup", "ctrl+b"), do: pages(-1, 1)},
-		{name: "first", key: bind("g/Home", "first row", "g", "home"), do: edge(false)},
-		{name: "last", key: bind("G/End", "last row", "G", "end"), do: edge(true)},
+		{name: "down", key: newBinding("j/↓", "down", "j", "down"), run: move(1)},
+		{name: "up", key: newBinding("k/↑", "up", "k", "up"), run: move(-1)},
+		{name: "half-down", key: newBinding("^d", "half a page down", "ctrl+d"), run: pages(1, 2)},
+		{name: "half-up", key: newBinding("^u", "half a page up", "ctrl+u"), run: pages(-1, 2)},
+		{name: "page-down", key: newBinding("PgDn/^f", "page down", "pgdown", "ctrl+f"), run: pages(1, 1)},
+		{name: "page-up", key: newBinding("PgUp/^b", "page up", "pgup", "ctrl+b"), run: pages(-1, 1)},
+		{name: "first", key: newBinding("g/Home", "first row", "g", "home"), run: edge(false)},
+		{name: "last", key: newBinding("G/End", "last row", "G", "end"), run: edge(true)},
 	}
 }
 
 func programActions() []action {
 	return []action{
-		{name: "commands", key: bind(":", "commands", ":"), foot: 8,
-			do: func(m *Model) tea.Cmd { return m.ask(promptPalette) }},
-		{name: "help", key: bind("?", "help", "?"), do: func(m *Model) tea.Cmd { return m.ask(promptHelp) }},
-		{name: "mouse", key: bind("F2", "toggle mouse capture", "f2"), do: (*Model).takeMouse},
-		{name: "quit-now", key: bind("^c", "quit immediately", "ctrl+c"),
-			do: func(m *Model) tea.Cmd { m.done = true; return tea.Quit }},
-		{name: "suspend", key: bind("^z", "suspend (resume with fg)", "ctrl+z"),
-			do: func(*Model) tea.Cmd { return tea.Suspend }},
-		{name: "redraw", key: bind("^l", "redraw the screen", "ctrl+l"),
-			do: func(*Model) tea.Cmd { return tea.ClearScreen }},
+		{name: "commands", key: newBinding(":", "commands", ":"), footerRank: 8,
+			run: func(m *Model) tea.Cmd { return m.openPrompt(promptPalette) }},
+		{name: "help", key: newBinding("?", "help", "?"), run: func(m *Model) tea.Cmd { return m.openPrompt(promptHelp) }},
+		{name: "mouse", key: newBinding("F2", "toggle mouse capture", "f2"), run: (*Model).toggleMouse},
+		{name: "quit-now", key: newBinding("^c", "quit immediately", "ctrl+c"),
+			run: func(m *Model) tea.Cmd { m.done = true; return tea.Quit }},
+		{name: "suspend", key: newBinding("^z", "suspend (resume with fg)", "ctrl+z"),
+			run: func(*Model) tea.Cmd { return tea.Suspend }},
+		{name: "redraw", key: newBinding("^l", "redraw the screen", "ctrl+l"),
+			run: func(*Model) tea.Cmd { return tea.ClearScreen }},
 	}
 }
 
 // withLogCursor moves the log cursor to the selected time and calls do. The Time page then follows the log cursor.
-func (m *Model) inLog(do func() tea.Cmd) tea.Cmd {
+func (m *Model) withLogCursor(do func() tea.Cmd) tea.Cmd {
 	m.log.enter(m)
 	cmd := do()
 	if m.view == viewTime {
@@ -331,11 +339,11 @@ func (m *Model) inLog(do func() tea.Cmd) tea.Cmd {
 
 // zoom zooms the time strip in (d > 0) or out, around the cursor or to the selected lines.
 func (m *Model) zoom(d int) tea.Cmd {
-	if l := m.log; d > 0 && m.view == viewLog && l.anchor {
+	if l := m.log; d > 0 && m.view == viewLog && l.selecting {
 		from, to := l.selection(m)
-		a, b := m.opt.Log.Moment(l.at(m, from)), m.opt.Log.Moment(l.at(m, to))
-		l.anchor = false
-		return m.strip.fit(m, a, b)
+		a, b := m.opt.Log.Moment(l.idAt(m, from)), m.opt.Log.Moment(l.idAt(m, to))
+		l.selecting = false
+		return m.strip.zoomToRange(m, a, b)
 	}
-	return m.strip.scale(m, d)
+	return m.strip.zoomBy(m, d)
 }

@@ -22,17 +22,17 @@ type clipboard struct {
 }
 
 // maxOSC52Bytes limits the escape sequence, because tmux and many terminals drop longer ones.
-const mostOSC52 = 74_994
+const maxOSC52Bytes = 74_994
 
 // sequence returns the escape sequence that copies text and a description of the method. Both are empty if the terminal
 // cannot copy the text.
 //
 // tmux handles OSC 52 itself if set-clipboard is on and forwards it if allow-passthrough is on, so both forms are sent.
 // GNU screen forwards only sequences in its own wrapper.
-func (c clipboard) sequence(text string) (seq, way string) {
+func (c clipboard) sequence(text string) (seq, method string) {
 	osc, term := osc52.New(text), c.env("TERM")
 	switch {
-	case len(osc.String()) > mostOSC52, term == "dumb", term == "linux", term == "":
+	case len(osc.String()) > maxOSC52Bytes, term == "dumb", term == "linux", term == "":
 		return "", ""
 	case c.env("TMUX") != "":
 		return osc.Tmux().String() + osc.String(), "through tmux (OSC 52)"
@@ -45,16 +45,16 @@ func (c clipboard) sequence(text string) (seq, way string) {
 // copy returns a command that copies text. what describes the text in the confirmation message.
 func (m *Model) copy(what, text string) tea.Cmd {
 	if text == "" {
-		return m.refuse("nothing to copy here")
+		return m.notifyError("nothing to copy here")
 	}
-	c := m.clip
+	c := m.clipboard
 	return func() tea.Msg {
-		if seq, way := c.sequence(text); seq != "" && c.out != nil {
+		if seq, method := c.sequence(text); seq != "" && c.out != nil {
 			if _, err := io.WriteString(c.out, seq); err == nil {
-				return noteMsg{text: "copied " + what + " " + way}
+				return noteMsg{text: "copied " + what + " " + method}
 			}
 		}
-		name, err := fresh(c.dir, "zlog-copy", ".txt", func(w io.Writer) error {
+		name, err := writeNewFile(c.dir, "zlog-copy", ".txt", func(w io.Writer) error {
 			_, err := io.WriteString(w, text+"\n")
 			return err
 		})
@@ -67,7 +67,7 @@ func (m *Model) copy(what, text string) tea.Cmd {
 
 // writeNewFile creates dir/base+ext, adding a number if that name exists, and returns its path. The mode is 0600
 // because logs may contain secrets.
-func fresh(dir, base, ext string, write func(io.Writer) error) (string, error) {
+func writeNewFile(dir, base, ext string, write func(io.Writer) error) (string, error) {
 	for n := 1; n < 1000; n++ {
 		name := base + ext
 		if n > 1 {
@@ -97,17 +97,17 @@ func fresh(dir, base, ext string, write func(io.Writer) error) (string, error) {
 func (m *Model) cursorLine() (source string, line int, ok bool) {
 	switch m.view {
 	case viewAnswer:
-		if u := m.answer.unit(); u != nil && u.source != "" {
+		if u := m.answer.currentItem(); u != nil && u.source != "" {
 			return u.source, u.line, true
 		}
 	case viewLog:
-		if m.log.count(m) > 0 {
-			e := m.opt.Log.Head(m.log.under(m))
+		if m.log.rowCount(m) > 0 {
+			e := m.opt.Log.Head(m.log.currentID(m))
 			return e.Source, e.Line, true
 		}
 	case viewTime:
-		if m.time.cur < len(m.now.Story) && m.now.Story[m.time.cur].Source != "" {
-			return m.now.Story[m.time.cur].Source, m.now.Story[m.time.cur].Line, true
+		if m.time.cur < len(m.latest.Story) && m.latest.Story[m.time.cur].Source != "" {
+			return m.latest.Story[m.time.cur].Source, m.latest.Story[m.time.cur].Line, true
 		}
 	}
 	return "", 0, false
@@ -119,19 +119,19 @@ func (m *Model) hasLine() bool {
 }
 
 // copyCurrent copies whatever is under the cursor: the selected lines, a log line, a command, a path or text.
-func (m *Model) copyThis() tea.Cmd {
-	u := m.answer.unit()
+func (m *Model) copyCurrent() tea.Cmd {
+	u := m.answer.currentItem()
 	switch {
-	case m.beside != nil:
-		return m.copy("the text", strings.TrimSpace(m.beside.line(m.beside.cur, m.w)))
-	case m.view == viewLog && m.log.anchor:
+	case m.compare != nil:
+		return m.copy("the text", strings.TrimSpace(m.compare.formatRow(m.compare.cur, m.w)))
+	case m.view == viewLog && m.log.selecting:
 		return m.copySelected()
 	case m.view == viewFiles:
 		return m.copy("the path", m.result.Sources[m.page().row()].Name)
 	case m.hasLine():
 		return m.copyLine()
-	case m.view == viewAnswer && u.offer > 0:
-		return m.copyOffer(offers(m.answer.d)[u.offer-1])
+	case m.view == viewAnswer && u.commandNumber > 0:
+		return m.copyShellCommand(shellCommands(m.answer.finding)[u.commandNumber-1])
 	case m.view == viewAnswer:
 		return m.copy("the text", u.text())
 	}
@@ -143,49 +143,49 @@ func (m *Model) copyLine() tea.Cmd {
 	source, line, ok := m.cursorLine()
 	id, found := m.locate(source, line)
 	if !ok || !found {
-		return m.refuse("no line to copy here")
+		return m.notifyError("no line to copy here")
 	}
-	return m.copy("the line", m.placed(m.opt.Log.Events([]uint32{id})[0]))
+	return m.copy("the line", m.formatWithLocation(m.opt.Log.Events([]uint32{id})[0]))
 }
 
-func (m *Model) placed(e event.Event) string {
-	return m.place(e.Source, e.Line) + ":" + strings.TrimRight(e.Text, "\n")
+func (m *Model) formatWithLocation(e event.Event) string {
+	return m.formatLocation(e.Source, e.Line) + ":" + strings.TrimRight(e.Text, "\n")
 }
 
 // maxCopiedLines limits how many log lines can be copied at once.
-const mostCopied = 2000
+const maxCopiedLines = 2000
 
 func (m *Model) copyRows(from, to int) tea.Cmd {
-	if to-from >= mostCopied {
-		return m.refuse("too many lines to copy (" + count(to-from+1) + "); press Ctrl-S to save them to a file")
+	if to-from >= maxCopiedLines {
+		return m.notifyError("too many lines to copy (" + count(to-from+1) + "); press Ctrl-S to save them to a file")
 	}
 	var ids []uint32
 	for r := from; r <= to; r++ {
-		ids = append(ids, m.log.at(m, r))
+		ids = append(ids, m.log.idAt(m, r))
 	}
 	var out []string
 	for _, e := range m.opt.Log.Events(ids) {
-		out = append(out, m.placed(e))
+		out = append(out, m.formatWithLocation(e))
 	}
 	return m.copy(plural(len(out), "line"), strings.Join(out, "\n"))
 }
 
 func (m *Model) copySelected() tea.Cmd {
 	from, to := m.log.selection(m)
-	m.log.anchor = false
+	m.log.selecting = false
 	return m.copyRows(from, to)
 }
 
 // copyView copies the visible log lines on the Log page, or the screen's text on other pages.
 func (m *Model) copyView() tea.Cmd {
 	if m.view == viewLog {
-		if m.log.count(m) == 0 {
-			return m.refuse("nothing to copy here")
+		if m.log.rowCount(m) == 0 {
+			return m.notifyError("nothing to copy here")
 		}
-		return m.copyRows(m.log.top, min(m.log.top+m.log.h, m.log.count(m))-1)
+		return m.copyRows(m.log.top, min(m.log.top+m.log.h, m.log.rowCount(m))-1)
 	}
 	var out []string
-	for _, l := range strings.Split(bare(m.View()), "\n") {
+	for _, l := range strings.Split(stripANSI(m.View()), "\n") {
 		out = append(out, strings.TrimRight(l, " "))
 	}
 	return m.copy("the screen", strings.Join(out, "\n"))
@@ -193,20 +193,20 @@ func (m *Model) copyView() tea.Cmd {
 
 // copyCommand copies the command under the cursor, or else the finding's default command.
 func (m *Model) copyCommand() tea.Cmd {
-	o, ok := m.answer.command()
+	o, ok := m.answer.currentCommand()
 	if !ok {
-		return m.refuse("this finding has no command; press y, then f to copy the finding")
+		return m.notifyError("this finding has no command; press y, then f to copy the finding")
 	}
-	return m.copyOffer(o)
+	return m.copyShellCommand(o)
 }
 
 // copyShellCommand copies o and shows its warning, if it has one.
-func (m *Model) copyOffer(o offer) tea.Cmd {
+func (m *Model) copyShellCommand(o shellCommand) tea.Cmd {
 	copied := m.copy("“"+o.text+"”", o.paste)
 	return func() tea.Msg {
 		msg, ok := copied().(noteMsg)
 		if ok && o.danger != "" {
-			msg.text, msg.bad = msg.text+". Warning: "+o.danger, true
+			msg.text, msg.isError = msg.text+". Warning: "+o.danger, true
 		}
 		return msg
 	}
@@ -216,22 +216,22 @@ func (m *Model) copyOffer(o offer) tea.Cmd {
 func (m *Model) copyLink() tea.Cmd {
 	args := []string{"zlog", "tui"}
 	if source, line, ok := m.cursorLine(); ok {
-		args = append(args, "--at", m.place(source, line))
+		args = append(args, "--at", m.formatLocation(source, line))
 	}
 	if m.log.query != nil {
 		args = append(args, "--filter", m.log.query.text)
 	}
 	for i := range args {
-		args[i] = quoted(args[i])
+		args[i] = shellQuote(args[i])
 	}
 	for _, a := range m.opt.Args {
-		args = append(args, quoted(a))
+		args = append(args, shellQuote(a))
 	}
 	return m.copy("a command that reopens this view", strings.Join(args, " "))
 }
 
 // shellQuote quotes s for a POSIX shell, if necessary.
-func quoted(s string) string {
+func shellQuote(s string) string {
 	if s != "" && !strings.ContainsFunc(s, func(r rune) bool {
 		return !strings.ContainsRune("-_./:=,@%+~", r) && (r < '0' || r > '9') && (r|0x20 < 'a' || r|0x20 > 'z')
 	}) && s[0] != '~' {
@@ -241,7 +241,7 @@ func quoted(s string) string {
 }
 
 func (m *Model) copyFinding() tea.Cmd {
-	return m.copy("the finding as unredacted Markdown", m.markdown(m.answer.d))
+	return m.copy("the finding as unredacted Markdown", m.markdown(m.answer.finding))
 }
 
 // markdown renders d as a Markdown report. It returns "" if d is nil or rendering fails.

@@ -17,23 +17,23 @@ func (m *Model) explanation(id uint32, w, h int) []string {
 		return nil
 	}
 	e := m.opt.Log.Events([]uint32{id})[0]
-	k := m.meaning(id, &e)
+	k := m.cachedMeaning(id, &e)
 	var parts [][]string
-	for _, t := range m.sayings(&e, k) {
-		s := &sheet{m: m, w: w, ind: margin}
-		s.para(t.label, t.text, t.style)
+	for _, t := range m.explanationParts(&e, k) {
+		s := &labeledText{m: m, w: w, indent: explanationLabelWidth}
+		s.addParagraph(t.label, t.text, t.style)
 		parts = append(parts, s.lines)
 	}
-	return append([]string{m.explained(&e, k, w)}, squeeze(parts, h-1, w, m.g.dots)...)
+	return append([]string{m.explanationHeading(&e, k, w)}, fitParts(parts, h-1, w, m.symbols.ellipsis)...)
 }
 
 // explanationHeading returns a heading with the record's location, its level and the number of similar lines.
-func (m *Model) explained(e *event.Event, k *Meaning, w int) string {
-	title := m.place(e.Source, e.Line) + " " + m.g.dot + " " + levelName(e.Level)
+func (m *Model) explanationHeading(e *event.Event, k *Meaning, w int) string {
+	title := m.formatLocation(e.Source, e.Line) + " " + m.symbols.dot + " " + levelName(e.Level)
 	if k.Count == 1 {
-		title += " " + m.g.dot + " once"
+		title += " " + m.symbols.dot + " once"
 	} else if k.Count > 1 {
-		title += " " + m.g.dot + " " + count(k.Count) + " times"
+		title += " " + m.symbols.dot + " " + count(k.Count) + " times"
 	}
 	return m.heading(title, "", w)
 }
@@ -46,49 +46,49 @@ func levelName(l event.Level) string {
 }
 
 // explanationPart is one labeled paragraph of a record's explanation.
-type saying struct {
+type explanationPart struct {
 	label, text string
 	style       func(...string) string
 }
 
 // explanationParts returns the paragraphs that explain e, most important first.
-func (m *Model) sayings(e *event.Event, k *Meaning) []saying {
-	plain := m.st.plain.Render
-	proves, _ := m.proves(e)
-	out := []saying{{"Meaning", k.Means, plain}}
+func (m *Model) explanationParts(e *event.Event, k *Meaning) []explanationPart {
+	plain := m.styles.plain.Render
+	findings, _ := m.findingsCiting(e)
+	out := []explanationPart{{"Meaning", k.Means, plain}}
 	switch {
 	case k.ID == "" && e.Level < event.LevelWarning && e.Level != event.LevelUnknown:
-		out[0] = saying{"Meaning", "Informational. No rule matches this message.", m.st.dim.Render}
+		out[0] = explanationPart{"Meaning", "Informational. No rule matches this message.", m.styles.dim.Render}
 	case k.ID == "":
-		out[0] = saying{"Meaning", "No rule matches this message.", m.st.dim.Render}
-	case k.Title != "" && k.Title != proves && !strings.EqualFold(strings.TrimSuffix(k.Means, "."), k.Title):
+		out[0] = explanationPart{"Meaning", "No rule matches this message.", m.styles.dim.Render}
+	case k.Title != "" && k.Title != findings && !strings.EqualFold(strings.TrimSuffix(k.Means, "."), k.Title):
 		out[0].text = k.Title + ". " + k.Means
 	}
 	if k.ID != "" {
-		out = append(out, saying{"Harmless?", m.harmless(k, e), plain})
+		out = append(out, explanationPart{"Harmless?", m.harmlessText(k, e), plain})
 	} else {
-		out = append(out, saying{"Error", k.Because, plain})
+		out = append(out, explanationPart{"Error", k.Because, plain})
 	}
-	out = append(out, saying{"Finding", proves, m.st.bold.Render})
+	out = append(out, explanationPart{"Finding", findings, m.styles.bold.Render})
 	for i, c := range k.Causes[:min(3, len(k.Causes))] {
-		out = append(out, saying{map[bool]string{true: "Causes"}[i == 0], c, plain})
+		out = append(out, explanationPart{map[bool]string{true: "Causes"}[i == 0], c, plain})
 	}
 	return out
 }
 
-const margin = 12
+const explanationLabelWidth = 12
 
 // fitParts fits parts into h lines. It reserves two lines for the first part and one each for the next two, then
 // distributes the remaining lines in order. Truncated parts end with dots.
-func squeeze(parts [][]string, h, w int, dots string) []string {
+func fitParts(parts [][]string, h, w int, dots string) []string {
 	shown := make([]int, len(parts))
-	for _, least := range [][]int{{2, 1, 1}, nil} {
+	for _, minLines := range [][]int{{2, 1, 1}, nil} {
 		for i, part := range parts {
 			n := len(part)
-			if least != nil {
+			if minLines != nil {
 				n = 0
-				if i < len(least) {
-					n = min(least[i], len(part))
+				if i < len(minLines) {
+					n = min(minLines[i], len(part))
 				}
 			}
 			more := min(n-shown[i], h)
@@ -107,16 +107,16 @@ func squeeze(parts [][]string, h, w int, dots string) []string {
 }
 
 // harmlessText returns the answer to "Harmless?" for e, taking into account whether e is evidence for a finding.
-func (m *Model) harmless(k *Meaning, e *event.Event) string {
-	proves, healed := m.proves(e)
+func (m *Model) harmlessText(k *Meaning, e *event.Event) string {
+	findings, transient := m.findingsCiting(e)
 	switch {
-	case proves != "" && healed:
+	case findings != "" && transient:
 		return "Yes. The problem resolved automatically."
-	case proves != "" && e.Level < event.LevelWarning && e.Level != event.LevelUnknown:
+	case findings != "" && e.Level < event.LevelWarning && e.Level != event.LevelUnknown:
 		return "" // informational context for a finding
-	case proves != "" && k.Harmless != "":
+	case findings != "" && k.Harmless != "":
 		return "Not in this case. " + k.Harmless
-	case proves != "":
+	case findings != "":
 		return "Not in this case."
 	case k.Normal != "":
 		return "Yes. " + k.Normal
@@ -127,9 +127,9 @@ func (m *Model) harmless(k *Meaning, e *event.Event) string {
 }
 
 // cachedMeaning returns what the rules know about e. The last answer is cached because it is needed on every redraw.
-func (m *Model) meaning(id uint32, e *event.Event) *Meaning {
-	if m.meant != nil && m.meantOf == [2]int{int(id), m.changes} {
-		return m.meant
+func (m *Model) cachedMeaning(id uint32, e *event.Event) *Meaning {
+	if m.lastMeaning != nil && m.lastMeaningKey == [2]int{int(id), m.resultVersion} {
+		return m.lastMeaning
 	}
 	k := &Meaning{}
 	if m.opt.Meaning != nil {
@@ -147,20 +147,20 @@ func (m *Model) meaning(id uint32, e *event.Event) *Meaning {
 			k.Count, k.Because = u.Count, u.Because
 		}
 	}
-	m.meant, m.meantOf = k, [2]int{int(id), m.changes}
+	m.lastMeaning, m.lastMeaningKey = k, [2]int{int(id), m.resultVersion}
 	return k
 }
 
 // findingsCiting returns the titles of the findings that cite e as evidence, and whether all of them are transient.
-func (m *Model) proves(e *event.Event) (titles string, healed bool) {
+func (m *Model) findingsCiting(e *event.Event) (titles string, transient bool) {
 	var out []string
-	healed = true
+	transient = true
 	for i := range m.result.Diagnoses {
 		d := &m.result.Diagnoses[i]
 		if slices.ContainsFunc(d.Evidence, func(v diagnosis.Evidence) bool { return v.Line == e.Line && v.Source == e.Source }) {
 			out = append(out, summary.Title(d))
-			healed = healed && d.Role == diagnosis.Transient
+			transient = transient && d.Role == diagnosis.Transient
 		}
 	}
-	return strings.Join(out, "; "), healed
+	return strings.Join(out, "; "), transient
 }

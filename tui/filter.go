@@ -11,10 +11,10 @@ type Filter struct {
 // ParseFilter parses a filter expression. Relative times and times of day refer to the end of log. nodeOf returns the
 // name of the node that wrote a record. An empty expression matches everything.
 func ParseFilter(text string, log Log, r *diagnosis.Result, nodeOf func(source, stream string) string) (Filter, error) {
-	m := &Model{opt: Options{Log: log}, result: r, now: Update{NodeOf: nodeOf}}
-	q, err := m.parse(text)
+	m := &Model{opt: Options{Log: log}, result: r, latest: Update{NodeOf: nodeOf}}
+	q, err := m.parseQuery(text)
 	if q == nil {
 		return Filter{}, err
 	}
-	return Filter{Scan{Keep: q.keep(m), Need: q.need(), Match: q.match()}, q.rules()}, nil
+	return Filter{Scan{Keep: q.metaFilter(m), Need: q.requiredText(), Match: q.lineFilter()}, q.rules()}, nil
 }

@@ -13,7 +13,7 @@ import (
 )
 
 // clickTarget is a range of cells in one screen row that responds to a mouse click.
-type clickable struct {
+type clickTarget struct {
 	y, x0, x1 int
 	do        func(*Model) tea.Cmd
 }
@@ -23,11 +23,11 @@ func (m *Model) View() string {
 	if m.done || m.w <= 0 || m.h <= 0 {
 		return ""
 	}
-	m.click = m.click[:0]
+	m.clickTargets = m.clickTargets[:0]
 	var lines []string
 	switch {
 	case m.tooSmall():
-		lines = m.small()
+		lines = m.tooSmallMessage()
 	default:
 		lines = m.frame()
 	}
@@ -35,9 +35,9 @@ func (m *Model) View() string {
 		lines = lines[:m.h]
 	}
 	for i := range lines {
-		lines[i] = cut(lines[i], m.w)
+		lines[i] = truncate(lines[i], m.w)
 		if m.opt.ASCII {
-			lines[i] = ansi.Truncate(m.fold(lines[i]), m.w, "~") // some ASCII substitutes are wider
+			lines[i] = ansi.Truncate(m.toASCII(lines[i]), m.w, "~") // some ASCII substitutes are wider
 		}
 	}
 	return strings.Join(lines, "\n")
@@ -48,19 +48,19 @@ func (m *Model) frame() []string {
 		m.answer.sync(m) // the time strip depends on the chosen incident
 	}
 	lines := []string{m.headline(), m.tabs()}
-	if m.beside == nil {
-		lines = append(lines, m.drawStrip(m.w, m.laneRoom())...)
+	if m.compare == nil {
+		lines = append(lines, m.drawStrip(m.w, m.maxLanes())...)
 	}
-	feet := m.feet()
+	bottom := m.bottomLines()
 	m.bodyTop = len(lines)
-	body := m.h - len(lines) - len(feet)
+	body := m.h - len(lines) - len(bottom)
 	var over []string
 	if m.prompt != nil {
 		room := max(body*2/3, 2)
 		if m.prompt.kind == promptHelp {
 			room = body
 		}
-		over = m.prompt.suggest(m, m.w, room)
+		over = m.prompt.drawPanel(m, m.w, room)
 	}
 	over = over[:min(len(over), max(body, 0))]
 	left := max(body-len(over), 0)
@@ -71,52 +71,52 @@ func (m *Model) frame() []string {
 	for len(page) < left {
 		page = append(page, "")
 	}
-	return append(append(append(lines, page[:left]...), over...), feet...)
+	return append(append(append(lines, page[:left]...), over...), bottom...)
 }
 
 // tooSmallMessage returns the lines to show when the terminal is below the minimum size.
-func (m *Model) small() []string {
-	return wrap(fmt.Sprintf("Too small: %dx%d. zlog needs at least %dx%d. Press Ctrl-C to quit.", m.w, m.h, leastWidth, leastHeight), max(m.w, 4))
+func (m *Model) tooSmallMessage() []string {
+	return wrap(fmt.Sprintf("Too small: %dx%d. zlog needs at least %dx%d. Press Ctrl-C to quit.", m.w, m.h, minWidth, minHeight), max(m.w, 4))
 }
 
 // headline returns the top line of the screen. In follow mode it shows a new finding until the user opens it.
 func (m *Model) headline() string {
-	if m.now.Err != nil {
-		return m.st.critical.Render(m.g.critical + " " + clean(m.now.Err.Error()))
+	if m.latest.Err != nil {
+		return m.styles.critical.Render(m.symbols.critical + " " + sanitize(m.latest.Err.Error()))
 	}
-	if m.changes == 0 {
-		return m.st.bold.Render("Reading logs" + m.g.dots)
+	if m.resultVersion == 0 {
+		return m.styles.bold.Render("Reading logs" + m.symbols.ellipsis)
 	}
-	a := m.whole()
+	a := m.overallSummary()
 	head, aside := a.Head, a.Aside
 	mark := a.Mark
-	if d := m.fresh(); d != nil {
+	if d := m.unseenFinding(); d != nil {
 		about := summary.About(m.result, d)
-		head, aside, mark = "NEW: "+about.Head, about.Aside+" "+m.g.dot+" press 1 to open", about.Mark
-	} else if a.Mark == summary.Well && (m.now.Live || m.now.Share < 1) {
+		head, aside, mark = "NEW: "+about.Head, about.Aside+" "+m.symbols.dot+" press 1 to open", about.Mark
+	} else if a.Mark == summary.Well && (m.latest.Live || m.latest.Share < 1) {
 		head += " so far"
 	}
-	sign, style := m.mark(mark)
-	left := style(sign + " " + clean(head))
-	for _, t := range []string{aside, after(aside, " · ")} {
-		if t = clean(t); width(left)+2+width(t) <= m.w {
-			return left + strings.Repeat(" ", m.w-width(left)-width(t)) + m.st.dim.Render(t)
+	sign, style := m.statusSymbol(mark)
+	left := style(sign + " " + sanitize(head))
+	for _, t := range []string{aside, afterSeparator(aside, " · ")} {
+		if t = sanitize(t); width(left)+2+width(t) <= m.w {
+			return left + strings.Repeat(" ", m.w-width(left)-width(t)) + m.styles.dim.Render(t)
 		}
 	}
 	return left // the Answer page shows the subtitle instead
 }
 
 // overflowSubtitle returns the summary's nodes and time if they do not fit in the headline, and otherwise "".
-func (m *Model) untold() string {
-	a := m.whole()
-	if strings.Contains(bare(m.headline()), after(a.Aside, " · ")) {
+func (m *Model) overflowSubtitle() string {
+	a := m.overallSummary()
+	if strings.Contains(stripANSI(m.headline()), afterSeparator(a.Aside, " · ")) {
 		return ""
 	}
 	return a.Aside
 }
 
 // afterSeparator returns the part of s after the first sep, or all of s if there is no sep.
-func after(s, sep string) string {
+func afterSeparator(s, sep string) string {
 	if _, rest, ok := strings.Cut(s, sep); ok {
 		return rest
 	}
@@ -124,9 +124,9 @@ func after(s, sep string) string {
 }
 
 // unseenFinding returns the finding that appeared in follow mode and has not been opened yet, or nil.
-func (m *Model) fresh() *diagnosis.Diagnosis {
+func (m *Model) unseenFinding() *diagnosis.Diagnosis {
 	for i := range m.result.Diagnoses {
-		if d := &m.result.Diagnoses[i]; m.news != "" && keyOf(d) == m.news {
+		if d := &m.result.Diagnoses[i]; m.unseenKey != "" && findingKey(d) == m.unseenKey {
 			return d
 		}
 	}
@@ -143,17 +143,17 @@ func (m *Model) tabs() string {
 	for i, n := range viewNames {
 		v := viewID(i)
 		label := fmt.Sprintf(" %d %s ", i+1, n[:min(len(n), short)])
-		m.click = append(m.click, clickable{1, x, x + len(label), func(m *Model) tea.Cmd { return m.show(v) }})
+		m.clickTargets = append(m.clickTargets, clickTarget{1, x, x + len(label), func(m *Model) tea.Cmd { return m.showPage(v) }})
 		x += len(label)
 		if v == m.view {
-			b.WriteString(m.st.bold.Render("[" + strings.TrimSpace(label) + "]"))
+			b.WriteString(m.styles.bold.Render("[" + strings.TrimSpace(label) + "]"))
 		} else {
-			b.WriteString(m.st.dim.Render(label))
+			b.WriteString(m.styles.dim.Render(label))
 		}
 	}
-	right := m.about()
+	right := m.statusText()
 	for width(right) > m.w-x-1 && len(right) > 0 {
-		_, rest, more := strings.Cut(right, " "+m.g.dot+" ")
+		_, rest, more := strings.Cut(right, " "+m.symbols.dot+" ")
 		if !more {
 			rest = ""
 		}
@@ -163,29 +163,29 @@ func (m *Model) tabs() string {
 }
 
 // statusText combines the loading progress, the follow state and the current page's status.
-func (m *Model) about() string {
+func (m *Model) statusText() string {
 	var parts []string
-	if p := m.loading(); p != "" {
+	if p := m.progressText(); p != "" {
 		parts = append(parts, p)
 	}
-	if live := m.liveness(); live != "" {
+	if live := m.followStatus(); live != "" {
 		parts = append(parts, live)
 	}
 	status := m.page().status(m)
-	if status == "" && m.changes > 0 {
-		status = m.extent()
+	if status == "" && m.resultVersion > 0 {
+		status = m.inputSizeText()
 	}
 	if m.w >= 72 {
-		status = strings.TrimPrefix(status+" "+m.g.dot+" UTC", " "+m.g.dot+" ")
+		status = strings.TrimPrefix(status+" "+m.symbols.dot+" UTC", " "+m.symbols.dot+" ")
 	}
 	if status != "" {
-		parts = append(parts, m.st.dim.Render(status))
+		parts = append(parts, m.styles.dim.Render(status))
 	}
-	return strings.Join(parts, " "+m.g.dot+" ")
+	return strings.Join(parts, " "+m.symbols.dot+" ")
 }
 
 // inputSizeText returns the number of nodes, lines and unreadable files.
-func (m *Model) extent() string {
+func (m *Model) inputSizeText() string {
 	lines, failed := 0, 0
 	for _, s := range m.result.Sources {
 		lines += s.Lines
@@ -193,7 +193,7 @@ func (m *Model) extent() string {
 			failed++
 		}
 	}
-	t := plural(len(m.result.Nodes), "node") + " " + m.g.dot + " " + plural(lines, "line")
+	t := plural(len(m.result.Nodes), "node") + " " + m.symbols.dot + " " + plural(lines, "line")
 	if failed > 0 {
 		t += fmt.Sprintf(", %s unreadable (page 4)", plural(failed, "file"))
 	}
@@ -201,52 +201,52 @@ func (m *Model) extent() string {
 }
 
 // progressText describes the loading progress. It returns "" when loading is complete.
-func (m *Model) loading() string {
-	if len(m.now.Loading) == 0 {
+func (m *Model) progressText() string {
+	if len(m.latest.Loading) == 0 {
 		return ""
 	}
 	var done, total int64
 	known := true
-	for _, p := range m.now.Loading {
+	for _, p := range m.latest.Loading {
 		done += p.Done
 		total += p.Total
 		known = known && p.Total > 0
 	}
-	t := "reading " + bytesText(done)
+	t := "reading " + formatBytes(done)
 	if known {
-		t = fmt.Sprintf("reading %d%% of %s", 100*done/max(total, 1), bytesText(total))
+		t = fmt.Sprintf("reading %d%% of %s", 100*done/max(total, 1), formatBytes(total))
 	}
-	if m.changes > 0 && m.now.Share < 1 {
-		t += fmt.Sprintf(", first %.0f%% analyzed", 100*m.now.Share)
+	if m.resultVersion > 0 && m.latest.Share < 1 {
+		t += fmt.Sprintf(", first %.0f%% analyzed", 100*m.latest.Share)
 	}
 	return t
 }
 
-func (m *Model) liveness() string {
-	if !m.now.Live {
+func (m *Model) followStatus() string {
+	if !m.latest.Live {
 		return ""
 	}
 	if m.log.follow {
-		return m.st.good.Render("FOLLOW")
+		return m.styles.good.Render("FOLLOW")
 	}
 	t := "paused"
-	if n := m.log.unseen(m); n > 0 {
+	if n := m.log.unseenCount(m); n > 0 {
 		t += ", " + count(n) + " new"
 	}
-	return m.st.warning.Render(t + " (F)")
+	return m.styles.warning.Render(t + " (F)")
 }
 
 // loadingMessage returns the placeholder that a page shows before the first result.
-func (m *Model) reading(w int) []string {
+func (m *Model) loadingMessage(w int) []string {
 	text := "Reading logs. Press 2 to browse them while the analysis runs."
 	switch {
-	case m.now.Err != nil:
-		text = m.now.Err.Error()
-	case m.now.Live && len(m.now.Loading) == 0:
+	case m.latest.Err != nil:
+		text = m.latest.Err.Error()
+	case m.latest.Live && len(m.latest.Loading) == 0:
 		text = "Waiting for input."
 	}
 	var out []string
-	for _, l := range wrap(clean(text), min(w-1, 90)) {
+	for _, l := range wrap(sanitize(text), min(w-1, 90)) {
 		out = append(out, " "+l)
 	}
 	return out
@@ -254,27 +254,27 @@ func (m *Model) reading(w int) []string {
 
 // bottomLines renders the open prompt or menu, or else the current note, or else the footer. Notes are wrapped because
 // they may contain a path.
-func (m *Model) feet() []string {
+func (m *Model) bottomLines() []string {
 	if m.prompt != nil {
 		return []string{m.prompt.line(m)}
 	}
 	if m.menu != nil {
 		return []string{m.menu.line(m)}
 	}
-	note, style := m.note, m.st.good
-	if m.warn {
-		style = m.st.warning
+	note, style := m.note, m.styles.good
+	if m.noteIsError {
+		style = m.styles.warning
 	}
-	if note == "" && m.view == viewLog && m.log.anchor {
+	if note == "" && m.view == viewLog && m.log.selecting {
 		from, to := m.log.selection(m)
 		note = plural(to-from+1, "line") + " selected: y copy, f filter by this time range, z zoom, Esc cancel"
 	}
 	if note == "" {
 		return []string{m.footer()}
 	}
-	lines := wrap(clean(note), m.w)
+	lines := wrap(sanitize(note), m.w)
 	if len(lines) > 4 {
-		lines = append(lines[:3], cut(strings.Join(lines[3:], " "), m.w))
+		lines = append(lines[:3], truncate(strings.Join(lines[3:], " "), m.w))
 	}
 	for i := range lines {
 		lines[i] = style.Render(lines[i])
@@ -284,20 +284,20 @@ func (m *Model) feet() []string {
 
 // footer lists as many of the enabled keys as fit.
 func (m *Model) footer() string {
-	help := m.st.bold.Render("?") + " help"
+	help := m.styles.bold.Render("?") + " help"
 	room := m.w - width(help)
-	acts := m.here()
-	sort.SliceStable(acts, func(i, j int) bool { return acts[i].foot < acts[j].foot })
+	acts := m.availableActions()
+	sort.SliceStable(acts, func(i, j int) bool { return acts[i].footerRank < acts[j].footerRank })
 	var b strings.Builder
 	for _, a := range acts {
-		if a.foot == 0 {
+		if a.footerRank == 0 {
 			continue
 		}
 		h := a.key.Help()
-		if a.foot == 1 && m.w >= 72 { // pad, so that the following keys do not shift
-			h.Desc = fit(h.Desc, len("show details"))
+		if a.footerRank == 1 && m.w >= 72 { // pad, so that the following keys do not shift
+			h.Desc = fitWidth(h.Desc, len("show details"))
 		}
-		t := m.st.bold.Render(h.Key) + " " + h.Desc + "  "
+		t := m.styles.bold.Render(h.Key) + " " + h.Desc + "  "
 		if width(b.String())+width(t) > room {
 			continue
 		}
@@ -308,19 +308,19 @@ func (m *Model) footer() string {
 
 // heading renders a section title in a horizontal rule, with the text right at its end if that fits.
 func (m *Model) heading(title, right string, w int) string {
-	title = cut(clean(title), w-7)
-	if right = clean(right); width(title)+width(right)+12 > w {
+	title = truncate(sanitize(title), w-7)
+	if right = sanitize(right); width(title)+width(right)+12 > w {
 		right = ""
 	}
-	out := m.st.dim.Render(strings.Repeat(m.g.rule, 2)) + " " + m.st.bold.Render(title) + " "
+	out := m.styles.dim.Render(strings.Repeat(m.symbols.rule, 2)) + " " + m.styles.bold.Render(title) + " "
 	if right != "" {
-		right = " " + right + " " + strings.Repeat(m.g.rule, 2)
+		right = " " + right + " " + strings.Repeat(m.symbols.rule, 2)
 	}
-	return out + m.st.dim.Render(strings.Repeat(m.g.rule, max(2, w-width(out)-width(right)))+right)
+	return out + m.styles.dim.Render(strings.Repeat(m.symbols.rule, max(2, w-width(out)-width(right)))+right)
 }
 
 // joinColumns places the blocks a and b side by side, separated by a vertical line.
-func (m *Model) side(a []string, aw int, b []string, bw, h int) []string {
+func (m *Model) joinColumns(a []string, aw int, b []string, bw, h int) []string {
 	out := make([]string, h)
 	for i := range out {
 		var l, r string
@@ -330,15 +330,15 @@ func (m *Model) side(a []string, aw int, b []string, bw, h int) []string {
 		if i < len(b) {
 			r = b[i]
 		}
-		out[i] = fit(l, aw) + m.st.dim.Render(" "+m.g.here+" ") + cut(r, bw)
+		out[i] = fitWidth(l, aw) + m.styles.dim.Render(" "+m.symbols.verticalBar+" ") + truncate(r, bw)
 	}
 	return out
 }
 
 // renderRow draws a row. The selected row is shown in reverse video, which also works without color.
-func (m *Model) line(text string, selected bool, w int) string {
+func (m *Model) renderRow(text string, selected bool, w int) string {
 	if !selected {
-		return " " + cut(text, w-1)
+		return " " + truncate(text, w-1)
 	}
-	return m.st.cursor.Render(m.g.cursor + fit(bare(text), w-1))
+	return m.styles.cursor.Render(m.symbols.cursor + fitWidth(stripANSI(text), w-1))
 }

@@ -15,87 +15,99 @@ import (
 // then each key of the action is pressed on a separate screen.
 var keyTests = map[string]struct {
 	before []string
-	want   func(s *screen) bool
+	want   func(s *testScreen) bool
 }{
-	"open-line":           {nil, func(s *screen) bool { return s.m.view == viewLog && s.m.log.cur == 9 }},
-	"copy-step":           {[]string{"j"}, func(s *screen) bool { return strings.HasSuffix(s.file(), "ziti rebuild\n") }},
-	"open-incident":       {[]string{"g"}, func(s *screen) bool { return strings.HasPrefix(s.m.answer.unit().key, "line ") }},
-	"details":             {[]string{"2"}, func(s *screen) bool { return s.m.log.whole && strings.Contains(s.text(), "Raw line") }},
-	"open":                {[]string{"3"}, shows(viewLog)},
-	"next-incident":       {nil, func(s *screen) bool { return s.m.answer.d.ID == "slow-disk" && s.m.answer.unit().key != "" }},
-	"previous-incident":   {[]string{"J"}, func(s *screen) bool { return s.m.answer.d.ID == "quorum-lost" }},
-	"all-evidence":        {nil, func(s *screen) bool { return strings.Contains(s.text(), "3 lines, Space: fewer") }},
-	"back":                {[]string{"2", "3"}, shows(viewLog)},
-	"quit":                {nil, func(s *screen) bool { return s.quit }},
-	"next-difference":     {[]string{"c", "enter"}, func(s *screen) bool { return s.m.beside != nil }},
-	"previous-difference": {[]string{"c", "enter"}, func(s *screen) bool { return s.m.beside != nil }},
-	"compare":             {nil, func(s *screen) bool { return s.m.prompt != nil && s.m.prompt.kind == promptBeside }},
-	"compare-here":        {nil, func(s *screen) bool { return s.m.prompt != nil && s.m.prompt.kind == promptBeside }},
-	"search":              {[]string{"2"}, func(s *screen) bool { return s.m.prompt != nil && s.m.prompt.kind == promptSearch }},
-	"next-match":          {[]string{"2", "g", "/", "quorum", "enter"}, cursor(19)},
-	"previous-match":      {[]string{"2", "g", "/", "quorum", "enter"}, cursor(59)},
-	"same-message":        {[]string{"2", "g", "e"}, cursor(19)},
-	"filter":              {[]string{"2"}, func(s *screen) bool { return s.m.prompt != nil && s.m.prompt.kind == promptFilter }},
-	"filter-off":          {[]string{"f", "error", "enter"}, func(s *screen) bool { return s.m.log.query == nil && s.m.log.cur == 9 }},
-	"next-error":          {[]string{"2", "g"}, cursor(9)},
-	"previous-error":      {[]string{"2", "G"}, cursor(49)},
-	"next-warning":        {[]string{"2", "g"}, cursor(6)},
-	"previous-warning":    {[]string{"2", "G"}, cursor(55)},
-	"next-evidence":       {[]string{"2", "g"}, cursor(9)},
-	"previous-evidence":   {[]string{"2", "G"}, cursor(39)},
-	"next-gap":            {[]string{"2", "g"}, cursor(31)},
-	"previous-gap":        {[]string{"2", "G"}, cursor(31)},
-	"mark":                {[]string{"2"}, func(s *screen) bool { return s.m.log.marks[9] }},
-	"next-mark":           {[]string{"2", "m", "G", "m"}, cursor(9)},
-	"explain":             {[]string{"2"}, func(s *screen) bool { return !strings.Contains(s.text(), "Meaning") }},
-	"log-alone":           {[]string{"2"}, func(s *screen) bool { return !strings.Contains(s.text(), "Meaning") }},
-	"select":              {[]string{"2"}, func(s *screen) bool { return s.m.log.anchor }},
-	"follow":              {[]string{"LIVE", "2", "g"}, func(s *screen) bool { return s.m.log.follow && s.m.log.cur == 59 }},
-	"copy":                {nil, func(s *screen) bool { return strings.Contains(s.text(), "copy  y line  c command  p link") }},
-	"copy-this":           {[]string{"2"}, func(s *screen) bool { return strings.Contains(s.file(), ":10:") }},
-	"copy-text":           {[]string{"G"}, func(s *screen) bool { return s.file() == "+ Missing: the log of ctrl2. It was there.\n" }},
-	"ignore":              {nil, func(s *screen) bool { return s.m.prompt != nil && s.m.prompt.about == "quorum-lost" }},
-	"save":                {[]string{"2"}, func(s *screen) bool { return strings.Count(s.file(), "\n") == 60 }},
-	"report":              {nil, func(s *screen) bool { return s.file() == "text" && strings.Contains(joined(s), "zlog-report.txt") }},
-	"open-more":           {nil, func(s *screen) bool { return s.m.prompt != nil && s.m.prompt.kind == promptOpen }},
-	"earlier":             {[]string{"3"}, func(s *screen) bool { return s.m.at.Before(start.Add(9*time.Second)) && s.m.view == viewTime }},
-	"later":               {[]string{"3"}, func(s *screen) bool { return s.m.at.After(start.Add(9*time.Second)) && s.m.view == viewTime }},
-	"far-earlier":         {[]string{"3"}, func(s *screen) bool { return s.m.at.Before(start.Add(5 * time.Second)) }},
-	"far-later":           {[]string{"3"}, func(s *screen) bool { return s.m.at.After(start.Add(15 * time.Second)) }},
-	"left":                {[]string{"2", "l", "l"}, func(s *screen) bool { return s.m.log.left == 8 }},
-	"right":               {[]string{"2"}, func(s *screen) bool { return s.m.log.left == 8 }},
-	"far-left":            {[]string{"2", "l", "l"}, func(s *screen) bool { return s.m.log.left == 0 }},
-	"far-right":           {[]string{"2"}, func(s *screen) bool { return s.m.log.left == 40 }},
-	"zoom-in":             {nil, func(s *screen) bool { return s.m.strip.to.Sub(s.m.strip.from) < 30*time.Second }},
-	"zoom-out":            {[]string{"z", "z"}, func(s *screen) bool { return s.m.strip.to.Sub(s.m.strip.from) > 15*time.Second }},
-	"page-Answer":         {[]string{"2"}, shows(viewAnswer)},
-	"page-Log":            {nil, shows(viewLog)},
-	"page-Time":           {nil, shows(viewTime)},
-	"page-Files":          {nil, shows(viewFiles)},
-	"former-5":            {nil, shows(viewTime)},
-	"former-6":            {[]string{"2"}, shows(viewAnswer)},
-	"former-7":            {nil, shows(viewFiles)},
-	"next-page":           {nil, shows(viewLog)},
-	"previous-page":       {nil, shows(viewFiles)},
-	"down":                {[]string{"2", "g"}, cursor(1)},
-	"up":                  {[]string{"2", "G"}, cursor(58)},
-	"half-down":           {[]string{"2", "g"}, func(s *screen) bool { return s.m.log.cur == s.m.log.h/2 }},
-	"half-up":             {[]string{"2", "G"}, func(s *screen) bool { return s.m.log.cur == 59-s.m.log.h/2 }},
-	"page-down":           {[]string{"2", "g"}, func(s *screen) bool { return s.m.log.cur == s.m.log.h }},
-	"page-up":             {[]string{"2", "G"}, func(s *screen) bool { return s.m.log.cur == 59-s.m.log.h }},
-	"first":               {[]string{"2"}, cursor(0)},
-	"last":                {[]string{"2"}, cursor(59)},
-	"commands":            {nil, func(s *screen) bool { return s.m.prompt != nil && s.m.prompt.kind == promptPalette }},
-	"help":                {nil, func(s *screen) bool { return strings.Contains(s.text(), "Keys: Answer") }},
-	"mouse":               {nil, func(s *screen) bool { return has(s.sent, "tea.enableMouseCellMotionMsg") }},
-	"quit-now":            {[]string{"2", ":"}, func(s *screen) bool { return s.quit }},
-	"suspend":             {nil, func(s *screen) bool { return has(s.sent, "tea.SuspendMsg") }},
-	"redraw":              {nil, func(s *screen) bool { return has(s.sent, "tea.clearScreenMsg") }},
+	"open-line":     {nil, func(s *testScreen) bool { return s.m.view == viewLog && s.m.log.cur == 9 }},
+	"copy-step":     {[]string{"j"}, func(s *testScreen) bool { return strings.HasSuffix(s.onlyFileContent(), "ziti rebuild\n") }},
+	"open-incident": {[]string{"g"}, func(s *testScreen) bool { return strings.HasPrefix(s.m.answer.currentItem().key, "line ") }},
+	"details":       {[]string{"2"}, func(s *testScreen) bool { return s.m.log.showDetails && strings.Contains(s.text(), "Raw line") }},
+	"open":          {[]string{"3"}, onView(viewLog)},
+	"next-incident": {nil, func(s *testScreen) bool {
+		return s.m.answer.finding.ID == "slow-disk" && s.m.answer.currentItem().key != ""
+	}},
+	"previous-incident":   {[]string{"J"}, func(s *testScreen) bool { return s.m.answer.finding.ID == "quorum-lost" }},
+	"all-evidence":        {nil, func(s *testScreen) bool { return strings.Contains(s.text(), "3 lines, Space: fewer") }},
+	"back":                {[]string{"2", "3"}, onView(viewLog)},
+	"quit":                {nil, func(s *testScreen) bool { return s.quit }},
+	"next-difference":     {[]string{"c", "enter"}, func(s *testScreen) bool { return s.m.compare != nil }},
+	"previous-difference": {[]string{"c", "enter"}, func(s *testScreen) bool { return s.m.compare != nil }},
+	"compare":             {nil, func(s *testScreen) bool { return s.m.prompt != nil && s.m.prompt.kind == promptCompare }},
+	"compare-here":        {nil, func(s *testScreen) bool { return s.m.prompt != nil && s.m.prompt.kind == promptCompare }},
+	"search":              {[]string{"2"}, func(s *testScreen) bool { return s.m.prompt != nil && s.m.prompt.kind == promptSearch }},
+	"next-match":          {[]string{"2", "g", "/", "quorum", "enter"}, cursorAtRow(19)},
+	"previous-match":      {[]string{"2", "g", "/", "quorum", "enter"}, cursorAtRow(59)},
+	"same-message":        {[]string{"2", "g", "e"}, cursorAtRow(19)},
+	"filter":              {[]string{"2"}, func(s *testScreen) bool { return s.m.prompt != nil && s.m.prompt.kind == promptFilter }},
+	"filter-off":          {[]string{"f", "error", "enter"}, func(s *testScreen) bool { return s.m.log.query == nil && s.m.log.cur == 9 }},
+	"next-error":          {[]string{"2", "g"}, cursorAtRow(9)},
+	"previous-error":      {[]string{"2", "G"}, cursorAtRow(49)},
+	"next-warning":        {[]string{"2", "g"}, cursorAtRow(6)},
+	"previous-warning":    {[]string{"2", "G"}, cursorAtRow(55)},
+	"next-evidence":       {[]string{"2", "g"}, cursorAtRow(9)},
+	"previous-evidence":   {[]string{"2", "G"}, cursorAtRow(39)},
+	"next-gap":            {[]string{"2", "g"}, cursorAtRow(31)},
+	"previous-gap":        {[]string{"2", "G"}, cursorAtRow(31)},
+	"mark":                {[]string{"2"}, func(s *testScreen) bool { return s.m.log.marks[9] }},
+	"next-mark":           {[]string{"2", "m", "G", "m"}, cursorAtRow(9)},
+	"explain":             {[]string{"2"}, func(s *testScreen) bool { return !strings.Contains(s.text(), "Meaning") }},
+	"log-alone":           {[]string{"2"}, func(s *testScreen) bool { return !strings.Contains(s.text(), "Meaning") }},
+	"select":              {[]string{"2"}, func(s *testScreen) bool { return s.m.log.selecting }},
+	"follow":              {[]string{"LIVE", "2", "g"}, func(s *testScreen) bool { return s.m.log.follow && s.m.log.cur == 59 }},
+	"copy":                {nil, func(s *testScreen) bool { return strings.Contains(s.text(), "copy  y line  c command  p link") }},
+	"copy-this":           {[]string{"2"}, func(s *testScreen) bool { return strings.Contains(s.onlyFileContent(), ":10:") }},
+	"copy-text":           {[]string{"G"}, func(s *testScreen) bool { return s.onlyFileContent() == "+ Missing: the log of ctrl2. It was there.\n" }},
+	"ignore":              {nil, func(s *testScreen) bool { return s.m.prompt != nil && s.m.prompt.ignorePattern == "quorum-lost" }},
+	"save":                {[]string{"2"}, func(s *testScreen) bool { return strings.Count(s.onlyFileContent(), "\n") == 60 }},
+	"report": {nil, func(s *testScreen) bool {
+		return s.onlyFileContent() == "text" && strings.Contains(unwrappedText(s), "zlog-report.txt")
+	}},
+	"open-more": {nil, func(s *testScreen) bool { return s.m.prompt != nil && s.m.prompt.kind == promptOpen }},
+	"earlier": {[]string{"3"}, func(s *testScreen) bool {
+		return s.m.cursorTime.Before(sampleStart.Add(9*time.Second)) && s.m.view == viewTime
+	}},
+	"later": {[]string{"3"}, func(s *testScreen) bool {
+		return s.m.cursorTime.After(sampleStart.Add(9*time.Second)) && s.m.view == viewTime
+	}},
+	"far-earlier":   {[]string{"3"}, func(s *testScreen) bool { return s.m.cursorTime.Before(sampleStart.Add(5 * time.Second)) }},
+	"far-later":     {[]string{"3"}, func(s *testScreen) bool { return s.m.cursorTime.After(sampleStart.Add(15 * time.Second)) }},
+	"left":          {[]string{"2", "l", "l"}, func(s *testScreen) bool { return s.m.log.scrollX == 8 }},
+	"right":         {[]string{"2"}, func(s *testScreen) bool { return s.m.log.scrollX == 8 }},
+	"far-left":      {[]string{"2", "l", "l"}, func(s *testScreen) bool { return s.m.log.scrollX == 0 }},
+	"far-right":     {[]string{"2"}, func(s *testScreen) bool { return s.m.log.scrollX == 40 }},
+	"zoom-in":       {nil, func(s *testScreen) bool { return s.m.strip.to.Sub(s.m.strip.from) < 30*time.Second }},
+	"zoom-out":      {[]string{"z", "z"}, func(s *testScreen) bool { return s.m.strip.to.Sub(s.m.strip.from) > 15*time.Second }},
+	"page-Answer":   {[]string{"2"}, onView(viewAnswer)},
+	"page-Log":      {nil, onView(viewLog)},
+	"page-Time":     {nil, onView(viewTime)},
+	"page-Files":    {nil, onView(viewFiles)},
+	"former-5":      {nil, onView(viewTime)},
+	"former-6":      {[]string{"2"}, onView(viewAnswer)},
+	"former-7":      {nil, onView(viewFiles)},
+	"next-page":     {nil, onView(viewLog)},
+	"previous-page": {nil, onView(viewFiles)},
+	"down":          {[]string{"2", "g"}, cursorAtRow(1)},
+	"up":            {[]string{"2", "G"}, cursorAtRow(58)},
+	"half-down":     {[]string{"2", "g"}, func(s *testScreen) bool { return s.m.log.cur == s.m.log.h/2 }},
+	"half-up":       {[]string{"2", "G"}, func(s *testScreen) bool { return s.m.log.cur == 59-s.m.log.h/2 }},
+	"page-down":     {[]string{"2", "g"}, func(s *testScreen) bool { return s.m.log.cur == s.m.log.h }},
+	"page-up":       {[]string{"2", "G"}, func(s *testScreen) bool { return s.m.log.cur == 59-s.m.log.h }},
+	"first":         {[]string{"2"}, cursorAtRow(0)},
+	"last":          {[]string{"2"}, cursorAtRow(59)},
+	"commands":      {nil, func(s *testScreen) bool { return s.m.prompt != nil && s.m.prompt.kind == promptPalette }},
+	"help":          {nil, func(s *testScreen) bool { return strings.Contains(s.text(), "Keys: Answer") }},
+	"mouse":         {nil, func(s *testScreen) bool { return has(s.sent, "tea.enableMouseCellMotionMsg") }},
+	"quit-now":      {[]string{"2", ":"}, func(s *testScreen) bool { return s.quit }},
+	"suspend":       {nil, func(s *testScreen) bool { return has(s.sent, "tea.SuspendMsg") }},
+	"redraw":        {nil, func(s *testScreen) bool { return has(s.sent, "tea.clearScreenMsg") }},
 }
 
-func shows(v viewID) func(*screen) bool { return func(s *screen) bool { return s.m.view == v } }
-func cursor(row int) func(*screen) bool { return func(s *screen) bool { return s.m.log.cur == row } }
-func joined(s *screen) string           { return strings.ReplaceAll(s.text(), "\n", "") }
+func onView(v viewID) func(*testScreen) bool {
+	return func(s *testScreen) bool { return s.m.view == v }
+}
+func cursorAtRow(row int) func(*testScreen) bool {
+	return func(s *testScreen) bool { return s.m.log.cur == row }
+}
+func unwrappedText(s *testScreen) string { return strings.ReplaceAll(s.text(), "\n", "") }
 
 func has(list []string, s string) bool {
 	for _, x := range list {
@@ -106,7 +118,7 @@ func has(list []string, s string) bool {
 	return false
 }
 
-func TestEveryKeyHasATest(t *testing.T) {
+func TestActions_EveryKey(t *testing.T) {
 	for _, a := range actions() {
 		test, ok := keyTests[a.name]
 		if !ok {
@@ -116,16 +128,16 @@ func TestEveryKeyHasATest(t *testing.T) {
 		if a.key.Help().Desc == "" || a.key.Help().Key == "" {
 			t.Errorf("%s has no help", a.name)
 		}
-		if a.when != nil && a.where == "" {
+		if a.enabled != nil && a.disabledHint == "" {
 			t.Errorf("%s does not say where it works", a.name)
 		}
 		for _, k := range a.key.Keys() {
 			t.Run(a.name+" "+k, func(t *testing.T) {
-				s := newScreen(t, 80, 24)
+				s := newTestScreen(t, 80, 24)
 				_ = s.text() // pages learn their height when they are drawn
 				for _, b := range test.before {
 					if b == "LIVE" {
-						u := s.m.now
+						u := s.m.latest
 						u.Live = true
 						s.send(updateMsg{u, true})
 						continue
@@ -150,31 +162,31 @@ func TestEveryKeyHasATest(t *testing.T) {
 
 // Keys can arrive before the screen size is known and before any line is loaded, with Enter sent as Ctrl-J. The cursor
 // must move to the match once there is one, unless another key was pressed in the meantime.
-func TestWhatIsTypedWhileTheProgramStartsIsDone(t *testing.T) {
+func TestKeys_TypedDuringStartup(t *testing.T) {
 	for _, then := range []string{"", "down"} {
-		r, full := sample()
-		log := &memory{}
-		s := &screen{t: t, m: New(Options{Log: log})}
+		r, full := sampleResult()
+		log := &memoryLog{}
+		s := &testScreen{t: t, m: New(Options{Log: log})}
 		for _, k := range "/quorum" {
 			s.send(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune{k}})
 		}
 		s.send(tea.KeyMsg{Type: tea.KeyCtrlJ})
 		s.send(tea.WindowSizeMsg{Width: 80, Height: 24})
-		s.send(updateMsg{ok: true, u: Update{Loading: []Progress{{Source: "logs/ctrl1.log", Total: 9}}}})
+		s.send(updateMsg{ok: true, update: Update{Loading: []Progress{{Source: "logs/ctrl1.log", Total: 9}}}})
 		want := 9
 		if then != "" {
 			s.press(then)
 			want = 0
 		}
 		log.events = full.events
-		s.send(updateMsg{ok: true, u: Update{Result: r, Share: 1}})
+		s.send(updateMsg{ok: true, update: Update{Result: r, Share: 1}})
 		if s.m.view != viewLog || s.m.log.cur != want {
 			t.Errorf("then %q: the cursor is in row %d of page %s, want row %d of the log", then, s.m.log.cur, viewNames[s.m.view], want)
 		}
 	}
 }
 
-func TestOneKeyCopiesWhatIsUnderTheCursor(t *testing.T) {
+func TestCopy_CurrentRow(t *testing.T) {
 	for keys, want := range map[string]string{
 		"":      "ctrl1.log:10:{",
 		"j":     "ziti rebuild",
@@ -183,29 +195,29 @@ func TestOneKeyCopiesWhatIsUnderTheCursor(t *testing.T) {
 		"2 v j": "ctrl1.log:10:{",
 		"4":     "logs/ctrl1.log",
 	} {
-		s := newScreen(t, 120, 36)
+		s := newTestScreen(t, 120, 36)
 		s.press(append(strings.Fields(keys), "Y")...)
-		if got := s.file(); !strings.Contains(got, want) {
+		if got := s.onlyFileContent(); !strings.Contains(got, want) {
 			t.Errorf("%q, then Y, copied %q, not %q", keys, got, want)
 		}
 	}
 }
 
-func TestWhatLinesAlikeHaveInCommon(t *testing.T) {
+func TestLongestFixedText(t *testing.T) {
 	for msg, want := range map[string]string{
 		"failed to heartbeat to":                   "failed to heartbeat to",
 		"session 5xTq removed by the peer ctrl1":   "removed by the peer",
 		`applying "x" failed: the disk is full 17`: "failed: the disk is full",
 		"12345": "",
 	} {
-		if got := constant(msg); got != want {
+		if got := longestFixedText(msg); got != want {
 			t.Errorf("%q: %q, want %q", msg, got, want)
 		}
 	}
 }
 
-func TestKeysThatComeAtOnceAreKeysOneAfterTheOther(t *testing.T) {
-	s := newScreen(t, 80, 24)
+func TestKeys_SplitsBatchedRunes(t *testing.T) {
+	s := newTestScreen(t, 80, 24)
 	s.press("2")
 	_ = s.text()
 	s.press("g")
@@ -215,25 +227,25 @@ func TestKeysThatComeAtOnceAreKeysOneAfterTheOther(t *testing.T) {
 	}
 }
 
-func TestEscAndQGoOneLevelBack(t *testing.T) {
+func TestKeys_EscAndQGoBack(t *testing.T) {
 	for _, k := range []string{"esc", "q"} {
-		s := newScreen(t, 80, 24)
+		s := newTestScreen(t, 80, 24)
 		s.press("enter", "enter")
 		_ = s.text()
-		if s.m.view != viewLog || !s.m.log.whole {
+		if s.m.view != viewLog || !s.m.log.showDetails {
 			t.Fatalf("two Enters lead to %s", viewNames[s.m.view])
 		}
 		for i, want := range []viewID{viewLog, viewAnswer} {
 			s.press(k)
-			if s.m.view != want || s.quit || s.m.log.whole {
+			if s.m.view != want || s.quit || s.m.log.showDetails {
 				t.Errorf("%s %d times leads to %s (quit %t), want %s", k, i+1, viewNames[s.m.view], s.quit, viewNames[want])
 			}
 		}
 	}
 }
 
-func TestTooSmallIsSaidAndKeysAreIgnored(t *testing.T) {
-	s := newScreen(t, 80, 24)
+func TestTooSmall_ShowsMessageAndIgnoresKeys(t *testing.T) {
+	s := newTestScreen(t, 80, 24)
 	for _, size := range [][2]int{{1, 1}, {3, 1}, {29, 24}, {80, 7}, {0, 0}} {
 		s.send(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
 		_ = s.text()
@@ -253,13 +265,13 @@ func TestTooSmallIsSaidAndKeysAreIgnored(t *testing.T) {
 }
 
 // TestKeys_AllScreenSizes presses every key on every page at unusual sizes, with and without a result.
-func TestNoKeyPanicsAtAnySize(t *testing.T) {
+func TestKeys_AllScreenSizes(t *testing.T) {
 	for _, size := range [][2]int{{30, 8}, {31, 9}, {40, 10}, {59, 12}, {80, 24}, {109, 8}, {110, 8}, {300, 90}} {
 		for v := range viewNames {
-			s := newScreen(t, size[0], size[1])
-			empty := &screen{t: t, m: New(Options{Log: noLog{}, Dir: t.TempDir()})}
+			s := newTestScreen(t, size[0], size[1])
+			empty := &testScreen{t: t, m: New(Options{Log: noLog{}, Dir: t.TempDir()})}
 			empty.send(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
-			for _, s := range []*screen{s, empty} {
+			for _, s := range []*testScreen{s, empty} {
 				for _, a := range actions() {
 					for _, k := range a.key.Keys() {
 						if k == "r" || k == "ctrl+s" || k == "Y" {
@@ -281,7 +293,7 @@ func TestNoKeyPanicsAtAnySize(t *testing.T) {
 }
 
 func TestMouse(t *testing.T) {
-	s := newScreen(t, 80, 24)
+	s := newTestScreen(t, 80, 24)
 	click := func(x, y int) {
 		s.send(tea.MouseMsg{X: x, Y: y, Action: tea.MouseActionPress, Button: tea.MouseButtonLeft})
 	}
@@ -291,7 +303,7 @@ func TestMouse(t *testing.T) {
 			break
 		}
 	}
-	if d := s.m.answer.d; d == nil || d.ID != "slow-disk" {
+	if d := s.m.answer.finding; d == nil || d.ID != "slow-disk" {
 		t.Errorf("a click selects %v", d)
 	}
 	click(strings.Index(strings.Split(s.text(), "\n")[1], "Log"), 1)
@@ -305,8 +317,8 @@ func TestMouse(t *testing.T) {
 	}
 }
 
-func TestLogLinesCannotDriveTheTerminal(t *testing.T) {
-	s := newScreen(t, 80, 24)
+func TestLog_EscapesControlCharacters(t *testing.T) {
+	s := newTestScreen(t, 80, 24)
 	s.press("2", "g", "e", "enter")
 	view := s.text()
 	if strings.ContainsAny(view, "\x1b\u202e") {
@@ -317,9 +329,9 @@ func TestLogLinesCannotDriveTheTerminal(t *testing.T) {
 	}
 }
 
-func TestFollowIsLeftByScrollingAndComesBack(t *testing.T) {
-	s := newScreen(t, 80, 24)
-	u := s.m.now
+func TestFollow_PausesOnScrollAndResumes(t *testing.T) {
+	s := newTestScreen(t, 80, 24)
+	u := s.m.latest
 	u.Live = true
 	s.send(updateMsg{u, true})
 	s.press("2", "G")
@@ -327,7 +339,7 @@ func TestFollowIsLeftByScrollingAndComesBack(t *testing.T) {
 		t.Fatal("the end does not follow")
 	}
 	s.press("k")
-	log := s.m.opt.Log.(*memory)
+	log := s.m.opt.Log.(*memoryLog)
 	for range 5 {
 		e := log.events[0]
 		e.Line, e.Level = len(log.events)+1, event.LevelInfo
@@ -345,17 +357,17 @@ func TestFollowIsLeftByScrollingAndComesBack(t *testing.T) {
 
 // Scrolling by row, half page or page, in either direction, must not skip any line of a step that is taller than the
 // screen.
-func TestEveryLineOfTheAnswerCanBeRead(t *testing.T) {
+func TestAnswer_ScrollingShowsEveryLine(t *testing.T) {
 	for _, keys := range [][2]string{{"down", "up"}, {"ctrl+d", "ctrl+u"}, {"pgdown", "pgup"}} {
 		for _, key := range keys {
-			s := newScreen(t, 80, 16)
+			s := newTestScreen(t, 80, 16)
 			var all []string
 			for i := range 60 {
 				all = append(all, fmt.Sprintf("sentence%02d %s.", i, strings.Repeat("word ", 13)))
 			}
-			s.m.answer.d.Remediation[0].Do = strings.Join(all, " ")
-			s.m.answer.d.Summary = strings.Join(all, " ") // appears between the incident list and the evidence
-			s.m.changes++                                 // force a rebuild
+			s.m.answer.finding.Remediation[0].Do = strings.Join(all, " ")
+			s.m.answer.finding.Summary = strings.Join(all, " ") // appears between the incident list and the evidence
+			s.m.resultVersion++                                 // force a rebuild
 			seen := s.text()
 			if key == keys[1] {
 				s.press("end")

@@ -8,14 +8,14 @@ import (
 )
 
 // state returns the symbol for a lane state or node role.
-func (g *signs) state(s string) string {
+func (g *symbols) state(s string) string {
 	switch s {
 	case "leader":
 		return g.leader
 	case "follower", "up", "running":
 		return g.follower
 	case "cut":
-		return g.cut
+		return g.disconnected
 	case "candidate", "waiting", "starting", "seeking":
 		return g.candidate
 	case "stopped", "gone", "down":
@@ -41,17 +41,17 @@ func (s *styles) state(state string) func(...string) string {
 }
 
 // statePriority ranks the states that share a column, so that an outage narrower than a column is still visible.
-var worst = map[string]int{"down": 5, "seeking": 4, "cut": 3, "leader": 2, "up": 1}
+var statePriority = map[string]int{"down": 5, "seeking": 4, "cut": 3, "leader": 2, "up": 1}
 
 // laneStateBetween returns the highest-priority state of lane l between from and to.
-func laneIn(l *diagnosis.Lane, from, to time.Time) string {
+func laneStateBetween(l *diagnosis.Lane, from, to time.Time) string {
 	best := ""
 	for i := range l.Spans {
 		s := &l.Spans[i]
 		if s.From.After(to) {
 			break
 		}
-		if !s.To.Before(from) && (worst[s.State] > worst[best] || best == "") {
+		if !s.To.Before(from) && (statePriority[s.State] > statePriority[best] || best == "") {
 			if s.State != "leader" && s.State != "up" && s.From.Equal(to) { // it belongs to the next column
 				continue
 			}
@@ -69,31 +69,31 @@ func laneIn(l *diagnosis.Lane, from, to time.Time) string {
 }
 
 // stateWriter builds a row of state symbols. It styles each run of equal states once, because styling is slow.
-type painted struct {
-	m        *Model
-	b        strings.Builder
-	run, now string
+type stateWriter struct {
+	m                     *Model
+	b                     strings.Builder
+	pending, pendingState string
 }
 
-func (p *painted) state(state, sign string) {
-	if state != p.now {
-		p.text("")
-		p.now = state
+func (p *stateWriter) writeState(state, sign string) {
+	if state != p.pendingState {
+		p.writeStyled("")
+		p.pendingState = state
 	}
-	p.run += sign
+	p.pending += sign
 }
 
 // writeStyled flushes the pending run and appends s, which is already styled.
-func (p *painted) text(s string) {
-	if p.run != "" {
-		p.b.WriteString(p.m.st.state(p.now)(p.run))
-		p.run = ""
+func (p *stateWriter) writeStyled(s string) {
+	if p.pending != "" {
+		p.b.WriteString(p.m.styles.state(p.pendingState)(p.pending))
+		p.pending = ""
 	}
 	p.b.WriteString(s)
 }
 
 // String returns the rendered row.
-func (p *painted) String() string {
-	p.text("")
+func (p *stateWriter) String() string {
+	p.writeStyled("")
 	return p.b.String()
 }

@@ -13,27 +13,27 @@ type menu struct {
 }
 
 type menuItem struct {
-	key, says string
-	do        func(*Model) tea.Cmd
+	key, label string
+	run        func(*Model) tea.Cmd
 }
 
-func (n *menu) press(m *Model, k tea.KeyMsg) tea.Cmd {
+func (n *menu) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
 	m.menu = nil
 	for _, i := range n.items {
 		if i.key == k.String() {
-			return i.do(m)
+			return i.run(m)
 		}
 	}
 	if k.String() == "esc" {
 		return nil
 	}
-	return m.refuse(clean(k.String()) + " is not an option: " + bare(n.line(m)))
+	return m.notifyError(sanitize(k.String()) + " is not an option: " + stripANSI(n.line(m)))
 }
 
 func (n *menu) line(m *Model) string {
-	parts := []string{m.st.accent.Render(n.title)}
+	parts := []string{m.styles.accent.Render(n.title)}
 	for _, i := range n.items {
-		parts = append(parts, m.st.bold.Render(i.key)+" "+i.says)
+		parts = append(parts, m.styles.bold.Render(i.key)+" "+i.label)
 	}
 	return strings.Join(parts, "  ")
 }
@@ -41,19 +41,19 @@ func (n *menu) line(m *Model) string {
 // copyMenu opens the menu of things that can be copied.
 func (m *Model) copyMenu() tea.Cmd {
 	n := &menu{title: "copy"}
-	add := func(key, says string, do func(*Model) tea.Cmd) { n.items = append(n.items, menuItem{key, says, do}) }
+	add := func(key, label string, do func(*Model) tea.Cmd) { n.items = append(n.items, menuItem{key, label, do}) }
 	if m.hasLine() {
 		add("y", "line", (*Model).copyLine)
 	}
-	if m.view == viewLog && m.log.anchor {
+	if m.view == viewLog && m.log.selecting {
 		n.items = nil
 		add("y", "selected lines", (*Model).copySelected)
 	}
-	if _, ok := m.answer.command(); ok {
+	if _, ok := m.answer.currentCommand(); ok {
 		add("c", "command", (*Model).copyCommand)
 	}
 	add("p", "link", (*Model).copyLink)
-	if m.answer.d != nil {
+	if m.answer.finding != nil {
 		add("f", "finding", (*Model).copyFinding)
 	}
 	add("v", "screen", (*Model).copyView)

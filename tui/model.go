@@ -12,56 +12,56 @@ import (
 
 // The minimum terminal size. Below it, keys are ignored and only a message is shown.
 const (
-	leastWidth  = 30
-	leastHeight = 8
+	minWidth  = 30
+	minHeight = 8
 )
 
 // Model holds the entire state of the TUI.
 type Model struct {
-	opt  Options
-	st   *styles
-	g    *signs
-	w, h int
+	opt     Options
+	styles  *styles
+	symbols *symbols
+	w, h    int
 
-	now     Update
-	result  *diagnosis.Result // never nil
-	head    *summary.Answer   // see overallSummary
-	changes int               // incremented for each result; 0 before the first
-	news    string            // findingKey of a new finding that has not been opened yet
+	latest        Update
+	result        *diagnosis.Result // never nil
+	cachedSummary *summary.Answer   // see overallSummary
+	resultVersion int               // incremented for each result; 0 before the first
+	unseenKey     string            // findingKey of a new finding that has not been opened yet
 
-	view     viewID
-	pages    [viewCount]page
-	answer   *answerPage
-	log      *logPage
-	time     *timePage
-	strip    strip
-	beside   *beside   // overlays the page if not nil
-	at       time.Time // shared by all pages
-	selected selectedLine
+	view       viewID
+	pages      [viewCount]page
+	answer     *answerPage
+	log        *logPage
+	time       *timePage
+	strip      timeStrip
+	compare    *compareView // overlays the page if not nil
+	cursorTime time.Time    // shared by all pages
+	selected   selectedLine
 
-	trail       []step // undo stack for Esc
-	prompt      *prompt
-	menu        *menu
-	note        string // shown in the footer until the next key
-	warn        bool
-	unexplained bool
-	mouseOn     bool
-	clip        clipboard
-	acts        []action
+	history         []historyEntry // undo stack for Esc
+	prompt          *prompt
+	menu            *menu
+	note            string // shown in the footer until the next key
+	noteIsError     bool
+	hideExplanation bool
+	mouseOn         bool
+	clipboard       clipboard
+	actions         []action
 
-	early   []tea.KeyMsg // typed before the screen size was known
-	click   []clickable
-	bodyTop int // screen row at which the page starts
-	done    bool
+	pendingKeys  []tea.KeyMsg // typed before the screen size was known
+	clickTargets []clickTarget
+	bodyTop      int // screen row at which the page starts
+	done         bool
 
 	// Caches for values that every redraw needs.
-	stateKept []diagnosis.State
-	stateAt   time.Time
-	stateOf   int
-	meant     *Meaning
-	meantOf   [2]int
-	quiet     []silence
-	quietOf   int
+	cachedStates   []diagnosis.State
+	statesTime     time.Time
+	statesVersion  int
+	lastMeaning    *Meaning
+	lastMeaningKey [2]int
+	cachedOutages  []outage
+	outagesVersion int
 }
 
 // selectedLine is the log line that was last selected on any page. It applies only while Model.cursorTime equals at.
@@ -74,9 +74,9 @@ type selectedLine struct {
 // selectLine makes a log line and its time the cursor of every page. source is empty for an event without a line.
 func (m *Model) selectLine(source string, line int, at time.Time) {
 	if !at.IsZero() {
-		m.at = at
+		m.cursorTime = at
 	}
-	m.selected = selectedLine{source, line, m.at}
+	m.selected = selectedLine{source, line, m.cursorTime}
 }
 
 // New returns a Model. It draws nothing until it receives the window size.
@@ -84,21 +84,21 @@ func New(opt Options) *Model {
 	if opt.Env == nil {
 		opt.Env = func(string) string { return "" }
 	}
-	m := &Model{opt: opt, st: newStyles(opt.Color), g: newSigns(opt.ASCII), result: &diagnosis.Result{}}
-	m.clip = clipboard{env: opt.Env, dir: opt.Dir}
+	m := &Model{opt: opt, styles: newStyles(opt.Color), symbols: newSymbols(opt.ASCII), result: &diagnosis.Result{}}
+	m.clipboard = clipboard{env: opt.Env, dir: opt.Dir}
 	m.answer, m.log, m.time = &answerPage{}, newLogPage(), &timePage{}
 	m.pages = [viewCount]page{m.answer, m.log, m.time, &filesPage{}}
-	m.acts = actions()
+	m.actions = actions()
 	return m
 }
 
 // updateMsg carries the next Update; ok is false when there are no more.
 type updateMsg struct {
-	u  Update
-	ok bool
+	update Update
+	ok     bool
 }
 
-func (m *Model) wait() tea.Cmd {
+func (m *Model) waitForUpdate() tea.Cmd {
 	if m.opt.Updates == nil {
 		return nil
 	}
@@ -109,69 +109,69 @@ func (m *Model) wait() tea.Cmd {
 }
 
 // Init implements tea.Model.
-func (m *Model) Init() tea.Cmd { return m.wait() }
+func (m *Model) Init() tea.Cmd { return m.waitForUpdate() }
 
 // Update implements tea.Model.
 func (m *Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
-	cmd := m.take(msg)
+	cmd := m.handleMsg(msg)
 	if m.done || m.tooSmall() {
 		return m, cmd
 	}
 	m.strip.measure(m)
-	return m, tea.Batch(cmd, m.strip.count(m))
+	return m, tea.Batch(cmd, m.strip.requestHistogram(m))
 }
 
-func (m *Model) take(msg tea.Msg) tea.Cmd {
+func (m *Model) handleMsg(msg tea.Msg) tea.Cmd {
 	switch msg := msg.(type) {
 	case tea.WindowSizeMsg:
 		m.w, m.h = msg.Width, msg.Height
-		early := m.early
-		m.early = nil
-		return m.typed(early)
+		early := m.pendingKeys
+		m.pendingKeys = nil
+		return m.handleKeys(early)
 	case updateMsg:
 		if !msg.ok {
 			return nil
 		}
-		m.learn(msg.u)
-		return tea.Batch(m.wait(), m.log.refresh(m), m.log.widenSearch(m), m.begin())
+		m.applyUpdate(msg.update)
+		return tea.Batch(m.waitForUpdate(), m.log.refresh(m), m.log.widenSearch(m), m.applyInitialView())
 	case jobMsg:
-		return m.log.job(m, msg)
+		return m.log.handleJobMsg(m, msg)
 	case rerunMsg:
-		j := &m.log.filter
+		j := &m.log.filterJob
 		if msg.kind == jobSearch {
-			j = &m.log.search
+			j = &m.log.searchJob
 		}
 		if msg.seq == j.seq && j.query != nil {
 			return j.rerun(m, msg.kind)
 		}
-	case spreadMsg:
-		m.strip.counts, m.strip.counted, m.strip.asked = msg.counts, msg.key, msg.key
+	case histogramMsg:
+		m.strip.counts, m.strip.countedKey, m.strip.requestedKey = msg.counts, msg.key, msg.key
 	case countMsg:
 		if m.prompt != nil {
-			return m.prompt.counted(m, msg)
+			return m.prompt.handleCount(m, msg)
 		}
-	case blameMsg:
-		if msg.seq == m.log.filter.seq {
-			m.log.blamed = msg.term
+	case emptyFilterMsg:
+		if msg.seq == m.log.filterJob.seq {
+			m.log.emptyingTerm = msg.term
 		}
-	case besideMsg:
-		return m.compared(msg)
+	case compareMsg:
+		return m.handleCompareMsg(msg)
 	case noteMsg:
-		m.note, m.warn = msg.text, msg.bad
+		m.note, m.noteIsError = msg.text, msg.isError
 	case tea.KeyMsg:
 		if m.w == 0 { // replay the key once the screen size is known
-			m.early = append(m.early, msg)
+			m.pendingKeys = append(m.pendingKeys, msg)
 			return nil
 		}
-		return m.typed([]tea.KeyMsg{msg})
+		return m.handleKeys([]tea.KeyMsg{msg})
 	case tea.MouseMsg:
-		return m.mouse(msg)
+		return m.handleMouse(msg)
 	}
 	return nil
 }
 
 // handleKeys handles keys in order, splitting messages that contain several runes.
-func (m *Model) typed(keys []tea.KeyMsg) tea.Cmd {
+func (m *Model) handleKeys(keys []tea.KeyMsg) tea.Cmd {
 	var cmds []tea.Cmd
 	for _, k := range keys {
 		switch {
@@ -179,57 +179,57 @@ func (m *Model) typed(keys []tea.KeyMsg) tea.Cmd {
 			k = tea.KeyMsg{Type: tea.KeyEnter}
 		case k.Type == tea.KeyRunes && !k.Paste:
 			for _, r := range k.Runes {
-				cmds = append(cmds, m.press(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune{r}, Alt: k.Alt}))
+				cmds = append(cmds, m.handleKey(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune{r}, Alt: k.Alt}))
 			}
 			continue
 		}
-		cmds = append(cmds, m.press(k))
+		cmds = append(cmds, m.handleKey(k))
 	}
 	return tea.Batch(cmds...)
 }
 
 // noteMsg sets the note that the footer shows until the next key.
 type noteMsg struct {
-	text string
-	bad  bool
+	text    string
+	isError bool
 }
 
-func (m *Model) say(text string) { m.note, m.warn = text, false }
+func (m *Model) notify(text string) { m.note, m.noteIsError = text, false }
 
 // notifyError shows text as an error in the footer. It always returns nil, so that handlers can return its result.
-func (m *Model) refuse(text string) tea.Cmd {
-	m.note, m.warn = text, true
+func (m *Model) notifyError(text string) tea.Cmd {
+	m.note, m.noteIsError = text, true
 	return nil
 }
 
 // applyUpdate applies u, keeping the selection. It announces new findings and the end of the input.
-func (m *Model) learn(u Update) {
-	fresh := u.Result != nil && u.Result != m.now.Result
-	if m.now.Live && !u.Live && u.Err == nil {
-		m.say("end of input")
+func (m *Model) applyUpdate(u Update) {
+	changed := u.Result != nil && u.Result != m.latest.Result
+	if m.latest.Live && !u.Live && u.Err == nil {
+		m.notify("end of input")
 	}
-	if d := m.newest(u.Result); fresh && u.Live && m.changes > 0 && d != nil {
-		m.news = keyOf(d)
+	if d := m.firstNewRootCause(u.Result); changed && u.Live && m.resultVersion > 0 && d != nil {
+		m.unseenKey = findingKey(d)
 	}
-	m.now = u
-	if fresh {
-		m.set(u.Result)
+	m.latest = u
+	if changed {
+		m.setResult(u.Result)
 	}
-	if m.view == viewAnswer && m.answer.d != nil && keyOf(m.answer.d) == m.news {
-		m.news = "" // the finding is already on screen
+	if m.view == viewAnswer && m.answer.finding != nil && findingKey(m.answer.finding) == m.unseenKey {
+		m.unseenKey = "" // the finding is already on screen
 	}
 }
 
 // setResult replaces the displayed result and invalidates the caches that depend on it.
-func (m *Model) set(r *diagnosis.Result) {
-	m.result, m.head = r, nil
-	m.changes++
-	m.log.places = nil
+func (m *Model) setResult(r *diagnosis.Result) {
+	m.result, m.cachedSummary = r, nil
+	m.resultVersion++
+	m.log.evidenceCache = nil
 	m.answer.learn(m)
 }
 
 // firstNewRootCause returns the first root cause in r that is not in the current result, or nil.
-func (m *Model) newest(r *diagnosis.Result) *diagnosis.Diagnosis {
+func (m *Model) firstNewRootCause(r *diagnosis.Result) *diagnosis.Diagnosis {
 	if r == nil {
 		return nil
 	}
@@ -244,19 +244,19 @@ func (m *Model) newest(r *diagnosis.Result) *diagnosis.Diagnosis {
 }
 
 // spansDays reports whether the logs cover more than one day.
-func (m *Model) dates() bool { return m.changes > 0 && m.whole().Clock.Days }
+func (m *Model) spansDays() bool { return m.resultVersion > 0 && m.overallSummary().Clock.Days }
 
 // stop cancels all background scans.
 func (m *Model) stop() {
-	m.log.search.stop()
-	m.log.filter.stop()
+	m.log.searchJob.stop()
+	m.log.filterJob.stop()
 	if m.prompt != nil {
 		m.prompt.stop()
 	}
 }
 
 // handleKey sends k to the open prompt or menu, or else runs the enabled action that is bound to it.
-func (m *Model) press(k tea.KeyMsg) tea.Cmd {
+func (m *Model) handleKey(k tea.KeyMsg) tea.Cmd {
 	if k.Type == tea.KeyCtrlC {
 		m.done = true
 		return tea.Quit
@@ -265,61 +265,61 @@ func (m *Model) press(k tea.KeyMsg) tea.Cmd {
 		return nil
 	}
 	m.note = ""
-	if m.log.find != nil {
-		m.log.find.pending = 0 // any key cancels a pending jump to a match
+	if m.log.activeSearch != nil {
+		m.log.activeSearch.pendingStep = 0 // any key cancels a pending jump to a match
 	}
 	switch {
 	case k.Paste && m.prompt == nil:
-		return m.refuse("open a prompt with /, f or : before pasting")
+		return m.notifyError("open a prompt with /, f or : before pasting")
 	case m.prompt != nil:
-		return m.prompt.press(m, k)
+		return m.prompt.handleKey(m, k)
 	case m.menu != nil:
-		return m.menu.press(m, k)
+		return m.menu.handleKey(m, k)
 	}
 	name := k.String()
 	var other *action
 	several := false
-	for i := range m.acts {
-		a := &m.acts[i]
+	for i := range m.actions {
+		a := &m.actions[i]
 		if !slices.Contains(a.key.Keys(), name) {
 			continue
 		}
-		if a.when == nil || a.when(m) {
-			return a.do(m)
+		if a.enabled == nil || a.enabled(m) {
+			return a.run(m)
 		}
 		several = other != nil
 		other = a
 	}
 	if several {
-		return m.refuse(other.key.Help().Key + " does not apply here")
+		return m.notifyError(other.key.Help().Key + " does not apply here")
 	}
 	if other != nil {
-		return m.refuse(other.key.Help().Key + " (" + other.key.Help().Desc + "): " + other.where)
+		return m.notifyError(other.key.Help().Key + " (" + other.key.Help().Desc + "): " + other.disabledHint)
 	}
-	return m.refuse(clean(name) + " is not bound; press ? for help")
+	return m.notifyError(sanitize(name) + " is not bound; press ? for help")
 }
 
-func (m *Model) tooSmall() bool { return m.w < leastWidth || m.h < leastHeight }
+func (m *Model) tooSmall() bool { return m.w < minWidth || m.h < minHeight }
 
 func (m *Model) page() page {
-	if m.beside != nil {
-		return m.beside
+	if m.compare != nil {
+		return m.compare
 	}
 	return m.pages[m.view]
 }
 
 // node returns the name of the node that wrote the given source and stream.
 func (m *Model) node(source, stream string) string {
-	if m.now.NodeOf == nil {
+	if m.latest.NodeOf == nil {
 		return ""
 	}
-	return m.now.NodeOf(source, stream)
+	return m.latest.NodeOf(source, stream)
 }
 
 func (m *Model) nodeWidth() int {
 	n := 5
 	for i := range m.result.Nodes {
-		n = max(n, width(clean(m.result.Nodes[i].Name)))
+		n = max(n, width(sanitize(m.result.Nodes[i].Name)))
 	}
 	return min(n, 14)
 }
@@ -328,7 +328,7 @@ func (m *Model) nodeWidth() int {
 func (m *Model) nodeStyle(node, text string) string {
 	for i := range m.result.Nodes {
 		if m.result.Nodes[i].Name == node {
-			return m.st.node(i).Render(text)
+			return m.styles.node(i).Render(text)
 		}
 	}
 	return text

@@ -19,21 +19,21 @@ import (
 )
 
 // memoryLog is an in-memory Log. Record IDs equal row numbers.
-type memory struct{ events []event.Event }
+type memoryLog struct{ events []event.Event }
 
-func (l *memory) Version() uint64            { return uint64(len(l.events)) }
-func (l *memory) Len() int                   { return len(l.events) }
-func (l *memory) At(row int) uint32          { return uint32(max(0, min(row, len(l.events)-1))) }
-func (l *memory) Row(id uint32) int          { return int(id) }
-func (l *memory) Head(id uint32) event.Event { return l.events[id] }
-func (l *memory) Moment(id uint32) time.Time { return l.events[id].Time }
-func (l *memory) Arrange(ids []uint32) []uint32 {
+func (l *memoryLog) Version() uint64            { return uint64(len(l.events)) }
+func (l *memoryLog) Len() int                   { return len(l.events) }
+func (l *memoryLog) At(row int) uint32          { return uint32(max(0, min(row, len(l.events)-1))) }
+func (l *memoryLog) Row(id uint32) int          { return int(id) }
+func (l *memoryLog) Head(id uint32) event.Event { return l.events[id] }
+func (l *memoryLog) Moment(id uint32) time.Time { return l.events[id].Time }
+func (l *memoryLog) Arrange(ids []uint32) []uint32 {
 	out := slices.Clone(ids)
 	slices.Sort(out)
 	return slices.Compact(out)
 }
 
-func (l *memory) Events(ids []uint32) []event.Event {
+func (l *memoryLog) Events(ids []uint32) []event.Event {
 	var out []event.Event
 	for _, id := range ids {
 		out = append(out, l.events[id])
@@ -41,7 +41,7 @@ func (l *memory) Events(ids []uint32) []event.Event {
 	return out
 }
 
-func (l *memory) Find(source string, line int) (uint32, bool) {
+func (l *memoryLog) Find(source string, line int) (uint32, bool) {
 	for i, e := range l.events {
 		if e.Source == source && e.Line == line {
 			return uint32(i), true
@@ -50,7 +50,7 @@ func (l *memory) Find(source string, line int) (uint32, bool) {
 	return 0, false
 }
 
-func (l *memory) Near(at time.Time) int {
+func (l *memoryLog) Near(at time.Time) int {
 	for i, e := range l.events {
 		if !e.Time.Before(at) {
 			return i
@@ -59,7 +59,7 @@ func (l *memory) Near(at time.Time) int {
 	return max(0, len(l.events)-1)
 }
 
-func (l *memory) Next(row, step int, keep func(*event.Event) bool) int {
+func (l *memoryLog) Next(row, step int, keep func(*event.Event) bool) int {
 	for row += step; row >= 0 && row < len(l.events); row += step {
 		if keep(&l.events[row]) {
 			return row
@@ -68,7 +68,7 @@ func (l *memory) Next(row, step int, keep func(*event.Event) bool) int {
 	return -1
 }
 
-func (l *memory) Scan(_ context.Context, q Scan, found func([]uint32, int64, int64)) error {
+func (l *memoryLog) Scan(_ context.Context, q Scan, found func([]uint32, int64, int64)) error {
 	var ids []uint32
 	for i := range l.events {
 		e := &l.events[i]
@@ -81,16 +81,18 @@ func (l *memory) Scan(_ context.Context, q Scan, found func([]uint32, int64, int
 	return nil
 }
 
-var start = time.Date(2026, 11, 22, 19, 36, 0, 0, time.UTC)
+var sampleStart = time.Date(2026, 11, 22, 19, 36, 0, 0, time.UTC)
 
-func at(s int) diagnosis.Time { return diagnosis.Time{Time: start.Add(time.Duration(s) * time.Second)} }
+func sampleTime(s int) diagnosis.Time {
+	return diagnosis.Time{Time: sampleStart.Add(time.Duration(s) * time.Second)}
+}
 
 // sampleResult returns a fully populated result and its log: 60 lines, of which every tenth is an error and every
 // seventh a warning.
-func sample() (*diagnosis.Result, *memory) {
-	log := &memory{}
+func sampleResult() (*diagnosis.Result, *memoryLog) {
+	log := &memoryLog{}
 	for i := range 60 {
-		e := event.Event{Source: "logs/ctrl1.log", Line: i + 1, Lines: 1, Time: start.Add(time.Duration(i) * time.Second), Level: event.LevelInfo, Msg: fmt.Sprintf("line %d of leadership", i)}
+		e := event.Event{Source: "logs/ctrl1.log", Line: i + 1, Lines: 1, Time: sampleStart.Add(time.Duration(i) * time.Second), Level: event.LevelInfo, Msg: fmt.Sprintf("line %d of leadership", i)}
 		switch {
 		case i%10 == 9:
 			e.Level, e.Msg = event.LevelError, "no quorum \x1b[2J\u202egnp"
@@ -103,32 +105,32 @@ func sample() (*diagnosis.Result, *memory) {
 	}
 	evidence := func(lines ...int) (out []diagnosis.Evidence) {
 		for _, n := range lines {
-			out = append(out, diagnosis.Evidence{Source: "logs/ctrl1.log", Line: n, Time: at(n - 1), Node: "ctrl1", Signature: "raft-lost", Says: "the leader went", Text: "no quorum", Count: 1})
+			out = append(out, diagnosis.Evidence{Source: "logs/ctrl1.log", Line: n, Time: sampleTime(n - 1), Node: "ctrl1", Signature: "raft-lost", Says: "the leader went", Text: "no quorum", Count: 1})
 		}
 		return out
 	}
 	return &diagnosis.Result{Verdict: diagnosis.Problem,
-		Timeline: diagnosis.Timeline{From: at(0), To: at(59), Lanes: []diagnosis.Lane{{Node: "ctrl1", Spans: []diagnosis.Span{
-			{From: at(0), To: at(59), State: "up"}, {From: at(5), To: at(20), State: "leader", Term: "2"}, {From: at(21), To: at(30), State: "seeking"}, {From: at(31), To: at(33), State: "down"}}}}},
-		Sources: []diagnosis.Source{{Name: "logs/ctrl1.log", Node: "ctrl1", Format: "pfxlog-json", Lines: 60, Events: 60, First: at(0), Last: at(59), Gaps: []diagnosis.Gap{{From: at(3), To: at(4), Reason: "rotated"}}}},
+		Timeline: diagnosis.Timeline{From: sampleTime(0), To: sampleTime(59), Lanes: []diagnosis.Lane{{Node: "ctrl1", Spans: []diagnosis.Span{
+			{From: sampleTime(0), To: sampleTime(59), State: "up"}, {From: sampleTime(5), To: sampleTime(20), State: "leader", Term: "2"}, {From: sampleTime(21), To: sampleTime(30), State: "seeking"}, {From: sampleTime(31), To: sampleTime(33), State: "down"}}}}},
+		Sources: []diagnosis.Source{{Name: "logs/ctrl1.log", Node: "ctrl1", Format: "pfxlog-json", Lines: 60, Events: 60, First: sampleTime(0), Last: sampleTime(59), Gaps: []diagnosis.Gap{{From: sampleTime(3), To: sampleTime(4), Reason: "rotated"}}}},
 		Nodes:   []diagnosis.Node{{Name: "ctrl1", ID: "ctrl1", Starts: 1, LastState: "leader", Sources: []string{"logs/ctrl1.log"}}},
 		Diagnoses: []diagnosis.Diagnosis{
-			{ID: "quorum-lost", Title: "Quorum is lost", Role: diagnosis.RootCause, Severity: diagnosis.Critical, Confidence: diagnosis.Certain, Nodes: []string{"ctrl1"}, First: at(9), Last: at(29), Count: 3,
+			{ID: "quorum-lost", Title: "Quorum is lost", Role: diagnosis.RootCause, Severity: diagnosis.Critical, Confidence: diagnosis.Certain, Nodes: []string{"ctrl1"}, First: sampleTime(9), Last: sampleTime(29), Count: 3,
 				Summary: "two of three are gone", Cause: "they stopped", Explains: []string{"write-failed"}, Evidence: evidence(10, 20, 30),
 				Remediation: []diagnosis.Step{{Do: "rebuild", Command: "ziti rebuild", Danger: "data may be lost"}, {Do: "look", Command: "ziti agent cluster list"}},
 				Confirm:     []diagnosis.Confirm{{Command: "ziti agent stats", Expect: "no leader"}}, Rivals: []diagnosis.Rival{{Cause: "cut off", Tell: "another leads"}}, References: []string{"https://example.org/quorum"}},
-			{ID: "write-failed", Title: "Writes failed", Role: diagnosis.Consequence, Severity: diagnosis.Error, Confidence: diagnosis.Likely, Nodes: []string{"ctrl1"}, First: at(19), Last: at(19), Count: 1, ExplainedBy: "quorum-lost", Evidence: evidence(20)},
-			{ID: "slow-disk", Title: "The disk is slow", Role: diagnosis.RootCause, Severity: diagnosis.Warning, Confidence: diagnosis.Possible, Nodes: []string{"ctrl1"}, First: at(40), Last: at(50), Count: 9, Evidence: evidence(40)},
+			{ID: "write-failed", Title: "Writes failed", Role: diagnosis.Consequence, Severity: diagnosis.Error, Confidence: diagnosis.Likely, Nodes: []string{"ctrl1"}, First: sampleTime(19), Last: sampleTime(19), Count: 1, ExplainedBy: "quorum-lost", Evidence: evidence(20)},
+			{ID: "slow-disk", Title: "The disk is slow", Role: diagnosis.RootCause, Severity: diagnosis.Warning, Confidence: diagnosis.Possible, Nodes: []string{"ctrl1"}, First: sampleTime(40), Last: sampleTime(50), Count: 9, Evidence: evidence(40)},
 		},
 		NotAssessable: []diagnosis.Unassessed{{ID: "skew", Reason: "one log only"}},
 		Wanted:        []diagnosis.Wanted{{What: "the log of ctrl2", Why: "it was there"}},
-		Unrecognised: []diagnosis.Unknown{{Template: "strange <n>", Level: "error", Count: 4, First: at(9), Last: at(49), Nodes: []string{"ctrl1"}, Source: "logs/ctrl1.log", Line: 10, Text: "strange 4"},
-			{Template: "odd thing", Level: "warning", Count: 1, First: at(6), Last: at(6), Nodes: []string{"ctrl1"}, Source: "logs/ctrl1.log", Line: 7, Text: "odd thing"}},
+		Unrecognised: []diagnosis.Unknown{{Template: "strange <n>", Level: "error", Count: 4, First: sampleTime(9), Last: sampleTime(49), Nodes: []string{"ctrl1"}, Source: "logs/ctrl1.log", Line: 10, Text: "strange 4"},
+			{Template: "odd thing", Level: "warning", Count: 1, First: sampleTime(6), Last: sampleTime(6), Nodes: []string{"ctrl1"}, Source: "logs/ctrl1.log", Line: 7, Text: "odd thing"}},
 	}, log
 }
 
 // testScreen drives a Model without a terminal.
-type screen struct {
+type testScreen struct {
 	t *testing.T
 	m *Model
 	// quit records whether the model asked to exit. sent holds the types of its other requests to the terminal.
@@ -139,9 +141,9 @@ type screen struct {
 	accepted string
 }
 
-func newScreen(t *testing.T, w, h int) *screen {
-	r, log := sample()
-	s := &screen{t: t, dir: t.TempDir()}
+func newTestScreen(t *testing.T, w, h int) *testScreen {
+	r, log := sampleResult()
+	s := &testScreen{t: t, dir: t.TempDir()}
 	s.m = New(Options{Log: log, Dir: s.dir, Kinds: []string{"text", "json"},
 		Report: func(kind string, w io.Writer, r *diagnosis.Result) error {
 			if kind == "markdown" {
@@ -172,20 +174,20 @@ func newScreen(t *testing.T, w, h int) *screen {
 		},
 		Open: func(string) error { return nil }, Args: []string{"logs/"}})
 	s.send(tea.WindowSizeMsg{Width: w, Height: h})
-	s.send(updateMsg{ok: true, u: Update{Result: r, Share: 1, NodeOf: func(string, string) string { return "ctrl1" },
-		Story: []diagnosis.Moment{{Time: at(5), Node: "ctrl1", What: "leads", Source: "logs/ctrl1.log", Line: 6, Count: 1}, {Time: at(9), Node: "ctrl1", What: "lost", Source: "logs/ctrl1.log", Line: 10, Count: 2}},
+	s.send(updateMsg{ok: true, update: Update{Result: r, Share: 1, NodeOf: func(string, string) string { return "ctrl1" },
+		Story: []diagnosis.Moment{{Time: sampleTime(5), Node: "ctrl1", What: "leads", Source: "logs/ctrl1.log", Line: 6, Count: 1}, {Time: sampleTime(9), Node: "ctrl1", What: "lost", Source: "logs/ctrl1.log", Line: 10, Count: 2}},
 		States: func(time.Time) []diagnosis.State {
 			return []diagnosis.State{{Node: "ctrl1", Role: "leader", Sure: "known", Why: "it says so", Source: "logs/ctrl1.log", Line: 6}}
 		}}})
 	return s
 }
 
-func (s *screen) send(msg tea.Msg) {
+func (s *testScreen) send(msg tea.Msg) {
 	_, cmd := s.m.Update(msg)
-	s.do(cmd)
+	s.runCmd(cmd)
 }
 
-func (s *screen) do(cmd tea.Cmd) {
+func (s *testScreen) runCmd(cmd tea.Cmd) {
 	if cmd == nil {
 		return
 	}
@@ -195,9 +197,9 @@ func (s *screen) do(cmd tea.Cmd) {
 		s.quit = true
 	case tea.BatchMsg:
 		for _, c := range msg {
-			s.do(c)
+			s.runCmd(c)
 		}
-	case noteMsg, jobMsg, updateMsg, rerunMsg, countMsg, spreadMsg, blameMsg, besideMsg:
+	case noteMsg, jobMsg, updateMsg, rerunMsg, countMsg, histogramMsg, emptyFilterMsg, compareMsg:
 		s.send(msg)
 	default:
 		s.sent = append(s.sent, fmt.Sprintf("%T", msg))
@@ -208,7 +210,7 @@ var keyTypes = map[string]tea.KeyType{"enter": tea.KeyEnter, "esc": tea.KeyEsc, 
 	"left": tea.KeyLeft, "right": tea.KeyRight, "home": tea.KeyHome, "end": tea.KeyEnd, "pgdown": tea.KeyPgDown, "pgup": tea.KeyPgUp, "backspace": tea.KeyBackspace,
 	"ctrl+c": tea.KeyCtrlC, "ctrl+d": tea.KeyCtrlD, "ctrl+u": tea.KeyCtrlU, "ctrl+f": tea.KeyCtrlF, "ctrl+b": tea.KeyCtrlB, "ctrl+z": tea.KeyCtrlZ, "ctrl+s": tea.KeyCtrlS, "f2": tea.KeyF2, "ctrl+l": tea.KeyCtrlL}
 
-func (s *screen) press(keys ...string) {
+func (s *testScreen) press(keys ...string) {
 	for _, k := range keys {
 		if t, ok := keyTypes[k]; ok {
 			s.send(tea.KeyMsg{Type: t})
@@ -218,15 +220,15 @@ func (s *screen) press(keys ...string) {
 	}
 }
 
-func (s *screen) text() string { return ansi.Strip(s.m.View()) }
+func (s *testScreen) text() string { return ansi.Strip(s.m.View()) }
 
-func (s *screen) files() []string {
+func (s *testScreen) files() []string {
 	found, _ := filepath.Glob(filepath.Join(s.dir, "*"))
 	return found
 }
 
 // onlyFileContent returns the content of the file that was written. It fails the test unless there is exactly one.
-func (s *screen) file() string {
+func (s *testScreen) onlyFileContent() string {
 	f := s.files()
 	if len(f) != 1 {
 		s.t.Fatalf("files written: %v, want one", f)

@@ -5,37 +5,37 @@ import (
 )
 
 // historyEntry is something that Esc can undo: a page change, a filter, a search or an ignored finding.
-type step struct {
+type historyEntry struct {
 	page viewID // page to return to; -1 if undo is set
 	undo func(*Model) tea.Cmd
 }
 
 // maxHistory limits how many steps Esc can undo.
-const mostSteps = 50
+const maxHistory = 50
 
 // pushUndo records a function for Esc to call.
-func (m *Model) did(undo func(*Model) tea.Cmd) {
-	m.trail = append(m.trail, step{-1, undo})
-	if len(m.trail) > mostSteps {
-		m.trail = m.trail[1:]
+func (m *Model) pushUndo(undo func(*Model) tea.Cmd) {
+	m.history = append(m.history, historyEntry{-1, undo})
+	if len(m.history) > maxHistory {
+		m.history = m.history[1:]
 	}
 }
 
 // showPage switches to page v and records the change for Esc.
-func (m *Model) show(v viewID) tea.Cmd {
-	m.beside = nil
+func (m *Model) showPage(v viewID) tea.Cmd {
+	m.compare = nil
 	if v == viewAnswer {
-		m.openNews()
+		m.selectUnseenFinding()
 	}
 	if v == m.view {
 		return nil
 	}
-	if n := len(m.trail); n > 0 && m.trail[n-1].page == v && m.trail[n-1].undo == nil {
-		m.trail = m.trail[:n-1]
+	if n := len(m.history); n > 0 && m.history[n-1].page == v && m.history[n-1].undo == nil {
+		m.history = m.history[:n-1]
 	} else {
-		m.trail = append(m.trail, step{page: m.view})
-		if len(m.trail) > mostSteps {
-			m.trail = m.trail[1:]
+		m.history = append(m.history, historyEntry{page: m.view})
+		if len(m.history) > maxHistory {
+			m.history = m.history[1:]
 		}
 	}
 	m.view = v
@@ -44,35 +44,35 @@ func (m *Model) show(v viewID) tea.Cmd {
 }
 
 // selectUnseenFinding selects the newly appeared finding, if there is one, and marks it as seen.
-func (m *Model) openNews() {
-	if m.fresh() != nil {
-		m.answer.chosen = incidentKey{m.news, ""}
+func (m *Model) selectUnseenFinding() {
+	if m.unseenFinding() != nil {
+		m.answer.chosen = incidentKey{m.unseenKey, ""}
 		m.answer.sync(m)
-		m.answer.decide(m)
+		m.answer.selectBestEvidence(m)
 	}
-	m.news = ""
+	m.unseenKey = ""
 }
 
 // openSelected opens the row under the cursor on the current page.
-func (m *Model) into() tea.Cmd {
-	return m.page().into(m)
+func (m *Model) openSelected() tea.Cmd {
+	return m.page().openSelected(m)
 }
 
 // openLine switches to the Log page and moves the cursor to the given line.
-func (m *Model) open(source string, line int) tea.Cmd {
+func (m *Model) openLine(source string, line int) tea.Cmd {
 	id, ok := m.locate(source, line)
 	for n := 1; !ok && line == 1 && n < 1000; n++ { // a source may start with unparsed lines
 		id, ok = m.locate(source, n)
 	}
 	if !ok {
-		if len(m.now.Loading) > 0 {
-			return m.refuse("that line has not been loaded yet")
+		if len(m.latest.Loading) > 0 {
+			return m.notifyError("that line has not been loaded yet")
 		}
-		return m.refuse(clean(source) + ":" + itoa(line) + " is not in the log")
+		return m.notifyError(sanitize(source) + ":" + itoa(line) + " is not in the log")
 	}
-	m.beside = nil
+	m.compare = nil
 	if m.view != viewLog {
-		m.trail = append(m.trail, step{page: m.view})
+		m.history = append(m.history, historyEntry{page: m.view})
 	}
 	m.view = viewLog
 	m.log.jump(m, id)
@@ -89,21 +89,21 @@ func (m *Model) locate(source string, line int) (uint32, bool) {
 
 // escape closes the current overlay or selection, or else undoes the last history entry.
 func (m *Model) escape() tea.Cmd {
-	if m.beside != nil {
-		m.beside = nil
+	if m.compare != nil {
+		m.compare = nil
 		return nil
 	}
-	if m.view == viewLog && m.log.anchor {
-		m.log.anchor = false
+	if m.view == viewLog && m.log.selecting {
+		m.log.selecting = false
 		return nil
 	}
-	if m.view == viewLog && m.log.whole {
-		m.log.whole = false
+	if m.view == viewLog && m.log.showDetails {
+		m.log.showDetails = false
 		return nil
 	}
-	if n := len(m.trail); n > 0 {
-		s := m.trail[n-1]
-		m.trail = m.trail[:n-1]
+	if n := len(m.history); n > 0 {
+		s := m.history[n-1]
+		m.history = m.history[:n-1]
 		if s.undo != nil {
 			return s.undo(m)
 		}
@@ -115,13 +115,13 @@ func (m *Model) escape() tea.Cmd {
 		m.view = viewAnswer
 		return nil
 	}
-	m.say("press q to quit")
+	m.notify("press q to quit")
 	return nil
 }
 
 // quit exits the TUI from the Answer page. Elsewhere it acts like Esc.
 func (m *Model) quit() tea.Cmd {
-	if m.view != viewAnswer || m.beside != nil {
+	if m.view != viewAnswer || m.compare != nil {
 		return m.escape()
 	}
 	m.done = true
@@ -129,20 +129,20 @@ func (m *Model) quit() tea.Cmd {
 }
 
 // hasSelection reports whether the current page has a row under its cursor.
-func (m *Model) something() bool {
+func (m *Model) hasSelection() bool {
 	switch m.view {
 	case viewAnswer:
-		return m.answer.unit() != nil
+		return m.answer.currentItem() != nil
 	case viewLog:
-		return m.log.count(m) > 0
+		return m.log.rowCount(m) > 0
 	case viewTime:
-		return len(m.now.Story) > 0
+		return len(m.latest.Story) > 0
 	}
 	return m.page().row() < len(m.result.Sources)
 }
 
 // handleMouse handles wheel and click events, which arrive only while mouse capture is on.
-func (m *Model) mouse(e tea.MouseMsg) tea.Cmd {
+func (m *Model) handleMouse(e tea.MouseMsg) tea.Cmd {
 	if m.tooSmall() {
 		return nil
 	}
@@ -161,7 +161,7 @@ func (m *Model) mouse(e tea.MouseMsg) tea.Cmd {
 		m.page().move(m, rows)
 	case e.Action == tea.MouseActionPress && e.Button == tea.MouseButtonLeft:
 		m.note = ""
-		for _, c := range m.click {
+		for _, c := range m.clickTargets {
 			if c.y == e.Y && e.X >= c.x0 && e.X < c.x1 {
 				return c.do(m)
 			}
@@ -171,11 +171,11 @@ func (m *Model) mouse(e tea.MouseMsg) tea.Cmd {
 }
 
 // toggleMouse turns mouse capture on or off. While it is off, the terminal selects text on drag.
-func (m *Model) takeMouse() tea.Cmd {
+func (m *Model) toggleMouse() tea.Cmd {
 	if m.mouseOn = !m.mouseOn; m.mouseOn {
-		m.say("mouse capture on: click and scroll; press F2 to select text again")
+		m.notify("mouse capture on: click and scroll; press F2 to select text again")
 		return tea.EnableMouseCellMotion
 	}
-	m.say("mouse capture off: drag to select text")
+	m.notify("mouse capture off: drag to select text")
 	return tea.DisableMouse
 }

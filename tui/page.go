@@ -20,51 +20,51 @@ type page interface {
 	draw(m *Model, w, h int) []string // returns at most h lines of at most w cells
 	enter(m *Model)                   // called when the page becomes visible
 	move(m *Model, rows int)
-	edge(m *Model, end bool) // moves to the first or last row
-	height() int             // rows that PgUp and PgDn move by
+	moveToEdge(m *Model, end bool) // moves to the first or last row
+	height() int                   // rows that PgUp and PgDn move by
 	row() int
-	into(m *Model) tea.Cmd   // handles Enter
-	texts(m *Model) []string // the rows as text, for saving; nil for the Log page
+	openSelected(m *Model) tea.Cmd // handles Enter
+	rowTexts(m *Model) []string    // the rows as text, for saving; nil for the Log page
 	status(m *Model) string
 }
 
 // listPage implements the navigation methods of page for a plain list.
-type rows struct{ list }
+type listPage struct{ list }
 
-func (r *rows) enter(*Model)         {}
-func (r *rows) move(_ *Model, d int) { r.list.move(d) }
-func (r *rows) edge(_ *Model, end bool) {
+func (r *listPage) enter(*Model)         {}
+func (r *listPage) move(_ *Model, d int) { r.list.move(d) }
+func (r *listPage) moveToEdge(_ *Model, end bool) {
 	if end {
-		r.to(r.n - 1)
+		r.moveTo(r.n - 1)
 	} else {
-		r.to(0)
+		r.moveTo(0)
 	}
 }
-func (r *rows) height() int { return r.h }
-func (r *rows) row() int    { return r.cur }
+func (r *listPage) height() int { return r.h }
+func (r *listPage) row() int    { return r.cur }
 
 // clipToViewport cuts out to h lines that include the line at index cursor, and makes the rows clickable. rowAt holds
 // the list row of each line, or -1 for a separator.
-func (m *Model) inSight(out []string, rowAt []int, cursor, y, w, h int) []string {
+func (m *Model) clipToViewport(out []string, rowAt []int, cursor, y, w, h int) []string {
 	if over := len(out) - h; over > 0 {
 		from := min(over, max(0, cursor-h+3)) // leave room for separators below the cursor
 		out, rowAt = out[from:from+h], rowAt[from:from+h]
 	}
 	for i, row := range rowAt {
 		if row >= 0 {
-			m.clickRow(row, y+i, w)
+			m.addRowClickTarget(row, y+i, w)
 		}
 	}
 	return out
 }
 
 // addRowClickTarget makes a click on screen row y select the list row, or open it if it is already selected.
-func (m *Model) clickRow(row, y, w int) {
-	m.click = append(m.click, clickable{y, 0, w, func(m *Model) tea.Cmd {
+func (m *Model) addRowClickTarget(row, y, w int) {
+	m.clickTargets = append(m.clickTargets, clickTarget{y, 0, w, func(m *Model) tea.Cmd {
 		if d := row - m.page().row(); d != 0 {
 			m.page().move(m, d)
 			return nil
 		}
-		return m.into()
+		return m.openSelected()
 	}})
 }

@@ -15,48 +15,48 @@ import (
 
 // plainSession is the line-oriented interface for screen readers and dumb terminals. It reads commands and appends
 // output, without ever redrawing.
-type plain struct {
-	m     *Model
-	at    int // current finding, from 0
-	out   *bufio.Writer
-	verbs []verb
-	quit  bool
-	last  string // repeated by an empty line
+type plainSession struct {
+	m            *Model
+	findingIndex int // current finding, from 0
+	out          *bufio.Writer
+	commands     []plainCommand
+	quit         bool
+	lastCommand  string // repeated by an empty line
 }
 
 // plainCommand is a command of plain mode. The help text is generated from plainCommands.
-type verb struct {
+type plainCommand struct {
 	names []string // the canonical name, then aliases
 	args  string
 	help  string
-	do    func(p *plain, arg string)
+	run   func(p *plainSession, arg string)
 }
 
-func verbs() []verb {
-	return []verb{
-		{[]string{"next", "n"}, "", "show the next finding", func(p *plain, _ string) { p.step(1) }},
-		{[]string{"previous", "p"}, "", "show the previous finding", func(p *plain, _ string) { p.step(-1) }},
-		{[]string{"findings"}, "", "list all findings", func(p *plain, _ string) { p.findings() }},
-		{[]string{"finding"}, "NUMBER", "show a finding", func(p *plain, a string) { p.finding(number(a)) }},
-		{[]string{"evidence", "e"}, "", "list the evidence for this finding", func(p *plain, _ string) { p.evidence() }},
-		{[]string{"open", "o"}, "NUMBER", "show the log from a line of evidence", func(p *plain, a string) { p.open(number(a)) }},
-		{[]string{"log", "l"}, "", "show the next 20 log lines; Enter repeats", func(p *plain, _ string) { p.lines() }},
-		{[]string{"error"}, "", "go to the next error in the log", func(p *plain, _ string) { p.jump(event.LevelError) }},
-		{[]string{"warning"}, "", "go to the next warning in the log", func(p *plain, _ string) { p.jump(event.LevelWarning) }},
-		{[]string{"search", "/"}, "TEXT", "go to the next line that contains TEXT", func(p *plain, a string) { p.search(a) }},
-		{[]string{"filter", "f"}, "FILTER", "filter the log, as in level>=warn node=ctrl2; omit FILTER to clear it", func(p *plain, a string) { p.filter(a) }},
-		{[]string{"timeline", "t"}, "", "list events in time order", func(p *plain, _ string) { p.timeline() }},
-		{[]string{"nodes"}, "", "show each node's state at the time of this finding", func(p *plain, _ string) { p.nodes() }},
-		{[]string{"unrecognized", "u", "unrecognised"}, "", "list warnings and errors that match no rule", func(p *plain, _ string) { p.unknown() }},
-		{[]string{"sources", "s"}, "", "list the input files", func(p *plain, _ string) { p.sources() }},
-		{[]string{"copy", "c"}, "[NUMBER]", "copy one of the finding's commands; by default, the first without a warning", func(p *plain, a string) { p.copy(a) }},
-		{[]string{"save"}, "", "save the filtered log, unredacted, to a file", func(p *plain, _ string) { p.m.view = viewLog; p.run(p.m.save()) }},
-		{[]string{"markdown"}, "", "copy the finding as Markdown", func(p *plain, _ string) {
-			p.run(p.m.copy("the finding as unredacted Markdown", p.m.markdown(p.diagnosis())))
+func plainCommands() []plainCommand {
+	return []plainCommand{
+		{[]string{"next", "n"}, "", "show the next finding", func(p *plainSession, _ string) { p.stepFinding(1) }},
+		{[]string{"previous", "p"}, "", "show the previous finding", func(p *plainSession, _ string) { p.stepFinding(-1) }},
+		{[]string{"findings"}, "", "list all findings", func(p *plainSession, _ string) { p.printFindings() }},
+		{[]string{"finding"}, "NUMBER", "show a finding", func(p *plainSession, a string) { p.printFinding(atoiOrZero(a)) }},
+		{[]string{"evidence", "e"}, "", "list the evidence for this finding", func(p *plainSession, _ string) { p.printEvidence() }},
+		{[]string{"open", "o"}, "NUMBER", "show the log from a line of evidence", func(p *plainSession, a string) { p.openEvidence(atoiOrZero(a)) }},
+		{[]string{"log", "l"}, "", "show the next 20 log lines; Enter repeats", func(p *plainSession, _ string) { p.printLogPage() }},
+		{[]string{"error"}, "", "go to the next error in the log", func(p *plainSession, _ string) { p.jumpToLevel(event.LevelError) }},
+		{[]string{"warning"}, "", "go to the next warning in the log", func(p *plainSession, _ string) { p.jumpToLevel(event.LevelWarning) }},
+		{[]string{"search", "/"}, "TEXT", "go to the next line that contains TEXT", func(p *plainSession, a string) { p.search(a) }},
+		{[]string{"filter", "f"}, "FILTER", "filter the log, as in level>=warn node=ctrl2; omit FILTER to clear it", func(p *plainSession, a string) { p.filter(a) }},
+		{[]string{"timeline", "t"}, "", "list events in time order", func(p *plainSession, _ string) { p.printTimeline() }},
+		{[]string{"nodes"}, "", "show each node's state at the time of this finding", func(p *plainSession, _ string) { p.printNodes() }},
+		{[]string{"unrecognized", "u", "unrecognised"}, "", "list warnings and errors that match no rule", func(p *plainSession, _ string) { p.printUnrecognized() }},
+		{[]string{"sources", "s"}, "", "list the input files", func(p *plainSession, _ string) { p.printSources() }},
+		{[]string{"copy", "c"}, "[NUMBER]", "copy one of the finding's commands; by default, the first without a warning", func(p *plainSession, a string) { p.copy(a) }},
+		{[]string{"save"}, "", "save the filtered log, unredacted, to a file", func(p *plainSession, _ string) { p.m.view = viewLog; p.run(p.m.save()) }},
+		{[]string{"markdown"}, "", "copy the finding as Markdown", func(p *plainSession, _ string) {
+			p.run(p.m.copy("the finding as unredacted Markdown", p.m.markdown(p.currentFinding())))
 		}},
-		{[]string{"report", "r"}, "[KIND]", "save a redacted report", func(p *plain, a string) { p.run(p.m.writeReport(a)) }},
-		{[]string{"help", "h", "?"}, "", "show this list", func(p *plain, _ string) { p.help() }},
-		{[]string{"quit", "q"}, "", "exit", func(p *plain, _ string) { p.quit = true }},
+		{[]string{"report", "r"}, "[KIND]", "save a redacted report", func(p *plainSession, a string) { p.run(p.m.writeReport(a)) }},
+		{[]string{"help", "h", "?"}, "", "show this list", func(p *plainSession, _ string) { p.printHelp() }},
+		{[]string{"quit", "q"}, "", "exit", func(p *plainSession, _ string) { p.quit = true }},
 	}
 }
 
@@ -64,11 +64,11 @@ func verbs() []verb {
 func Plain(ctx context.Context, opt Options, in io.Reader, out io.Writer) error {
 	opt.Color = false
 	m := New(opt)
-	m.w, m.h, m.clip.out = 80, 24, out
+	m.w, m.h, m.clipboard.out = 80, 24, out
 	if opt.Width > 0 {
 		m.w = opt.Width
 	}
-	p := &plain{m: m, out: bufio.NewWriter(out), verbs: verbs()}
+	p := &plainSession{m: m, out: bufio.NewWriter(out), commands: plainCommands()}
 	defer m.stop()
 	lines := make(chan string)
 	go func() {
@@ -81,7 +81,7 @@ func Plain(ctx context.Context, opt Options, in io.Reader, out io.Writer) error 
 			}
 		}
 	}()
-	p.say("zlog: reading logs. Type help for a list of commands, or quit to exit.")
+	p.printWrapped("zlog: reading logs. Type help for a list of commands, or quit to exit.")
 	updates, typed := opt.Updates, lines
 	for !p.quit && p.out.Flush() == nil {
 		select {
@@ -92,7 +92,7 @@ func Plain(ctx context.Context, opt Options, in io.Reader, out io.Writer) error 
 				updates = nil
 				continue
 			}
-			p.learn(u)
+			p.applyUpdate(u)
 		case line, ok := <-typed:
 			if !ok {
 				return p.out.Flush()
@@ -100,37 +100,37 @@ func Plain(ctx context.Context, opt Options, in io.Reader, out io.Writer) error 
 			select { // apply a pending update first, so that the command sees the newest result
 			case u, ok := <-updates:
 				if ok {
-					p.learn(u)
+					p.applyUpdate(u)
 				}
 			default:
 			}
-			p.command(line)
+			p.execute(line)
 		}
 	}
 	return p.out.Flush()
 }
 
 // printWrapped prints a formatted message, wrapped to the terminal width.
-func (p *plain) say(format string, args ...any) {
-	for _, l := range wrap(p.m.fold(fmt.Sprintf(format, args...)), p.m.w) {
+func (p *plainSession) printWrapped(format string, args ...any) {
+	for _, l := range wrap(p.m.toASCII(fmt.Sprintf(format, args...)), p.m.w) {
 		fmt.Fprintln(p.out, l)
 	}
 }
 
 // printUnwrapped prints a formatted message on one line, so that it can be copied intact.
-func (p *plain) whole(format string, args ...any) {
-	fmt.Fprintln(p.out, p.m.fold(fmt.Sprintf(format, args...)))
+func (p *plainSession) printUnwrapped(format string, args ...any) {
+	fmt.Fprintln(p.out, p.m.toASCII(fmt.Sprintf(format, args...)))
 }
 
-func (p *plain) note() {
+func (p *plainSession) printNote() {
 	if p.m.note != "" {
-		p.say("%s", clean(p.m.note))
+		p.printWrapped("%s", sanitize(p.m.note))
 		p.m.note = ""
 	}
 }
 
 // run executes cmd and its follow-up commands synchronously, then prints the resulting note.
-func (p *plain) run(cmd tea.Cmd) {
+func (p *plainSession) run(cmd tea.Cmd) {
 	for cmd != nil {
 		msg := cmd()
 		if batch, ok := msg.(tea.BatchMsg); ok {
@@ -144,75 +144,75 @@ func (p *plain) run(cmd tea.Cmd) {
 		}
 		_, cmd = p.m.Update(msg)
 	}
-	p.note()
+	p.printNote()
 }
 
 // applyUpdate applies u and prints only what changed.
-func (p *plain) learn(u Update) {
+func (p *plainSession) applyUpdate(u Update) {
 	before := map[string]bool{}
 	for _, d := range p.m.result.Diagnoses {
 		before[d.ID] = true
 	}
-	first, fresh := p.m.changes == 0, u.Result != nil && u.Result != p.m.now.Result
-	p.m.learn(u)
+	first, changed := p.m.resultVersion == 0, u.Result != nil && u.Result != p.m.latest.Result
+	p.m.applyUpdate(u)
 	p.m.log.version = 0
-	if !fresh {
-		p.note()
+	if !changed {
+		p.printNote()
 	}
 	switch {
 	case u.Err != nil:
-		p.say("Error: %s", clean(u.Err.Error()))
-	case fresh && first:
-		p.overview()
+		p.printWrapped("Error: %s", sanitize(u.Err.Error()))
+	case changed && first:
+		p.printOverview()
 		if len(p.m.result.Diagnoses) > 0 {
-			p.finding(1)
-			p.say("Type copy to copy a command, evidence to list the evidence, next for the next finding, or help.")
+			p.printFinding(1)
+			p.printWrapped("Type copy to copy a command, evidence to list the evidence, next for the next finding, or help.")
 		}
-	case fresh:
+	case changed:
 		p.m.note = ""
 		for i := range p.m.result.Diagnoses {
 			if d := &p.m.result.Diagnoses[i]; !before[d.ID] {
-				p.say("New finding %d: %s, %s.", i+1, d.Severity, clean(d.Title))
+				p.printWrapped("New finding %d: %s, %s.", i+1, d.Severity, sanitize(d.Title))
 			}
 		}
 	}
 }
 
-func (p *plain) command(line string) {
+func (p *plainSession) execute(line string) {
 	line = strings.TrimSpace(line)
 	if line == "" {
-		line = p.last
+		line = p.lastCommand
 	}
 	name, arg, _ := strings.Cut(line, " ")
 	if strings.HasPrefix(line, "/") {
 		name, arg = "/", line[1:]
 	}
-	if n := number(line); n > 0 {
+	if n := atoiOrZero(line); n > 0 {
 		name, arg = "finding", line
 	}
-	for i := range p.verbs {
-		for _, v := range p.verbs[i].names {
+	for i := range p.commands {
+		for _, v := range p.commands[i].names {
 			if v == name {
-				p.last = line
-				p.verbs[i].do(p, strings.TrimSpace(arg))
+				p.lastCommand = line
+				p.commands[i].run(p, strings.TrimSpace(arg))
 				return
 			}
 		}
 	}
 	if name == "" {
-		p.say("Type help for a list of commands.")
+		p.printWrapped("Type help for a list of commands.")
 		return
 	}
-	p.say("Unknown command “%s”. Type help for a list of commands.", clean(name))
+	p.printWrapped("Unknown command “%s”. Type help for a list of commands.", sanitize(name))
 }
 
-func number(s string) int {
+func atoiOrZero(s string) int {
 	n, _ := strconv.Atoi(strings.TrimSpace(s))
 	return n
 }
 
-func (p *plain) help() {
-	for _, v := range p.verbs {
+func (p *plainSession) printHelp() {
+	for _, v := range p.commands {
 		names := v.names[0]
 		if len(v.names) > 1 {
 			names += " (or " + strings.Join(v.names[1:], ", ") + ")"
@@ -220,6 +220,6 @@ func (p *plain) help() {
 		if v.args != "" {
 			names += " " + v.args
 		}
-		p.say("%s: %s.", names, v.help)
+		p.printWrapped("%s: %s.", names, v.help)
 	}
 }

@@ -21,7 +21,7 @@ var errorFields = []string{"error", "err", "reason", "cause"}
 func (m *Model) message(e *event.Event) string {
 	var errs, rest strings.Builder
 	for _, f := range e.Fields {
-		field := "  " + clean(f.Key) + "=" + clean(clip(f.Value, 400))
+		field := "  " + sanitize(f.Key) + "=" + sanitize(truncateBytes(f.Value, 400))
 		if slices.Contains(errorFields, f.Key) {
 			errs.WriteString(field)
 		} else if f.Key != "_context" && f.Key != "_channels" {
@@ -35,9 +35,9 @@ func (m *Model) message(e *event.Event) string {
 // because next to a node's name it would read as a statement about the node.
 func subjectAndMessage(e *event.Event) string {
 	if e.Func == "" || e.Msg == "" || strings.Contains(e.Msg, " ") {
-		return clean(e.Msg)
+		return sanitize(e.Msg)
 	}
-	return clean(path.Base(e.Func) + ": " + e.Msg)
+	return sanitize(path.Base(e.Func) + ": " + e.Msg)
 }
 
 // fitMessage formats a record in at most w cells. It gives up the other fields first, then the middle of the message
@@ -49,11 +49,11 @@ func (m *Model) fitMessage(e *event.Event, w int) string {
 		if e.Level >= event.LevelWarning && width(msg) > w {
 			return elideMiddle(msg, w)
 		}
-		return cut(m.message(e), w)
+		return truncate(m.message(e), w)
 	}
-	reason := clean(clip(e.Fields[i].Value, 8<<10))
+	reason := sanitize(truncateBytes(e.Fields[i].Value, 8<<10))
 	if width(msg+"  "+e.Fields[i].Key+"="+reason) < w {
-		return cut(m.message(e), w)
+		return truncate(m.message(e), w)
 	}
 	return elideMiddle(msg+": "+reason, w)
 }
@@ -61,21 +61,21 @@ func (m *Model) fitMessage(e *event.Event, w int) string {
 // elideMiddle shortens s to w cells, keeping its first third and its end. It cuts between words where it can.
 func elideMiddle(s string, w int) string {
 	if width(s) <= w || w < 16 {
-		return cut(s, w)
+		return truncate(s, w)
 	}
 	const maxWordDropped = 12 // bytes
 	head := ansi.Truncate(s, w/3+1, "")
 	if i := strings.LastIndexByte(head, ' '); i > 0 && len(head)-i <= maxWordDropped {
 		head = head[:i]
 	}
-	end := from(s, width(s)-(w-width(head)-2))
+	end := skipCells(s, width(s)-(w-width(head)-2))
 	if i := strings.IndexByte(end, ' '); i >= 0 && i <= maxWordDropped {
 		end = end[i:]
 	}
-	return cut(head+" …"+end, w)
+	return truncate(head+" …"+end, w)
 }
 
-func clip(s string, n int) string {
+func truncateBytes(s string, n int) string {
 	if len(s) <= n {
 		return s
 	}
@@ -84,44 +84,44 @@ func clip(s string, n int) string {
 
 // recordLines renders the detail view of e: its message, fields, explanation, origin and raw text.
 func (m *Model) recordLines(e *event.Event, w int) []string {
-	s := &sheet{m: m, w: w, ind: 11}
+	s := &labeledText{m: m, w: w, indent: 11}
 	for _, f := range e.Fields {
-		s.ind = max(s.ind, min(width(clean(f.Key))+2, 17))
+		s.indent = max(s.indent, min(width(sanitize(f.Key))+2, 17))
 	}
-	plain := m.st.plain.Render
-	head := full(e.Time) + "  " + m.node(e.Source, e.Stream) + "  " + m.st.level(e.Level).Render(levelName(e.Level))
+	plain := m.styles.plain.Render
+	head := formatTimestamp(e.Time) + "  " + m.node(e.Source, e.Stream) + "  " + m.styles.level(e.Level).Render(levelName(e.Level))
 	s.lines = append(s.lines, " "+head)
-	s.para("Message", clip(e.Msg, 16<<10), m.st.bold.Render)
+	s.addParagraph("Message", truncateBytes(e.Msg, 16<<10), m.styles.bold.Render)
 	for _, f := range e.Fields {
-		k := clean(f.Key)
-		if width(k)+1 < s.ind {
-			s.para(k, clip(f.Value, 8<<10), plain)
+		k := sanitize(f.Key)
+		if width(k)+1 < s.indent {
+			s.addParagraph(k, truncateBytes(f.Value, 8<<10), plain)
 		} else {
-			s.lines = append(s.lines, m.st.accent.Render(cut(" "+k, w)))
-			s.para("", clip(f.Value, 8<<10), plain)
+			s.lines = append(s.lines, m.styles.accent.Render(truncate(" "+k, w)))
+			s.addParagraph("", truncateBytes(f.Value, 8<<10), plain)
 		}
 	}
-	k := m.meaning(m.log.under(m), e)
-	for _, t := range m.sayings(e, k) {
-		s.para(t.label, t.text, t.style)
+	k := m.cachedMeaning(m.log.currentID(m), e)
+	for _, t := range m.explanationParts(e, k) {
+		s.addParagraph(t.label, t.text, t.style)
 	}
-	s.para("Rule", k.ID, m.st.dim.Render)
+	s.addParagraph("Rule", k.ID, m.styles.dim.Render)
 	if e.Func != "" || e.File != "" {
-		s.para("Code", strings.TrimSpace(e.Func+"  "+e.File), m.st.dim.Render)
+		s.addParagraph("Code", strings.TrimSpace(e.Func+"  "+e.File), m.styles.dim.Render)
 	}
-	where := m.source(e.Source) + ":" + itoa(e.Line)
+	where := m.sourceLabel(e.Source) + ":" + itoa(e.Line)
 	if e.Lines > 1 {
 		where += fmt.Sprintf(" (%d lines)", e.Lines)
 	}
 	if e.Stream != "" {
-		where += ", stream " + clean(e.Stream)
+		where += ", stream " + sanitize(e.Stream)
 	}
-	s.para("Line", where, m.st.dim.Render)
+	s.addParagraph("Line", where, m.styles.dim.Render)
 	if e.Cut > 0 {
-		s.para("Truncated", plural(e.Cut, "byte")+" omitted", m.st.danger.Render)
+		s.addParagraph("Truncated", plural(e.Cut, "byte")+" omitted", m.styles.danger.Render)
 	}
 	s.lines = append(s.lines, "", m.heading("Raw line", "", w))
-	for _, part := range cleanLines(clip(strings.TrimRight(e.Text, "\n"), 64<<10)) {
+	for _, part := range sanitizeLines(truncateBytes(strings.TrimRight(e.Text, "\n"), 64<<10)) {
 		s.lines = append(s.lines, wrap(part, w)...)
 	}
 	return s.lines

@@ -12,29 +12,29 @@ import (
 // filter, the Answer page saves Markdown, and other pages save their text.
 func (m *Model) save() tea.Cmd {
 	dir := m.opt.Dir
-	if !in(viewLog)(m) {
-		texts, ext := m.page().texts(m), ".txt"
-		if d := m.answer.d; in(viewAnswer)(m) && d != nil {
+	if !onPage(viewLog)(m) {
+		texts, ext := m.page().rowTexts(m), ".txt"
+		if d := m.answer.finding; onPage(viewAnswer)(m) && d != nil {
 			texts, ext = strings.Split(m.markdown(d), "\n"), ".md"
 		}
 		if len(texts) == 0 {
-			return m.refuse("nothing to save here")
+			return m.notifyError("nothing to save here")
 		}
 		return func() tea.Msg {
-			name, err := fresh(dir, "zlog-view", ext, func(w io.Writer) error { return writeLines(w, texts) })
-			return saved("unredacted view", name, err)
+			name, err := writeNewFile(dir, "zlog-view", ext, func(w io.Writer) error { return writeLines(w, texts) })
+			return savedNote("unredacted view", name, err)
 		}
 	}
-	n, log := m.log.count(m), m.opt.Log
+	n, log := m.log.rowCount(m), m.opt.Log
 	if n == 0 {
-		return m.refuse("nothing to save here")
+		return m.notifyError("nothing to save here")
 	}
 	var ids []uint32 // nil if there is no filter
 	if m.log.query != nil {
-		ids = m.log.filter.ids
+		ids = m.log.filterJob.ids
 	}
 	return func() tea.Msg {
-		name, err := fresh(dir, "zlog-view", ".log", func(w io.Writer) error {
+		name, err := writeNewFile(dir, "zlog-view", ".log", func(w io.Writer) error {
 			b := bufio.NewWriterSize(w, 1<<20)
 			for at := 0; at < n; at += 256 {
 				part := make([]uint32, 0, 256)
@@ -53,20 +53,20 @@ func (m *Model) save() tea.Cmd {
 			}
 			return b.Flush()
 		})
-		return saved(plural(n, "unredacted line"), name, err)
+		return savedNote(plural(n, "unredacted line"), name, err)
 	}
 }
 
 func writeLines(w io.Writer, lines []string) error {
 	for _, l := range lines {
-		if _, err := io.WriteString(w, clean(l)+"\n"); err != nil {
+		if _, err := io.WriteString(w, sanitize(l)+"\n"); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func saved(what, name string, err error) tea.Msg {
+func savedNote(what, name string, err error) tea.Msg {
 	if err != nil {
 		return noteMsg{"cannot save: " + err.Error(), true}
 	}
@@ -75,8 +75,8 @@ func saved(what, name string, err error) tea.Msg {
 
 // writeReport saves a redacted report in the given format, or in the preferred one if kind is empty.
 func (m *Model) writeReport(kind string) tea.Cmd {
-	if m.changes == 0 {
-		return m.refuse("the analysis has not finished yet")
+	if m.resultVersion == 0 {
+		return m.notifyError("the analysis has not finished yet")
 	}
 	if kind == "" && len(m.opt.Kinds) > 0 {
 		kind = m.opt.Kinds[0]
@@ -87,7 +87,7 @@ func (m *Model) writeReport(kind string) tea.Cmd {
 	}
 	result, dir, write := m.result, m.opt.Dir, m.opt.Redacted
 	return func() tea.Msg {
-		name, err := fresh(dir, "zlog-report", ext, func(w io.Writer) error { return write(kind, w, result) })
-		return saved("redacted report", name, err)
+		name, err := writeNewFile(dir, "zlog-report", ext, func(w io.Writer) error { return write(kind, w, result) })
+		return savedNote("redacted report", name, err)
 	}
 }

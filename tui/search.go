@@ -14,31 +14,31 @@ import (
 // search is the state of an active search. Searches use the filter syntax.
 type search struct {
 	*query
-	pending int    // direction in which to jump once matches arrive; 0 for none
-	past    bool   // the first jump skips a match on the cursor's line
-	terms   *query // if query is a phrase: the same words as separate terms, for when the phrase does not occur
+	pendingStep int    // direction in which to jump once matches arrive; 0 for none
+	skipCurrent bool   // the first jump skips a match on the cursor's line
+	fallback    *query // if query is a phrase: the same words as separate terms, for when the phrase does not occur
 }
 
 // highlightMatches highlights the matches in text, which must not be styled yet.
-func (n *search) mark(m *Model, text string) string {
-	if n.query.paint == nil {
+func (n *search) highlightMatches(m *Model, text string) string {
+	if n.query.highlight == nil {
 		return text
 	}
-	return n.query.paint.ReplaceAllStringFunc(text, func(s string) string {
+	return n.query.highlight.ReplaceAllStringFunc(text, func(s string) string {
 		if s == "" {
 			return ""
 		}
-		return m.st.hit.Render(s)
+		return m.styles.hit.Render(s)
 	})
 }
 
 // highlightRow highlights the matches in text. If the match is not visible, because the row truncates or omits that
 // part of the raw line, it appends an excerpt of raw that contains the match.
-func (n *search) show(m *Model, text, raw string, room int) string {
-	if n.query.paint == nil || n.query.paint.MatchString(text) {
-		return n.mark(m, text)
+func (n *search) highlightRow(m *Model, text, raw string, room int) string {
+	if n.query.highlight == nil || n.query.highlight.MatchString(text) {
+		return n.highlightMatches(m, text)
 	}
-	at := n.query.paint.FindStringIndex(raw)
+	at := n.query.highlight.FindStringIndex(raw)
 	if at == nil || at[0] == at[1] {
 		return text
 	}
@@ -51,52 +51,52 @@ func (n *search) show(m *Model, text, raw string, room int) string {
 	for b < len(raw) && !utf8.RuneStart(raw[b]) {
 		b++
 	}
-	piece := cut("  "+m.g.dots+clean(raw[a:b])+m.g.dots, room)
-	return n.mark(m, cut(text, room-width(piece))+piece)
+	piece := truncate("  "+m.symbols.ellipsis+sanitize(raw[a:b])+m.symbols.ellipsis, room)
+	return n.highlightMatches(m, truncate(text, room-width(piece))+piece)
 }
 
 // highlightCursorRow renders text in the cursor style, with the matches highlighted.
-func (n *search) onCursor(m *Model, text string) string {
-	if n.query.paint == nil {
-		return m.st.cursor.Render(text)
+func (n *search) highlightCursorRow(m *Model, text string) string {
+	if n.query.highlight == nil {
+		return m.styles.cursor.Render(text)
 	}
 	var b strings.Builder
 	at := 0
-	for _, hit := range n.query.paint.FindAllStringIndex(text, -1) {
+	for _, hit := range n.query.highlight.FindAllStringIndex(text, -1) {
 		if hit[0] < hit[1] {
-			b.WriteString(m.st.cursor.Render(text[at:hit[0]]) + m.st.hit.Render(text[hit[0]:hit[1]]))
+			b.WriteString(m.styles.cursor.Render(text[at:hit[0]]) + m.styles.hit.Render(text[hit[0]:hit[1]]))
 			at = hit[1]
 		}
 	}
-	return b.String() + m.st.cursor.Render(text[at:])
+	return b.String() + m.styles.cursor.Render(text[at:])
 }
 
 // hits returns the search matches that pass the filter.
 func (l *logPage) hits() []uint32 {
 	if l.query == nil {
-		return l.search.ids
+		return l.searchJob.ids
 	}
-	if k := [4]int{l.search.seq, len(l.search.ids), l.filter.seq, len(l.filter.ids)}; k != l.bothOf || l.both == nil {
-		var most uint32
-		for _, id := range l.filter.ids {
-			most = max(most, id)
+	if k := [4]int{l.searchJob.seq, len(l.searchJob.ids), l.filterJob.seq, len(l.filterJob.ids)}; k != l.filteredHitsKey || l.filteredHits == nil {
+		var maxID uint32
+		for _, id := range l.filterJob.ids {
+			maxID = max(maxID, id)
 		}
-		kept := make([]uint64, most/64+1) // a bitset, because there may be millions of records
-		for _, id := range l.filter.ids {
+		kept := make([]uint64, maxID/64+1) // a bitset, because there may be millions of records
+		for _, id := range l.filterJob.ids {
 			kept[id/64] |= 1 << (id % 64)
 		}
-		l.both, l.bothOf = []uint32{}, k
-		for _, id := range l.search.ids {
-			if id <= most && kept[id/64]&(1<<(id%64)) != 0 {
-				l.both = append(l.both, id)
+		l.filteredHits, l.filteredHitsKey = []uint32{}, k
+		for _, id := range l.searchJob.ids {
+			if id <= maxID && kept[id/64]&(1<<(id%64)) != 0 {
+				l.filteredHits = append(l.filteredHits, id)
 			}
 		}
 	}
-	return l.both
+	return l.filteredHits
 }
 
 // searchStatus returns the number of matches and the cursor's position among them.
-func (l *logPage) found(m *Model) string {
+func (l *logPage) searchStatus(m *Model) string {
 	t := "no matches"
 	ids := l.hits()
 	if n := len(ids); n > 0 {
@@ -108,84 +108,84 @@ func (l *logPage) found(m *Model) string {
 			t = textutil.Count(n, "match", "matches")
 		}
 	}
-	if l.search.running && !l.search.again {
-		t += " so far (" + itoa(l.search.percent()) + "%)"
+	if l.searchJob.running && !l.searchJob.isRerun {
+		t += " so far (" + itoa(l.searchJob.percent()) + "%)"
 	}
 	return t
 }
 
 // hasHitAhead reports whether a forward, unfiltered search already has a match at or after the cursor.
-func (l *logPage) hitBeyond(m *Model, step int) bool {
-	n := len(l.search.ids)
+func (l *logPage) hasHitAhead(m *Model, step int) bool {
+	n := len(l.searchJob.ids)
 	if n == 0 || step < 0 {
 		return false
 	}
-	return m.opt.Log.Row(l.search.ids[n-1]) >= l.cur && l.query == nil
+	return m.opt.Log.Row(l.searchJob.ids[n-1]) >= l.cur && l.query == nil
 }
 
 // nextHit moves to the next match in direction step. If here is true, a match under the cursor counts.
 func (l *logPage) nextHit(m *Model, step int, here bool) tea.Cmd {
-	if l.find == nil {
-		return m.refuse("no active search; press / to search")
+	if l.activeSearch == nil {
+		return m.notifyError("no active search; press / to search")
 	}
 	ids := l.hits()
 	if len(ids) == 0 {
-		if l.search.running {
-			l.find.pending = step
+		if l.searchJob.running {
+			l.activeSearch.pendingStep = step
 			return nil
 		}
 		if l.query != nil {
-			return m.refuse("no matches in the filtered lines for " + l.find.text)
+			return m.notifyError("no matches in the filtered lines for " + l.activeSearch.text)
 		}
-		return m.refuse("no matches for " + l.find.text)
+		return m.notifyError("no matches for " + l.activeSearch.text)
 	}
-	if here && step > 0 && l.has {
+	if here && step > 0 && l.hasID {
 		row := m.opt.Log.Row(l.id)
 		i := sort.Search(len(ids), func(i int) bool { return m.opt.Log.Row(ids[i]) >= row })
 		if i < len(ids) && ids[i] == l.id {
 			return nil
 		}
 	}
-	return l.among(m, ids, step, "matches")
+	return l.jumpAmong(m, ids, step, "matches")
 }
 
 // searchFor starts a search for q from the cursor, or ends the search if q is nil. Esc restores the previous search.
 func (m *Model) searchFor(q *query) tea.Cmd {
-	was := m.log.find
-	if was != nil || q != nil {
-		m.did(func(m *Model) tea.Cmd {
-			if was == nil {
-				return m.log.seekAll(m, nil)
+	previous := m.log.activeSearch
+	if previous != nil || q != nil {
+		m.pushUndo(func(m *Model) tea.Cmd {
+			if previous == nil {
+				return m.log.startSearch(m, nil)
 			}
-			return m.log.seekAll(m, was.query)
+			return m.log.startSearch(m, previous.query)
 		})
 	}
-	cmd := m.log.seekAll(m, q)
-	if m.log.find != nil {
-		m.log.find.pending = 1
+	cmd := m.log.startSearch(m, q)
+	if m.log.activeSearch != nil {
+		m.log.activeSearch.pendingStep = 1
 	}
 	return cmd
 }
 
 // searchSameMessage searches for the next line with the same message as the current one.
-func (m *Model) alike() tea.Cmd {
-	e := m.opt.Log.Events([]uint32{m.log.under(m)})[0]
-	text := constant(e.Msg)
+func (m *Model) searchSameMessage() tea.Cmd {
+	e := m.opt.Log.Events([]uint32{m.log.currentID(m)})[0]
+	text := longestFixedText(e.Msg)
 	if text == "" {
-		return m.refuse("this line has no fixed text to search for")
+		return m.notifyError("this line has no fixed text to search for")
 	}
-	q, err := m.parse(`"` + text + `"`)
+	q, err := m.parseQuery(`"` + text + `"`)
 	if err != nil {
-		return m.refuse(err.Error())
+		return m.notifyError(err.Error())
 	}
 	cmd := m.searchFor(q)
-	m.log.find.past = true
+	m.log.activeSearch.skipCurrent = true
 	return cmd
 }
 
 // longestFixedText returns the longest run of words in msg that should be identical in every instance of the message
 // and in every log format. It excludes words with digits or with characters that JSON escapes.
-func constant(msg string) string {
+func longestFixedText(msg string) string {
 	best := ""
 	from := 0
 	for at := 0; at <= len(msg); {
@@ -203,37 +203,37 @@ func constant(msg string) string {
 	return best
 }
 
-func (l *logPage) seekAll(m *Model, q *query) tea.Cmd {
-	l.search.stop()
-	l.search.ids, l.find = nil, nil
+func (l *logPage) startSearch(m *Model, q *query) tea.Cmd {
+	l.searchJob.stop()
+	l.searchJob.ids, l.activeSearch = nil, nil
 	if q == nil {
 		return nil
 	}
-	l.find = &search{query: q}
+	l.activeSearch = &search{query: q}
 	if phrase := q.asPhrase(); phrase != nil {
-		l.find.query, l.find.terms = phrase, q
+		l.activeSearch.query, l.activeSearch.fallback = phrase, q
 	}
-	return l.search.start(m, jobSearch, l.find.query)
+	return l.searchJob.start(m, jobSearch, l.activeSearch.query)
 }
 
 // widenSearch searches for the separate words once it is certain that the phrase does not occur.
 func (l *logPage) widenSearch(m *Model) tea.Cmd {
-	stillReading := m.changes == 0 || len(m.now.Loading) > 0
-	if l.find == nil || l.find.terms == nil || l.search.running || stillReading || len(l.hits()) > 0 {
+	stillReading := m.resultVersion == 0 || len(m.latest.Loading) > 0
+	if l.activeSearch == nil || l.activeSearch.fallback == nil || l.searchJob.running || stillReading || len(l.hits()) > 0 {
 		return nil
 	}
-	l.find.query, l.find.terms = l.find.terms, nil
-	m.say("the exact phrase was not found; searching for lines that match every term")
-	return l.search.start(m, jobSearch, l.find.query)
+	l.activeSearch.query, l.activeSearch.fallback = l.activeSearch.fallback, nil
+	m.notify("the exact phrase was not found; searching for lines that match every term")
+	return l.searchJob.start(m, jobSearch, l.activeSearch.query)
 }
 
 // asPhrase returns a query for the text of q as one phrase, or nil if q is a single term or uses operators.
 func (q *query) asPhrase() *query {
-	usesOperator := func(t term) bool { return t.not || strings.ContainsAny(t.text, `"|=<>~`) || t.text[0] == '/' }
+	usesOperator := func(t term) bool { return t.negated || strings.ContainsAny(t.text, `"|=<>~`) || t.text[0] == '/' }
 	if len(q.terms) < 2 || slices.ContainsFunc(q.terms, usesOperator) {
 		return nil
 	}
-	phrase, err := parseQuery(`"`+q.text+`"`, names{})
+	phrase, err := parseQuery(`"`+q.text+`"`, knownNames{})
 	if err != nil {
 		return nil
 	}

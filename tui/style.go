@@ -64,65 +64,65 @@ func (s *styles) level(l event.Level) lipgloss.Style {
 }
 
 // symbols holds the glyphs that the TUI draws, in either Unicode or ASCII.
-type signs struct {
-	critical, failure, warning, info, good, unclear, wanted string
-	rule, cursor, dots, dot, times                          string
-	danger, mark, evidence, here                            string
-	leader, follower, cut, candidate, running, down, silent string
-	closed, dn, incident                                    string
-	gap, pause, quiet                                       string
-	bars                                                    []string // histogram bars, lowest first
+type symbols struct {
+	critical, failure, warning, info, good, unclear, missing         string
+	rule, cursor, ellipsis, dot, times                               string
+	danger, mark, evidence, verticalBar                              string
+	leader, follower, disconnected, candidate, running, down, silent string
+	pointer, downArrow, incident                                     string
+	gap, pause, bullet                                               string
+	bars                                                             []string // histogram bars, lowest first
 }
 
-func newSigns(ascii bool) *signs {
+func newSymbols(ascii bool) *symbols {
 	if ascii {
-		return &signs{"X", "E", "!", "i", "OK", "?", "+", "-", ">", "...", "-", "x", "!", "m", "*", "|",
+		return &symbols{"X", "E", "!", "i", "OK", "?", "+", "-", ">", "...", "-", "x", "!", "m", "*", "|",
 			"#", "=", "-", "?", "~", "x", " ", ">", "v", "!", "..", "||", ".", []string{".", ":", "#"}}
 	}
-	return &signs{"✘", "●", "▲", "·", "✔", "?", "+", "─", "▌", "…", "·", "×", "▲", "⚑", "◆", "│",
+	return &symbols{"✘", "●", "▲", "·", "✔", "?", "+", "─", "▌", "…", "·", "×", "▲", "⚑", "◆", "│",
 		"█", "━", "┅", "≈", "─", "╳", " ", "▸", "▾", "▒", "‥", "‖", "•", []string{"▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"}}
 }
 
 // verticalState returns the symbol for state s in the Log page's gutter, where lanes run from top to bottom.
-func (g *signs) upright(s string) string {
+func (g *symbols) verticalState(s string) string {
 	if s == "up" && g.follower == "━" {
-		return g.here
+		return g.verticalBar
 	}
 	return g.state(s)
 }
 
 // levelSymbol returns the symbol and style for a log level.
-func (m *Model) levelSign(level string) (string, func(...string) string) {
+func (m *Model) levelSymbol(level string) (string, func(...string) string) {
 	l := event.ParseLevel(level)
-	style := m.st.level(l).Render
+	style := m.styles.level(l).Render
 	switch {
 	case l >= event.LevelError:
-		return m.g.critical, style
+		return m.symbols.critical, style
 	case l == event.LevelWarning:
-		return m.g.warning, style
+		return m.symbols.warning, style
 	case l == event.LevelInfo:
-		return m.g.quiet, m.st.plain.Render
+		return m.symbols.bullet, m.styles.plain.Render
 	}
-	return m.g.dot, m.st.dim.Render
+	return m.symbols.dot, m.styles.dim.Render
 }
 
 // statusSymbol returns the symbol and style for a summary status.
-func (m *Model) mark(a summary.Mark) (string, func(...string) string) {
+func (m *Model) statusSymbol(a summary.Mark) (string, func(...string) string) {
 	switch a {
 	case summary.Wrong:
-		return m.g.critical, m.st.critical.Render
+		return m.symbols.critical, m.styles.critical.Render
 	case summary.Over:
 		if m.opt.ASCII {
-			return "o", m.st.warning.Bold(true).Render
+			return "o", m.styles.warning.Bold(true).Render
 		}
-		return m.g.failure, m.st.warning.Bold(true).Render
+		return m.symbols.failure, m.styles.warning.Bold(true).Render
 	case summary.Well:
-		return m.g.good, m.st.good.Render
+		return m.symbols.good, m.styles.good.Render
 	}
-	return m.g.unclear, m.st.warning.Bold(true).Render
+	return m.symbols.unclear, m.styles.warning.Bold(true).Render
 }
 
-func (g *signs) severity(v diagnosis.Severity) string {
+func (g *symbols) severity(v diagnosis.Severity) string {
 	switch v {
 	case diagnosis.Critical:
 		return g.critical
@@ -136,11 +136,11 @@ func (g *signs) severity(v diagnosis.Severity) string {
 
 // toASCII transliterates s if the terminal is limited to ASCII. A character without a substitute becomes one ? per
 // cell.
-func (m *Model) fold(s string) string {
-	if !m.opt.ASCII || plainASCII(s) {
+func (m *Model) toASCII(s string) string {
+	if !m.opt.ASCII || isPrintableASCII(s) {
 		return s
 	}
-	s = folder.Replace(s)
+	s = asciiReplacer.Replace(s)
 	var b strings.Builder
 	for _, r := range s {
 		switch {
@@ -155,7 +155,7 @@ func (m *Model) fold(s string) string {
 	return b.String()
 }
 
-var folder = strings.NewReplacer("–", "-", "—", "-", "…", "~", "·", "-", "⏎", "/", "←", "<", "→", ">", "↓", "v", "↑", "^", "“", `"`, "”", `"`, "‥", "..", "‖", "|", "•", ".",
+var asciiReplacer = strings.NewReplacer("–", "-", "—", "-", "…", "~", "·", "-", "⏎", "/", "←", "<", "→", ">", "↓", "v", "↑", "^", "“", `"`, "”", `"`, "‥", "..", "‖", "|", "•", ".",
 	"✔", "+", "✘", "X", "×", "x", "≥", ">=", "’", "'")
 
 // nodeColors are the ANSI colors that are legible on light and dark backgrounds and do not signal a problem.

@@ -13,7 +13,7 @@ import (
 	"zlog/internal/textutil"
 )
 
-func bare(s string) string { return ansi.Strip(s) }
+func stripANSI(s string) string { return ansi.Strip(s) }
 
 // width returns the number of terminal cells that s occupies, ignoring escape sequences.
 func width(s string) int {
@@ -26,20 +26,20 @@ func width(s string) int {
 }
 
 // fitWidth truncates or pads s to exactly w cells.
-func fit(s string, w int) string {
+func fitWidth(s string, w int) string {
 	if w <= 0 {
 		return ""
 	}
 	n := width(s)
 	if n > w {
-		s = cut(s, w)
+		s = truncate(s, w)
 		n = width(s)
 	}
 	return s + strings.Repeat(" ", w-n)
 }
 
 // truncate shortens s to at most w cells, ending with an ellipsis if anything was removed.
-func cut(s string, w int) string {
+func truncate(s string, w int) string {
 	if w <= 0 {
 		return ""
 	}
@@ -47,7 +47,7 @@ func cut(s string, w int) string {
 }
 
 // skipCells returns s without its first n cells.
-func from(s string, n int) string {
+func skipCells(s string, n int) string {
 	if n <= 0 {
 		return s
 	}
@@ -97,7 +97,7 @@ func count(n int) string { return textutil.Thousands(n) }
 // plural returns "1 node", "3 nodes".
 func plural(n int, one string) string { return textutil.Count(n, one, one+"s") }
 
-func bytesText(n int64) string {
+func formatBytes(n int64) string {
 	switch {
 	case n >= 1<<30:
 		return fmt.Sprintf("%.1f GB", float64(n)/(1<<30))
@@ -110,7 +110,7 @@ func bytesText(n int64) string {
 }
 
 // formatClock formats the UTC time of day with milliseconds, or returns blanks of equal width for the zero time.
-func clock(t time.Time) string {
+func formatClock(t time.Time) string {
 	if t.IsZero() {
 		return "            "
 	}
@@ -118,45 +118,45 @@ func clock(t time.Time) string {
 }
 
 // formatDay formats the date of t. It returns "" for times from logs that have no dates.
-func day(t time.Time) string {
+func formatDay(t time.Time) string {
 	if !summary.Dated(diagnosis.Time{Time: t}) {
 		return ""
 	}
 	return t.UTC().Format("2 Jan")
 }
 
-func seconds(t time.Time) string {
+func formatSeconds(t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}
 	return t.UTC().Format("15:04:05")
 }
 
-func full(t time.Time) string {
+func formatTimestamp(t time.Time) string {
 	if t.IsZero() {
 		return "no time"
 	}
-	if day(t) == "" {
+	if formatDay(t) == "" {
 		return t.UTC().Format("15:04:05.000")
 	}
 	return t.UTC().Format("2006-01-02 15:04:05.000")
 }
 
 // formatTimeRange formats the range from a to b as a start and either a duration or, if it is long, an end.
-func span(a, b time.Time) string {
+func formatTimeRange(a, b time.Time) string {
 	switch {
 	case a.IsZero():
 		return ""
 	case b.IsZero() || a.Equal(b):
-		return full(a)
+		return formatTimestamp(a)
 	case b.Sub(a) < 12*time.Hour:
-		return full(a) + " for " + spell(b.Sub(a))
+		return formatTimestamp(a) + " for " + formatDuration(b.Sub(a))
 	}
-	return full(a) + " to " + full(b)
+	return formatTimestamp(a) + " to " + formatTimestamp(b)
 }
 
 // formatDuration formats the absolute value of d in a single unit, as in "1.5 s" or "12 min".
-func spell(d time.Duration) string {
+func formatDuration(d time.Duration) string {
 	switch d = d.Abs(); {
 	case d < time.Second:
 		return fmt.Sprintf("%d ms", d.Milliseconds())

@@ -11,7 +11,7 @@ import (
 	"zlog/internal/textutil"
 )
 
-func TestClean(t *testing.T) {
+func TestSanitize(t *testing.T) {
 	for in, want := range map[string]string{
 		"plain":                     "plain",
 		"\x1b[31mred\x1b[0m":        "\\x1b[31mred\\x1b[0m",
@@ -25,7 +25,7 @@ func TestClean(t *testing.T) {
 		"\U000e0041tag":             "\\U000e0041tag",
 		"tab\there":                 "tab    here",
 	} {
-		if got := clean(in); got != want {
+		if got := sanitize(in); got != want {
 			t.Errorf("clean(%q) = %q, want %q", in, got, want)
 		}
 	}
@@ -36,7 +36,7 @@ func FuzzClean(f *testing.F) {
 		fuzzseed.Add(f, s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {
-		got := clean(s)
+		got := sanitize(s)
 		if !utf8.ValidString(got) {
 			t.Fatalf("%q is not UTF-8", got)
 		}
@@ -45,13 +45,13 @@ func FuzzClean(f *testing.F) {
 				t.Fatalf("clean(%q) = %q holds %U", s, got, r)
 			}
 		}
-		if again := clean(got); again != got {
+		if again := sanitize(got); again != got {
 			t.Fatalf("clean is not at rest: %q then %q", got, again)
 		}
 	})
 }
 
-func TestWrapKeepsWordsWhole(t *testing.T) {
+func TestWrap_KeepsWordsWhole(t *testing.T) {
 	got := wrap("the id is c8297388-d397-4580-bc22-6844e5e36efe, really", 40)
 	want := []string{"the id is", "c8297388-d397-4580-bc22-6844e5e36efe,", "really"}
 	if strings.Join(got, "|") != strings.Join(want, "|") {
@@ -102,7 +102,7 @@ func TestFilters(t *testing.T) {
 		{"peer=ctrl2 ctrl1 error 19:36:30-19:36:50", 2, 4},
 	} {
 		t.Run(test.filter, func(t *testing.T) {
-			s := newScreen(t, 80, 24)
+			s := newTestScreen(t, 80, 24)
 			s.press("2", "f")
 			for _, r := range test.filter {
 				s.press(string(r))
@@ -111,48 +111,48 @@ func TestFilters(t *testing.T) {
 			if s.m.log.query == nil {
 				t.Fatalf("no filter is on: %s", s.text())
 			}
-			if got := len(s.m.log.filter.ids); got != test.want || len(s.m.log.query.terms) != test.terms {
+			if got := len(s.m.log.filterJob.ids); got != test.want || len(s.m.log.query.terms) != test.terms {
 				t.Errorf("%d rows and %d terms, want %d and %d", got, len(s.m.log.query.terms), test.want, test.terms)
 			}
 			if !strings.Contains(s.text(), " of 60 lines, ") {
 				t.Errorf("the screen does not say how much is kept:\n%s", s.text())
 			}
 			s.press("esc")
-			if s.m.log.query != nil || s.m.log.count(s.m) != 60 {
+			if s.m.log.query != nil || s.m.log.rowCount(s.m) != 60 {
 				t.Error("Esc does not take the filter off")
 			}
 		})
 	}
 	for _, bad := range []string{"level>=loud", "since:yesterday", `"open`, "level<>warn", "/[/"} {
-		if _, err := parseQuery(bad, names{}); err == nil {
+		if _, err := parseQuery(bad, knownNames{}); err == nil {
 			t.Errorf("%s is taken", bad)
 		}
 	}
 }
 
-func TestWordsAreTextOrExpressions(t *testing.T) {
+func TestQuery_TextAndRegexpTerms(t *testing.T) {
 	for text, want := range map[string]bool{"no quorum": true, "NO QUORUM": true, "(quorum|leader)": true, "quo.um": false, "/quo.um/": true, `q[u]orum`: true, "(": false,
 		"leader|quorum": true, "leader|member": false, "!leader": true, "there !quorum": false, "~qrm": true} {
-		q, err := parseQuery(text, names{})
+		q, err := parseQuery(text, knownNames{})
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := q.match()([]byte("there is no quorum")); got != want {
+		if got := q.lineFilter()([]byte("there is no quorum")); got != want {
 			t.Errorf("%q found: %t", text, got)
 		}
 	}
 }
 
-func TestAPastedLineIsFoundAsItStands(t *testing.T) {
+func TestQuery_PastedLineIsLiteral(t *testing.T) {
 	for _, line := range []string{`{"level":"error","msg":"a|b !c (d","peer":"x"}`, `time="2026-11-27T04:16:52Z" level=warning msg="[edge] defaulted to 30m0s"`} {
-		q, err := parseQuery(line, names{})
-		if err != nil || len(q.terms) != 1 || !q.match()([]byte("prefix: "+line)) || q.match()([]byte("another")) {
+		q, err := parseQuery(line, knownNames{})
+		if err != nil || len(q.terms) != 1 || !q.lineFilter()([]byte("prefix: "+line)) || q.lineFilter()([]byte("another")) {
 			t.Errorf("%s: %v", line, err)
 		}
 	}
 }
 
-func TestCopyGoesThroughWhatTheTerminalCanDo(t *testing.T) {
+func TestClipboard_SequencePerTerminal(t *testing.T) {
 	for name, test := range map[string]struct {
 		env  map[string]string
 		text string
@@ -172,14 +172,14 @@ func TestCopyGoesThroughWhatTheTerminalCanDo(t *testing.T) {
 	}
 }
 
-func TestPlainReadsItAllOut(t *testing.T) {
-	s := newScreen(t, 80, 24)
+func TestPlain_Commands(t *testing.T) {
+	s := newTestScreen(t, 80, 24)
 	updates := make(chan Update, 1)
-	updates <- s.m.now
+	updates <- s.m.latest
 	close(updates)
 	opt := s.m.opt
 	opt.Updates = updates
-	in, out := newPipe(), &strings.Builder{}
+	in, out := newBlockingReader(), &strings.Builder{}
 	done := make(chan error)
 	go func() { done <- Plain(context.Background(), opt, in, out) }()
 	in.lines <- "help\nevidence\nopen 1\nerror\nfilter level>=error\nlog\n/quorum\ntimeline\nnodes\nunrecognised\nsources\n2\nnonsense\n1\ncopy\ncopy 1\ncopy 9\nfilter nod=x\nsave\nquit\n"
@@ -204,14 +204,14 @@ func TestPlainReadsItAllOut(t *testing.T) {
 }
 
 // blockingReader returns the strings sent to lines, and blocks instead of returning EOF.
-type pipe struct {
+type blockingReader struct {
 	lines chan string
 	left  string
 }
 
-func newPipe() *pipe { return &pipe{lines: make(chan string, 1)} }
+func newBlockingReader() *blockingReader { return &blockingReader{lines: make(chan string, 1)} }
 
-func (p *pipe) Read(b []byte) (int, error) {
+func (p *blockingReader) Read(b []byte) (int, error) {
 	if p.left == "" {
 		p.left = <-p.lines
 	}
@@ -222,8 +222,8 @@ func (p *pipe) Read(b []byte) (int, error) {
 
 func BenchmarkFuzzyWord(b *testing.B) {
 	line := []byte(strings.Repeat(`{"file":"github.com/openziti/ziti/controller/raft/raft.go:737","level":"info","msg":"leader changed"} `, 3))
-	q, _ := parseQuery("~ldrchg", names{})
-	match := q.match()
+	q, _ := parseQuery("~ldrchg", knownNames{})
+	match := q.lineFilter()
 	b.SetBytes(int64(len(line)))
 	for b.Loop() {
 		match(line)

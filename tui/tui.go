@@ -107,7 +107,7 @@ type Options struct {
 // Run runs the TUI until the user quits or ctx is done. It reads terminal input from keys.
 func Run(ctx context.Context, opt Options, keys io.Reader, out *os.File) error {
 	m := New(opt)
-	m.clip.out = out // an os.File serializes writes, so a copy never lands in the middle of a frame
+	m.clipboard.out = out // an os.File serializes writes, so a copy never lands in the middle of a frame
 	po := []tea.ProgramOption{tea.WithContext(ctx), tea.WithInput(keys), tea.WithOutput(out), tea.WithAltScreen()}
 	_, err := tea.NewProgram(m, po...).Run()
 	m.stop()

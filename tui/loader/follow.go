@@ -17,21 +17,21 @@ import (
 // file. It returns when ctx is done.
 func (l *Loader) followFiles(ctx context.Context) {
 	defer func() {
-		for _, s := range l.feeds() {
-			if s.pump != nil && s.pump.followed {
-				s.pump.finish()
+		for _, s := range l.allInputs() {
+			if s.spooler != nil && s.spooler.followed {
+				s.spooler.finish()
 			}
 		}
 		l.following.Store(false)
 	}()
-	by := map[*follow.File]*tail{}
+	by := map[*follow.File]*lineBuffer{}
 	paths := follow.Paths(l.filePaths())
 	names := func() []string {
 		var out []string
 		for _, p := range paths {
 			sources, _ := parser.Expand([]string{p}, nil, l.analysis.Limits)
 			for _, s := range sources {
-				if !fileio.IsPipe(s.Name) && !isContainer(s.Name) && (l.feed(s.Name) != nil || !writtenHere(s.Name)) {
+				if !fileio.IsPipe(s.Name) && !isContainer(s.Name) && (l.findInput(s.Name) != nil || !isTUIOutput(s.Name)) {
 					out = append(out, s.Name)
 				}
 			}
@@ -40,12 +40,12 @@ func (l *Loader) followFiles(ctx context.Context) {
 	}
 	f := follow.New(ctx, follow.Options{Names: names, Folders: paths.Dirs, Wants: paths.MayMatch}, follow.Sink{
 		Open: func(f *follow.File) int64 {
-			s, err := l.appeared(f.Name)
+			s, err := l.ensureFollowedInput(f.Name)
 			if err != nil {
-				l.cannot(f.Name, err)
+				l.recordUnreadable(f.Name, err)
 				return 0
 			}
-			by[f] = &tail{pump: s.pump}
+			by[f] = &lineBuffer{spooler: s.spooler}
 			return 0
 		},
 		Data: func(f *follow.File, p []byte) error {
@@ -61,7 +61,7 @@ func (l *Loader) followFiles(ctx context.Context) {
 				delete(by, f)
 			}
 		},
-		Trouble: l.cannot,
+		Trouble: l.recordUnreadable,
 	})
 	defer f.Close()
 	for ctx.Err() == nil {
@@ -77,20 +77,20 @@ func (l *Loader) filePaths() []string {
 }
 
 // isTUIOutput reports whether the TUI itself saved the file. Such files are not followed.
-func writtenHere(name string) bool {
+func isTUIOutput(name string) bool {
 	base := filepath.Base(name)
 	return strings.HasPrefix(base, "zlog-view") || strings.HasPrefix(base, "zlog-copy") || strings.HasPrefix(base, "zlog-report")
 }
 
 // allInputs returns a snapshot of the inputs.
-func (l *Loader) feeds() []*feed {
-	l.feedMu.Lock()
-	defer l.feedMu.Unlock()
-	return slices.Clone(l.sources)
+func (l *Loader) allInputs() []*input {
+	l.inputMu.Lock()
+	defer l.inputMu.Unlock()
+	return slices.Clone(l.inputs)
 }
 
-func (l *Loader) feed(name string) *feed {
-	for _, s := range l.feeds() {
+func (l *Loader) findInput(name string) *input {
+	for _, s := range l.allInputs() {
 		if s.src.Name == name {
 			return s
 		}
@@ -99,51 +99,51 @@ func (l *Loader) feed(name string) *feed {
 }
 
 // ensureFollowedInput returns the input for a followed file, creating it if the file is new.
-func (l *Loader) appeared(name string) (*feed, error) {
-	if s := l.feed(name); s != nil {
+func (l *Loader) ensureFollowedInput(name string) (*input, error) {
+	if s := l.findInput(name); s != nil {
 		return s, nil
 	}
-	p, err := newPump(name, nil)
+	p, err := newSpooler(name, nil)
 	if err != nil {
 		return nil, err
 	}
 	p.followed = true
-	s := &feed{src: l.source(name, strings.NewReader("")), pump: p}
-	l.feedMu.Lock()
-	defer l.feedMu.Unlock()
-	l.sources = append(l.sources, s)
-	l.bad = slices.DeleteFunc(l.bad, func(b diagnosis.Source) bool { return b.Name == name })
+	s := &input{src: l.newSource(name, strings.NewReader("")), spooler: p}
+	l.inputMu.Lock()
+	defer l.inputMu.Unlock()
+	l.inputs = append(l.inputs, s)
+	l.unreadable = slices.DeleteFunc(l.unreadable, func(b diagnosis.Source) bool { return b.Name == name })
 	return s, nil
 }
 
 // recordUnreadable records that a file cannot be followed, so that the next result reports it.
-func (l *Loader) cannot(name string, err error) {
-	l.feedMu.Lock()
-	defer l.feedMu.Unlock()
-	l.bad = append(l.bad, diagnosis.Source{Name: name, Error: err.Error()})
+func (l *Loader) recordUnreadable(name string, err error) {
+	l.inputMu.Lock()
+	defer l.inputMu.Unlock()
+	l.unreadable = append(l.unreadable, diagnosis.Source{Name: name, Error: err.Error()})
 }
 
 // unreadableSources returns the sources that could not be read.
-func (l *Loader) unread() []diagnosis.Source {
-	l.feedMu.Lock()
-	defer l.feedMu.Unlock()
-	return slices.Clone(l.bad)
+func (l *Loader) unreadableSources() []diagnosis.Source {
+	l.inputMu.Lock()
+	defer l.inputMu.Unlock()
+	return slices.Clone(l.unreadable)
 }
 
 // lineBuffer writes only complete lines of a followed file to its spooler. A rotated file may still be written to
 // briefly, and its lines must not interleave with those of the file that replaced it.
-type tail struct {
-	pump *pump
-	part []byte
+type lineBuffer struct {
+	spooler *spooler
+	partial []byte
 }
 
 // maxPartialLine limits how many bytes of an unterminated line are buffered.
 const maxPartialLine = 1 << 20
 
-func (t *tail) write(p []byte) error {
+func (t *lineBuffer) write(p []byte) error {
 	i := bytes.LastIndexByte(p, '\n') + 1
-	if i == 0 && len(t.part)+len(p) <= maxPartialLine {
-		t.part = append(t.part, p...)
+	if i == 0 && len(t.partial)+len(p) <= maxPartialLine {
+		t.partial = append(t.partial, p...)
 		return nil
 	}
 	if i == 0 {
@@ -152,15 +152,15 @@ func (t *tail) write(p []byte) error {
 	if err := t.flush(); err != nil {
 		return err
 	}
-	if _, err := t.pump.Write(p[:i]); err != nil {
+	if _, err := t.spooler.Write(p[:i]); err != nil {
 		return err
 	}
-	t.part = append(t.part, p[i:]...)
+	t.partial = append(t.partial, p[i:]...)
 	return nil
 }
 
-func (t *tail) flush() error {
-	_, err := t.pump.Write(t.part)
-	t.part = t.part[:0]
+func (t *lineBuffer) flush() error {
+	_, err := t.spooler.Write(t.partial)
+	t.partial = t.partial[:0]
 	return err
 }

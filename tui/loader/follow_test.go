@@ -7,14 +7,14 @@ import (
 )
 
 func TestTail_KeepsLinesWhole(t *testing.T) {
-	p, err := newPump("x", nil)
+	p, err := newSpooler("x", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer p.close()
-	a, b := &tail{pump: p}, &tail{pump: p}
+	a, b := &lineBuffer{spooler: p}, &lineBuffer{spooler: p}
 	for _, w := range []struct {
-		t    *tail
+		t    *lineBuffer
 		text string
 	}{{a, "old "}, {b, "new 1\nnew"}, {a, "1\nold 2\nold"}, {b, " 2\n"}} {
 		if err := w.t.write([]byte(w.text)); err != nil {
@@ -25,17 +25,17 @@ func TestTail_KeepsLinesWhole(t *testing.T) {
 		t.Fatal(err)
 	}
 	p.finish()
-	got, _ := io.ReadAll(p.whole())
+	got, _ := io.ReadAll(p.newReader())
 	if want := "new 1\nold 1\nold 2\nnew 2\nold"; string(got) != want {
 		t.Errorf("%q, want %q", got, want)
 	}
-	long := &tail{pump: p}
+	long := &lineBuffer{spooler: p}
 	for range 3 {
 		if err := long.write(bytes.Repeat([]byte("x"), maxPartialLine)); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if len(long.part) > maxPartialLine {
-		t.Errorf("%d bytes wait for the end of their line", len(long.part))
+	if len(long.partial) > maxPartialLine {
+		t.Errorf("%d bytes wait for the end of their line", len(long.partial))
 	}
 }

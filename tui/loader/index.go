@@ -14,35 +14,35 @@ import (
 
 // indexAll adds every record to the index: first the static sources, one at a time, then the growing ones as complete
 // lines arrive.
-func (l *Loader) fill(ctx context.Context) error {
-	o := &ordering{l: l, next: 256}
+func (l *Loader) indexAll(ctx context.Context) error {
+	o := &sortScheduler{l: l, nextSortAt: 256}
 	growing := l.following.Load()
-	for _, s := range l.feeds() {
-		if s.pump != nil {
+	for _, s := range l.allInputs() {
+		if s.spooler != nil {
 			growing = true
 			continue
 		}
-		if err := l.fillOne(ctx, s, o); err != nil {
+		if err := l.indexFile(ctx, s, o); err != nil {
 			return err
 		}
-		l.publish(ctx, func(u *tui.Update) { l.done[s.src.Name] = -1; u.Loading = l.progress() })
+		l.publish(ctx, func(u *tui.Update) { l.indexedBytes[s.src.Name] = -1; u.Loading = l.progress() })
 	}
-	o.now(ctx)
+	o.sortNow(ctx)
 	if growing {
-		return l.grow(ctx)
+		return l.indexGrowing(ctx)
 	}
 	return ctx.Err()
 }
 
 // indexFile indexes a static file or archive. Read errors are left for the analysis to report.
-func (l *Loader) fillOne(ctx context.Context, s *feed, o *ordering) error {
+func (l *Loader) indexFile(ctx context.Context, s *input, o *sortScheduler) error {
 	name := s.src.Name
 	opt := parser.Options{Limits: l.analysis.Limits, Loose: true, Progress: func(n int64) {
-		if l.done[name] != n {
+		if l.indexedBytes[name] != n {
 			l.mu.Lock()
-			l.done[name] = n
+			l.indexedBytes[name] = n
 			l.mu.Unlock()
-			o.perhaps(ctx)
+			o.sortIfDue(ctx)
 		}
 	}}
 	if !s.container {
@@ -54,7 +54,7 @@ func (l *Loader) fillOne(ctx context.Context, s *feed, o *ordering) error {
 		return ctx.Err()
 	}
 	var read []diagnosis.Source
-	err := l.keep(ctx, func(emit func(*event.Event)) { read = s.src.Read(ctx, opt, emit) })
+	err := l.spoolRecords(ctx, func(emit func(*event.Event)) { read = s.src.Read(ctx, opt, emit) })
 	for i := range read {
 		if read[i].Turned > 0 {
 			l.index.Turn(read[i].Name, read[i].Turned)
@@ -65,7 +65,7 @@ func (l *Loader) fillOne(ctx context.Context, s *feed, o *ordering) error {
 
 // spoolRecords indexes a compressed file or archive. It copies the text of each record that read emits to the spool,
 // because the index cannot read it back from the source.
-func (l *Loader) keep(ctx context.Context, read func(emit func(*event.Event))) error {
+func (l *Loader) spoolRecords(ctx context.Context, read func(emit func(*event.Event))) error {
 	if l.spool == nil {
 		spool, err := fileio.CreateTemp()
 		if err != nil {
@@ -99,54 +99,54 @@ func (l *Loader) keep(ctx context.Context, read func(emit func(*event.Event))) e
 
 // sortScheduler sorts the index whenever it has grown by half, so that all the sorts together cost at most three times
 // as much as the last one.
-type ordering struct {
-	l    *Loader
-	next int
-	told time.Time
+type sortScheduler struct {
+	l             *Loader
+	nextSortAt    int
+	lastPublished time.Time
 }
 
-func (o *ordering) perhaps(ctx context.Context) {
-	if o.l.index.Added() >= o.next {
-		o.now(ctx)
-	} else if time.Since(o.told) > 200*time.Millisecond {
-		o.tell(ctx)
+func (o *sortScheduler) sortIfDue(ctx context.Context) {
+	if o.l.index.Added() >= o.nextSortAt {
+		o.sortNow(ctx)
+	} else if time.Since(o.lastPublished) > 200*time.Millisecond {
+		o.publishProgress(ctx)
 	}
 }
 
-func (o *ordering) now(ctx context.Context) {
+func (o *sortScheduler) sortNow(ctx context.Context) {
 	o.l.index.Order()
-	o.next = o.l.index.Added() * 3 / 2
-	o.tell(ctx)
+	o.nextSortAt = o.l.index.Added() * 3 / 2
+	o.publishProgress(ctx)
 }
 
-func (o *ordering) tell(ctx context.Context) {
-	o.told = time.Now()
+func (o *sortScheduler) publishProgress(ctx context.Context) {
+	o.lastPublished = time.Now()
 	o.l.publish(ctx, func(u *tui.Update) { u.Loading = o.l.progress() })
 }
 
 // growingSource tracks how much of a pipe or followed file has been indexed.
-type segment struct {
-	s     *feed
-	f     *index.File
-	lines int
-	cut   bool // the last record may continue in the next batch
+type growingSource struct {
+	input          *input
+	file           *index.File
+	lines          int
+	lastRecordOpen bool // the last record may continue in the next batch
 }
 
 // indexGrowing indexes new data from the spoolers until all of them have finished.
-func (l *Loader) grow(ctx context.Context) error {
-	var segs []*segment
-	known := map[*feed]bool{}
+func (l *Loader) indexGrowing(ctx context.Context) error {
+	var segs []*growingSource
+	known := map[*input]bool{}
 	for {
-		ended := l.pumpsDone()
-		for _, s := range l.feeds() {
-			if s.pump != nil && !known[s] {
+		ended := l.spoolersDone()
+		for _, s := range l.allInputs() {
+			if s.spooler != nil && !known[s] {
 				known[s] = true
-				segs = append(segs, &segment{s: s})
+				segs = append(segs, &growingSource{input: s})
 			}
 		}
 		before := l.index.Added()
 		for _, g := range segs {
-			if err := l.add(ctx, g, ended); err != nil {
+			if err := l.indexNewLines(ctx, g, ended); err != nil {
 				return err
 			}
 		}
@@ -166,41 +166,41 @@ func (l *Loader) grow(ctx context.Context) error {
 }
 
 // indexNewLines indexes the complete lines that g has gained since the last call.
-func (l *Loader) add(ctx context.Context, g *segment, ended bool) error {
-	to := g.s.pump.lines()
+func (l *Loader) indexNewLines(ctx context.Context, g *growingSource, ended bool) error {
+	to := g.input.spooler.completeBytes()
 	if to == 0 && !ended {
 		return nil
 	}
-	if g.f == nil && g.s.pump.packed() {
-		if !ended || g.cut {
+	if g.file == nil && g.input.spooler.isContainer() {
+		if !ended || g.lastRecordOpen {
 			return nil
 		}
-		g.cut = true // an archive is read only once
-		return l.keep(ctx, func(emit func(*event.Event)) {
-			l.read(ctx, g.s.src.Name, g.s.pump.whole(), parser.Options{}, emit)
+		g.lastRecordOpen = true // an archive is read only once
+		return l.spoolRecords(ctx, func(emit func(*event.Event)) {
+			l.read(ctx, g.input.src.Name, g.input.spooler.newReader(), parser.Options{}, emit)
 		})
 	}
-	if g.f == nil {
-		g.f = l.index.Grown(g.s.src.Name, g.s.pump.spool)
+	if g.file == nil {
+		g.file = l.index.Grown(g.input.src.Name, g.input.spooler.spool)
 	}
-	if to <= g.f.End() {
+	if to <= g.file.End() {
 		return nil
 	}
 	first, last := true, 0
 	base := g.lines
-	l.read(ctx, g.s.src.Name, g.f.Reader(to), parser.Options{}, func(e *event.Event) {
-		if first && g.cut && e.Line > 1 { // leading lines continue the previous record
-			g.f.Extend(e.Line - 1)
+	l.read(ctx, g.input.src.Name, g.file.Reader(to), parser.Options{}, func(e *event.Event) {
+		if first && g.lastRecordOpen && e.Line > 1 { // leading lines continue the previous record
+			g.file.Extend(e.Line - 1)
 		}
 		first = false
 		last = e.Line + e.Lines - 1
-		g.f.Add(e, base)
+		g.file.Add(e, base)
 	})
-	g.lines = g.f.Lines()
-	if first && g.cut {
-		g.f.Extend(g.lines - base)
+	g.lines = g.file.Lines()
+	if first && g.lastRecordOpen {
+		g.file.Extend(g.lines - base)
 		return nil
 	}
-	g.cut = base+last >= g.lines
+	g.lastRecordOpen = base+last >= g.lines
 	return nil
 }

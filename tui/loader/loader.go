@@ -38,11 +38,11 @@ type Options struct {
 
 // Loader loads logs in the background. Its methods are safe for concurrent use.
 type Loader struct {
-	opt      Options
-	index    *index.Index
-	updates  chan tui.Update
-	wg       sync.WaitGroup
-	accepted ignoreList
+	opt     Options
+	index   *index.Index
+	updates chan tui.Update
+	wg      sync.WaitGroup
+	ignored ignoreList
 
 	analysis  *analysis.Run
 	ready     chan struct{} // closed once analysis is set
@@ -50,30 +50,30 @@ type Loader struct {
 	spool     *os.File      // holds the records of archives
 	err       error
 
-	feedMu  sync.Mutex // guards inputs and unreadable
-	sources []*feed
-	bad     []diagnosis.Source
+	inputMu    sync.Mutex // guards inputs and unreadable
+	inputs     []*input
+	unreadable []diagnosis.Source
 
-	mu     sync.Mutex // guards latest and indexedBytes
-	latest tui.Update
-	done   map[string]int64 // bytes indexed, by source; -1 when complete
+	mu           sync.Mutex // guards latest and indexedBytes
+	latest       tui.Update
+	indexedBytes map[string]int64 // bytes indexed, by source; -1 when complete
 }
 
 // input is a source and the means of reading its lines back.
-type feed struct {
+type input struct {
 	src       *parser.Source
-	container bool  // compressed or an archive: its records are spooled as text
-	pump      *pump // set for a pipe or a followed file
+	container bool     // compressed or an archive: its records are spooled as text
+	spooler   *spooler // set for a pipe or a followed file
 }
 
 // Start begins loading. The caller must cancel ctx and then call Close.
 func Start(ctx context.Context, opt Options) *Loader {
 	l := &Loader{
-		opt:      opt,
-		updates:  make(chan tui.Update, 1),
-		accepted: ignoreList{file: opt.IgnoreFile},
-		ready:    make(chan struct{}),
-		done:     map[string]int64{},
+		opt:          opt,
+		updates:      make(chan tui.Update, 1),
+		ignored:      ignoreList{file: opt.IgnoreFile},
+		ready:        make(chan struct{}),
+		indexedBytes: map[string]int64{},
 	}
 	l.index = index.New(func(chunk io.Reader, emit func(*event.Event)) {
 		l.read(context.Background(), "", chunk, parser.Options{}, emit)
@@ -97,9 +97,9 @@ func (l *Loader) Log() tui.Log { return l.index }
 // Sources returns the input loaded so far, to be read again from the start.
 func (l *Loader) Sources() []*parser.Source {
 	var out []*parser.Source
-	for _, f := range l.feeds() {
-		if f.pump != nil {
-			out = append(out, l.source(f.src.Name, f.pump.whole()))
+	for _, f := range l.allInputs() {
+		if f.spooler != nil {
+			out = append(out, l.newSource(f.src.Name, f.spooler.newReader()))
 		} else {
 			out = append(out, f.src)
 		}
@@ -112,9 +112,9 @@ func (l *Loader) Sources() []*parser.Source {
 func (l *Loader) Close() (*diagnosis.Result, error) {
 	l.wg.Wait()
 	_ = l.index.Close()
-	for _, s := range l.feeds() {
-		if s.pump != nil {
-			s.pump.close()
+	for _, s := range l.allInputs() {
+		if s.spooler != nil {
+			s.spooler.close()
 		}
 	}
 	fileio.RemoveTemp(l.spool)
@@ -124,11 +124,11 @@ func (l *Loader) Close() (*diagnosis.Result, error) {
 // read parses r as the named source. Text between records is included, because it may be evidence.
 func (l *Loader) read(ctx context.Context, name string, r io.Reader, opt parser.Options, emit func(*event.Event)) {
 	opt.Limits, opt.Loose = l.analysis.Limits, true
-	l.source(name, r).Read(ctx, opt, emit)
+	l.newSource(name, r).Read(ctx, opt, emit)
 }
 
-// source returns a source with the given name that reads from r.
-func (l *Loader) source(name string, r io.Reader) *parser.Source {
+// newSource returns a source with the given name that reads from r.
+func (l *Loader) newSource(name string, r io.Reader) *parser.Source {
 	src, _ := parser.Expand([]string{"-"}, r, l.analysis.Limits)
 	src[0].Name = name
 	return src[0]
@@ -155,29 +155,29 @@ func (l *Loader) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	l.analysis, l.bad = a, bad
+	l.analysis, l.unreadable = a, bad
 	live := false
 	for _, s := range sources {
-		i := &feed{src: s}
+		i := &input{src: s}
 		if spool, ok := s.Spool().(*os.File); ok { // already fetched in full from a log store
-			i.pump = &pump{name: s.Name, spool: spool, n: s.Size(), line: s.Size(), end: true}
+			i.spooler = &spooler{name: s.Name, spool: spool, n: s.Size(), lineEnd: s.Size(), finished: true}
 		} else if s.Name == "-" || s.Size() == 0 && fileio.IsPipe(s.Name) || l.opt.Follow && !isContainer(s.Name) {
-			if i.pump, err = newPump(s.Name, l.opt.Stdin); err != nil {
+			if i.spooler, err = newSpooler(s.Name, l.opt.Stdin); err != nil {
 				return err
 			}
-			i.pump.followed = s.Name != "-" && !fileio.IsPipe(s.Name)
+			i.spooler.followed = s.Name != "-" && !fileio.IsPipe(s.Name)
 			live = true
 		} else {
 			i.container = isContainer(s.Name) || !s.Plain()
 		}
-		l.sources = append(l.sources, i)
+		l.inputs = append(l.inputs, i)
 	}
 	close(l.ready)
 	var wg sync.WaitGroup
 	errs := make([]error, 2)
-	for _, s := range l.feeds() {
-		if s.pump != nil && !s.pump.followed && !s.pump.ended() {
-			wg.Go(func() { s.pump.run(ctx) })
+	for _, s := range l.allInputs() {
+		if s.spooler != nil && !s.spooler.followed && !s.spooler.ended() {
+			wg.Go(func() { s.spooler.run(ctx) })
 		}
 	}
 	if l.opt.Follow && len(l.filePaths()) > 0 {
@@ -187,7 +187,7 @@ func (l *Loader) run(ctx context.Context) error {
 	}
 	l.publish(ctx, func(u *tui.Update) { u.Live = live; u.Loading = l.progress() })
 	wg.Go(func() { errs[0] = l.analyzeAll(ctx, live) })
-	wg.Go(func() { errs[1] = l.fill(ctx) })
+	wg.Go(func() { errs[1] = l.indexAll(ctx) })
 	wg.Wait()
 	l.publish(ctx, func(u *tui.Update) { u.Live, u.Loading = false, nil })
 	return errors.Join(errs...)
@@ -196,9 +196,9 @@ func (l *Loader) run(ctx context.Context) error {
 // progress reports how much of each file has been indexed. Indexing is slower than analysis.
 func (l *Loader) progress() []tui.Progress {
 	var out []tui.Progress
-	for _, s := range l.feeds() {
-		n := l.done[s.src.Name]
-		if s.pump != nil || n < 0 {
+	for _, s := range l.allInputs() {
+		n := l.indexedBytes[s.src.Name]
+		if s.spooler != nil || n < 0 {
 			continue
 		}
 		out = append(out, tui.Progress{Source: s.src.Name, Done: n, Total: s.src.Size()})
@@ -213,7 +213,7 @@ const previewBytes = 16 << 20
 // CPU.
 func (l *Loader) analyzeAll(ctx context.Context, live bool) error {
 	var total, part int64
-	for _, s := range l.feeds() {
+	for _, s := range l.allInputs() {
 		total += s.src.Size()
 		part += min(s.src.Size(), previewBytes)
 	}
@@ -223,25 +223,25 @@ func (l *Loader) analyzeAll(ctx context.Context, live bool) error {
 		}
 	}
 	for {
-		began, seen := time.Now(), l.bytes()
-		ended := l.pumpsDone()
+		began, seen := time.Now(), l.spooledBytes()
+		ended := l.spoolersDone()
 		if err := l.analyze(ctx, 0, 1); err != nil || ended {
 			return err
 		}
 		took := time.Since(began)
-		if !l.grown(ctx, seen, max(2*took, 300*time.Millisecond)) {
+		if !l.waitForGrowth(ctx, seen, max(2*took, 300*time.Millisecond)) {
 			return ctx.Err()
 		}
 	}
 }
 
 // spoolersDone reports whether every source has stopped growing.
-func (l *Loader) pumpsDone() bool {
+func (l *Loader) spoolersDone() bool {
 	if l.following.Load() {
 		return false
 	}
-	for _, s := range l.feeds() {
-		if s.pump != nil && !s.pump.ended() {
+	for _, s := range l.allInputs() {
+		if s.spooler != nil && !s.spooler.ended() {
 			return false
 		}
 	}
@@ -250,25 +250,25 @@ func (l *Loader) pumpsDone() bool {
 
 // waitForGrowth waits for at least pause, until the spooled size differs from seen or all input has ended. It returns
 // false if ctx is done first.
-func (l *Loader) grown(ctx context.Context, seen int64, pause time.Duration) bool {
+func (l *Loader) waitForGrowth(ctx context.Context, seen int64, pause time.Duration) bool {
 	for {
 		select {
 		case <-ctx.Done():
 			return false
 		case <-time.After(pause):
 		}
-		if l.bytes() != seen || l.pumpsDone() {
+		if l.spooledBytes() != seen || l.spoolersDone() {
 			return true
 		}
 		pause = 100 * time.Millisecond
 	}
 }
 
-func (l *Loader) bytes() int64 {
+func (l *Loader) spooledBytes() int64 {
 	var n int64
-	for _, s := range l.feeds() {
-		if s.pump != nil {
-			n += s.pump.size()
+	for _, s := range l.allInputs() {
+		if s.spooler != nil {
+			n += s.spooler.size()
 		}
 	}
 	return n
@@ -277,14 +277,14 @@ func (l *Loader) bytes() int64 {
 // analyze publishes a result for the input so far or, if limit is positive, for the first limit bytes of each source.
 func (l *Loader) analyze(ctx context.Context, limit int64, share float64) error {
 	var sources []*parser.Source
-	for _, s := range l.feeds() {
+	for _, s := range l.allInputs() {
 		var r io.Reader
 		switch {
-		case s.pump != nil:
-			if s.pump.packed() && !s.pump.ended() {
+		case s.spooler != nil:
+			if s.spooler.isContainer() && !s.spooler.ended() {
 				continue // a piped archive cannot be read until it is complete
 			}
-			r = s.pump.whole()
+			r = s.spooler.newReader()
 		case limit > 0 && s.container:
 			continue
 		case limit > 0 && s.src.Size() > limit:
@@ -293,20 +293,20 @@ func (l *Loader) analyze(ctx context.Context, limit int64, share float64) error 
 				continue
 			}
 			defer f.Close()
-			r = io.NewSectionReader(f, 0, lastLine(f, limit))
+			r = io.NewSectionReader(f, 0, lastLineEnd(f, limit))
 		default:
 			sources = append(sources, s.src)
 			continue
 		}
-		sources = append(sources, l.source(s.src.Name, r))
+		sources = append(sources, l.newSource(s.src.Name, r))
 	}
-	o, err := l.analysis.Read(ctx, sources, l.unread())
+	o, err := l.analysis.Read(ctx, sources, l.unreadableSources())
 	if err != nil {
 		return err
 	}
-	st, result := o.Story, l.accepted.hide(o.Result)
-	nodeOf, moments := nodeNames(st), o.Timeline()
-	l.index.SetClock(offsets(st))
+	st, result := o.Story, l.ignored.apply(o.Result)
+	nodeOf, moments := cachedNodeNames(st), o.Timeline()
+	l.index.SetClock(clockOffsets(st))
 	if limit == 0 {
 		l.index.Order()
 	}

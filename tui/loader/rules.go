@@ -60,9 +60,9 @@ func (l *Loader) RuleLines(ctx context.Context, pattern string, found func(sourc
 		}
 	}
 	opt := parser.Options{Filter: l.analysis.Rules.Filter(parser.PlainAlarms(), nil), Alarms: true, Told: true, Loose: true, Limits: l.analysis.Limits}
-	for _, s := range l.feeds() {
-		if s.pump != nil {
-			l.read(ctx, s.src.Name, s.pump.whole(), opt, emit)
+	for _, s := range l.allInputs() {
+		if s.spooler != nil {
+			l.read(ctx, s.src.Name, s.spooler.newReader(), opt, emit)
 		} else {
 			s.src.Read(ctx, opt, emit)
 		}
@@ -74,7 +74,7 @@ func (l *Loader) RuleLines(ctx context.Context, pattern string, found func(sourc
 }
 
 // cachedNodeNames returns a memoized st.NodeOf that falls back to the stream name, then to the file's base name.
-func nodeNames(st *cluster.Story) func(source, stream string) string {
+func cachedNodeNames(st *cluster.Story) func(source, stream string) string {
 	var mu sync.Mutex
 	known := map[[2]string]string{}
 	return func(source, stream string) string {
@@ -96,7 +96,7 @@ func nodeNames(st *cluster.Story) func(source, stream string) string {
 	}
 }
 
-func offsets(st *cluster.Story) func(source, stream string) time.Duration {
+func clockOffsets(st *cluster.Story) func(source, stream string) time.Duration {
 	return func(source, stream string) time.Duration {
 		name := st.NodeOf(source, stream)
 		for _, n := range st.Nodes {

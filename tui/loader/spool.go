@@ -14,66 +14,66 @@ import (
 )
 
 // spooler copies a pipe or a followed file into an append-only temporary file, so that it can be read repeatedly.
-type pump struct {
+type spooler struct {
 	name     string
 	in       io.Reader // if nil, run opens the file called name
 	followed bool
 	spool    *os.File
 
-	mu   sync.Mutex
-	n    int64 // bytes in the spool
-	line int64 // offset after the last complete line
-	end  bool
+	mu       sync.Mutex
+	n        int64 // bytes in the spool
+	lineEnd  int64 // offset after the last complete line
+	finished bool
 }
 
-func newPump(name string, stdin io.Reader) (*pump, error) {
+func newSpooler(name string, stdin io.Reader) (*spooler, error) {
 	spool, err := fileio.CreateTemp()
 	if err != nil {
 		return nil, err
 	}
-	p := &pump{name: name, spool: spool}
+	p := &spooler{name: name, spool: spool}
 	if name == "-" {
 		p.in = stdin
 	}
 	return p, nil
 }
 
-func (p *pump) close() { fileio.RemoveTemp(p.spool) }
+func (p *spooler) close() { fileio.RemoveTemp(p.spool) }
 
-func (p *pump) size() int64 {
+func (p *spooler) size() int64 {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.n
 }
 
-func (p *pump) ended() bool {
+func (p *spooler) ended() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.end
+	return p.finished
 }
 
 // completeBytes returns the number of bytes in complete lines, or the full size once the input has ended.
-func (p *pump) lines() int64 {
+func (p *spooler) completeBytes() int64 {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.end {
+	if p.finished {
 		return p.n
 	}
-	return p.line
+	return p.lineEnd
 }
 
 // newReader returns a reader for the complete lines spooled so far.
-func (p *pump) whole() io.Reader { return io.NewSectionReader(p.spool, 0, p.lines()) }
+func (p *spooler) newReader() io.Reader { return io.NewSectionReader(p.spool, 0, p.completeBytes()) }
 
 // isContainer reports whether the spooled data is compressed or an archive.
-func (p *pump) packed() bool {
+func (p *spooler) isContainer() bool {
 	head := make([]byte, 512)
 	n, _ := p.spool.ReadAt(head[:min(512, p.size())], 0)
-	return container(head[:n])
+	return hasContainerMagic(head[:n])
 }
 
 // Write implements io.Writer.
-func (p *pump) Write(b []byte) (int, error) {
+func (p *spooler) Write(b []byte) (int, error) {
 	if p.n+int64(len(b)) > fileio.MaxTempBytes {
 		return 0, fmt.Errorf("spool: more than %d GB", fileio.MaxTempBytes>>30)
 	}
@@ -81,14 +81,14 @@ func (p *pump) Write(b []byte) (int, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if i := bytes.LastIndexByte(b[:n], '\n'); i >= 0 {
-		p.line = p.n + int64(i) + 1
+		p.lineEnd = p.n + int64(i) + 1
 	}
 	p.n += int64(n)
 	return n, err
 }
 
 // run copies until the input ends or ctx is done.
-func (p *pump) run(ctx context.Context) {
+func (p *spooler) run(ctx context.Context) {
 	defer p.finish()
 	if p.in != nil {
 		p.copy(ctx, p.in)
@@ -99,14 +99,14 @@ func (p *pump) run(ctx context.Context) {
 }
 
 // finish marks the input as ended.
-func (p *pump) finish() {
+func (p *spooler) finish() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.end = true
+	p.finished = true
 }
 
 // copy spools in until EOF. A blocked read is canceled when ctx is done.
-func (p *pump) copy(ctx context.Context, in io.Reader) {
+func (p *spooler) copy(ctx context.Context, in io.Reader) {
 	r, err := cancelreader.NewReader(in)
 	if err != nil {
 		_, _ = io.Copy(p, in)
@@ -115,14 +115,14 @@ func (p *pump) copy(ctx context.Context, in io.Reader) {
 	defer r.Close()
 	stop := context.AfterFunc(ctx, func() { r.Cancel() })
 	defer stop()
-	_, _ = io.CopyBuffer(onlyWriter{p}, r, make([]byte, 256<<10))
+	_, _ = io.CopyBuffer(writerOnly{p}, r, make([]byte, 256<<10))
 }
 
 // writerOnly hides any ReadFrom method, so that io.CopyBuffer uses the given buffer.
-type onlyWriter struct{ io.Writer }
+type writerOnly struct{ io.Writer }
 
 // lastLineEnd returns the offset after the last complete line within the first limit bytes of f.
-func lastLine(f *os.File, limit int64) int64 {
+func lastLineEnd(f *os.File, limit int64) int64 {
 	buf := make([]byte, min(limit, 1<<20))
 	n, _ := f.ReadAt(buf, limit-int64(len(buf)))
 	if i := bytes.LastIndexByte(buf[:n], '\n'); i >= 0 {
@@ -140,10 +140,10 @@ func isContainer(name string) bool {
 	defer f.Close()
 	head := make([]byte, 512)
 	n, _ := io.ReadFull(f, head)
-	return container(head[:n])
+	return hasContainerMagic(head[:n])
 }
 
-func container(head []byte) bool {
+func hasContainerMagic(head []byte) bool {
 	for _, magic := range []string{"\x1f\x8b", "\x28\xb5\x2f\xfd", "PK\x03\x04", "PK\x05\x06"} {
 		if bytes.HasPrefix(head, []byte(magic)) {
 			return true

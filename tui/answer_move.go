@@ -7,30 +7,30 @@ func (p *answerPage) maxScroll() int { return max(3, p.h-2) }
 // scrolls by d lines. No line is skipped.
 func (p *answerPage) move(m *Model, d int) {
 	p.sync(m)
-	if len(p.units) == 0 {
+	if len(p.items) == 0 {
 		return
 	}
-	p.opened = false
+	p.atInitialCursor = false
 	switch {
 	case d != 1 && d != -1:
 		p.scroll.move(d)
-		p.cur = p.firstSeen()
+		p.cur = p.firstVisibleItem()
 	case p.reveal(d):
 		return
 	default:
 		p.step(d)
 	}
-	p.partly = true
-	p.moment(m)
+	p.scrolled = true
+	p.publishSelection(m)
 }
 
 // step moves the cursor to the next selectable item in direction d. If that item is too far away, step only scrolls.
 func (p *answerPage) step(d int) {
 	at := p.cur + d
-	for at >= 0 && at < len(p.units) && p.units[at].key == "" {
+	for at >= 0 && at < len(p.items) && p.items[at].key == "" {
 		at += d
 	}
-	if at < 0 || at >= len(p.units) {
+	if at < 0 || at >= len(p.items) {
 		if d < 0 { // show the text above the first item
 			p.scroll.move(-p.maxScroll())
 		}
@@ -38,7 +38,7 @@ func (p *answerPage) step(d int) {
 	}
 	was := p.cur
 	p.cur = at
-	if first, last := p.span(); p.h > 0 && max(first+1-p.h-p.top, p.top-last+1) > p.maxScroll() {
+	if first, last := p.cursorLineRange(); p.h > 0 && max(first+1-p.h-p.top, p.top-last+1) > p.maxScroll() {
 		p.cur = was
 		p.scroll.move(d * p.maxScroll())
 		return
@@ -47,22 +47,22 @@ func (p *answerPage) step(d int) {
 }
 
 // firstVisibleItem returns the first selectable item that starts in the viewport, or else the last one above it.
-func (p *answerPage) firstSeen() int {
+func (p *answerPage) firstVisibleItem() int {
 	n, best := 0, p.cur
-	for i := range p.units {
-		if p.units[i].key != "" && n < p.top+p.h-1 {
+	for i := range p.items {
+		if p.items[i].key != "" && n < p.top+p.h-1 {
 			if best = i; n >= p.top {
 				break
 			}
 		}
-		n += len(p.units[i].lines)
+		n += len(p.items[i].lines)
 	}
 	return best
 }
 
 // reveal scrolls to show more of the current item in direction d and reports whether it scrolled.
 func (p *answerPage) reveal(d int) bool {
-	first, last := p.span()
+	first, last := p.cursorLineRange()
 	by := 0
 	if p.h == 0 { // the page has not been drawn yet
 		return false
@@ -77,13 +77,13 @@ func (p *answerPage) reveal(d int) bool {
 }
 
 // cursorLineRange returns the half-open range of lines that the current item occupies.
-func (p *answerPage) span() (first, last int) {
+func (p *answerPage) cursorLineRange() (first, last int) {
 	n := 0
-	for i := range p.units {
+	for i := range p.items {
 		if i == p.cur {
-			first, last = n, n+len(p.units[i].lines)
+			first, last = n, n+len(p.items[i].lines)
 		}
-		n += len(p.units[i].lines)
+		n += len(p.items[i].lines)
 	}
 	if last < n {
 		last++ // leave room for the "more lines" indicator
@@ -91,11 +91,11 @@ func (p *answerPage) span() (first, last int) {
 	return first, last
 }
 
-func (p *answerPage) edge(m *Model, end bool) {
+func (p *answerPage) moveToEdge(m *Model, end bool) {
 	p.sync(m)
-	p.opened, p.partly = false, false
-	for i := range p.units {
-		if p.units[i].key != "" {
+	p.atInitialCursor, p.scrolled = false, false
+	for i := range p.items {
+		if p.items[i].key != "" {
 			if p.cur = i; !end {
 				break
 			}
@@ -104,5 +104,5 @@ func (p *answerPage) edge(m *Model, end bool) {
 	if !end {
 		p.top = 0
 	}
-	p.moment(m)
+	p.publishSelection(m)
 }

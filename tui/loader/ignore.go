@@ -28,7 +28,7 @@ type ignoreList struct {
 // Accept adds pattern to the ignore file, with reason as a comment. It returns r without the matching findings, and a
 // function that removes the entry again.
 func (l *Loader) Accept(r *diagnosis.Result, pattern, reason string) (*diagnosis.Result, func() error, error) {
-	return l.accepted.accept(r, pattern, reason)
+	return l.ignored.accept(r, pattern, reason)
 }
 
 // accept appends pattern and reason to the ignore file. It returns r without the matches, and an undo function.
@@ -61,7 +61,7 @@ func (s *ignoreList) accept(r *diagnosis.Result, pattern, reason string) (*diagn
 	s.mu.Lock()
 	s.patterns = append(s.patterns, pattern)
 	s.mu.Unlock()
-	return s.hide(r), func() error { return s.remove(pattern, entry) }, nil
+	return s.apply(r), func() error { return s.remove(pattern, entry) }, nil
 }
 
 // remove deletes the entry that accept wrote, and the file if nothing else is in it.
@@ -87,7 +87,7 @@ func (s *ignoreList) remove(pattern, entry string) error {
 }
 
 // apply returns r without the ignored findings and with its verdict recomputed. It does not modify r.
-func (s *ignoreList) hide(r *diagnosis.Result) *diagnosis.Result {
+func (s *ignoreList) apply(r *diagnosis.Result) *diagnosis.Result {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if len(s.patterns) == 0 {

@@ -10,11 +10,11 @@ import (
 
 func TestCursor_HighlightsWholeRow(t *testing.T) {
 	for _, page := range []string{"1", "2", "3", "4"} {
-		s := newScreen(t, 80, 24)
+		s := newTestScreen(t, 80, 24)
 		s.press(page)
-		_, row, found := strings.Cut(s.text(), "\n"+s.m.g.cursor)
-		row, _, _ = strings.Cut(s.m.g.cursor+row, "\n")
-		if !found || width(row) != 80 || !strings.Contains(s.m.View(), s.m.st.cursor.Render(row)) {
+		_, row, found := strings.Cut(s.text(), "\n"+s.m.symbols.cursor)
+		row, _, _ = strings.Cut(s.m.symbols.cursor+row, "\n")
+		if !found || width(row) != 80 || !strings.Contains(s.m.View(), s.m.styles.cursor.Render(row)) {
 			t.Errorf("page %s: the row is not highlighted across 80 cells: %q", page, row)
 		}
 	}
@@ -27,13 +27,13 @@ func TestSearch_PrefersExactPhrase(t *testing.T) {
 		"found ctrl1":        20, // no such phrase, so the terms are matched separately
 		"log not|xyz found":  20, // operators keep their meaning
 	} {
-		s := newScreen(t, 80, 24)
-		log := s.m.opt.Log.(*memory)
+		s := newTestScreen(t, 80, 24)
+		log := s.m.opt.Log.(*memoryLog)
 		for row, text := range map[int]string{20: "log: id ctrl1 not found", 30: "log not found", 35: "error dialing link"} {
 			log.events[row].Msg, log.events[row].Text = text, text
 		}
 		s.press("2", "g", "/")
-		s.typed(search)
+		s.typeText(search)
 		if s.press("enter"); s.m.log.cur != want {
 			t.Errorf("%q stops at row %d, want %d", search, s.m.log.cur, want)
 		}
@@ -42,8 +42,8 @@ func TestSearch_PrefersExactPhrase(t *testing.T) {
 
 func TestSwitchingPages_KeepsSelectedLine(t *testing.T) {
 	for _, keys := range [][]string{{"2"}, {"tab"}, {"3", "2"}, {"4", "2"}, {"2", "g", "3", "G", "2"}} {
-		s := newScreen(t, 80, 24)
-		log := s.m.opt.Log.(*memory)
+		s := newTestScreen(t, 80, 24)
+		log := s.m.opt.Log.(*memoryLog)
 		log.events[7].Time, log.events[8].Time = log.events[9].Time, log.events[9].Time // same time as the evidence
 		if s.press(keys...); s.m.log.cur != 9 {
 			t.Errorf("%v selects row %d, want 9", keys, s.m.log.cur)
@@ -58,8 +58,8 @@ func TestLogRow_KeepsEndOfError(t *testing.T) {
 		{Msg: "dial failed", Fields: []event.Field{{Key: "error", Value: long + "i/o timeout"}}},
 		{Msg: long + "i/o timeout"},
 	} {
-		s := newScreen(t, 80, 24)
-		row := &s.m.opt.Log.(*memory).events[19]
+		s := newTestScreen(t, 80, 24)
+		row := &s.m.opt.Log.(*memoryLog).events[19]
 		row.Msg, row.Fields = e.Msg, e.Fields
 		if s.press("2", "e"); !strings.Contains(s.text(), "i/o timeout") {
 			t.Errorf("the error is not visible:\n%s", s.text())
@@ -68,12 +68,12 @@ func TestLogRow_KeepsEndOfError(t *testing.T) {
 }
 
 func TestAnswer_ShowsDialPathEvidenceAndWarning(t *testing.T) {
-	s := newScreen(t, 100, 40)
+	s := newTestScreen(t, 100, 40)
 	r := *s.m.result
 	r.Diagnoses[0].Dial = &diagnosis.DialIncident{Path: []diagnosis.Hop{
 		{Role: "client", Node: "anna", State: diagnosis.StepOK}, {Role: "host", Node: "srv", State: diagnosis.StepFailed},
 	}}
-	s.m.set(&r)
+	s.m.setResult(&r)
 	for _, want := range []string{"✔ client anna → ✘ host srv", "19:36:09  no quorum", "Next steps", "Warning: data may"} {
 		if !strings.Contains(s.text(), want) {
 			t.Errorf("missing %q:\n%s", want, s.text())

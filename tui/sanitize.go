@@ -7,22 +7,22 @@ import (
 )
 
 // whitespaceReplacer replaces the whitespace that would break a one-line cell.
-var layout = strings.NewReplacer("\n", " ⏎ ", "\t", "    ")
+var whitespaceReplacer = strings.NewReplacer("\n", " ⏎ ", "\t", "    ")
 
 // sanitize returns untrusted text as one line that is safe to draw.
-func clean(s string) string { return textutil.Escape(layout.Replace(s)) }
+func sanitize(s string) string { return textutil.Escape(whitespaceReplacer.Replace(s)) }
 
 // sanitizeLines splits s into lines and sanitizes each of them.
-func cleanLines(s string) []string {
+func sanitizeLines(s string) []string {
 	lines := strings.Split(strings.ReplaceAll(s, "\r\n", "\n"), "\n")
 	for i := range lines {
-		lines[i] = clean(lines[i])
+		lines[i] = sanitize(lines[i])
 	}
 	return lines
 }
 
 // isPrintableASCII reports whether s consists of printable ASCII characters.
-func plainASCII(s string) bool {
+func isPrintableASCII(s string) bool {
 	for i := range len(s) {
 		if s[i] < 0x20 || s[i] >= 0x7f {
 			return false

@@ -24,14 +24,14 @@ func TestIgnoreList_AcceptAndUndo(t *testing.T) {
 	if string(text) != "other-id\n# a test machine\ndisk-full\n" || len(left.Diagnoses) != 0 || left.Verdict != diagnosis.Healthy || left.Hidden.Diagnoses != 1 {
 		t.Errorf("%q, %s, %+v", text, left.Verdict, left.Hidden)
 	}
-	if later := a.hide(r); len(later.Diagnoses) != 0 {
+	if later := a.apply(r); len(later.Diagnoses) != 0 {
 		t.Error("a later answer has it again")
 	}
 	if err := undo(); err != nil {
 		t.Fatal(err)
 	}
 	text, _ = os.ReadFile(file)
-	if string(text) != "other-id" || a.hide(r) != r {
+	if string(text) != "other-id" || a.apply(r) != r {
 		t.Errorf("after it is taken back: %q", text)
 	}
 	if _, _, err := a.accept(r, "two words", ""); err == nil {

@@ -3,17 +3,17 @@ package tui
 import "bytes"
 
 // appendLower appends b to to, with ASCII letters converted to lower case.
-func lower(to, b []byte) []byte {
+func appendLower(to, b []byte) []byte {
 	n := len(to)
 	to = append(to, b...)
 	for i, c := range to[n:] {
-		to[n+i] = lowerOf[c]
+		to[n+i] = lowerTable[c]
 	}
 	return to
 }
 
 // lowerTable maps each byte to its ASCII lower case. A lookup avoids a poorly predicted branch per byte.
-var lowerOf = func() (t [256]byte) {
+var lowerTable = func() (t [256]byte) {
 	for i := range t {
 		t[i] = byte(i)
 		if 'A' <= i && i <= 'Z' {
@@ -24,8 +24,8 @@ var lowerOf = func() (t [256]byte) {
 }()
 
 // matchFuzzyWord reports whether one word of line contains the bytes of w in order, within 2*len(w)+1 bytes.
-func fuzzyWord(line, w []byte) bool {
-	most := 2*len(w) + 1
+func matchFuzzyWord(line, w []byte) bool {
+	maxSpan := 2*len(w) + 1
 	for i := 0; ; {
 		k := bytes.IndexByte(line[i:], w[0])
 		if k < 0 {
@@ -33,7 +33,7 @@ func fuzzyWord(line, w []byte) bool {
 		}
 		i += k
 		at := 1
-		for j := i + 1; j < len(line) && j-i < most && wordByte(line[j]); j++ {
+		for j := i + 1; j < len(line) && j-i < maxSpan && isWordByte(line[j]); j++ {
 			if line[j] == w[at] {
 				if at++; at == len(w) {
 					return true
@@ -44,6 +44,6 @@ func fuzzyWord(line, w []byte) bool {
 	}
 }
 
-func wordByte(c byte) bool {
+func isWordByte(c byte) bool {
 	return c >= 'a' && c <= 'z' || c >= '0' && c <= '9' || c == '-' || c == '_' || c == '.' || c == ':' || c >= 0x80
 }

@@ -14,24 +14,24 @@ import (
 // timePage is page 3. It lists the events in time order and shows each node's state at the cursor time.
 type timePage struct {
 	list
-	names   int // width of the node column, cached per result version
-	namesOf int
+	nameWidth        int // width of the node column, cached per result version
+	nameWidthVersion int
 }
 
 func (p *timePage) enter(m *Model) { p.sync(m) }
 
 // sync moves the cursor to the selected line or, if that is not an event, to the last event up to the selected time.
 func (p *timePage) sync(m *Model) {
-	if m.at.IsZero() {
+	if m.cursorTime.IsZero() {
 		return
 	}
-	events, row := m.now.Story, 0
+	events, row := m.latest.Story, 0
 	for i := range events {
-		if s := m.selected; s.source != "" && s.at.Equal(m.at) && events[i].Source == s.source && events[i].Line == s.line {
+		if s := m.selected; s.source != "" && s.at.Equal(m.cursorTime) && events[i].Source == s.source && events[i].Line == s.line {
 			row = i
 			break
 		}
-		if !events[i].Time.After(m.at) {
+		if !events[i].Time.After(m.cursorTime) {
 			row = i
 		}
 	}
@@ -41,16 +41,16 @@ func (p *timePage) sync(m *Model) {
 
 // move moves the cursor by d events and shares the new line and time with the other pages.
 func (p *timePage) move(m *Model, d int) {
-	p.show(len(m.now.Story), p.h)
+	p.resize(len(m.latest.Story), p.h)
 	p.list.move(d)
-	if p.cur < len(m.now.Story) {
-		e := &m.now.Story[p.cur]
+	if p.cur < len(m.latest.Story) {
+		e := &m.latest.Story[p.cur]
 		m.selectLine(e.Source, e.Line, e.Time.Time)
 	}
 }
 
-func (p *timePage) edge(m *Model, end bool) {
-	n := len(m.now.Story)
+func (p *timePage) moveToEdge(m *Model, end bool) {
+	n := len(m.latest.Story)
 	if !end {
 		n = -n
 	}
@@ -60,33 +60,33 @@ func (p *timePage) edge(m *Model, end bool) {
 func (p *timePage) height() int { return p.h }
 func (p *timePage) row() int    { return p.cur }
 
-func (p *timePage) texts(m *Model) []string {
+func (p *timePage) rowTexts(m *Model) []string {
 	var out []string
-	for i := range m.now.Story {
-		out = append(out, m.now.Story[i].Node+" "+m.now.Story[i].What)
+	for i := range m.latest.Story {
+		out = append(out, m.latest.Story[i].Node+" "+m.latest.Story[i].What)
 	}
 	return out
 }
 
 // moveByColumns moves the cursor time by d columns of the time strip.
-func (p *timePage) step(m *Model, d int) tea.Cmd {
+func (p *timePage) moveByColumns(m *Model, d int) tea.Cmd {
 	s := &m.strip
 	if s.cols == 0 || !s.to.After(s.from) {
-		return m.refuse("the logs have no time range")
+		return m.notifyError("the logs have no time range")
 	}
-	col := s.column(m.at)
+	col := s.column(m.cursorTime)
 	if col < 0 {
 		col = s.cols / 2
 	} else {
 		col += d
 	}
-	m.at = s.middle(max(0, min(col, s.cols-1)))
+	m.cursorTime = s.columnMiddle(max(0, min(col, s.cols-1)))
 	p.sync(m)
 	return nil
 }
 
 // hasTimeRange reports whether the timeline has any lanes and a nonzero duration.
-func (m *Model) timed() bool {
+func (m *Model) hasTimeRange() bool {
 	t := &m.result.Timeline
 	return len(t.Lanes) > 0 && t.To.After(t.From.Time)
 }
@@ -95,22 +95,22 @@ func (p *timePage) status(m *Model) string {
 	if !m.strip.to.After(m.strip.from) {
 		return ""
 	}
-	return spell(m.strip.to.Sub(m.strip.from)) + " shown"
+	return formatDuration(m.strip.to.Sub(m.strip.from)) + " shown"
 }
 
 func (p *timePage) draw(m *Model, w, h int) []string {
-	if len(m.now.Story) == 0 {
-		if m.changes == 0 {
-			return m.reading(w)
+	if len(m.latest.Story) == 0 {
+		if m.resultVersion == 0 {
+			return m.loadingMessage(w)
 		}
 		return []string{" No events found."}
 	}
-	nodes := m.standing(w, h/2)
+	nodes := m.nodeStateTable(w, h/2)
 	if h < 12 {
 		nodes = nil
 	}
 	out := []string{m.legend(w), m.heading("Events", "", w)}
-	out = append(out, p.moments(m, w, h-len(out)-len(nodes), m.bodyTop+len(out))...)
+	out = append(out, p.drawEvents(m, w, h-len(out)-len(nodes), m.bodyTop+len(out))...)
 	for len(out) < h-len(nodes) {
 		out = append(out, "")
 	}
@@ -120,7 +120,7 @@ func (p *timePage) draw(m *Model, w, h int) []string {
 // legend explains the symbols that occur in the lanes.
 func (m *Model) legend(w int) string {
 	occurs := map[string]bool{}
-	for _, l := range m.ofCluster() {
+	for _, l := range m.clusterLanes() {
 		occurs["cut"] = occurs["cut"] || len(l.Links) > 0
 		for _, s := range l.Spans {
 			occurs[s.State] = true
@@ -131,7 +131,7 @@ func (m *Model) legend(w int) string {
 		{"leader", "leader"}, {"up", "running"}, {"cut", "connection down"}, {"seeking", "no leader"}, {"down", "down"},
 		{"unseen", "no log"},
 	} {
-		symbol := m.st.state(s.state)(m.g.state(s.state))
+		symbol := m.styles.state(s.state)(m.symbols.state(s.state))
 		if s.state == "unseen" {
 			symbol = "blank:"
 		}
@@ -143,87 +143,87 @@ func (m *Model) legend(w int) string {
 }
 
 // drawEvents renders the visible events, with separator rows for date changes and long pauses.
-func (p *timePage) moments(m *Model, w, h, y int) []string {
-	all := m.now.Story
-	p.show(len(all), h)
-	if p.namesOf != m.changes {
-		p.names, p.namesOf = m.nodeWidth(), m.changes
+func (p *timePage) drawEvents(m *Model, w, h, y int) []string {
+	all := m.latest.Story
+	p.resize(len(all), h)
+	if p.nameWidthVersion != m.resultVersion {
+		p.nameWidth, p.nameWidthVersion = m.nodeWidth(), m.resultVersion
 		for i := range all {
 			if !all[i].IsIncident() {
-				p.names = max(p.names, min(width(clean(all[i].Node)), 20))
+				p.nameWidth = max(p.nameWidth, min(width(sanitize(all[i].Node)), 20))
 			}
 		}
 	}
-	nw := p.names
+	nw := p.nameWidth
 	var out []string
 	cursor := 0
 	var marks []int
 	for i := p.top; i < min(p.top+h, len(all)); i++ {
 		o := &all[i]
-		if between := p.between(m, i); between != "" {
-			out, marks = append(out, m.st.dim.Render(cut(between, w))), append(marks, -1)
+		if between := p.separator(m, i); between != "" {
+			out, marks = append(out, m.styles.dim.Render(truncate(between, w))), append(marks, -1)
 		}
 		if i == p.cur {
 			cursor = len(out)
 		}
-		left := clock(o.Time.Time) + "  " + m.nodeStyle(o.Node, fit(clean(o.Node), nw)) + "  "
-		says := clean(o.What)
+		left := formatClock(o.Time.Time) + "  " + m.nodeStyle(o.Node, fitWidth(sanitize(o.Node), nw)) + "  "
+		text := sanitize(o.What)
 		if o.Count > 1 {
-			says += " " + m.g.times + count(o.Count)
+			text += " " + m.symbols.times + count(o.Count)
 		}
 		if o.IsIncident() { // spans the node column, because a headline needs the room
-			sign, style := m.mark(summary.Wrong)
+			sign, style := m.statusSymbol(summary.Wrong)
 			if o.Kind == diagnosis.IncidentResolved {
-				sign, style = m.mark(summary.Well)
+				sign, style = m.statusSymbol(summary.Well)
 			}
-			left, says = clock(o.Time.Time)+"  ", style(sign+" "+says)
+			left, text = formatClock(o.Time.Time)+"  ", style(sign+" "+text)
 		}
 		right := ""
 		if o.Source != "" {
-			right = "  " + m.place(o.Source, o.Line)
+			right = "  " + m.formatLocation(o.Source, o.Line)
 		}
-		if width(left)+width(says)+width(right) > w-1 {
+		if width(left)+width(text)+width(right) > w-1 {
 			right = ""
 		}
-		out = append(out, m.line(left+fit(says, w-1-width(left)-width(right))+m.st.dim.Render(right), i == p.cur, w))
+		out = append(out, m.renderRow(left+fitWidth(text, w-1-width(left)-width(right))+m.styles.dim.Render(right), i == p.cur, w))
 		marks = append(marks, i)
 	}
-	return m.inSight(out, marks, cursor, y, w, h)
+	return m.clipToViewport(out, marks, cursor, y, w, h)
 }
 
 // separator returns the row to insert before event i for a date change or a long pause, or "".
-func (p *timePage) between(m *Model, i int) string {
-	now := m.now.Story[i].Time.Time
+func (p *timePage) separator(m *Model, i int) string {
+	now := m.latest.Story[i].Time.Time
 	if i == 0 {
-		if m.dates() {
-			return "  " + day(now)
+		if m.spansDays() {
+			return "  " + formatDay(now)
 		}
 		return ""
 	}
-	before := m.now.Story[i-1].Time.Time
+	before := m.latest.Story[i-1].Time.Time
 	quiet, text := now.Sub(before), ""
 	if quiet >= 10*time.Minute {
-		text = "  " + m.g.pause + " " + spell(quiet) + " " + m.g.pause
+		text = "  " + m.symbols.pause + " " + formatDuration(quiet) + " " + m.symbols.pause
 	}
-	if m.dates() && day(now) != day(before) {
-		text += "  " + day(now)
+	if m.spansDays() && formatDay(now) != formatDay(before) {
+		text += "  " + formatDay(now)
 	}
 	return text
 }
 
-func (p *timePage) into(m *Model) tea.Cmd {
-	if p.cur < len(m.now.Story) {
-		if o := &m.now.Story[p.cur]; o.Source != "" && o.Time.Equal(m.at) {
-			return m.open(o.Source, o.Line)
+func (p *timePage) openSelected(m *Model) tea.Cmd {
+	if p.cur < len(m.latest.Story) {
+		if o := &m.latest.Story[p.cur]; o.Source != "" && o.Time.Equal(m.cursorTime) {
+			return m.openLine(o.Source, o.Line)
 		}
 	}
-	return m.show(viewLog)
+	return m.showPage(viewLog)
 }
 
 // nodeStateTable renders each node's state at the cursor time. It returns nil if the table does not fit in h lines.
-func (m *Model) standing(w, h int) []string {
+func (m *Model) nodeStateTable(w, h int) []string {
 	var all []diagnosis.State
-	lanes := m.ofCluster()
+	lanes := m.clusterLanes()
 	for _, s := range m.states() {
 		if slices.ContainsFunc(lanes, func(l diagnosis.Lane) bool { return l.Node == s.Node }) {
 			all = append(all, s)
@@ -234,18 +234,18 @@ func (m *Model) standing(w, h int) []string {
 	}
 	nw := m.nodeWidth()
 	for i := range all {
-		nw = max(nw, min(width(clean(all[i].Node)), 16))
+		nw = max(nw, min(width(sanitize(all[i].Node)), 16))
 	}
-	out := []string{m.heading("Nodes at "+m.moment(), "", w)}
+	out := []string{m.heading("Nodes at "+m.cursorTimeText(), "", w)}
 	roleWidth := 0
 	for i := range all {
 		roleWidth = max(roleWidth, width(roleText(&all[i])))
 	}
 	for i := range all {
 		s := &all[i]
-		lead := " " + m.st.state(s.Role)(m.g.state(s.Role)) + " " + m.nodeStyle(s.Node, fit(clean(s.Node), nw)) + "  "
-		facts := clean(strings.Join(stateFacts(s), " "+m.g.dot+" "))
-		out = append(out, cut(lead+fit(roleText(s), roleWidth)+"  "+facts, w))
+		lead := " " + m.styles.state(s.Role)(m.symbols.state(s.Role)) + " " + m.nodeStyle(s.Node, fitWidth(sanitize(s.Node), nw)) + "  "
+		facts := sanitize(strings.Join(stateFacts(s), " "+m.symbols.dot+" "))
+		out = append(out, truncate(lead+fitWidth(roleText(s), roleWidth)+"  "+facts, w))
 	}
 	return out
 }
@@ -253,7 +253,7 @@ func (m *Model) standing(w, h int) []string {
 // roleText returns a node's role, with its Raft term if that is known.
 func roleText(s *diagnosis.State) string {
 	if s.Term != "" && s.Role != "stopped" && s.Role != "gone" {
-		return s.Role + ", term " + clean(s.Term)
+		return s.Role + ", term " + sanitize(s.Term)
 	}
 	return s.RoleName()
 }
@@ -280,17 +280,17 @@ func stateFacts(s *diagnosis.State) []string {
 }
 
 // cursorTimeText formats the cursor time, including the date if the logs span several days.
-func (m *Model) moment() string {
+func (m *Model) cursorTimeText() string {
 	switch {
-	case m.at.IsZero():
+	case m.cursorTime.IsZero():
 		return "the end"
-	case m.dates():
-		return strings.TrimSpace(day(m.at) + " " + clock(m.at))
+	case m.spansDays():
+		return strings.TrimSpace(formatDay(m.cursorTime) + " " + formatClock(m.cursorTime))
 	}
-	return clock(m.at)
+	return formatClock(m.cursorTime)
 }
 
 // stateText describes a node's state in one sentence, for plain mode.
 func stateText(s *diagnosis.State) string {
-	return clean(s.Node+": "+strings.Join(append([]string{roleText(s)}, stateFacts(s)...), "; ")) + "."
+	return sanitize(s.Node+": "+strings.Join(append([]string{roleText(s)}, stateFacts(s)...), "; ")) + "."
 }

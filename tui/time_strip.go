@@ -15,60 +15,60 @@ import (
 
 // timeStrip is the timeline above every page: one lane per node, a histogram of warnings and errors, and the cursor
 // time. It shows the whole log, but zooms in automatically on a short incident that contains the cursor.
-type strip struct {
-	from, to time.Time
-	cols     int
-	zoomed   int       // how often the range is halved; 0 is automatic, -1 is the whole log
-	center   time.Time // center of the range while zoomed in
-	counts   []int     // warnings and errors per column
-	counted  spreadKey // inputs from which counts was computed
-	asked    spreadKey
+type timeStrip struct {
+	from, to     time.Time
+	cols         int
+	zoomLevel    int          // how often the range is halved; 0 is automatic, -1 is the whole log
+	center       time.Time    // center of the range while zoomed in
+	counts       []int        // warnings and errors per column
+	countedKey   histogramKey // inputs from which counts was computed
+	requestedKey histogramKey
 }
 
 // histogramKey holds the inputs that the error histogram depends on.
-type spreadKey struct {
+type histogramKey struct {
 	version  int
 	from, to int64
 	cols     int
 }
 
 // histogramMsg delivers a computed error histogram.
-type spreadMsg struct {
-	key    spreadKey
+type histogramMsg struct {
+	key    histogramKey
 	counts []int
 }
 
 // chooseRange sets the time range to show.
-func (s *strip) window(m *Model) {
+func (s *timeStrip) chooseRange(m *Model) {
 	a, b := m.result.Timeline.From.Time, m.result.Timeline.To.Time
 	s.from, s.to = a, b
 	if !b.After(a) {
 		return
 	}
-	if s.zoomed > 0 {
-		s.around(a, b, max(b.Sub(a)>>s.zoomed, time.Second), m.at)
+	if s.zoomLevel > 0 {
+		s.centerOn(a, b, max(b.Sub(a)>>s.zoomLevel, time.Second), m.cursorTime)
 		return
 	}
-	d := m.answer.d
-	if s.zoomed < 0 || d == nil || d.First.IsZero() {
+	d := m.answer.finding
+	if s.zoomLevel < 0 || d == nil || d.First.IsZero() {
 		return
 	}
-	from, to := incident(d)
+	from, to := incidentRange(d)
 	pad := max(to.Sub(from)/2, 15*time.Second)
 	from, to = from.Add(-pad), to.Add(pad)
-	if to.Sub(from) < b.Sub(a)/4 && (m.at.IsZero() || !m.at.Before(from) && !m.at.After(to)) {
-		s.from, s.to = later(a, from), earlier(b, to)
+	if to.Sub(from) < b.Sub(a)/4 && (m.cursorTime.IsZero() || !m.cursorTime.Before(from) && !m.cursorTime.After(to)) {
+		s.from, s.to = maxTime(a, from), minTime(b, to)
 	}
 }
 
-func later(a, b time.Time) time.Time {
+func maxTime(a, b time.Time) time.Time {
 	if a.After(b) {
 		return a
 	}
 	return b
 }
 
-func earlier(a, b time.Time) time.Time {
+func minTime(a, b time.Time) time.Time {
 	if a.Before(b) {
 		return a
 	}
@@ -76,13 +76,13 @@ func earlier(a, b time.Time) time.Time {
 }
 
 // measure sets the strip's width and time range. It must be called before drawing or counting.
-func (s *strip) measure(m *Model) {
-	s.cols = max(m.w-m.laneName()-3-m.roleWidth(), 8)
-	s.window(m)
+func (s *timeStrip) measure(m *Model) {
+	s.cols = max(m.w-m.laneLabelWidth()-3-m.roleWidth(), 8)
+	s.chooseRange(m)
 }
 
 // laneLabelWidth returns the width of the label column.
-func (m *Model) laneName() int { return max(m.nodeWidth(), len("incident")) }
+func (m *Model) laneLabelWidth() int { return max(m.nodeWidth(), len("incident")) }
 
 // roleWidth returns the width of the column that shows each node's role.
 func (m *Model) roleWidth() int {
@@ -97,16 +97,16 @@ func (m *Model) roleWidth() int {
 
 // centerOn shows a window of length span within [a, b]. The window moves only when at leaves it, so that it stays still
 // while the user reads.
-func (s *strip) around(a, b time.Time, span time.Duration, at time.Time) {
+func (s *timeStrip) centerOn(a, b time.Time, span time.Duration, at time.Time) {
 	if !at.IsZero() && at.Sub(s.center).Abs() > span/2 {
 		s.center = at
 	}
-	s.from = later(a, earlier(b.Add(-span), s.center.Add(-span/2)))
-	s.center, s.to = s.from.Add(span/2), earlier(b, s.from.Add(span))
+	s.from = maxTime(a, minTime(b.Add(-span), s.center.Add(-span/2)))
+	s.center, s.to = s.from.Add(span/2), minTime(b, s.from.Add(span))
 }
 
 // incidentRange returns the start and end of the most recent occurrence of d.
-func incident(d *diagnosis.Diagnosis) (time.Time, time.Time) {
+func incidentRange(d *diagnosis.Diagnosis) (time.Time, time.Time) {
 	from, to := d.From.Time, d.Until.Time
 	if from.IsZero() {
 		from = d.First.Time
@@ -121,7 +121,7 @@ func incident(d *diagnosis.Diagnosis) (time.Time, time.Time) {
 }
 
 // column returns the column that contains t, or -1 if t is out of range.
-func (s *strip) column(t time.Time) int {
+func (s *timeStrip) column(t time.Time) int {
 	if t.Before(s.from) || t.After(s.to) || s.cols == 0 || !s.to.After(s.from) {
 		return -1
 	}
@@ -129,17 +129,19 @@ func (s *strip) column(t time.Time) int {
 }
 
 // columnStart returns the time at which col begins.
-func (s *strip) at(col int) time.Time {
+func (s *timeStrip) columnStart(col int) time.Time {
 	return s.from.Add(time.Duration(float64(s.to.Sub(s.from)) * float64(col) / float64(max(s.cols, 1))))
 }
 
 // columnMiddle returns the time at the center of col.
-func (s *strip) middle(col int) time.Time { return s.at(col).Add(s.at(col+1).Sub(s.at(col)) / 2) }
+func (s *timeStrip) columnMiddle(col int) time.Time {
+	return s.columnStart(col).Add(s.columnStart(col+1).Sub(s.columnStart(col)) / 2)
+}
 
 // clusterLanes returns the lanes sorted by name. With several clusters, it returns only those of the selected finding.
-func (m *Model) ofCluster() []diagnosis.Lane {
+func (m *Model) clusterLanes() []diagnosis.Lane {
 	byName := func(a, b diagnosis.Lane) int { return strings.Compare(a.Node, b.Node) }
-	all, d := slices.SortedFunc(slices.Values(m.result.Timeline.Lanes), byName), m.answer.d
+	all, d := slices.SortedFunc(slices.Values(m.result.Timeline.Lanes), byName), m.answer.finding
 	if len(m.result.Clusters) < 2 || d == nil || d.Cluster == "" {
 		return all
 	}
@@ -155,14 +157,14 @@ func (m *Model) ofCluster() []diagnosis.Lane {
 // lanes returns at most room lanes, sorted by name. It prefers the nodes of the selected finding, then those that were
 // down or lost a connection.
 func (m *Model) lanes(room int) []*diagnosis.Lane {
-	all := m.ofCluster()
+	all := m.clusterLanes()
 	out := make([]*diagnosis.Lane, len(all))
 	for i := range all {
 		out[i] = &all[i]
 	}
 	rank := func(l *diagnosis.Lane) int {
 		switch {
-		case m.answer.d != nil && slices.Contains(m.answer.d.Nodes, l.Node):
+		case m.answer.finding != nil && slices.Contains(m.answer.finding.Nodes, l.Node):
 			return 0
 		case len(l.Links) > 0 || slices.ContainsFunc(l.Spans, func(s diagnosis.Span) bool { return s.State == "down" }):
 			return 1
@@ -176,7 +178,7 @@ func (m *Model) lanes(room int) []*diagnosis.Lane {
 }
 
 // maxLanes returns how many lanes the time strip may use at the current screen height.
-func (m *Model) laneRoom() int {
+func (m *Model) maxLanes() int {
 	switch {
 	case m.h < 16:
 		return 0
@@ -197,9 +199,9 @@ func (m *Model) drawStrip(w, room int) []string {
 		return nil
 	}
 	s := &m.strip
-	nw, side := m.laneName(), m.roleWidth()
+	nw, side := m.laneLabelWidth(), m.roleWidth()
 	s.measure(m)
-	here := s.column(later(s.from, earlier(s.to, m.at)))
+	here := s.column(maxTime(s.from, minTime(s.to, m.cursorTime)))
 	var states []diagnosis.State
 	if side > 0 {
 		states = m.states()
@@ -215,15 +217,15 @@ func (m *Model) drawStrip(w, room int) []string {
 				}
 			}
 		}
-		out = append(out, " "+m.nodeStyle(l.Node, fit(clean(l.Node), nw))+" "+s.lane(m, l, here)+" "+m.st.dim.Render(cut(role, side-1)))
+		out = append(out, " "+m.nodeStyle(l.Node, fitWidth(sanitize(l.Node), nw))+" "+s.drawLane(m, l, here)+" "+m.styles.dim.Render(truncate(role, side-1)))
 	}
 	if found := summary.Findings(m.result); len(found) > 0 && (m.h >= 28 || m.view == viewTime) {
-		out = append(out, " "+m.st.dim.Render(fit("incident", nw))+" "+s.incidents(m, found, here))
+		out = append(out, " "+m.styles.dim.Render(fitWidth("incident", nw))+" "+s.drawIncidents(m, found, here))
 	}
-	out = append(out, s.spread(m, nw, here), s.axis(m, nw, w))
+	out = append(out, s.drawHistogram(m, nw, here), s.drawAxis(m, nw, w))
 	for i := range out {
 		for c := range s.cols {
-			m.click = append(m.click, clickable{y + i, nw + 2 + c, nw + 3 + c, func(m *Model) tea.Cmd { return m.goToTime(s.middle(c)) }})
+			m.clickTargets = append(m.clickTargets, clickTarget{y + i, nw + 2 + c, nw + 3 + c, func(m *Model) tea.Cmd { return m.goToTime(s.columnMiddle(c)) }})
 		}
 	}
 	return out
@@ -231,68 +233,68 @@ func (m *Model) drawStrip(w, room int) []string {
 
 // states returns the state of each node at the cursor time. The last answer is cached.
 func (m *Model) states() []diagnosis.State {
-	if m.now.States == nil {
+	if m.latest.States == nil {
 		return nil
 	}
-	if m.stateAt != m.at || m.stateOf != m.changes {
-		m.stateKept, m.stateAt, m.stateOf = m.now.States(m.at), m.at, m.changes
+	if m.statesTime != m.cursorTime || m.statesVersion != m.resultVersion {
+		m.cachedStates, m.statesTime, m.statesVersion = m.latest.States(m.cursorTime), m.cursorTime, m.resultVersion
 	}
-	return m.stateKept
+	return m.cachedStates
 }
 
-func (s *strip) lane(m *Model, l *diagnosis.Lane, here int) string {
-	p := painted{m: m}
+func (s *timeStrip) drawLane(m *Model, l *diagnosis.Lane, here int) string {
+	p := stateWriter{m: m}
 	for c := range s.cols {
 		if c == here {
-			p.text(m.st.bold.Render(m.g.here))
+			p.writeStyled(m.styles.bold.Render(m.symbols.verticalBar))
 			continue
 		}
-		state := laneIn(l, s.at(c), s.at(c+1))
-		p.state(state, m.g.state(state))
+		state := laneStateBetween(l, s.columnStart(c), s.columnStart(c+1))
+		p.writeState(state, m.symbols.state(state))
 	}
 	return p.String()
 }
 
 // drawIncidents marks the columns during which any of the findings was present.
-func (s *strip) incidents(m *Model, found []*diagnosis.Diagnosis, here int) string {
+func (s *timeStrip) drawIncidents(m *Model, found []*diagnosis.Diagnosis, here int) string {
 	present := make([]bool, s.cols)
 	for _, d := range found {
 		for _, o := range summary.Spans(m.result, d) {
-			first, last := s.column(later(o.From.Time, s.from)), s.column(earlier(o.Until.Time, s.to))
+			first, last := s.column(maxTime(o.From.Time, s.from)), s.column(minTime(o.Until.Time, s.to))
 			for c := first; first >= 0 && c <= last; c++ {
 				present[c] = true
 			}
 		}
 	}
-	p := painted{m: m}
+	p := stateWriter{m: m}
 	for c := range present {
 		switch {
 		case present[c]:
-			p.state("incident", m.g.incident)
+			p.writeState("incident", m.symbols.incident)
 		case c == here:
-			p.text(m.st.dim.Render(m.g.here))
+			p.writeStyled(m.styles.dim.Render(m.symbols.verticalBar))
 		default:
-			p.state("", " ")
+			p.writeState("", " ")
 		}
 	}
 	return p.String()
 }
 
 // drawHistogram renders the number of warnings and errors in each column as a bar.
-func (s *strip) spread(m *Model, nw, here int) string {
+func (s *timeStrip) drawHistogram(m *Model, nw, here int) string {
 	var b strings.Builder
-	b.WriteString(" " + m.st.dim.Render(fit("errors", nw)) + " ")
-	most := 0
+	b.WriteString(" " + m.styles.dim.Render(fitWidth("errors", nw)) + " ")
+	maxCount := 0
 	if len(s.counts) == s.cols {
-		most = max(slices.Max(s.counts), len(m.g.bars)) // a single error must not draw a full bar
+		maxCount = max(slices.Max(s.counts), len(m.symbols.bars)) // a single error must not draw a full bar
 	}
 	for c := range s.cols {
 		switch {
-		case most > 0 && s.counts[c] > 0:
-			n := (s.counts[c]*len(m.g.bars) - 1) / most
-			b.WriteString(m.st.failure.Render(m.g.bars[min(n, len(m.g.bars)-1)]))
+		case maxCount > 0 && s.counts[c] > 0:
+			n := (s.counts[c]*len(m.symbols.bars) - 1) / maxCount
+			b.WriteString(m.styles.failure.Render(m.symbols.bars[min(n, len(m.symbols.bars)-1)]))
 		case c == here:
-			b.WriteString(m.st.dim.Render(m.g.here))
+			b.WriteString(m.styles.dim.Render(m.symbols.verticalBar))
 		default:
 			b.WriteByte(' ')
 		}
@@ -301,7 +303,7 @@ func (s *strip) spread(m *Model, nw, here int) string {
 }
 
 // drawAxis renders the time labels below the lanes, with the cursor time on the right.
-func (s *strip) axis(m *Model, nw, w int) string {
+func (s *timeStrip) drawAxis(m *Model, nw, w int) string {
 	layout, step := "15:04:05", 20
 	if s.to.Sub(s.from) > 36*time.Hour {
 		layout = "2 Jan 15:04"
@@ -310,14 +312,14 @@ func (s *strip) axis(m *Model, nw, w int) string {
 		layout = "15:04:05"
 	}
 	at := ""
-	if !m.at.IsZero() {
-		at = "at " + m.moment()
+	if !m.cursorTime.IsZero() {
+		at = "at " + m.cursorTimeText()
 	}
 	cells := []byte(strings.Repeat(" ", w+24))
 	room := w - 2 - len(at)
 	last := ""
 	for c := 0; c < s.cols; c += step {
-		if text := s.at(c).UTC().Format(layout); nw+2+c+len(text) < room && text != last {
+		if text := s.columnStart(c).UTC().Format(layout); nw+2+c+len(text) < room && text != last {
 			copy(cells[nw+2+c:], text)
 			last = text
 		}
@@ -325,18 +327,18 @@ func (s *strip) axis(m *Model, nw, w int) string {
 	if room > 0 {
 		copy(cells[w-1-len(at):], at)
 	}
-	return m.st.dim.Render(strings.TrimRight(string(cells[:w]), " "))
+	return m.styles.dim.Render(strings.TrimRight(string(cells[:w]), " "))
 }
 
 // requestHistogram returns a command that counts the warnings and errors in the visible range, or nil if the counts are
 // current. It reads only the index.
-func (s *strip) count(m *Model) tea.Cmd {
+func (s *timeStrip) requestHistogram(m *Model) tea.Cmd {
 	// Recount for each new result and, while loading, whenever the log has doubled in length.
-	key := spreadKey{m.changes*64 + bits.Len(uint(m.opt.Log.Len())), s.from.UnixNano(), s.to.UnixNano(), s.cols}
-	if key == s.asked || s.cols == 0 || !s.to.After(s.from) || m.opt.Log.Len() == 0 || s.busy() {
+	key := histogramKey{m.resultVersion*64 + bits.Len(uint(m.opt.Log.Len())), s.from.UnixNano(), s.to.UnixNano(), s.cols}
+	if key == s.requestedKey || s.cols == 0 || !s.to.After(s.from) || m.opt.Log.Len() == 0 || s.busy() {
 		return nil
 	}
-	s.asked = key
+	s.requestedKey = key
 	log, frame := m.opt.Log, *s
 	return func() tea.Msg {
 		counts := make([]int, key.cols)
@@ -359,50 +361,50 @@ func (s *strip) count(m *Model) tea.Cmd {
 				counts[c]++
 			}
 		}
-		return spreadMsg{key, counts}
+		return histogramMsg{key, counts}
 	}
 }
 
 // busy reports whether a histogram is being computed.
-func (s *strip) busy() bool { return s.asked != s.counted }
+func (s *timeStrip) busy() bool { return s.requestedKey != s.countedKey }
 
 // zoomBy zooms in (d > 0) or out around the cursor time.
-func (s *strip) scale(m *Model, d int) tea.Cmd {
+func (s *timeStrip) zoomBy(m *Model, d int) tea.Cmd {
 	a, b := m.result.Timeline.From.Time, m.result.Timeline.To.Time
 	if !b.After(a) {
-		return m.refuse("the logs have no time range to zoom into")
+		return m.notifyError("the logs have no time range to zoom into")
 	}
-	if s.zoomed == 0 { // start from the automatically chosen range
-		for s.zoomed < 40 && b.Sub(a)>>(s.zoomed+1) >= s.to.Sub(s.from) {
-			s.zoomed++
+	if s.zoomLevel == 0 { // start from the automatically chosen range
+		for s.zoomLevel < 40 && b.Sub(a)>>(s.zoomLevel+1) >= s.to.Sub(s.from) {
+			s.zoomLevel++
 		}
 	}
-	s.zoomed = min(max(s.zoomed, 0)+d, 40)
-	if s.center = m.at; s.zoomed <= 0 {
-		s.zoomed = -1
+	s.zoomLevel = min(max(s.zoomLevel, 0)+d, 40)
+	if s.center = m.cursorTime; s.zoomLevel <= 0 {
+		s.zoomLevel = -1
 	}
 	return nil
 }
 
 // zoomToRange zooms in as far as possible while keeping [from, to] visible.
-func (s *strip) fit(m *Model, from, to time.Time) tea.Cmd {
+func (s *timeStrip) zoomToRange(m *Model, from, to time.Time) tea.Cmd {
 	a, b := m.result.Timeline.From.Time, m.result.Timeline.To.Time
 	if !b.After(a) || from.IsZero() {
-		return m.refuse("the logs have no time range to zoom into")
+		return m.notifyError("the logs have no time range to zoom into")
 	}
-	for s.zoomed = 0; s.zoomed < 40 && b.Sub(a)>>(s.zoomed+1) > to.Sub(from); {
-		s.zoomed++
+	for s.zoomLevel = 0; s.zoomLevel < 40 && b.Sub(a)>>(s.zoomLevel+1) > to.Sub(from); {
+		s.zoomLevel++
 	}
-	if s.center = from.Add(to.Sub(from) / 2); s.zoomed == 0 {
-		s.zoomed = -1
+	if s.center = from.Add(to.Sub(from) / 2); s.zoomLevel == 0 {
+		s.zoomLevel = -1
 	}
 	return nil
 }
 
 // goToTime moves the current page's cursor to t.
 func (m *Model) goToTime(t time.Time) tea.Cmd {
-	m.at = t
+	m.cursorTime = t
 	m.page().enter(m)
-	m.at = t
+	m.cursorTime = t
 	return nil
 }

@@ -9,39 +9,39 @@ import (
 )
 
 // blockingLog is a Log whose scans block until gate is closed.
-type slow struct {
-	*memory
+type blockingLog struct {
+	*memoryLog
 	gate  chan struct{}
 	scans atomic.Int32
 	ended chan struct{}
 }
 
-func (l *slow) Scan(ctx context.Context, q Scan, found func([]uint32, int64, int64)) error {
+func (l *blockingLog) Scan(ctx context.Context, q Scan, found func([]uint32, int64, int64)) error {
 	l.scans.Add(1)
 	select {
 	case <-l.gate:
-		return l.memory.Scan(ctx, q, found)
+		return l.memoryLog.Scan(ctx, q, found)
 	case <-ctx.Done():
 		close(l.ended)
 		return ctx.Err()
 	}
 }
 
-func newSlow(s *screen) *slow {
-	l := &slow{memory: s.m.opt.Log.(*memory), gate: make(chan struct{}), ended: make(chan struct{})}
+func newBlockingLog(s *testScreen) *blockingLog {
+	l := &blockingLog{memoryLog: s.m.opt.Log.(*memoryLog), gate: make(chan struct{}), ended: make(chan struct{})}
 	s.m.opt.Log = l
 	return l
 }
 
 // New lines must not restart a running scan, but must still be found eventually.
-func TestAFilterComesToItsEndOnALogThatGrows(t *testing.T) {
-	s := newScreen(t, 80, 24)
-	log := newSlow(s)
+func TestFilter_FinishesOnGrowingLog(t *testing.T) {
+	s := newTestScreen(t, 80, 24)
+	log := newBlockingLog(s)
 	s.press("2")
-	u := s.m.now
+	u := s.m.latest
 	u.Live = true
-	s.m.learn(u)
-	q, err := parseQuery("level>=error", names{})
+	s.m.applyUpdate(u)
+	q, err := parseQuery("level>=error", knownNames{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -50,11 +50,11 @@ func TestAFilterComesToItsEndOnALogThatGrows(t *testing.T) {
 		e := log.events[9]
 		e.Line = len(log.events) + 1
 		log.events = append(log.events, e)
-		s.do(s.m.log.refresh(s.m))
+		s.runCmd(s.m.log.refresh(s.m))
 	}
 	close(log.gate)
-	s.do(cmd)
-	if n := len(s.m.log.filter.ids); n != 11 || s.m.log.filter.running {
+	s.runCmd(cmd)
+	if n := len(s.m.log.filterJob.ids); n != 11 || s.m.log.filterJob.running {
 		t.Errorf("%d lines are kept, want 6 and the 5 that came", n)
 	}
 	if n := log.scans.Load(); n != 2 {
@@ -62,31 +62,31 @@ func TestAFilterComesToItsEndOnALogThatGrows(t *testing.T) {
 	}
 }
 
-func TestWhatWasFoundStaysWhileItIsLookedForAgain(t *testing.T) {
-	s := newScreen(t, 80, 24)
+func TestFilter_KeepsResultsDuringRescan(t *testing.T) {
+	s := newTestScreen(t, 80, 24)
 	s.press("2", "f")
-	s.typed("level>=error")
+	s.typeText("level>=error")
 	s.press("enter", "G")
-	log := newSlow(s)
+	log := newBlockingLog(s)
 	e := log.events[9]
 	e.Line = len(log.events) + 1
 	log.events = append(log.events, e)
 	cmd := s.m.log.refresh(s.m)
-	if n := len(s.m.log.filter.ids); n != 6 || s.m.log.cur != 5 {
+	if n := len(s.m.log.filterJob.ids); n != 6 || s.m.log.cur != 5 {
 		t.Errorf("%d lines, the cursor at %d, while it is looked for again", n, s.m.log.cur)
 	}
 	close(log.gate)
-	s.do(cmd)
-	if n := len(s.m.log.filter.ids); n != 7 {
+	s.runCmd(cmd)
+	if n := len(s.m.log.filterJob.ids); n != 7 {
 		t.Errorf("%d lines in the end", n)
 	}
 }
 
-func TestNoScanOutlivesTheScreen(t *testing.T) {
+func TestStop_CancelsScans(t *testing.T) {
 	before := runtime.NumGoroutine()
-	s := newScreen(t, 80, 24)
-	log := newSlow(s)
-	q, err := parseQuery("level>=error", names{})
+	s := newTestScreen(t, 80, 24)
+	log := newBlockingLog(s)
+	q, err := parseQuery("level>=error", knownNames{})
 	if err != nil {
 		t.Fatal(err)
 	}

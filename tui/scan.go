@@ -19,7 +19,7 @@ const (
 )
 
 // scanJob is a background scan of the log. Its results are cumulative: each jobMsg replaces the previous one.
-type job struct {
+type scanJob struct {
 	ids         []uint32 // matches so far, in log order
 	done, total int64
 	running     bool
@@ -27,29 +27,29 @@ type job struct {
 	cancel      context.CancelFunc
 	err         error
 	query       *query
-	began       time.Time
-	again       bool // rescanning a log that grew; ids is kept until the scan finishes
+	startedAt   time.Time
+	isRerun     bool // rescanning a log that grew; ids is kept until the scan finishes
 	stale       bool // the log grew during the scan
 }
 
 // jobMsg carries the progress and the matches so far of a scanJob.
 type jobMsg struct {
-	kind        jobKind
-	seq         int
-	ids         []uint32
-	done, total int64
-	last        bool
-	same        bool // ids is not set
-	err         error
-	next        <-chan jobMsg
+	kind         jobKind
+	seq          int
+	ids          []uint32
+	done, total  int64
+	last         bool
+	progressOnly bool // ids is not set
+	err          error
+	next         <-chan jobMsg
 }
 
-func (j *job) stop() {
+func (j *scanJob) stop() {
 	if j.cancel != nil {
 		j.cancel()
 		j.cancel = nil
 	}
-	j.running, j.again, j.stale = false, false, false
+	j.running, j.isRerun, j.stale = false, false, false
 	j.seq++
 }
 
@@ -61,28 +61,28 @@ type rerunMsg struct {
 
 // rerun scans again because the log has grown. A running scan is not canceled, since it would never finish on a log
 // that grows continuously. Instead, the next scan starts after a pause as long as that one took.
-func (j *job) rerun(m *Model, kind jobKind) tea.Cmd {
+func (j *scanJob) rerun(m *Model, kind jobKind) tea.Cmd {
 	if j.running {
 		j.stale = true
 		return nil
 	}
 	cmd := j.start(m, kind, j.query)
-	j.again = true
+	j.isRerun = true
 	return cmd
 }
 
-func (j *job) percent() int { return int(100 * j.done / max(j.total, 1)) }
+func (j *scanJob) percent() int { return int(100 * j.done / max(j.total, 1)) }
 
 // start cancels any running scan and starts one for q. The previous matches remain until new ones arrive.
-func (j *job) start(m *Model, kind jobKind, q *query) tea.Cmd {
+func (j *scanJob) start(m *Model, kind jobKind, q *query) tea.Cmd {
 	j.stop()
 	if q == nil {
 		return nil
 	}
 	ctx, cancel := context.WithCancel(context.Background())
-	j.cancel, j.running, j.err, j.done, j.query, j.began = cancel, true, nil, 0, q, time.Now()
+	j.cancel, j.running, j.err, j.done, j.query, j.startedAt = cancel, true, nil, 0, q, time.Now()
 	ch := make(chan jobMsg)
-	head, keep := jobMsg{kind: kind, seq: j.seq, next: ch}, q.keep(m)
+	head, keep := jobMsg{kind: kind, seq: j.seq, next: ch}, q.metaFilter(m)
 	return func() tea.Msg {
 		go m.scan(ctx, head, q, keep, ch)
 		return receive(ch)()
@@ -106,7 +106,7 @@ func (m *Model) scan(ctx context.Context, head jobMsg, q *query, keep func(*even
 	log := m.opt.Log
 	var all []uint32
 	sent := -1
-	ruled, err := m.ruled(ctx, q)
+	ruleMatches, err := m.findRuleMatches(ctx, q)
 	found := func(ids []uint32, done, total int64) {
 		all = append(all, ids...)
 		last := done >= total && ids == nil
@@ -129,16 +129,16 @@ func (m *Model) scan(ctx context.Context, head jobMsg, q *query, keep func(*even
 			return
 		}
 		msg := head
-		msg.done, msg.total, msg.same = done, total, true
+		msg.done, msg.total, msg.progressOnly = done, total, true
 		select { // report progress if the receiver is ready
 		case ch <- msg:
 		default:
 		}
 	}
-	if err == nil && ruled != nil {
-		err = m.sift(ctx, q, keep, ruled, found)
+	if err == nil && ruleMatches != nil {
+		err = m.scanRecords(ctx, q, keep, ruleMatches, found)
 	} else if err == nil {
-		err = log.Scan(ctx, Scan{Keep: keep, Need: q.need(), Match: q.match()}, found)
+		err = log.Scan(ctx, Scan{Keep: keep, Need: q.requiredText(), Match: q.lineFilter()}, found)
 	}
 	if err != nil && ctx.Err() == nil {
 		msg := head
@@ -151,7 +151,7 @@ func (m *Model) scan(ctx context.Context, head jobMsg, q *query, keep func(*even
 }
 
 // findRuleMatches returns the records that match the rule: terms of q, or nil if q has no such terms.
-func (m *Model) ruled(ctx context.Context, q *query) ([]uint32, error) {
+func (m *Model) findRuleMatches(ctx context.Context, q *query) ([]uint32, error) {
 	rules := q.rules()
 	if len(rules) == 0 {
 		return nil, nil
@@ -170,8 +170,8 @@ func (m *Model) ruled(ctx context.Context, q *query) ([]uint32, error) {
 }
 
 // scanRecords applies the other terms of q to the records in ids and passes the matches to found.
-func (m *Model) sift(ctx context.Context, q *query, keep func(*event.Event) bool, ids []uint32, found func([]uint32, int64, int64)) error {
-	match, need := q.match(), q.need()
+func (m *Model) scanRecords(ctx context.Context, q *query, keep func(*event.Event) bool, ids []uint32, found func([]uint32, int64, int64)) error {
+	match, need := q.lineFilter(), q.requiredText()
 	total := int64(len(ids))
 	for at := 0; at < len(ids); at += 256 {
 		if err := ctx.Err(); err != nil {
@@ -193,20 +193,20 @@ func (m *Model) sift(ctx context.Context, q *query, keep func(*event.Event) bool
 }
 
 // handleJobMsg applies a filter or search result and returns a command that waits for the next one.
-func (l *logPage) job(m *Model, msg jobMsg) tea.Cmd {
-	j := &l.filter
+func (l *logPage) handleJobMsg(m *Model, msg jobMsg) tea.Cmd {
+	j := &l.filterJob
 	if msg.kind == jobSearch {
-		j = &l.search
+		j = &l.searchJob
 	}
 	if msg.seq != j.seq {
 		return receive(msg.next) // wait for the canceled scan to finish
 	}
 	if msg.err != nil {
 		j.running = false
-		return m.refuse(msg.err.Error())
+		return m.notifyError(msg.err.Error())
 	}
 	j.done, j.total = msg.done, msg.total
-	if msg.same || j.again && !msg.last {
+	if msg.progressOnly || j.isRerun && !msg.last {
 		return receive(msg.next)
 	}
 	var next tea.Cmd
@@ -214,29 +214,29 @@ func (l *logPage) job(m *Model, msg jobMsg) tea.Cmd {
 	if msg.last {
 		if j.stale {
 			seq := j.seq
-			next = tea.Tick(min(time.Since(j.began), 10*time.Second), func(time.Time) tea.Msg { return rerunMsg{msg.kind, seq} })
+			next = tea.Tick(min(time.Since(j.startedAt), 10*time.Second), func(time.Time) tea.Msg { return rerunMsg{msg.kind, seq} })
 		}
-		j.running, j.again, j.stale = false, false, false
+		j.running, j.isRerun, j.stale = false, false, false
 		if j.cancel != nil {
 			j.cancel()
 			j.cancel = nil
 		}
 	}
 	if msg.kind == jobFilter {
-		l.settle(m)
-		if !l.has && l.n > 0 {
+		l.restoreCursor(m)
+		if !l.hasID && l.n > 0 {
 			l.goTo(m, 0, false)
 		}
-		if l.blamed = ""; msg.last && len(j.ids) == 0 {
-			next = tea.Batch(next, l.blame(m))
+		if l.emptyingTerm = ""; msg.last && len(j.ids) == 0 {
+			next = tea.Batch(next, l.findEmptyingTerm(m))
 		}
 	} else if wider := l.widenSearch(m); wider != nil {
 		next = wider
-	} else if l.find != nil && l.find.pending != 0 && (len(j.ids) > 0 || msg.last) {
-		step, reading := l.find.pending, m.changes == 0 || len(m.now.Loading) > 0
-		if msg.last && (len(j.ids) > 0 || !reading) || l.hitBeyond(m, step) {
-			l.find.pending = 0
-			l.nextHit(m, step, !l.find.past)
+	} else if l.activeSearch != nil && l.activeSearch.pendingStep != 0 && (len(j.ids) > 0 || msg.last) {
+		step, reading := l.activeSearch.pendingStep, m.resultVersion == 0 || len(m.latest.Loading) > 0
+		if msg.last && (len(j.ids) > 0 || !reading) || l.hasHitAhead(m, step) {
+			l.activeSearch.pendingStep = 0
+			l.nextHit(m, step, !l.activeSearch.skipCurrent)
 		}
 	}
 	return tea.Batch(receive(msg.next), next)

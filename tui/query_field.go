@@ -8,24 +8,24 @@ import (
 )
 
 // fieldMatcher matches a field such as peerId=ctrl3 in a raw line of any log format.
-type field struct {
+type fieldMatcher struct {
 	key, value string
-	not        bool
+	negated    bool
 	re         *regexp.Regexp
 }
 
-var fieldTerm = regexp.MustCompile(`^([A-Za-z_][\w.-]*)(!?=)(.+)$`)
+var fieldTermPattern = regexp.MustCompile(`^([A-Za-z_][\w.-]*)(!?=)(.+)$`)
 
 // parseField parses key=value and key!=value. The value may be quoted and may contain * wildcards.
 //
 // Every log format separates a key from its value by punctuation only, so a regular expression can match the field
 // without parsing the line.
-func parseField(t token) (field, bool) {
-	m := fieldTerm.FindStringSubmatch(t.text)
+func parseField(t token) (fieldMatcher, bool) {
+	m := fieldTermPattern.FindStringSubmatch(t.text)
 	if m == nil {
-		return field{}, false
+		return fieldMatcher{}, false
 	}
-	f := field{key: m[1], value: strings.Trim(m[3], `"`), not: t.not != (m[2] == "!=")}
+	f := fieldMatcher{key: m[1], value: strings.Trim(m[3], `"`), negated: t.negated != (m[2] == "!=")}
 	if strings.Trim(f.value, "*") == "" {
 		f.value = "*"
 	}
@@ -40,8 +40,8 @@ func parseField(t token) (field, bool) {
 }
 
 // requiredText returns lower-case text that every matching line contains, or nil.
-func (f *field) need() []byte {
-	if f.not || !plainASCII(f.value) {
+func (f *fieldMatcher) requiredText() []byte {
+	if f.negated || !isPrintableASCII(f.value) {
 		return nil
 	}
 	best := ""
@@ -57,21 +57,21 @@ func (f *field) need() []byte {
 }
 
 // filterKeys lists the built-in filter keys, each with an example.
-var keys = []struct{ name, want string }{{"level", "level>=warn"}, {"node", "node=ctrl2"}, {"rule", "rule:raft-*"}, {"source", "source:ctrl1*"},
+var filterKeys = []struct{ name, want string }{{"level", "level>=warn"}, {"node", "node=ctrl2"}, {"rule", "rule:raft-*"}, {"source", "source:ctrl1*"},
 	{"since", "since:10m"}, {"until", "until:19:40"}}
 
 // checkKeyTypo adds a warning if key looks like a misspelling of a built-in filter key.
-func (q *query) suspect(key, sign, taken string) {
-	for _, k := range keys {
-		if near(strings.ToLower(key), k.name) {
-			q.doubts = append(q.doubts, "“"+key+sign+"” is treated as "+taken+"; did you mean "+k.want+"?")
+func (q *query) checkKeyTypo(key, sign, taken string) {
+	for _, k := range filterKeys {
+		if isLikelyTypo(strings.ToLower(key), k.name) {
+			q.warnings = append(q.warnings, "“"+key+sign+"” is treated as "+taken+"; did you mean "+k.want+"?")
 			return
 		}
 	}
 }
 
 // isLikelyTypo reports whether a equals b, is one edit or transposition away from b, or is an abbreviation of b.
-func near(a, b string) bool {
+func isLikelyTypo(a, b string) bool {
 	if a == b || len(a) < 3 {
 		return a == b
 	}
@@ -101,21 +101,21 @@ func near(a, b string) bool {
 
 // warningText describes likely mistakes in q: misspelled keys and unknown nodes or sources. It returns "" if there are
 // none.
-func (q *query) doubt(m *Model) string {
-	out := slices.Clone(q.doubts)
-	known := m.names()
+func (q *query) warningText(m *Model) string {
+	out := slices.Clone(q.warnings)
+	known := m.knownNames()
 	for _, t := range q.terms {
-		op, v := operator(strings.TrimPrefix(strings.TrimPrefix(t.text, "!"), "node"))
+		op, v := splitOperator(strings.TrimPrefix(strings.TrimPrefix(t.text, "!"), "node"))
 		if hasKey(strings.TrimPrefix(t.text, "!"), "node") && op != "" && len(known.nodes) > 0 {
 			for _, n := range strings.Split(v, ",") {
-				if !slices.ContainsFunc(known.nodes, func(name string) bool { return wild(n, name) }) {
-					out = append(out, "unknown node “"+n+"”; known nodes: "+clean(strings.Join(known.nodes, ", ")))
+				if !slices.ContainsFunc(known.nodes, func(name string) bool { return matchGlob(n, name) }) {
+					out = append(out, "unknown node “"+n+"”; known nodes: "+sanitize(strings.Join(known.nodes, ", ")))
 				}
 			}
 		}
 		if p := strings.TrimPrefix(t.text, "!"); hasKey(p, "source") && len(known.sources) > 0 {
-			_, p = operator(p[len("source"):])
-			if !slices.ContainsFunc(known.sources, func(s string) bool { return wild(p, s) || wild(p, path.Base(s)) }) {
+			_, p = splitOperator(p[len("source"):])
+			if !slices.ContainsFunc(known.sources, func(s string) bool { return matchGlob(p, s) || matchGlob(p, path.Base(s)) }) {
 				out = append(out, "unknown source “"+p+"”; press 4 for the list")
 			}
 		}

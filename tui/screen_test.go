@@ -12,7 +12,7 @@ import (
 )
 
 // typeText presses one key for each rune of text.
-func (s *screen) typed(text string) {
+func (s *testScreen) typeText(text string) {
 	for _, r := range text {
 		s.press(string(r))
 	}
@@ -45,21 +45,21 @@ func TestFieldFilters(t *testing.T) {
 		{"peer=*", `{"peer":"x"}`, true},
 		{"peer=*", `{"level":"info"}`, false},
 	} {
-		q, err := parseQuery(test.filter, names{})
-		if err != nil || q.terms[0].says != "field match" {
+		q, err := parseQuery(test.filter, knownNames{})
+		if err != nil || q.terms[0].description != "field match" {
 			t.Errorf("%s: %v, %+v", test.filter, err, q)
 			continue
 		}
-		if got := q.match()([]byte(test.line)); got != test.want {
+		if got := q.lineFilter()([]byte(test.line)); got != test.want {
 			t.Errorf("%s of %s: %t", test.filter, test.line, got)
 		}
-		if need := string(q.need()); test.want && !strings.Contains(strings.ToLower(test.line), need) {
+		if need := string(q.requiredText()); test.want && !strings.Contains(strings.ToLower(test.line), need) {
 			t.Errorf("%s needs %q, which %s lacks", test.filter, need, test.line)
 		}
 	}
 }
 
-func TestAFilterThatMayBeATypoSaysSo(t *testing.T) {
+func TestFilter_WarnsAboutTypos(t *testing.T) {
 	for filter, want := range map[string]string{
 		"nod=ctrl1":     "did you mean node=ctrl2?",
 		"lvl=error":     "did you mean level>=warn?",
@@ -69,9 +69,9 @@ func TestAFilterThatMayBeATypoSaysSo(t *testing.T) {
 		"node=ctrl9":    "unknown node “ctrl9”; known nodes: ctrl1",
 		"source:nosuch": "unknown source “nosuch”",
 	} {
-		s := newScreen(t, 80, 24)
+		s := newTestScreen(t, 80, 24)
 		s.press("2", "f")
-		s.typed(filter)
+		s.typeText(filter)
 		if got := s.text(); !strings.Contains(got, want) {
 			t.Errorf("%s: %q is not said while it is typed:\n%s", filter, want, got)
 		}
@@ -81,56 +81,56 @@ func TestAFilterThatMayBeATypoSaysSo(t *testing.T) {
 		}
 	}
 	for _, fine := range []string{"peerId=ctrl2", "term=2", "tls:127.0.0.1", "node=ctrl*", "source:ctrl1*", "error=x", "rate=1"} {
-		q, err := parseQuery(fine, names{})
+		q, err := parseQuery(fine, knownNames{})
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := q.doubt(newScreen(t, 80, 24).m); got != "" {
+		if got := q.warningText(newTestScreen(t, 80, 24).m); got != "" {
 			t.Errorf("%s is doubted: %s", fine, got)
 		}
 	}
 }
 
-func TestAHitThatTheRowLeavesOutIsShown(t *testing.T) {
-	s := newScreen(t, 80, 24)
+func TestSearch_ShowsHiddenMatch(t *testing.T) {
+	s := newTestScreen(t, 80, 24)
 	s.press("2", "/")
-	s.typed(`"\"level"`)
+	s.typeText(`"\"level"`)
 	s.press("enter")
 	s.press("/")
-	s.typed(`/level.:.e/`)
+	s.typeText(`/level.:.e/`)
 	s.press("enter")
 	if got := s.text(); !strings.Contains(got, `"level":"error"`) {
 		t.Errorf("the hit is not in sight:\n%s", got)
 	}
 }
 
-func TestHitsAreCountedWithinTheFilter(t *testing.T) {
-	s := newScreen(t, 80, 24)
+func TestSearch_CountsWithinFilter(t *testing.T) {
+	s := newTestScreen(t, 80, 24)
 	s.press("2", "f")
-	s.typed("level>=warn")
+	s.typeText("level>=warn")
 	s.press("enter", "/")
-	s.typed("leadership")
+	s.typeText("leadership")
 	s.press("enter")
 	if got := s.text(); !strings.Contains(got, "of 8") || strings.Contains(got, "of 54") {
 		t.Errorf("8 of 54 hits pass the filter:\n%s", got)
 	}
 }
 
-func TestTheFooterNamesOnlyWhatActsHere(t *testing.T) {
+func TestFooter_ListsOnlyEnabledActions(t *testing.T) {
 	for v := range viewNames {
 		for _, w := range []int{50, 80, 120, 200} {
-			s := newScreen(t, w, 24)
-			empty := &screen{t: t, m: New(Options{Log: noLog{}, Dir: t.TempDir()})}
+			s := newTestScreen(t, w, 24)
+			empty := &testScreen{t: t, m: New(Options{Log: noLog{}, Dir: t.TempDir()})}
 			empty.send(tea.WindowSizeMsg{Width: w, Height: 24})
-			empty.send(updateMsg{ok: true, u: Update{Result: &diagnosis.Result{}, Share: 1}})
-			for _, s := range []*screen{s, empty} {
+			empty.send(updateMsg{ok: true, update: Update{Result: &diagnosis.Result{}, Share: 1}})
+			for _, s := range []*testScreen{s, empty} {
 				s.press(string(rune('1' + v)))
 				lines := strings.Split(s.text(), "\n")
 				foot := lines[len(lines)-1]
-				for i := range s.m.acts {
-					a := &s.m.acts[i]
-					shown := a.foot > 0 && strings.Contains(foot, a.key.Help().Key+" "+a.key.Help().Desc+" ")
-					if shown && a.when != nil && !a.when(s.m) {
+				for i := range s.m.actions {
+					a := &s.m.actions[i]
+					shown := a.footerRank > 0 && strings.Contains(foot, a.key.Help().Key+" "+a.key.Help().Desc+" ")
+					if shown && a.enabled != nil && !a.enabled(s.m) {
 						t.Errorf("%s at %d: the footer offers %s: %s", viewNames[v], w, a.name, foot)
 					}
 				}
@@ -145,19 +145,19 @@ func TestTheFooterNamesOnlyWhatActsHere(t *testing.T) {
 	}
 }
 
-func TestEmptyPagesSayWhy(t *testing.T) {
-	made := func(u *Update) *screen {
-		s := &screen{t: t, m: New(Options{Log: noLog{}, Dir: t.TempDir()})}
+func TestEmptyPages_ShowReason(t *testing.T) {
+	made := func(u *Update) *testScreen {
+		s := &testScreen{t: t, m: New(Options{Log: noLog{}, Dir: t.TempDir()})}
 		s.send(tea.WindowSizeMsg{Width: 80, Height: 24})
 		if u != nil {
-			s.send(updateMsg{ok: true, u: *u})
+			s.send(updateMsg{ok: true, update: *u})
 		}
 		return s
 	}
 	failed := &diagnosis.Result{Verdict: diagnosis.NotAssessable, Sources: []diagnosis.Source{{Name: "a.log", Error: "permission denied"}, {Name: "b.log", Lines: 25, Unparsed: 25}, {Name: "c.log"}}}
 	healthy := &diagnosis.Result{Verdict: diagnosis.Healthy, Sources: []diagnosis.Source{{Name: "a.log", Lines: 3, Events: 3}}}
 	for _, test := range []struct {
-		s     *screen
+		s     *testScreen
 		name  string
 		wants [viewCount]string
 	}{
@@ -174,9 +174,9 @@ func TestEmptyPagesSayWhy(t *testing.T) {
 	}
 }
 
-func TestTabsAreAllThereAtAnyWidth(t *testing.T) {
-	for w := leastWidth; w <= 200; w++ {
-		s := newScreen(t, w, 12)
+func TestTabs_FitEveryWidth(t *testing.T) {
+	for w := minWidth; w <= 200; w++ {
+		s := newTestScreen(t, w, 12)
 		for v := range viewNames {
 			s.press(string(rune('1' + v)))
 			tabs := strings.Split(s.text(), "\n")[1]
@@ -193,9 +193,9 @@ func TestTabsAreAllThereAtAnyWidth(t *testing.T) {
 }
 
 // The new finding must stay in the headline on every page, and be marked as resolved once it ends.
-func TestANewProblemStaysAtTheTopUntilItIsOpened(t *testing.T) {
-	s := newScreen(t, 100, 24)
-	u := s.m.now
+func TestHeadline_KeepsNewFindingUntilOpened(t *testing.T) {
+	s := newTestScreen(t, 100, 24)
+	u := s.m.latest
 	u.Live = true
 	s.send(updateMsg{u, true})
 	s.press("2")
@@ -218,7 +218,7 @@ func TestANewProblemStaysAtTheTopUntilItIsOpened(t *testing.T) {
 		t.Errorf("what is over is not told as past:\n%s", got)
 	}
 	s.press("1")
-	if got := s.text(); strings.Contains(got, "NEW") || s.m.answer.d.ID != "new" {
+	if got := s.text(); strings.Contains(got, "NEW") || s.m.answer.finding.ID != "new" {
 		t.Errorf("1 does not open it:\n%s", got)
 	}
 	u.Live = false
@@ -229,26 +229,26 @@ func TestANewProblemStaysAtTheTopUntilItIsOpened(t *testing.T) {
 }
 
 // Without findings, the Answer page is rebuilt for every new line.
-func TestTheCursorStaysWhileLinesCome(t *testing.T) {
-	s := newScreen(t, 100, 30)
-	u := s.m.now
+func TestAnswer_KeepsCursorAsLogGrows(t *testing.T) {
+	s := newTestScreen(t, 100, 30)
+	u := s.m.latest
 	r := *u.Result
 	r.Diagnoses, r.Verdict = nil, diagnosis.Healthy
 	u.Live, u.Result = true, &r
 	s.send(updateMsg{u, true})
 	s.press("j", "j")
-	at := s.m.answer.unit().key
-	log := s.m.opt.Log.(*memory)
+	at := s.m.answer.currentItem().key
+	log := s.m.opt.Log.(*memoryLog)
 	log.events = append(log.events, log.events[0])
 	s.send(updateMsg{u, true})
 	_ = s.text()
-	if got := s.m.answer.unit().key; got != at || at == "" {
+	if got := s.m.answer.currentItem().key; got != at || at == "" {
 		t.Errorf("the cursor went from %q to %q", at, got)
 	}
 }
 
-func TestHealthyIsSoFarWhileMoreMayCome(t *testing.T) {
-	s := &screen{t: t, m: New(Options{Log: noLog{}, Dir: t.TempDir()})}
+func TestHeadline_HealthySoFarWhileLive(t *testing.T) {
+	s := &testScreen{t: t, m: New(Options{Log: noLog{}, Dir: t.TempDir()})}
 	s.send(tea.WindowSizeMsg{Width: 80, Height: 24})
 	u := Update{Share: 1, Live: true, Result: &diagnosis.Result{Verdict: diagnosis.Healthy}}
 	s.send(updateMsg{u, true})
@@ -262,23 +262,23 @@ func TestHealthyIsSoFarWhileMoreMayCome(t *testing.T) {
 	}
 }
 
-func TestStandardInputIsNamed(t *testing.T) {
-	s := newScreen(t, 100, 24)
+func TestFiles_NamesStdin(t *testing.T) {
+	s := newTestScreen(t, 100, 24)
 	r := *s.m.result
 	r.Sources = []diagnosis.Source{{Name: "-", Node: "ctrl1", Lines: 5, Events: 5}}
-	u := s.m.now
+	u := s.m.latest
 	u.Result = &r
 	s.send(updateMsg{u, true})
 	s.press("4")
-	if got := s.text(); !strings.Contains(got, "stdin") || s.m.place("-", 7) != "stdin:7" {
-		t.Errorf("%s:\n%s", s.m.place("-", 7), got)
+	if got := s.text(); !strings.Contains(got, "stdin") || s.m.formatLocation("-", 7) != "stdin:7" {
+		t.Errorf("%s:\n%s", s.m.formatLocation("-", 7), got)
 	}
 }
 
-func TestASCIIScreensHoldNothingElse(t *testing.T) {
-	s := newScreen(t, 60, 20)
-	s.m.opt.ASCII, s.m.g = true, newSigns(true)
-	log := s.m.opt.Log.(*memory)
+func TestView_ASCIIOnly(t *testing.T) {
+	s := newTestScreen(t, 60, 20)
+	s.m.opt.ASCII, s.m.symbols = true, newSymbols(true)
+	log := s.m.opt.Log.(*memoryLog)
 	log.events[9].Msg = "日本 ünï → … “x” \x1b[2J\u202e " + strings.Repeat("é…", 80)
 	for v := range viewNames {
 		s.press(string(rune('1' + v)))
@@ -295,14 +295,14 @@ func TestASCIIScreensHoldNothingElse(t *testing.T) {
 	}
 }
 
-func TestTheHitUnderTheCursorIsMarked(t *testing.T) {
-	s := newScreen(t, 80, 24)
+func TestSearch_HighlightsMatchOnCursorRow(t *testing.T) {
+	s := newTestScreen(t, 80, 24)
 	s.press("2", "/")
-	s.typed("quorum")
+	s.typeText("quorum")
 	s.press("enter")
 	for _, line := range strings.Split(s.m.View(), "\n") {
-		if strings.Contains(line, s.m.g.cursor) {
-			if !strings.Contains(line, s.m.st.hit.Render("quorum")) || width(line) != 80 {
+		if strings.Contains(line, s.m.symbols.cursor) {
+			if !strings.Contains(line, s.m.styles.hit.Render("quorum")) || width(line) != 80 {
 				t.Errorf("%d cells: %q", width(line), line)
 			}
 			return
@@ -311,19 +311,19 @@ func TestTheHitUnderTheCursorIsMarked(t *testing.T) {
 	t.Error("there is no cursor")
 }
 
-func TestAFindingIsSavedAsMarkdown(t *testing.T) {
-	s := newScreen(t, 80, 24)
+func TestSave_FindingAsMarkdown(t *testing.T) {
+	s := newTestScreen(t, 80, 24)
 	s.press("ctrl+s")
-	if got := s.file(); !strings.HasPrefix(got, "## Quorum is lost\n\n1 finding") || !strings.HasSuffix(s.files()[0], ".md") {
+	if got := s.onlyFileContent(); !strings.HasPrefix(got, "## Quorum is lost\n\n1 finding") || !strings.HasSuffix(s.files()[0], ".md") {
 		t.Errorf("%v: %q", s.files(), got)
 	}
 }
 
 // The cursor time must change when a filter hides the cursor's line, and change back when the filter is removed.
-func TestTheMomentIsThatOfTheCursor(t *testing.T) {
-	s := newScreen(t, 120, 36)
+func TestCursorTime_FollowsFilteredCursor(t *testing.T) {
+	s := newTestScreen(t, 120, 36)
 	s.press("2", "home", "f")
-	s.typed("error")
+	s.typeText("error")
 	s.press("enter")
 	if got := s.text(); !strings.Contains(got, "▌19:36:09") || !strings.Contains(got, "at 19:36:09") {
 		t.Errorf("the filter's first line is at 19:36:09:\n%s", got)
@@ -335,16 +335,16 @@ func TestTheMomentIsThatOfTheCursor(t *testing.T) {
 }
 
 // After a search and then a filter, Esc removes only the filter. Toggling the filter with x does not affect this.
-func TestEscTakesBackTheLastThingFirst(t *testing.T) {
-	s := newScreen(t, 100, 30)
+func TestEsc_UndoesInReverseOrder(t *testing.T) {
+	s := newTestScreen(t, 100, 30)
 	s.press("2", "g", "/")
-	s.typed("quorum")
+	s.typeText("quorum")
 	s.press("enter", "j", "j")
 	before := s.text()
 	s.press("f")
-	s.typed("error")
+	s.typeText("error")
 	s.press("enter")
-	if s.m.log.query == nil || s.m.log.find == nil {
+	if s.m.log.query == nil || s.m.log.activeSearch == nil {
 		t.Fatal("search and filter are not both on")
 	}
 	s.press("x", "x", "x")
@@ -352,20 +352,20 @@ func TestEscTakesBackTheLastThingFirst(t *testing.T) {
 		t.Errorf("x leads to row %d:\n%s", s.m.log.cur, got)
 	}
 	s.press("x", "esc")
-	if got := s.text(); s.m.log.query != nil || s.m.log.find == nil || got != before {
+	if got := s.text(); s.m.log.query != nil || s.m.log.activeSearch == nil || got != before {
 		t.Errorf("Esc does not bring back what was:\n%s\nwant\n%s", got, before)
 	}
 	s.press("esc")
-	if s.m.log.find != nil {
+	if s.m.log.activeSearch != nil {
 		t.Error("the next Esc does not end the search")
 	}
 }
 
 // The prompt counts matches per term and in total, and an empty result names the term that caused it.
-func TestWhatATypedFilterKeepsIsCounted(t *testing.T) {
-	s := newScreen(t, 100, 30)
+func TestFilter_PreviewsMatchCounts(t *testing.T) {
+	s := newTestScreen(t, 100, 30)
 	s.press("2", "f")
-	s.typed("error !quorum")
+	s.typeText("error !quorum")
 	got := s.text()
 	for _, want := range []string{"all terms: 0 lines", "error or above", "6 lines", "exclude: word", "54 lines"} {
 		if !strings.Contains(got, want) {
@@ -377,51 +377,51 @@ func TestWhatATypedFilterKeepsIsCounted(t *testing.T) {
 		t.Errorf("the term that empties it is not named:\n%s", s.text())
 	}
 	s.press("esc", "f")
-	s.typed("ctrl1")
+	s.typeText("ctrl1")
 	s.press("down", "enter")
 	if q := s.m.log.query; q == nil || q.text != `"ctrl1"` {
 		t.Errorf("the offer is not taken: %+v", q)
 	}
 }
 
-func TestWhatIsAcceptedIsTakenBackByEsc(t *testing.T) {
-	s := newScreen(t, 100, 30)
+func TestEsc_UndoesIgnore(t *testing.T) {
+	s := newTestScreen(t, 100, 30)
 	s.press("i")
-	s.typed("known since May")
+	s.typeText("known since May")
 	s.press("enter")
 	if got := s.text(); s.accepted != "quorum-lost # known since May" || strings.Contains(got, "Quorum is lost") {
 		t.Errorf("%q is accepted:\n%s", s.accepted, got)
 	}
 	s.press("esc")
-	if got := s.text(); s.accepted != "" || !strings.Contains(got, "Quorum is lost") || s.m.answer.d.ID != "quorum-lost" {
+	if got := s.text(); s.accepted != "" || !strings.Contains(got, "Quorum is lost") || s.m.answer.finding.ID != "quorum-lost" {
 		t.Errorf("%q is still accepted:\n%s", s.accepted, got)
 	}
 }
 
-func TestALinkOpensTheSamePlace(t *testing.T) {
-	s := newScreen(t, 100, 30)
+func TestCopyLink_RestoresLineAndFilter(t *testing.T) {
+	s := newTestScreen(t, 100, 30)
 	s.press("2", "f")
-	s.typed("error|quorum peer=ctrl2")
+	s.typeText("error|quorum peer=ctrl2")
 	s.press("enter", "g", "j", "y", "p")
-	if got, want := s.file(), "zlog tui --at ctrl1.log:20 --filter 'error|quorum peer=ctrl2' logs/\n"; got != want {
+	if got, want := s.onlyFileContent(), "zlog tui --at ctrl1.log:20 --filter 'error|quorum peer=ctrl2' logs/\n"; got != want {
 		t.Errorf("copied %q, want %q", got, want)
 	}
-	again := newScreen(t, 100, 30)
+	again := newTestScreen(t, 100, 30)
 	again.m.opt.At, again.m.opt.Filter = "ctrl1.log:20", "error|quorum peer=ctrl2"
-	again.send(updateMsg{again.m.now, true})
-	if a, b := bare(s.m.page().draw(s.m, 100, 12)[3]), bare(again.m.page().draw(again.m, 100, 12)[3]); a != b || again.m.log.cur != 1 || again.m.view != viewLog {
+	again.send(updateMsg{again.m.latest, true})
+	if a, b := stripANSI(s.m.page().draw(s.m, 100, 12)[3]), stripANSI(again.m.page().draw(again.m, 100, 12)[3]); a != b || again.m.log.cur != 1 || again.m.view != viewLog {
 		t.Errorf("it opens row %d of %s", again.m.log.cur, viewNames[again.m.view])
 	}
 }
 
-func TestSelectedLinesAreCopiedFilteredAndZoomedInto(t *testing.T) {
-	s := newScreen(t, 100, 30)
+func TestSelection_CopyAndFilter(t *testing.T) {
+	s := newTestScreen(t, 100, 30)
 	s.press("2", "g", "v", "j", "j", "y", "y")
-	if got := s.file(); strings.Count(got, "\n") != 3 || !strings.HasPrefix(got, "ctrl1.log:1:{") {
+	if got := s.onlyFileContent(); strings.Count(got, "\n") != 3 || !strings.HasPrefix(got, "ctrl1.log:1:{") {
 		t.Errorf("copied %q", got)
 	}
 	s.press("g", "v", "j", "j", "f", "enter")
-	if n := len(s.m.log.filter.ids); n != 3 {
+	if n := len(s.m.log.filterJob.ids); n != 3 {
 		t.Errorf("f keeps %d lines of the selected time, want 3: %s", n, s.m.log.query.text)
 	}
 }
@@ -432,26 +432,26 @@ func FuzzQuery(f *testing.F) {
 		fuzzseed.Add(f, s, `{"level":"warn","a":"b c","msg":"x"}`)
 	}
 	f.Fuzz(func(t *testing.T, s, line string) {
-		q, err := parseQuery(s, names{})
+		q, err := parseQuery(s, knownNames{})
 		if err != nil || q == nil {
 			return
 		}
-		_ = q.doubt(New(Options{Log: noLog{}}))
-		if match := q.match(); match != nil && match([]byte(line)) && !strings.Contains(strings.ToLower(line), string(q.need())) {
-			t.Errorf("%q keeps %q, which lacks %q", s, line, q.need())
+		_ = q.warningText(New(Options{Log: noLog{}}))
+		if match := q.lineFilter(); match != nil && match([]byte(line)) && !strings.Contains(strings.ToLower(line), string(q.requiredText())) {
+			t.Errorf("%q keeps %q, which lacks %q", s, line, q.requiredText())
 		}
 	})
 }
 
-func TestAFilterKeepsFollowing(t *testing.T) {
-	s := newScreen(t, 80, 24)
-	u := s.m.now
+func TestFollow_ContinuesWithFilter(t *testing.T) {
+	s := newTestScreen(t, 80, 24)
+	u := s.m.latest
 	u.Live = true
 	s.send(updateMsg{u, true})
 	s.press("2", "G", "f")
-	s.typed("level>=error")
+	s.typeText("level>=error")
 	s.press("enter")
-	log := s.m.opt.Log.(*memory)
+	log := s.m.opt.Log.(*memoryLog)
 	e := log.events[9]
 	e.Line = len(log.events) + 1
 	log.events = append(log.events, e)

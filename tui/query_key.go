@@ -12,31 +12,31 @@ import (
 
 // parseKeyedTerm parses a term that starts with level, node, rule, source, since or until. ok is false for any other
 // term.
-func keyed(s string) (t term, ok bool, err error) {
+func parseKeyedTerm(s string) (t term, ok bool, err error) {
 	switch {
 	case hasKey(s, "level"):
-		t, err = levelTerm(s[len("level"):])
+		t, err = parseLevelTerm(s[len("level"):])
 	case hasKey(s, "node"):
-		op, v := operator(s[len("node"):])
+		op, v := splitOperator(s[len("node"):])
 		list := strings.Split(v, ",")
-		t = term{says: "logged by " + strings.Join(list, " or "), not: op == "!=", head: func(h *heads) bool { return anyWild(list, h.node()) }}
+		t = term{description: "logged by " + strings.Join(list, " or "), negated: op == "!=", matchMeta: func(h *recordMeta) bool { return matchAnyGlob(list, h.node()) }}
 	case hasKey(s, "rule"):
-		if _, t.rule = operator(s[len("rule"):]); t.rule == "" {
+		if _, t.rule = splitOperator(s[len("rule"):]); t.rule == "" {
 			return t, true, fmt.Errorf("rule: needs a rule ID, which may contain *")
 		}
-		t.says = "matched by this rule"
+		t.description = "matched by this rule"
 	case hasKey(s, "source"):
-		_, v := operator(s[len("source"):])
-		t = term{says: "from this file", head: func(h *heads) bool {
-			return wild(v, h.e.Source) || wild(v, path.Base(h.e.Source))
+		_, v := splitOperator(s[len("source"):])
+		t = term{description: "from this file", matchMeta: func(h *recordMeta) bool {
+			return matchGlob(v, h.e.Source) || matchGlob(v, path.Base(h.e.Source))
 		}}
 	case hasKey(s, "since"), hasKey(s, "until"):
-		_, v := operator(s[5:])
-		bound, err := parseBound(v)
+		_, v := splitOperator(s[5:])
+		bound, err := parseTimeBound(v)
 		if err != nil {
 			return t, true, err
 		}
-		t = term{says: s[:5] + " this time", head: func(h *heads) bool {
+		t = term{description: s[:5] + " this time", matchMeta: func(h *recordMeta) bool {
 			at := bound(h)
 			if s[0] == 's' {
 				return !h.e.Time.Before(at)
@@ -55,7 +55,7 @@ func hasKey(s, key string) bool {
 }
 
 // splitOperator splits ">=warn" into its operator and value.
-func operator(s string) (op, value string) {
+func splitOperator(s string) (op, value string) {
 	n := 0
 	for n < len(s) && n < 2 && strings.IndexByte(":=<>!", s[n]) >= 0 {
 		n++
@@ -63,8 +63,8 @@ func operator(s string) (op, value string) {
 	return s[:n], s[n:]
 }
 
-func levelTerm(s string) (term, error) {
-	op, v := operator(s)
+func parseLevelTerm(s string) (term, error) {
+	op, v := splitOperator(s)
 	want := event.ParseLevel(v)
 	if want == event.LevelUnknown {
 		return term{}, fmt.Errorf("level: want trace, debug, info, warn, error, fatal or panic")
@@ -82,31 +82,31 @@ func levelTerm(s string) (term, error) {
 	if holds == nil {
 		return term{}, fmt.Errorf("level%s: want =, !=, <, <=, > or >=", op)
 	}
-	return term{says: "log level", head: func(h *heads) bool { return holds(h.e.Level) }}, nil
+	return term{description: "log level", matchMeta: func(h *recordMeta) bool { return holds(h.e.Level) }}, nil
 }
 
 // parseTimeBound parses a timestamp, a time of day, or a duration before the end of the log.
-func parseBound(s string) (func(h *heads) time.Time, error) {
+func parseTimeBound(s string) (func(h *recordMeta) time.Time, error) {
 	if d, err := time.ParseDuration(s); err == nil {
-		return func(h *heads) time.Time { return h.end.Add(-d) }, nil
+		return func(h *recordMeta) time.Time { return h.end.Add(-d) }, nil
 	}
-	if d, ok := dayTime(s); ok {
-		return func(h *heads) time.Time { return h.day.Add(d) }, nil
+	if d, ok := parseTimeOfDay(s); ok {
+		return func(h *recordMeta) time.Time { return h.day.Add(d) }, nil
 	}
 	for _, layout := range []string{time.RFC3339Nano, "2006-01-02T15:04:05.999", "2006-01-02T15:04", "2006-01-02"} {
 		if t, err := time.Parse(layout, s); err == nil {
-			return func(*heads) time.Time { return t }, nil
+			return func(*recordMeta) time.Time { return t }, nil
 		}
 	}
 	return nil, fmt.Errorf("%q: want a duration such as 10m, a time such as 19:36:20, or a date and time", s)
 }
 
-func anyWild(patterns []string, name string) bool {
-	return slices.ContainsFunc(patterns, func(p string) bool { return wild(p, name) })
+func matchAnyGlob(patterns []string, name string) bool {
+	return slices.ContainsFunc(patterns, func(p string) bool { return matchGlob(p, name) })
 }
 
 // matchGlob reports whether name equals pattern or matches it as a path.Match pattern.
-func wild(pattern, name string) bool {
+func matchGlob(pattern, name string) bool {
 	ok, err := path.Match(pattern, name)
 	return err == nil && ok || pattern == name
 }

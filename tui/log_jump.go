@@ -10,16 +10,16 @@ import (
 
 // jump moves the cursor to record id. If the filter hides that record, jump turns the filter off and says so.
 func (l *logPage) jump(m *Model, id uint32) {
-	l.leave(m)
+	l.stopFollowing(m)
 	if l.query != nil {
 		row := l.rowOf(m, id)
-		if row >= len(l.filter.ids) || l.filter.ids[row] != id {
-			l.off, l.query = l.query, nil
-			l.filter.stop()
-			m.say("turned off the filter, which hid this line; press x to restore it")
+		if row >= len(l.filterJob.ids) || l.filterJob.ids[row] != id {
+			l.disabledQuery, l.query = l.query, nil
+			l.filterJob.stop()
+			m.notify("turned off the filter, which hid this line; press x to restore it")
 		}
 	}
-	l.whole, l.n = false, l.count(m)
+	l.showDetails, l.n = false, l.rowCount(m)
 	if l.h < 2 { // the page has not been drawn yet
 		l.h = max(m.h/2, 8)
 	}
@@ -28,15 +28,15 @@ func (l *logPage) jump(m *Model, id uint32) {
 }
 
 // jumpToGap moves in direction step to the first line after the next gap in the log or the next node outage.
-func (l *logPage) silence(m *Model, step int) tea.Cmd {
-	if l.count(m) == 0 {
-		return m.refuse("no lines")
+func (l *logPage) jumpToGap(m *Model, step int) tea.Cmd {
+	if l.rowCount(m) == 0 {
+		return m.notifyError("no lines")
 	}
 	log := m.opt.Log
-	here := log.Row(l.under(m))
+	here := log.Row(l.currentID(m))
 	last := log.Moment(log.At(here))
 	best := log.Next(here, step, func(e *event.Event) bool {
-		quiet := !e.Time.IsZero() && !last.IsZero() && e.Time.Sub(last).Abs() >= leastSilence
+		quiet := !e.Time.IsZero() && !last.IsZero() && e.Time.Sub(last).Abs() >= minGap
 		if !e.Time.IsZero() {
 			last = e.Time
 		}
@@ -45,38 +45,38 @@ func (l *logPage) silence(m *Model, step int) tea.Cmd {
 	if best >= 0 && step < 0 { // searching backward finds the line before the gap
 		best++
 	}
-	for _, s := range m.silences() {
+	for _, s := range m.outages() {
 		if row := log.Near(s.from); (row-here)*step > 0 && (best < 0 || best == here || (best-row)*step > 0) {
 			best = row
 		}
 	}
 	if best < 0 || best == here {
-		return m.refuse("no gap " + map[int]string{1: "after", -1: "before"}[step] + " this line")
+		return m.notifyError("no gap " + map[int]string{1: "after", -1: "before"}[step] + " this line")
 	}
-	l.leave(m)
+	l.stopFollowing(m)
 	l.goTo(m, l.rowOf(m, log.At(best)), true)
 	return nil
 }
 
 // jumpToLevel moves in direction step to the next warning if minLevel is LevelWarning, and otherwise to the next record
 // at minLevel or above.
-func (l *logPage) level(m *Model, step int, least event.Level) tea.Cmd {
-	keep := func(e *event.Event) bool { return e.Level >= least }
+func (l *logPage) jumpToLevel(m *Model, step int, minLevel event.Level) tea.Cmd {
+	keep := func(e *event.Event) bool { return e.Level >= minLevel }
 	word := "error"
-	if least == event.LevelWarning {
+	if minLevel == event.LevelWarning {
 		keep, word = func(e *event.Event) bool { return e.Level == event.LevelWarning }, "warning"
 	}
-	return l.seek(m, step, keep, word)
+	return l.jumpToMatch(m, step, keep, word)
 }
 
-func (l *logPage) seek(m *Model, step int, keep func(*event.Event) bool, word string) tea.Cmd {
+func (l *logPage) jumpToMatch(m *Model, step int, keep func(*event.Event) bool, word string) tea.Cmd {
 	row := -1
-	if l.count(m) > 0 {
+	if l.rowCount(m) > 0 {
 		if l.query == nil {
 			row = m.opt.Log.Next(l.cur, step, keep)
 		} else {
-			for r := l.cur + step; r >= 0 && r < len(l.filter.ids); r += step {
-				if h := m.opt.Log.Head(l.filter.ids[r]); keep(&h) {
+			for r := l.cur + step; r >= 0 && r < len(l.filterJob.ids); r += step {
+				if h := m.opt.Log.Head(l.filterJob.ids[r]); keep(&h) {
 					row = r
 					break
 				}
@@ -84,44 +84,44 @@ func (l *logPage) seek(m *Model, step int, keep func(*event.Event) bool, word st
 		}
 	}
 	if row < 0 {
-		return m.refuse("no " + word + " " + map[int]string{1: "after", -1: "before"}[step] + " this line")
+		return m.notifyError("no " + word + " " + map[int]string{1: "after", -1: "before"}[step] + " this line")
 	}
-	l.leave(m)
+	l.stopFollowing(m)
 	l.goTo(m, row, true)
 	return nil
 }
 
 // evidenceIDs returns the records that are evidence for any finding, in log order.
-func (l *logPage) evidence(m *Model) []uint32 {
-	if l.places == nil && m.opt.Log.Len() > 0 {
-		l.places = []uint32{}
+func (l *logPage) evidenceIDs(m *Model) []uint32 {
+	if l.evidenceCache == nil && m.opt.Log.Len() > 0 {
+		l.evidenceCache = []uint32{}
 		for i := range m.result.Diagnoses {
 			for _, e := range m.result.Diagnoses[i].Evidence {
 				if id, ok := m.opt.Log.Find(e.Source, e.Line); ok {
-					l.places = append(l.places, id)
+					l.evidenceCache = append(l.evidenceCache, id)
 				}
 			}
 		}
-		l.places = m.opt.Log.Arrange(l.places)
+		l.evidenceCache = m.opt.Log.Arrange(l.evidenceCache)
 	}
-	return l.places
+	return l.evidenceCache
 }
 
 // jumpAmong moves to the next or previous of the records in ids. noun names them, in the plural, for messages.
-func (l *logPage) among(m *Model, ids []uint32, step int, word string) tea.Cmd {
+func (l *logPage) jumpAmong(m *Model, ids []uint32, step int, noun string) tea.Cmd {
 	if len(ids) == 0 {
-		return m.refuse("no " + word)
+		return m.notifyError("no " + noun)
 	}
 	here := m.opt.Log.Row(l.id)
 	i := sort.Search(len(ids), func(i int) bool { return m.opt.Log.Row(ids[i]) >= here })
 	switch {
 	case step < 0:
 		i--
-	case i < len(ids) && ids[i] == l.id && l.has:
+	case i < len(ids) && ids[i] == l.id && l.hasID:
 		i++
 	}
 	if i < 0 || i >= len(ids) {
-		m.say("no more " + word + "; wrapped around")
+		m.notify("no more " + noun + "; wrapped around")
 		i = (i + len(ids)) % len(ids)
 	}
 	l.jump(m, ids[i])
@@ -129,22 +129,22 @@ func (l *logPage) among(m *Model, ids []uint32, step int, word string) tea.Cmd {
 }
 
 // toggleMark sets or removes the mark on the current record.
-func (l *logPage) mark(m *Model) tea.Cmd {
-	if l.count(m) == 0 {
-		return m.refuse("no line to mark")
+func (l *logPage) toggleMark(m *Model) tea.Cmd {
+	if l.rowCount(m) == 0 {
+		return m.notifyError("no line to mark")
 	}
-	id := l.under(m)
+	id := l.currentID(m)
 	if l.marks[id] {
 		delete(l.marks, id)
-		m.say("mark removed")
+		m.notify("mark removed")
 		return nil
 	}
 	l.marks[id] = true
-	m.say(plural(len(l.marks), "mark") + "; press ' for the next one")
+	m.notify(plural(len(l.marks), "mark") + "; press ' for the next one")
 	return nil
 }
 
-func (l *logPage) marked(m *Model) []uint32 {
+func (l *logPage) markedIDs(m *Model) []uint32 {
 	var ids []uint32
 	for id := range l.marks {
 		ids = append(ids, id)

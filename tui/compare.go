@@ -1,0 +1,340 @@
+package tui
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"zlog/internal/diagnosis"
+)
+
+// compareView is an overlay that aligns the events of two incidents side by side. One side may be a healthy run.
+type compareView struct {
+	listPage
+	a, b      compareSide
+	pairs     []eventPair
+	firstDiff int // index of the first differing row, or -1
+}
+
+// compareSide holds the events in one column of a compareView.
+type compareSide struct {
+	name   string
+	events []diagnosis.Moment
+	origin time.Time
+	local  bool // the events come from the logs that are open in the TUI
+}
+
+// eventPair is one row of a comparison. Either event is nil if it occurred on the other side only.
+type eventPair struct{ a, b *diagnosis.Moment }
+
+func (p *eventPair) sign() string {
+	switch {
+	case p.b == nil:
+		return "<"
+	case p.a == nil:
+		return ">"
+	}
+	return "="
+}
+
+// compareMsg delivers the logs that were loaded for comparison.
+type compareMsg struct {
+	path   string
+	update *Update
+	err    error
+}
+
+// compareChoices returns a prompt item for each incident other than the chosen one.
+func (m *Model) compareChoices() []promptItem {
+	found, others := m.incidents()
+	var out []promptItem
+	for _, o := range slices.Concat(found, others) {
+		if o.key == m.answer.chosen {
+			continue
+		}
+		out = append(out, promptItem{name: strings.TrimSpace(o.row.When + "  " + o.row.Says), enabled: true, run: func(m *Model) tea.Cmd {
+			if m.answer.finding == nil {
+				return m.notifyError("no incident to compare")
+			}
+			return m.openCompareView(m.incidentEvents(m.answer.finding), m.incidentEvents(o.finding))
+		}})
+	}
+	return out
+}
+
+// incidentEvents returns the events during the incident d, with a margin before and after it.
+func (m *Model) incidentEvents(d *diagnosis.Diagnosis) compareSide {
+	t := compareSide{name: d.Title, local: true}
+	from, to := incidentRange(d)
+	if len(d.Occurrences) == 0 && len(m.result.Diagnoses) == 1 {
+		t.events = m.latest.Story
+		return t
+	}
+	around := max(to.Sub(from)/2, time.Minute)
+	for _, o := range m.latest.Story {
+		if !o.Time.Before(from.Add(-around)) && !o.Time.After(to.Add(around)) {
+			t.events = append(t.events, o)
+		}
+	}
+	return t
+}
+
+// compareWith returns a command that loads the logs at path for comparison.
+func (m *Model) compareWith(path string) tea.Cmd {
+	if path == "" {
+		return nil
+	}
+	m.notify("reading " + path + m.symbols.ellipsis)
+	load := m.opt.Load
+	return func() tea.Msg {
+		u, err := load(path)
+		return compareMsg{path, u, err}
+	}
+}
+
+func (m *Model) handleCompareMsg(msg compareMsg) tea.Cmd {
+	if msg.err != nil {
+		return m.notifyError(msg.err.Error())
+	}
+	m.note = ""
+	a := compareSide{name: "these logs", events: m.latest.Story, local: true}
+	if m.answer.finding != nil {
+		a.name = m.answer.finding.Title
+	}
+	return m.openCompareView(a, compareSide{name: msg.path, events: msg.update.Story})
+}
+
+// openCompareView aligns a and b and shows them side by side.
+func (m *Model) openCompareView(a, b compareSide) tea.Cmd {
+	p := &compareView{a: a, b: b, firstDiff: -1}
+	p.a.events, p.b.events = splitByNode(a.events), splitByNode(b.events)
+	p.align()
+	if len(p.pairs) == 0 {
+		return m.notifyError("no events to compare")
+	}
+	p.cur = max(p.firstDiff, 0)
+	m.compare = p
+	return nil
+}
+
+// splitByNode replaces each event that names several nodes with one event per node.
+func splitByNode(all []diagnosis.Moment) []diagnosis.Moment {
+	var out []diagnosis.Moment
+	for _, o := range all {
+		names := strings.Split(o.Node, ", ")
+		slices.Sort(names)
+		for _, n := range names {
+			o := o
+			o.Node = n
+			out = append(out, o)
+		}
+	}
+	return out
+}
+
+var variableTextPattern = regexp.MustCompile(`[0-9]+(\.[0-9]+)?(ms|s|m|h)?|tls:\S+|[0-9a-f]{8}-[0-9a-f-]{20,}`)
+
+// comparisonKeys returns a key for each event such that equivalent events have equal keys. Numbers and addresses are
+// ignored. Nodes are identified by name if the two sides share any, otherwise by order of appearance.
+func comparisonKeys(all []diagnosis.Moment, shared map[string]bool) []string {
+	names, order := map[string]string{}, []string{}
+	for i := range all {
+		if n := all[i].Node; names[n] == "" && n != "" {
+			if names[n] = fmt.Sprintf("<%c>", 'a'+len(names)%26); len(shared) > 0 {
+				names[n] = "<" + n + ">"
+			}
+			order = append(order, n)
+		}
+	}
+	slices.SortFunc(order, func(a, b string) int { return len(b) - len(a) })
+	var out []string
+	for i := range all {
+		what := all[i].What
+		for _, n := range order {
+			what = strings.ReplaceAll(what, n, "<node>")
+		}
+		out = append(out, names[all[i].Node]+" "+variableTextPattern.ReplaceAllString(what, "0"))
+	}
+	return out
+}
+
+// sharedNodes returns the set of nodes that have events in both a and b.
+func sharedNodes(a, b []diagnosis.Moment) map[string]bool {
+	in, out := map[string]bool{}, map[string]bool{}
+	for i := range a {
+		in[a[i].Node] = true
+	}
+	for i := range b {
+		if in[b[i].Node] {
+			out[b[i].Node] = true
+		}
+	}
+	return out
+}
+
+// maxComparedEvents limits the events on each side, because alignment takes quadratic time.
+const maxComparedEvents = 1500
+
+// align pairs the events of both sides by their longest common subsequence.
+func (p *compareView) align() {
+	p.a.events, p.b.events = p.a.events[:min(len(p.a.events), maxComparedEvents)], p.b.events[:min(len(p.b.events), maxComparedEvents)]
+	both := sharedNodes(p.a.events, p.b.events)
+	a, b := comparisonKeys(p.a.events, both), comparisonKeys(p.b.events, both)
+	lcs := make([][]int, len(a)+1)
+	for i := range lcs {
+		lcs[i] = make([]int, len(b)+1)
+	}
+	for i := len(a) - 1; i >= 0; i-- {
+		for j := len(b) - 1; j >= 0; j-- {
+			if lcs[i][j] = max(lcs[i+1][j], lcs[i][j+1]); a[i] == b[j] {
+				lcs[i][j] = lcs[i+1][j+1] + 1
+			}
+		}
+	}
+	for i, j := 0, 0; i < len(a) || j < len(b); {
+		switch {
+		case i < len(a) && j < len(b) && a[i] == b[j]:
+			p.pairs = append(p.pairs, eventPair{&p.a.events[i], &p.b.events[j]})
+			i, j = i+1, j+1
+		case j == len(b) || i < len(a) && lcs[i+1][j] >= lcs[i][j+1]:
+			p.pairs = append(p.pairs, eventPair{&p.a.events[i], nil})
+			i++
+		default:
+			p.pairs = append(p.pairs, eventPair{nil, &p.b.events[j]})
+			j++
+		}
+	}
+	p.n = len(p.pairs)
+	// prefer an event on the left side only
+	p.firstDiff = slices.IndexFunc(p.pairs, func(q eventPair) bool { return q.b == nil })
+	if p.firstDiff < 0 {
+		p.firstDiff = slices.IndexFunc(p.pairs, func(q eventPair) bool { return q.a == nil })
+	}
+	for i := range p.pairs { // offsets count from the last shared event before the first difference
+		if q := p.pairs[i]; q.a != nil && q.b != nil && (p.a.origin.IsZero() || i < p.firstDiff) {
+			p.a.origin, p.b.origin = q.a.Time.Time, q.b.Time.Time
+		}
+	}
+	if p.a.origin.IsZero() && len(a) > 0 {
+		p.a.origin = p.a.events[0].Time.Time
+	}
+	if p.b.origin.IsZero() && len(b) > 0 {
+		p.b.origin = p.b.events[0].Time.Time
+	}
+}
+
+func (p *compareView) rowTexts(*Model) []string {
+	var out []string
+	for i := range p.pairs {
+		out = append(out, p.formatRow(i, 60))
+	}
+	return out
+}
+
+func (p *compareView) status(*Model) string {
+	same := 0
+	for i := range p.pairs {
+		if p.pairs[i].sign() == "=" {
+			same++
+		}
+	}
+	return count(same) + " shared, " + count(len(p.pairs)-same) + " different"
+}
+
+func (p *compareView) draw(m *Model, w, h int) []string {
+	half := (w - 5) / 2
+	other := p.b.name
+	if !p.b.local {
+		other = truncateLeft(other, half-6)
+	}
+	out := []string{m.heading(p.a.name, "", half+1) + "   " + m.heading(other, "", half)}
+	low := 4
+	if h < 12 {
+		low = 0
+	}
+	p.resize(len(p.pairs), h-1-low)
+	for i := p.top; i < min(p.top+p.h, len(p.pairs)); i++ {
+		text := p.formatRow(i, half)
+		if p.pairs[i].sign() == "=" {
+			text = m.styles.dim.Render(text)
+		}
+		m.addRowClickTarget(i, m.bodyTop+len(out), w)
+		out = append(out, m.renderRow(text, i == p.cur, w))
+	}
+	for len(out) < h-low {
+		out = append(out, "")
+	}
+	if low > 0 {
+		out = append(out, p.drawSelected(m, w)...)
+	}
+	return out[:min(len(out), h)]
+}
+
+// drawSelected renders the selected row in full, because the two columns truncate it.
+func (p *compareView) drawSelected(m *Model, w int) []string {
+	q := &p.pairs[p.cur]
+	title, who, o := "Selected event", "In both", q.a
+	if p.cur == p.firstDiff {
+		title = "First difference"
+	}
+	switch {
+	case q.b == nil:
+		who = "Only in “" + sanitize(p.a.name) + "”"
+	case q.a == nil:
+		who, o = "Only in “"+sanitize(p.b.name)+"”", q.b
+	}
+	out := []string{m.heading(title, "d: next difference", w)}
+	for _, l := range wrap(who+": "+sanitize(o.Node)+" "+sanitize(o.What)+".", w-2) {
+		out = append(out, " "+m.styles.bold.Render(l))
+	}
+	return out
+}
+
+// formatRow formats row i as two columns that are each half cells wide.
+func (p *compareView) formatRow(i, half int) string {
+	side := func(t *compareSide, o *diagnosis.Moment) string {
+		if o == nil {
+			return fitWidth("", half)
+		}
+		return fitWidth(fmt.Sprintf("%9s  %s %s", formatOffset(o.Time.Sub(t.origin)), sanitize(o.Node), sanitize(o.What)), half)
+	}
+	q := &p.pairs[i]
+	return side(&p.a, q.a) + " " + q.sign() + " " + side(&p.b, q.b)
+}
+
+// formatOffset formats a signed duration.
+func formatOffset(d time.Duration) string {
+	sign := ""
+	if d < 0 {
+		sign = "-"
+	}
+	if d == 0 {
+		return "0"
+	}
+	return sign + formatDuration(d)
+}
+
+// nextDifference moves the cursor to the next differing row in direction d.
+func (p *compareView) nextDifference(m *Model, d int) tea.Cmd {
+	for i := p.cur + d; i >= 0 && i < len(p.pairs); i += d {
+		if p.pairs[i].sign() != "=" {
+			p.moveTo(i)
+			return nil
+		}
+	}
+	return m.notifyError("no more differences")
+}
+
+func (p *compareView) openSelected(m *Model) tea.Cmd {
+	if o := p.pairs[p.cur].a; o != nil && o.Source != "" && p.a.local {
+		return m.openLine(o.Source, o.Line)
+	}
+	if o := p.pairs[p.cur].b; o != nil && o.Source != "" && p.b.local {
+		return m.openLine(o.Source, o.Line)
+	}
+	return m.notifyError("that line is in the other logs; open them with: zlog tui " + p.b.name)
+}

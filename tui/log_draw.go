@@ -1,0 +1,302 @@
+package tui
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"zlog/internal/diagnosis"
+	"zlog/internal/event"
+)
+
+// status returns the cursor position and the number of rows.
+func (l *logPage) status(m *Model) string {
+	n := l.rowCount(m)
+	if n == 0 {
+		return ""
+	}
+	return "line " + count(l.cur+1) + " of " + count(n)
+}
+
+// filterStatus describes the filter's result, as in "12 of 4,813 lines, 2 terms".
+func (l *logPage) filterStatus(m *Model) string {
+	t := count(len(l.filterJob.ids)) + " of " + plural(m.opt.Log.Len(), "line") + ", " + plural(len(l.query.terms), "term")
+	if l.filterJob.running && !l.filterJob.isRerun {
+		t += " (" + itoa(l.filterJob.percent()) + "%)"
+	}
+	return t
+}
+
+// draw renders the log rows, with an explanation of the current record below or beside them.
+func (l *logPage) draw(m *Model, w, h int) []string {
+	var out []string
+	if head := l.queryHeader(m); head != "" {
+		out = append(out, truncate(head, w))
+	}
+	if l.rowCount(m) == 0 {
+		return append(out, l.emptyMessage(m, w)...)
+	}
+	h -= len(out)
+	y := m.bodyTop + len(out)
+	if l.showDetails {
+		return append(out, l.drawDetails(m, w, h)...)
+	}
+	switch {
+	case m.hideExplanation || h < 13:
+		return append(out, l.drawRows(m, w, h, y)...)
+	case w >= 140:
+		side := min(w/3, 80)
+		left := l.drawRows(m, w-side-3, h, y)
+		return append(out, m.joinColumns(left, w-side-3, m.explanation(l.currentID(m), side, h), side, h)...)
+	}
+	low := max(5, h/4)
+	if l.rowCount(m)+3 <= h-9 {
+		low = max(low, 9)
+	}
+	top := l.drawRows(m, w, h-low, y)
+	for len(top) < h-low {
+		top = append(top, "")
+	}
+	return append(append(out, top...), m.explanation(l.currentID(m), w, low)...)
+}
+
+// queryHeader returns the line that shows the current filter and search, or "" if there are none.
+func (l *logPage) queryHeader(m *Model) string {
+	var parts []string
+	if l.query != nil {
+		parts = append(parts, m.styles.accent.Render("filter ")+truncate(sanitize(l.query.text), m.w/2)+m.styles.dim.Render("  "+l.filterStatus(m)))
+	} else if l.disabledQuery != nil {
+		parts = append(parts, m.styles.dim.Render("filter off (x): "+sanitize(l.disabledQuery.text)))
+	}
+	if l.activeSearch != nil {
+		parts = append(parts, m.styles.accent.Render("search ")+truncate(sanitize(l.activeSearch.text), m.w/2)+m.styles.dim.Render("  "+l.searchStatus(m)))
+	}
+	return strings.Join(parts, "  ")
+}
+
+// drawRows renders the visible records, with separator rows for gaps, outages and date changes.
+func (l *logPage) drawRows(m *Model, w, h, y int) []string {
+	n := l.rowCount(m)
+	l.resize(n, h)
+	if !l.hasID {
+		l.id, l.hasID = l.idAt(m, l.cur), true
+		l.cursorTime = m.opt.Log.Moment(l.id)
+	}
+	ids := make([]uint32, 0, h)
+	for r := l.top; r < min(l.top+h, n); r++ {
+		ids = append(ids, l.idAt(m, r))
+	}
+	nw := m.nodeWidth()
+	var out []string
+	var rowAt []int // log row of each output line; -1 for a separator
+	cursor := 0
+	before := time.Time{}
+	if l.top > 0 {
+		before = m.opt.Log.Moment(l.idAt(m, l.top-1))
+	}
+	addSeparators := func(a, b time.Time) {
+		for _, s := range l.separators(m, a, b) {
+			out, rowAt = append(out, m.styles.dim.Render(truncate(strings.Repeat(" ", 13)+s, w))), append(rowAt, -1)
+		}
+	}
+	for i, e := range m.opt.Log.Events(ids) {
+		t := l.cachedTime(m, ids[i])
+		addSeparators(before, t)
+		if !t.IsZero() {
+			before = t
+		}
+		row := l.top + i
+		if row == l.cur {
+			cursor = len(out)
+		}
+		out, rowAt = append(out, l.drawRecord(m, &e, ids[i], row == l.cur, w, nw)), append(rowAt, row)
+	}
+	if l.top+len(ids) == n {
+		addSeparators(before, time.Time{})
+	}
+	return m.clipToViewport(out, rowAt, cursor, y, w, h)
+}
+
+// cachedTime returns the time of record id. The last lookup is cached because the log may block while it is written.
+func (l *logPage) cachedTime(m *Model, id uint32) time.Time {
+	if l.timeCacheID != id || l.timeCache.IsZero() {
+		l.timeCacheID, l.timeCache = id, m.opt.Log.Moment(id)
+	}
+	return l.timeCache
+}
+
+// outage is a period during which a node was down.
+type outage struct {
+	from, to time.Time
+	text     string
+}
+
+// minGap is the shortest time without log lines that is shown as a gap.
+const minGap = time.Minute
+
+// outages returns the periods during which a node was down, sorted by start time. They are cached per result.
+func (m *Model) outages() []outage {
+	if m.outagesVersion == m.resultVersion && m.cachedOutages != nil {
+		return m.cachedOutages
+	}
+	m.cachedOutages, m.outagesVersion = []outage{}, m.resultVersion
+	end := m.result.Timeline.To
+	for i := range m.result.Timeline.Lanes {
+		l := &m.result.Timeline.Lanes[i]
+		for _, s := range l.Spans {
+			if s.State != "down" || !s.From.After(m.result.Timeline.From.Time) {
+				continue
+			}
+			text := sanitize(l.Node) + " was down for " + formatDuration(s.To.Sub(s.From.Time))
+			if !s.To.Before(end.Time) {
+				text = sanitize(l.Node) + " is down from here on"
+			}
+			m.cachedOutages = append(m.cachedOutages, outage{s.From.Time, s.To.Time, text})
+		}
+	}
+	slices.SortStableFunc(m.cachedOutages, func(a, b outage) int { return a.from.Compare(b.from) })
+	return m.cachedOutages
+}
+
+// separators returns the rows to insert between records at times a and b: node outages, a gap or a date change.
+func (l *logPage) separators(m *Model, a, b time.Time) []string {
+	var out []string
+	wrapped := func(s string) string { return m.symbols.gap + " " + s + " " + m.symbols.gap }
+	if a.IsZero() {
+		return nil
+	}
+	for _, s := range m.outages() {
+		if !s.from.Before(a) && (b.IsZero() || s.from.Before(b)) {
+			out = append(out, wrapped(s.text))
+		}
+	}
+	if b.IsZero() {
+		return out
+	}
+	if d := b.Sub(a); d >= minGap && l.query == nil && len(out) == 0 && (formatDay(a) == "") == (formatDay(b) == "") {
+		out = append(out, wrapped("no log lines for "+formatDuration(d)))
+	}
+	if formatDay(a) != formatDay(b) && m.spansDays() {
+		out = append(out, m.symbols.rule+m.symbols.rule+" "+formatDay(b)+" "+m.symbols.rule+m.symbols.rule)
+	}
+	return out
+}
+
+// drawRecord renders one log row, including cursor and selection highlighting.
+func (l *logPage) drawRecord(m *Model, e *event.Event, id uint32, selected bool, w, nw int) string {
+	text := l.formatRecord(m, e, id, w, nw)
+	if selected && l.activeSearch != nil {
+		plain := fitWidth(m.symbols.cursor+stripANSI(text), w)
+		return l.activeSearch.highlightCursorRow(m, plain)
+	}
+	if l.selecting && !selected && l.isSelected(m, id) {
+		return m.styles.accent.Render(m.symbols.verticalBar) + truncate(text, w-1)
+	}
+	return m.renderRow(text, selected, w)
+}
+
+func (l *logPage) formatRecord(m *Model, e *event.Event, id uint32, w, nw int) string {
+	sign := " "
+	switch {
+	case l.marks[id]:
+		sign = m.styles.accent.Render(m.symbols.mark)
+	case slices.Contains(l.evidenceIDs(m), id):
+		sign = m.styles.critical.Render(m.symbols.evidence)
+	}
+	node := m.node(e.Source, e.Stream)
+	when := formatClock(e.Time)
+	if w < 100 { // the message matters more than the milliseconds
+		when = fitWidth(formatSeconds(e.Time), len("15:04:05"))
+	}
+	left := when + sign
+	level, style := m.levelSymbol(e.Level.String())
+	if lanes := m.clusterLanes(); len(lanes) > 1 && len(lanes) <= 5 && (w >= 100 || w >= 72 && len(lanes) <= 3) {
+		left += m.laneGutter(lanes, node, l.cachedTime(m, id), level, style)
+	} else {
+		left += style(level) + " "
+	}
+	if len(m.result.Nodes) != 1 {
+		left += m.nodeStyle(node, fitWidth(sanitize(node), nw)) + " "
+	}
+	room := w - 1 - width(left)
+	text := m.fitMessage(e, room)
+	if l.scrollX > 0 {
+		text = truncate(skipCells(m.message(e), l.scrollX), room)
+	}
+	if l.activeSearch != nil {
+		text = l.activeSearch.highlightRow(m, text, e.Text, room)
+	}
+	if e.Level >= event.LevelWarning && l.activeSearch == nil {
+		text = m.styles.level(e.Level).Render(text)
+	}
+	return left + text
+}
+
+// laneGutter renders one symbol per node for its state at the given time, so that two leaders appear side by side. The
+// column of the node that logged the record shows the level symbol instead.
+func (m *Model) laneGutter(lanes []diagnosis.Lane, node string, at time.Time, level string, style func(...string) string) string {
+	if end := m.result.Timeline.To.Time; at.After(end) { // the record is newer than the result
+		at = end
+	}
+	found := false
+	p := stateWriter{m: m}
+	for i := range lanes {
+		if lanes[i].Node == node {
+			p.writeStyled(style(level) + " ")
+			found = true
+			continue
+		}
+		state := laneStateBetween(&lanes[i], at, at)
+		p.writeState(state, m.symbols.verticalState(state)+" ")
+	}
+	if !found { // the node has no lane or is in another cluster
+		p.writeStyled(style(level) + " ")
+	} else if len(lanes) < len(m.result.Timeline.Lanes) {
+		p.writeStyled("  ")
+	}
+	return p.String()
+}
+
+// drawDetails renders the detail view of the current record.
+func (l *logPage) drawDetails(m *Model, w, h int) []string {
+	if !l.hasID || h < 2 {
+		return nil
+	}
+	e := m.opt.Log.Events([]uint32{l.currentID(m)})[0]
+	lines := m.recordLines(&e, w)
+	l.detailScroll.resize(len(lines), h-1)
+	title, right := "Line details", "Enter or Esc: back"
+	if len(lines) > h-1 {
+		right = "Ctrl-D: more, " + right
+	}
+	return append([]string{m.heading(title, right, w)}, lines[l.detailScroll.top:min(l.detailScroll.top+h-1, len(lines))]...)
+}
+
+// emptyMessage explains why the page has no rows.
+func (l *logPage) emptyMessage(m *Model, w int) []string {
+	text := "No lines could be parsed." + m.describeUnreadSources()
+	switch {
+	case m.latest.Live && m.opt.Log.Len() == 0:
+		text = "Waiting for input."
+	case l.query != nil && l.filterJob.running:
+		text = "No matches yet; still searching."
+	case l.query != nil:
+		text = "No lines match the filter. "
+		if l.emptyingTerm != "" {
+			text += "“" + l.emptyingTerm + "” excludes all remaining lines. "
+		}
+		text += "Press f to edit the filter or x to turn it off."
+		if doubt := l.query.warningText(m); doubt != "" {
+			text += "\n" + m.symbols.danger + " " + doubt
+		}
+	case len(m.latest.Loading) > 0 || m.resultVersion == 0:
+		text = "Reading logs. Lines appear here once they are sorted."
+	}
+	var out []string
+	for _, part := range sanitizeLines(text) {
+		for _, t := range wrap(part, w-1) {
+			out = append(out, " "+t)
+		}
+	}
+	return out
+}
