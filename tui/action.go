@@ -53,11 +53,8 @@ func both(a, b func(*Model) bool) func(*Model) bool {
 
 // actions returns all key bindings, in order of precedence.
 func actions() []action {
-	var out []action
-	for _, part := range [][]action{openActions(), compareActions(), logActions(), exportActions(), timeActions(), pageActions(), moveActions(), programActions()} {
-		out = append(out, part...)
-	}
-	return out
+	return slices.Concat(openActions(), compareActions(), logActions(), exportActions(), timeActions(), pageActions(),
+		moveActions(), programActions())
 }
 
 // openActions returns the actions that open the selected row or go back.
@@ -81,27 +78,53 @@ func openActions() []action {
 				return u.source != "" || u.finding == nil && u.commandNumber == 0 && !u.time.IsZero()
 			}),
 			disabledHint: hintNeedsRow, run: into},
-		{name: "copy-step", key: newBinding("Enter", "copy command", "enter"), footerRank: 1,
-			enabled: onKind(func(u *answerItem) bool { return u.commandNumber > 0 }), disabledHint: hintNeedsRow, run: into},
+		{
+			name:         "copy-step",
+			key:          newBinding("Enter", "copy command", "enter"),
+			footerRank:   1,
+			enabled:      onKind(func(u *answerItem) bool { return u.commandNumber > 0 }),
+			disabledHint: hintNeedsRow,
+			run:          into,
+		},
 		{name: "copy-text", key: newBinding("Enter", "copy text", "enter"), footerRank: 1,
 			enabled: onKind(func(u *answerItem) bool {
 				return u.source == "" && u.finding == nil && u.commandNumber == 0 && u.time.IsZero()
 			}),
 			disabledHint: hintNeedsRow, run: into},
-		{name: "open-incident", key: newBinding("Enter", "go to evidence", "enter"), footerRank: 1,
-			enabled: onKind(func(u *answerItem) bool { return u.finding != nil }), disabledHint: hintNeedsRow, run: into},
+		{
+			name:         "open-incident",
+			key:          newBinding("Enter", "go to evidence", "enter"),
+			footerRank:   1,
+			enabled:      onKind(func(u *answerItem) bool { return u.finding != nil }),
+			disabledHint: hintNeedsRow,
+			run:          into,
+		},
 		{name: "details", key: newBinding("Enter", "show details", "enter"), footerRank: 1,
 			enabled: both(onPage(viewLog), (*Model).hasSelection), disabledHint: hintLogOnly, run: into},
-		{name: "open", key: newBinding("Enter", "open in log", "enter"), footerRank: 1,
-			enabled:      func(m *Model) bool { return m.compare != nil || onPage(viewTime, viewFiles)(m) && m.hasSelection() },
-			disabledHint: hintNeedsRow, run: into},
+		{
+			name:       "open",
+			key:        newBinding("Enter", "open in log", "enter"),
+			footerRank: 1,
+			enabled: func(m *Model) bool {
+				return m.compare != nil ||
+					onPage(viewTime, viewFiles)(m) && m.hasSelection()
+			},
+			disabledHint: hintNeedsRow,
+			run:          into,
+		},
 		{name: "next-incident", key: newBinding("J", "next incident", "J"), footerRank: 2,
 			enabled: several, disabledHint: "needs several incidents, on the Answer page", run: another(1)},
 		{name: "previous-incident", key: newBinding("K", "previous incident", "K"),
 			enabled: several, disabledHint: "needs several incidents, on the Answer page", run: another(-1)},
-		{name: "all-evidence", key: newBinding("Space", "all evidence", " "), footerRank: 3,
-			enabled:      both(onPage(viewAnswer), func(m *Model) bool { return m.answer.finding != nil && len(m.answer.finding.Evidence) > 2 }),
-			disabledHint: "needs a finding, on the Answer page", run: unfold},
+		{
+			name:       "all-evidence",
+			key:        newBinding("Space", "all evidence", " "),
+			footerRank: 3,
+			enabled: both(onPage(viewAnswer),
+				func(m *Model) bool { return m.answer.finding != nil && len(m.answer.finding.Evidence) > 2 }),
+			disabledHint: "needs a finding, on the Answer page",
+			run:          unfold,
+		},
 		{name: "back", key: newBinding("Esc", "back/undo", "esc"), footerRank: 9,
 			enabled: func(m *Model) bool {
 				return len(m.history) > 0 || m.compare != nil || m.log.showDetails || m.log.selecting
@@ -126,8 +149,14 @@ func compareActions() []action {
 			enabled: open, disabledHint: "only while comparing; press c", run: differ(-1)},
 		{name: "compare", key: newBinding("c", "compare with another incident", "c"),
 			enabled: compares, disabledHint: "not until the analysis finishes", run: ask},
-		{name: "compare-here", key: newBinding("W", "compare with another incident", "W"),
-			enabled: both(onPage(viewAnswer), compares), disabledHint: "only on the Answer page", run: ask, hidden: true},
+		{
+			name:         "compare-here",
+			key:          newBinding("W", "compare with another incident", "W"),
+			enabled:      both(onPage(viewAnswer), compares),
+			disabledHint: "only on the Answer page",
+			run:          ask,
+			hidden:       true,
+		},
 	}
 }
 
@@ -158,8 +187,13 @@ func logActions() []action {
 			enabled: searched, disabledHint: "needs a search; press /", run: hit(1)},
 		{name: "previous-match", key: newBinding("N", "previous match", "N"),
 			enabled: searched, disabledHint: "needs a search; press /", run: hit(-1)},
-		{name: "same-message", key: newBinding("*", "next line with this message", "*"),
-			enabled: both(onPage(viewLog), (*Model).hasSelection), disabledHint: hintLogOnly, run: (*Model).searchSameMessage},
+		{
+			name:         "same-message",
+			key:          newBinding("*", "next line with this message", "*"),
+			enabled:      both(onPage(viewLog), (*Model).hasSelection),
+			disabledHint: hintLogOnly,
+			run:          (*Model).searchSameMessage,
+		},
 		{name: "filter", key: newBinding("f", "filter", "f"), footerRank: 4,
 			run: func(m *Model) tea.Cmd { return m.openPrompt(promptFilter) }},
 		{name: "filter-off", key: newBinding("x", "toggle filter", "x"), footerRank: 3,
@@ -177,8 +211,21 @@ func logActions() []action {
 			enabled: jumps, disabledHint: hintLogOrTime, run: evidence(1)},
 		{name: "previous-evidence", key: newBinding("D", "previous evidence", "D"),
 			enabled: jumps, disabledHint: hintLogOrTime, run: evidence(-1)},
-		{name: "next-gap", key: newBinding("s", "gap", "s"), footerRank: 5, enabled: jumps, disabledHint: hintLogOrTime, run: silence(1)},
-		{name: "previous-gap", key: newBinding("S", "previous gap", "S"), enabled: jumps, disabledHint: hintLogOrTime, run: silence(-1)},
+		{
+			name:         "next-gap",
+			key:          newBinding("s", "gap", "s"),
+			footerRank:   5,
+			enabled:      jumps,
+			disabledHint: hintLogOrTime,
+			run:          silence(1),
+		},
+		{
+			name:         "previous-gap",
+			key:          newBinding("S", "previous gap", "S"),
+			enabled:      jumps,
+			disabledHint: hintLogOrTime,
+			run:          silence(-1),
+		},
 		{name: "mark", key: newBinding("m", "toggle mark", "m"),
 			enabled:      both(onPage(viewLog), (*Model).hasSelection),
 			disabledHint: hintLogOnly, run: func(m *Model) tea.Cmd { return m.log.toggleMark(m) }},
@@ -188,12 +235,21 @@ func logActions() []action {
 				_ = m.showPage(viewLog)
 				return m.log.jumpAmong(m, m.log.markedIDs(m), 1, "marks")
 			}},
-		{name: "explain", key: newBinding("p", "toggle explanation", "p"),
+		{
+			name:         "explain",
+			key:          newBinding("p", "toggle explanation", "p"),
 			enabled:      onPage(viewLog),
-			disabledHint: hintLogOnly, run: func(m *Model) tea.Cmd { m.hideExplanation = !m.hideExplanation; return nil }},
-		{name: "log-alone", key: newBinding("+", "toggle explanation", "+"),
+			disabledHint: hintLogOnly,
+			run:          func(m *Model) tea.Cmd { m.hideExplanation = !m.hideExplanation; return nil },
+		},
+		{
+			name:         "log-alone",
+			key:          newBinding("+", "toggle explanation", "+"),
 			enabled:      onPage(viewLog),
-			disabledHint: hintLogOnly, run: func(m *Model) tea.Cmd { m.hideExplanation = !m.hideExplanation; return nil }, hidden: true},
+			disabledHint: hintLogOnly,
+			run:          func(m *Model) tea.Cmd { m.hideExplanation = !m.hideExplanation; return nil },
+			hidden:       true,
+		},
 		{name: "select", key: newBinding("v", "select", "v"), footerRank: 6,
 			enabled:      both(onPage(viewLog), (*Model).hasSelection),
 			disabledHint: hintLogOnly, run: func(m *Model) tea.Cmd { return m.log.toggleSelection(m) }},
@@ -223,9 +279,14 @@ func exportActions() []action {
 				return cmd
 			}},
 		{name: "save", key: newBinding("^s", "save this view (unredacted)", "ctrl+s"), run: (*Model).save},
-		{name: "report", key: newBinding("r", "save report", "r"), footerRank: 7,
-			enabled: answered,
-			run:     func(m *Model) tea.Cmd { return m.writeReport("") }, disabledHint: "not until the analysis finishes"},
+		{
+			name:         "report",
+			key:          newBinding("r", "save report", "r"),
+			footerRank:   7,
+			enabled:      answered,
+			run:          func(m *Model) tea.Cmd { return m.writeReport("") },
+			disabledHint: "not until the analysis finishes",
+		},
 		{name: "open-more", key: newBinding("o", "open more logs", "o"),
 			enabled:      func(m *Model) bool { return m.opt.Open != nil },
 			disabledHint: "not with piped input", run: func(m *Model) tea.Cmd { return m.openPrompt(promptOpen) }},
@@ -243,17 +304,49 @@ func timeActions() []action {
 	half := func(m *Model) tea.Cmd { return columns(max(8, m.w/2))(m) }
 	scale := func(d int) func(*Model) tea.Cmd { return func(m *Model) tea.Cmd { return m.zoom(d) } }
 	return []action{
-		{name: "earlier", key: newBinding("h/←", "earlier", "h", "left"), footerRank: 3, enabled: timed, disabledHint: hintTimeOnly, run: step(-1)},
-		{name: "later", key: newBinding("l/→", "later", "l", "right"), footerRank: 3, enabled: timed, disabledHint: hintTimeOnly, run: step(1)},
-		{name: "left", key: newBinding("h/←", "scroll left", "h", "left"), enabled: onPage(viewLog), disabledHint: hintLogOnly, run: columns(-8)},
+		{
+			name:         "earlier",
+			key:          newBinding("h/←", "earlier", "h", "left"),
+			footerRank:   3,
+			enabled:      timed,
+			disabledHint: hintTimeOnly,
+			run:          step(-1),
+		},
+		{
+			name:         "later",
+			key:          newBinding("l/→", "later", "l", "right"),
+			footerRank:   3,
+			enabled:      timed,
+			disabledHint: hintTimeOnly,
+			run:          step(1),
+		},
+		{
+			name:         "left",
+			key:          newBinding("h/←", "scroll left", "h", "left"),
+			enabled:      onPage(viewLog),
+			disabledHint: hintLogOnly,
+			run:          columns(-8),
+		},
 		{name: "right", key: newBinding("l/→", "scroll right", "l", "right"),
 			enabled: onPage(viewLog), disabledHint: hintLogOnly, run: columns(8)},
 		{name: "far-left", key: newBinding("H", "scroll to line start", "H"),
 			enabled: onPage(viewLog), disabledHint: hintLogOnly, run: columns(-100_000)},
 		{name: "far-right", key: newBinding("L", "scroll right half a screen", "L"),
 			enabled: onPage(viewLog), disabledHint: hintLogOnly, run: half},
-		{name: "far-earlier", key: newBinding("H", "ten columns earlier", "H"), enabled: timed, disabledHint: hintTimeOnly, run: step(-10)},
-		{name: "far-later", key: newBinding("L", "ten columns later", "L"), enabled: timed, disabledHint: hintTimeOnly, run: step(10)},
+		{
+			name:         "far-earlier",
+			key:          newBinding("H", "ten columns earlier", "H"),
+			enabled:      timed,
+			disabledHint: hintTimeOnly,
+			run:          step(-10),
+		},
+		{
+			name:         "far-later",
+			key:          newBinding("L", "ten columns later", "L"),
+			enabled:      timed,
+			disabledHint: hintTimeOnly,
+			run:          step(10),
+		},
 		{name: "zoom-in", key: newBinding("z", "zoom", "z", ">"), footerRank: 6,
 			enabled: strip, disabledHint: "needs timestamps", run: scale(1)},
 		{name: "zoom-out", key: newBinding("Z", "zoom out", "Z", "<"),
@@ -264,7 +357,11 @@ func timeActions() []action {
 // pageActions returns the actions that switch pages.
 func pageActions() []action {
 	view := func(v viewID, k string) action {
-		return action{name: "page-" + viewNames[v], key: newBinding(k, viewNames[v], k), run: func(m *Model) tea.Cmd { return m.showPage(v) }}
+		return action{
+			name: "page-" + viewNames[v],
+			key:  newBinding(k, viewNames[v], k),
+			run:  func(m *Model) tea.Cmd { return m.showPage(v) },
+		}
 	}
 	legacy := func(k string, v viewID) action { // keys of pages that earlier releases had
 		a := view(v, k)
@@ -316,7 +413,11 @@ func programActions() []action {
 	return []action{
 		{name: "commands", key: newBinding(":", "commands", ":"), footerRank: 8,
 			run: func(m *Model) tea.Cmd { return m.openPrompt(promptPalette) }},
-		{name: "help", key: newBinding("?", "help", "?"), run: func(m *Model) tea.Cmd { return m.openPrompt(promptHelp) }},
+		{
+			name: "help",
+			key:  newBinding("?", "help", "?"),
+			run:  func(m *Model) tea.Cmd { return m.openPrompt(promptHelp) },
+		},
 		{name: "mouse", key: newBinding("F2", "toggle mouse capture", "f2"), run: (*Model).toggleMouse},
 		{name: "quit-now", key: newBinding("^c", "quit immediately", "ctrl+c"),
 			run: func(m *Model) tea.Cmd { m.done = true; return tea.Quit }},

@@ -8,6 +8,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/report"
 	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
 )
 
 // maxListedIncidents limits the incident list at the top of the Answer page.
@@ -21,7 +22,8 @@ func (p *answerPage) build(m *Model, w int) {
 	i := slices.IndexFunc(all, func(o incidentEntry) bool { return o.key == p.chosen })
 	a := m.overallSummary()
 	if i < 0 && len(found) > 0 {
-		i = max(0, slices.IndexFunc(found, func(o incidentEntry) bool { return a.Finding != nil && o.key.finding == findingKey(a.Finding) }))
+		i = max(0, slices.IndexFunc(found,
+			func(o incidentEntry) bool { return a.Finding != nil && o.key.finding == findingKey(a.Finding) }))
 	}
 	b := &answerBuilder{page: p, m: m, w: w}
 	if len(found) > 1 {
@@ -96,7 +98,14 @@ func (b *answerBuilder) addIncidentList(found []incidentEntry, chosen int) {
 			textStyle, mark = b.m.styles.bold.Render, b.m.symbols.pointer+" "
 		}
 		lead += mark
-		u := answerItem{key: "incident " + o.key.finding + "\x00" + o.key.from, finding: o.finding, time: incidentStart(o.finding), ignorePattern: o.finding.ID, incident: o.key, inIncidentList: true}
+		u := answerItem{
+			key:            "incident " + o.key.finding + "\x00" + o.key.from,
+			finding:        o.finding,
+			time:           incidentStart(o.finding),
+			ignorePattern:  o.finding.ID,
+			incident:       o.key,
+			inIncidentList: true,
+		}
 		room := b.w - 1 - width(lead)
 		rows := []string{truncate(sanitize(o.row.Says), room)}
 		if i == chosen { // the chosen incident is wrapped, not truncated
@@ -187,7 +196,8 @@ func (b *answerBuilder) addEvidence(d *diagnosis.Diagnosis, a *summary.Answer) {
 		return
 	}
 	clock, firstDay := a.Clock, formatDay(rows[0].Time.Time)
-	if clock.Days && !slices.ContainsFunc(rows, func(l summary.Line) bool { return formatDay(l.Time.Time) != firstDay }) {
+	if clock.Days &&
+		!slices.ContainsFunc(rows, func(l summary.Line) bool { return formatDay(l.Time.Time) != firstDay }) {
 		clock.Days = false
 		right = strings.TrimSuffix(firstDay+" "+b.m.symbols.dot+" "+right, " "+b.m.symbols.dot+" ")
 	}
@@ -207,7 +217,10 @@ func (b *answerBuilder) addEvidence(d *diagnosis.Diagnosis, a *summary.Answer) {
 			heaviest, b.page.bestEvidenceKey = l.Tells, key
 		}
 		lead := fitWidth(places[i], placeWidth) + fitWidth(clock.At(l.Time), timeWidth) + "  "
-		b.add(answerItem{key: key, lines: b.formatEvidence(lead, l, context), time: l.Time, source: l.Source, line: l.Line, ignorePattern: d.ID})
+		b.add(answerItem{
+			key: key, lines: b.formatEvidence(lead, l, context), time: l.Time, source: l.Source, line: l.Line,
+			ignorePattern: d.ID,
+		})
 	}
 }
 
@@ -221,7 +234,7 @@ func (b *answerBuilder) formatEvidence(lead string, l *summary.Line, context str
 		text = l.Node + ": " + text
 	}
 	if l.Count > 1 {
-		suffix = " " + b.m.symbols.times + count(l.Count)
+		suffix = " " + b.m.symbols.times + textutil.Thousands(l.Count)
 	}
 	room := max(b.w-1-width(lead), 8)
 	if b.m.h < 30 {
@@ -352,9 +365,16 @@ func (b *answerBuilder) addOtherFindings(a *summary.Answer, others []incidentEnt
 		if o.finding.Role == diagnosis.Transient {
 			right = "transient"
 		}
-		lead := b.m.symbols.severity(o.finding.Severity) + " " + fitWidth(a.Clock.At(o.finding.First), map[bool]int{true: 15, false: 8}[a.Clock.Days]) + "  "
-		b.add(answerItem{key: "also " + o.key.finding, finding: o.finding, time: incidentStart(o.finding), ignorePattern: o.finding.ID, incident: o.key,
-			lines: []string{lead + fitWidth(sanitize(o.row.Says), b.w-2-width(lead)-width(right)) + b.m.styles.dim.Render(" "+right)}})
+		timeWidth := len("15:04:05")
+		if a.Clock.Days {
+			timeWidth = len("02 Jan 15:04:05")
+		}
+		lead := b.m.symbols.severity(o.finding.Severity) + " " + fitWidth(a.Clock.At(o.finding.First), timeWidth) + "  "
+		title := fitWidth(sanitize(o.row.Says), b.w-2-width(lead)-width(right))
+		b.add(answerItem{
+			key: "also " + o.key.finding, finding: o.finding, time: incidentStart(o.finding), incident: o.key,
+			ignorePattern: o.finding.ID, lines: []string{lead + title + b.m.styles.dim.Render(" "+right)},
+		})
 	}
 	b.addUnrecognized()
 	b.addKnownMessages()
@@ -365,7 +385,8 @@ func (b *answerBuilder) addOtherFindings(a *summary.Answer, others []incidentEnt
 	}
 	for i, n := range b.m.result.Wanted {
 		u := answerItem{key: fmt.Sprint("wanted ", i)}
-		b.appendWrapped(&u, b.m.symbols.missing+" ", "Missing: "+n.What+". "+capitalize(summary.Sentence(n.Why)), b.m.styles.plain.Render)
+		b.appendWrapped(&u, b.m.symbols.missing+" ", "Missing: "+n.What+". "+capitalize(summary.Sentence(n.Why)),
+			b.m.styles.plain.Render)
 		b.add(u)
 	}
 	if b.m.latest.Live || b.page.finding == nil {
@@ -382,13 +403,16 @@ func (b *answerBuilder) addUnrecognized() {
 		}
 		return
 	}
-	b.addHeading("Unrecognized warnings and errors ("+count(len(all))+")", "i: ignore")
+	b.addHeading("Unrecognized warnings and errors ("+textutil.Thousands(len(all))+")", "i: ignore")
 	for i := range all {
 		u := &all[i]
 		sign, style := b.m.levelSymbol(u.Level)
-		lead := style(sign) + " " + fitWidth(b.m.symbols.times+count(u.Count), 6) + " "
-		b.add(answerItem{key: "unknown " + u.Level + u.Template, source: u.Source, line: u.Line, time: u.First, ignorePattern: "unrecognised:" + u.Template,
-			lines: []string{lead + truncate(sanitize(u.Template), b.w-1-width(lead))}})
+		lead := style(sign) + " " + fitWidth(b.m.symbols.times+textutil.Thousands(u.Count), 6) + " "
+		b.add(answerItem{
+			key: "unknown " + u.Level + u.Template, source: u.Source, line: u.Line, time: u.First,
+			ignorePattern: "unrecognised:" + u.Template,
+			lines:         []string{lead + truncate(sanitize(u.Template), b.w-1-width(lead))},
+		})
 	}
 }
 
@@ -411,10 +435,13 @@ func (b *answerBuilder) addKnownMessages() {
 		return
 	}
 	slices.SortStableFunc(all, func(x, y *diagnosis.Signature) int { return y.Count - x.Count })
-	b.addHeading("Other known warnings and errors ("+count(len(all))+")", "")
+	b.addHeading("Other known warnings and errors ("+textutil.Thousands(len(all))+")", "")
 	for _, s := range all {
-		lead := b.m.symbols.info + " " + fitWidth(b.m.symbols.times+count(s.Count), 6) + " "
-		b.add(answerItem{key: "known " + s.ID, time: s.First, ignorePattern: s.ID, lines: []string{lead + truncate(sanitize(s.Title), b.w-1-width(lead))}})
+		lead := b.m.symbols.info + " " + fitWidth(b.m.symbols.times+textutil.Thousands(s.Count), 6) + " "
+		b.add(answerItem{
+			key: "known " + s.ID, time: s.First, ignorePattern: s.ID,
+			lines: []string{lead + truncate(sanitize(s.Title), b.w-1-width(lead))},
+		})
 	}
 }
 
@@ -431,7 +458,9 @@ func (b *answerBuilder) addLatestLines() {
 		ids = append(ids, log.At(row))
 	}
 	for i, e := range log.Events(ids) {
-		b.add(answerItem{key: fmt.Sprint("last ", ids[i]), source: e.Source, line: e.Line, time: diagnosis.Time{Time: e.Time},
-			lines: []string{b.m.log.formatRecord(b.m, &e, ids[i], b.w-1, b.m.nodeWidth())}})
+		b.add(answerItem{
+			key: fmt.Sprint("last ", ids[i]), source: e.Source, line: e.Line, time: diagnosis.Time{Time: e.Time},
+			lines: []string{b.m.log.formatRecord(b.m, &e, ids[i], b.w-1, b.m.nodeWidth())},
+		})
 	}
 }

@@ -76,10 +76,13 @@ func (m *Model) incidents() (found, others []incidentEntry) {
 	for _, r := range rows {
 		times := r.Finding.Occurrences
 		if len(times) < 2 || len(times) > maxOccurrenceRows {
-			if t := incidentStart(r.Finding); len(rows) > 1 && r.When != "now" && len(times) < 2 && a.Clock.Days && !t.IsZero() {
+			t := incidentStart(r.Finding)
+			if len(rows) > 1 && r.When != "now" && len(times) < 2 && a.Clock.Days && !t.IsZero() {
 				r.When = a.Clock.Date(t) + " " + t.UTC().Format("15:04")
 			}
-			found = append(found, incidentEntry{key: incidentKey{findingKey(r.Finding), ""}, finding: r.Finding, row: r, mark: r.Mark})
+			found = append(found, incidentEntry{
+				key: incidentKey{findingKey(r.Finding), ""}, finding: r.Finding, row: r, mark: r.Mark,
+			})
 			continue
 		}
 		for _, o := range times {
@@ -118,7 +121,9 @@ func (m *Model) incidents() (found, others []incidentEntry) {
 	for i := range m.result.Diagnoses {
 		d := &m.result.Diagnoses[i]
 		if !slices.ContainsFunc(rows, func(r summary.Row) bool { return r.Finding == d }) {
-			others = append(others, incidentEntry{key: incidentKey{findingKey(d), ""}, finding: d, row: summary.Row{Finding: d, Says: summary.Title(d)}})
+			others = append(others, incidentEntry{
+				key: incidentKey{findingKey(d), ""}, finding: d, row: summary.Row{Finding: d, Says: summary.Title(d)},
+			})
 		}
 	}
 	return found, others
@@ -162,7 +167,8 @@ func (p *answerPage) sync(m *Model) {
 func (p *answerPage) selectBestEvidence(m *Model) {
 	p.atInitialCursor, p.scrolled = false, false
 	p.cur = max(0, slices.IndexFunc(p.items, func(u answerItem) bool { return u.key != "" }))
-	if i := slices.IndexFunc(p.items, func(u answerItem) bool { return u.key != "" && u.key == p.bestEvidenceKey }); i >= 0 {
+	isBest := func(u answerItem) bool { return u.key != "" && u.key == p.bestEvidenceKey }
+	if i := slices.IndexFunc(p.items, isBest); i >= 0 {
 		p.cur = i
 	}
 	p.top = 0
@@ -283,11 +289,13 @@ func (p *answerPage) drawItems(m *Model, w, h int) []string {
 	}
 	p.resize(len(lines), h)
 	for y, i := range unitAt[p.top:min(p.top+h, len(lines))] {
-		m.clickTargets = append(m.clickTargets, clickTarget{m.bodyTop + y, 0, m.w, func(m *Model) tea.Cmd { return p.click(m, i) }})
+		m.clickTargets = append(m.clickTargets,
+			clickTarget{m.bodyTop + y, 0, m.w, func(m *Model) tea.Cmd { return p.click(m, i) }})
 	}
 	out := lines[p.top:min(p.top+h, len(lines))]
 	if below := len(lines) - p.top - h; below > 0 && h > 4 {
-		out = append(slices.Clone(out[:h-1]), m.styles.dim.Render(" "+m.symbols.downArrow+" "+plural(below+1, "more line")))
+		out = append(slices.Clone(out[:h-1]),
+			m.styles.dim.Render(" "+m.symbols.downArrow+" "+plural(below+1, "more line")))
 	}
 	return out
 }

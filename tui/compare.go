@@ -10,6 +10,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
 )
 
 // compareView is an overlay that aligns the events of two incidents side by side. One side may be a healthy run.
@@ -56,12 +57,16 @@ func (m *Model) compareChoices() []promptItem {
 		if o.key == m.answer.chosen {
 			continue
 		}
-		out = append(out, promptItem{name: strings.TrimSpace(o.row.When + "  " + o.row.Says), enabled: true, run: func(m *Model) tea.Cmd {
-			if m.answer.finding == nil {
-				return m.notifyError("no incident to compare")
-			}
-			return m.openCompareView(m.incidentEvents(m.answer.finding), m.incidentEvents(o.finding))
-		}})
+		out = append(out, promptItem{
+			name:    strings.TrimSpace(o.row.When + "  " + o.row.Says),
+			enabled: true,
+			run: func(m *Model) tea.Cmd {
+				if m.answer.finding == nil {
+					return m.notifyError("no incident to compare")
+				}
+				return m.openCompareView(m.incidentEvents(m.answer.finding), m.incidentEvents(o.finding))
+			},
+		})
 	}
 	return out
 }
@@ -128,7 +133,6 @@ func splitByNode(all []diagnosis.Moment) []diagnosis.Moment {
 		names := strings.Split(o.Node, ", ")
 		slices.Sort(names)
 		for _, n := range names {
-			o := o
 			o.Node = n
 			out = append(out, o)
 		}
@@ -181,7 +185,8 @@ const maxComparedEvents = 1500
 
 // align pairs the events of both sides by their longest common subsequence.
 func (p *compareView) align() {
-	p.a.events, p.b.events = p.a.events[:min(len(p.a.events), maxComparedEvents)], p.b.events[:min(len(p.b.events), maxComparedEvents)]
+	p.a.events = p.a.events[:min(len(p.a.events), maxComparedEvents)]
+	p.b.events = p.b.events[:min(len(p.b.events), maxComparedEvents)]
 	both := sharedNodes(p.a.events, p.b.events)
 	a, b := comparisonKeys(p.a.events, both), comparisonKeys(p.b.events, both)
 	lcs := make([][]int, len(a)+1)
@@ -242,7 +247,7 @@ func (p *compareView) status(*Model) string {
 			same++
 		}
 	}
-	return count(same) + " shared, " + count(len(p.pairs)-same) + " different"
+	return textutil.Thousands(same) + " shared, " + textutil.Thousands(len(p.pairs)-same) + " different"
 }
 
 func (p *compareView) draw(m *Model, w, h int) []string {
@@ -300,7 +305,8 @@ func (p *compareView) formatRow(i, half int) string {
 		if o == nil {
 			return fitWidth("", half)
 		}
-		return fitWidth(fmt.Sprintf("%9s  %s %s", formatOffset(o.Time.Sub(t.origin)), sanitize(o.Node), sanitize(o.What)), half)
+		offset := formatOffset(o.Time.Sub(t.origin))
+		return fitWidth(fmt.Sprintf("%9s  %s %s", offset, sanitize(o.Node), sanitize(o.What)), half)
 	}
 	q := &p.pairs[i]
 	return side(&p.a, q.a) + " " + q.sign() + " " + side(&p.b, q.b)
@@ -315,7 +321,7 @@ func formatOffset(d time.Duration) string {
 	if d == 0 {
 		return "0"
 	}
-	return sign + formatDuration(d)
+	return sign + textutil.Duration(d)
 }
 
 // nextDifference moves the cursor to the next differing row in direction d.

@@ -12,6 +12,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/textutil"
 )
 
 // clipboard copies text with the OSC 52 escape sequence, which works over SSH. It falls back to a file in dir.
@@ -157,7 +158,8 @@ const maxCopiedLines = 2000
 
 func (m *Model) copyRows(from, to int) tea.Cmd {
 	if to-from >= maxCopiedLines {
-		return m.notifyError("too many lines to copy (" + count(to-from+1) + "); press Ctrl-S to save them to a file")
+		return m.notifyError("too many lines to copy (" + textutil.Thousands(to-from+1) +
+			"); press Ctrl-S to save them to a file")
 	}
 	var ids []uint32
 	for r := from; r <= to; r++ {

@@ -9,6 +9,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
 )
 
 // explanation describes a record in at most h lines, for the pane below or beside the log.
@@ -33,7 +34,7 @@ func (m *Model) explanationHeading(e *event.Event, k *Meaning, w int) string {
 	if k.Count == 1 {
 		title += " " + m.symbols.dot + " once"
 	} else if k.Count > 1 {
-		title += " " + m.symbols.dot + " " + count(k.Count) + " times"
+		title += " " + m.symbols.dot + " " + textutil.Thousands(k.Count) + " times"
 	}
 	return m.heading(title, "", w)
 }
@@ -157,7 +158,8 @@ func (m *Model) findingsCiting(e *event.Event) (titles string, transient bool) {
 	transient = true
 	for i := range m.result.Diagnoses {
 		d := &m.result.Diagnoses[i]
-		if slices.ContainsFunc(d.Evidence, func(v diagnosis.Evidence) bool { return v.Line == e.Line && v.Source == e.Source }) {
+		if slices.ContainsFunc(d.Evidence,
+			func(v diagnosis.Evidence) bool { return v.Line == e.Line && v.Source == e.Source }) {
 			out = append(out, summary.Title(d))
 			transient = transient && d.Role == diagnosis.Transient
 		}

@@ -3,11 +3,13 @@ package tui
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	tea "github.com/charmbracelet/bubbletea"
 
 	"zlog/internal/diagnosis"
+	"zlog/internal/textutil"
 )
 
 // filesPage is page 4. It lists the input files and any problems with reading them.
@@ -64,7 +66,8 @@ func (p *filesPage) draw(m *Model, w, h int) []string {
 		right := " " + fitWidth(sanitize(s.Node), m.nodeWidth()) + fmt.Sprintf(" %15s", plural(s.Lines, "line"))
 		left := style.Render(fitWidth(sign, 2)) + " "
 		room := w - 1 - width(left) - width(right)
-		out = append(out, m.renderRow(left+fitWidth(truncateLeft(m.sourceLabel(s.Name), room), room)+right, i == p.cur, w))
+		name := fitWidth(truncateLeft(m.sourceLabel(s.Name), room), room)
+		out = append(out, m.renderRow(left+name+right, i == p.cur, w))
 	}
 	for _, l := range p.drawDetails(m, &all[p.cur], w) {
 		if len(out) < h {
@@ -99,13 +102,13 @@ func (p *filesPage) drawDetails(m *Model, s *diagnosis.Source, w int) []string {
 	sh.addParagraph("Node", s.Node, plain)
 	sh.addParagraph("Format", format, plain)
 	sh.addParagraph("Time", formatTimeRange(s.First.Time, s.Last.Time), plain)
-	lines := count(s.Lines) + ", " + formatBytes(s.Bytes) + ": " + plural(s.Events, "record")
+	lines := textutil.Thousands(s.Lines) + ", " + formatBytes(s.Bytes) + ": " + plural(s.Events, "record")
 	for _, part := range []struct {
 		n    int
 		says string
 	}{{s.Continuation, "continuation"}, {s.Blank, "blank"}, {s.Unparsed, "not parsed"}} {
 		if part.n > 0 {
-			lines += ", " + count(part.n) + " " + part.says
+			lines += ", " + textutil.Thousands(part.n) + " " + part.says
 		}
 	}
 	sh.addParagraph("Lines", lines, plain)
@@ -113,7 +116,8 @@ func (p *filesPage) drawDetails(m *Model, s *diagnosis.Source, w int) []string {
 		sh.addParagraph("Skipped", formatBytes(s.CutBytes)+" past the line length limit", m.styles.danger.Render)
 	}
 	for i, g := range s.Gaps {
-		sh.addParagraph(map[bool]string{true: "Gaps"}[i == 0], formatTimeRange(g.From.Time, g.To.Time)+": "+g.Reason, m.styles.danger.Render)
+		sh.addParagraph(map[bool]string{true: "Gaps"}[i == 0], formatTimeRange(g.From.Time, g.To.Time)+": "+g.Reason,
+			m.styles.danger.Render)
 	}
 	return append([]string{m.heading("Selected file", "Enter: show in log", w)}, sh.lines...)
 }
@@ -131,7 +135,7 @@ func (m *Model) describeUnreadSources() string {
 		}
 	}
 	if n > 10 {
-		t += "\n" + m.symbols.ellipsis + " and " + count(n-10) + " more"
+		t += "\n" + m.symbols.ellipsis + " and " + textutil.Thousands(n-10) + " more"
 	}
 	return t
 }
@@ -164,7 +168,7 @@ func (m *Model) formatLocation(source string, line int) string {
 			break
 		}
 	}
-	return m.sourceLabel(short) + ":" + itoa(line)
+	return m.sourceLabel(short) + ":" + strconv.Itoa(line)
 }
 
 // sourceLabel returns the display name of a source.

@@ -10,6 +10,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
 )
 
 // clickTarget is a range of cells in one screen row that responds to a mouse click.
@@ -76,7 +77,8 @@ func (m *Model) frame() []string {
 
 // tooSmallMessage returns the lines to show when the terminal is below the minimum size.
 func (m *Model) tooSmallMessage() []string {
-	return wrap(fmt.Sprintf("Too small: %dx%d. zlog needs at least %dx%d. Press Ctrl-C to quit.", m.w, m.h, minWidth, minHeight), max(m.w, 4))
+	const format = "Too small: %dx%d. zlog needs at least %dx%d. Press Ctrl-C to quit."
+	return wrap(fmt.Sprintf(format, m.w, m.h, minWidth, minHeight), max(m.w, 4))
 }
 
 // headline returns the top line of the screen. In follow mode it shows a new finding until the user opens it.
@@ -143,7 +145,8 @@ func (m *Model) tabs() string {
 	for i, n := range viewNames {
 		v := viewID(i)
 		label := fmt.Sprintf(" %d %s ", i+1, n[:min(len(n), short)])
-		m.clickTargets = append(m.clickTargets, clickTarget{1, x, x + len(label), func(m *Model) tea.Cmd { return m.showPage(v) }})
+		m.clickTargets = append(m.clickTargets,
+			clickTarget{1, x, x + len(label), func(m *Model) tea.Cmd { return m.showPage(v) }})
 		x += len(label)
 		if v == m.view {
 			b.WriteString(m.styles.bold.Render("[" + strings.TrimSpace(label) + "]"))
@@ -231,7 +234,7 @@ func (m *Model) followStatus() string {
 	}
 	t := "paused"
 	if n := m.log.unseenCount(m); n > 0 {
-		t += ", " + count(n) + " new"
+		t += ", " + textutil.Thousands(n) + " new"
 	}
 	return m.styles.warning.Render(t + " (F)")
 }

@@ -2,6 +2,7 @@ package tui
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -95,10 +96,10 @@ var keyTests = map[string]struct {
 	"last":          {[]string{"2"}, cursorAtRow(59)},
 	"commands":      {nil, func(s *testScreen) bool { return s.m.prompt != nil && s.m.prompt.kind == promptPalette }},
 	"help":          {nil, func(s *testScreen) bool { return strings.Contains(s.text(), "Keys: Answer") }},
-	"mouse":         {nil, func(s *testScreen) bool { return has(s.sent, "tea.enableMouseCellMotionMsg") }},
+	"mouse":         {nil, func(s *testScreen) bool { return slices.Contains(s.sent, "tea.enableMouseCellMotionMsg") }},
 	"quit-now":      {[]string{"2", ":"}, func(s *testScreen) bool { return s.quit }},
-	"suspend":       {nil, func(s *testScreen) bool { return has(s.sent, "tea.SuspendMsg") }},
-	"redraw":        {nil, func(s *testScreen) bool { return has(s.sent, "tea.clearScreenMsg") }},
+	"suspend":       {nil, func(s *testScreen) bool { return slices.Contains(s.sent, "tea.SuspendMsg") }},
+	"redraw":        {nil, func(s *testScreen) bool { return slices.Contains(s.sent, "tea.clearScreenMsg") }},
 }
 
 func onView(v viewID) func(*testScreen) bool {
@@ -108,15 +109,6 @@ func cursorAtRow(row int) func(*testScreen) bool {
 	return func(s *testScreen) bool { return s.m.log.cur == row }
 }
 func unwrappedText(s *testScreen) string { return strings.ReplaceAll(s.text(), "\n", "") }
-
-func has(list []string, s string) bool {
-	for _, x := range list {
-		if x == s {
-			return true
-		}
-	}
-	return false
-}
 
 func TestActions_EveryKey(t *testing.T) {
 	for _, a := range actions() {
@@ -129,7 +121,7 @@ func TestActions_EveryKey(t *testing.T) {
 			t.Errorf("%s has no help", a.name)
 		}
 		if a.enabled != nil && a.disabledHint == "" {
-			t.Errorf("%s does not say where it works", a.name)
+			t.Errorf("%s has no disabledHint", a.name)
 		}
 		for _, k := range a.key.Keys() {
 			t.Run(a.name+" "+k, func(t *testing.T) {
@@ -266,6 +258,9 @@ func TestTooSmall_ShowsMessageAndIgnoresKeys(t *testing.T) {
 
 // TestKeys_AllScreenSizes presses every key on every page at unusual sizes, with and without a result.
 func TestKeys_AllScreenSizes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	for _, size := range [][2]int{{30, 8}, {31, 9}, {40, 10}, {59, 12}, {80, 24}, {109, 8}, {110, 8}, {300, 90}} {
 		for v := range viewNames {
 			s := newTestScreen(t, size[0], size[1])
@@ -378,7 +373,7 @@ func TestAnswer_ScrollingShowsEveryLine(t *testing.T) {
 				seen += s.text()
 			}
 			if !strings.Contains(seen, "Missing: the log") || !strings.Contains(seen, "The disk is slow") {
-				t.Errorf("%s does not come to the end", key)
+				t.Errorf("%s does not reach the end", key)
 			}
 			for i := range all {
 				if word := fmt.Sprintf("sentence%02d", i); !strings.Contains(seen, word) {

@@ -2,11 +2,13 @@ package tui
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/textutil"
 )
 
 // status returns the cursor position and the number of rows.
@@ -15,14 +17,15 @@ func (l *logPage) status(m *Model) string {
 	if n == 0 {
 		return ""
 	}
-	return "line " + count(l.cur+1) + " of " + count(n)
+	return "line " + textutil.Thousands(l.cur+1) + " of " + textutil.Thousands(n)
 }
 
 // filterStatus describes the filter's result, as in "12 of 4,813 lines, 2 terms".
 func (l *logPage) filterStatus(m *Model) string {
-	t := count(len(l.filterJob.ids)) + " of " + plural(m.opt.Log.Len(), "line") + ", " + plural(len(l.query.terms), "term")
+	t := textutil.Thousands(len(l.filterJob.ids)) + " of " + plural(m.opt.Log.Len(), "line") + ", " +
+		plural(len(l.query.terms), "term")
 	if l.filterJob.running && !l.filterJob.isRerun {
-		t += " (" + itoa(l.filterJob.percent()) + "%)"
+		t += " (" + strconv.Itoa(l.filterJob.percent()) + "%)"
 	}
 	return t
 }
@@ -64,12 +67,14 @@ func (l *logPage) draw(m *Model, w, h int) []string {
 func (l *logPage) queryHeader(m *Model) string {
 	var parts []string
 	if l.query != nil {
-		parts = append(parts, m.styles.accent.Render("filter ")+truncate(sanitize(l.query.text), m.w/2)+m.styles.dim.Render("  "+l.filterStatus(m)))
+		text := truncate(sanitize(l.query.text), m.w/2)
+		parts = append(parts, m.styles.accent.Render("filter ")+text+m.styles.dim.Render("  "+l.filterStatus(m)))
 	} else if l.disabledQuery != nil {
 		parts = append(parts, m.styles.dim.Render("filter off (x): "+sanitize(l.disabledQuery.text)))
 	}
 	if l.activeSearch != nil {
-		parts = append(parts, m.styles.accent.Render("search ")+truncate(sanitize(l.activeSearch.text), m.w/2)+m.styles.dim.Render("  "+l.searchStatus(m)))
+		text := truncate(sanitize(l.activeSearch.text), m.w/2)
+		parts = append(parts, m.styles.accent.Render("search ")+text+m.styles.dim.Render("  "+l.searchStatus(m)))
 	}
 	return strings.Join(parts, "  ")
 }
@@ -147,7 +152,7 @@ func (m *Model) outages() []outage {
 			if s.State != "down" || !s.From.After(m.result.Timeline.From.Time) {
 				continue
 			}
-			text := sanitize(l.Node) + " was down for " + formatDuration(s.To.Sub(s.From.Time))
+			text := sanitize(l.Node) + " was down for " + textutil.Duration(s.To.Sub(s.From.Time))
 			if !s.To.Before(end.Time) {
 				text = sanitize(l.Node) + " is down from here on"
 			}
@@ -174,7 +179,7 @@ func (l *logPage) separators(m *Model, a, b time.Time) []string {
 		return out
 	}
 	if d := b.Sub(a); d >= minGap && l.query == nil && len(out) == 0 && (formatDay(a) == "") == (formatDay(b) == "") {
-		out = append(out, wrapped("no log lines for "+formatDuration(d)))
+		out = append(out, wrapped("no log lines for "+textutil.Duration(d)))
 	}
 	if formatDay(a) != formatDay(b) && m.spansDays() {
 		out = append(out, m.symbols.rule+m.symbols.rule+" "+formatDay(b)+" "+m.symbols.rule+m.symbols.rule)
@@ -234,7 +239,8 @@ func (l *logPage) formatRecord(m *Model, e *event.Event, id uint32, w, nw int) s
 
 // laneGutter renders one symbol per node for its state at the given time, so that two leaders appear side by side. The
 // column of the node that logged the record shows the level symbol instead.
-func (m *Model) laneGutter(lanes []diagnosis.Lane, node string, at time.Time, level string, style func(...string) string) string {
+func (m *Model) laneGutter(lanes []diagnosis.Lane, node string, at time.Time, level string,
+	style func(...string) string) string {
 	if end := m.result.Timeline.To.Time; at.After(end) { // the record is newer than the result
 		at = end
 	}
@@ -269,7 +275,8 @@ func (l *logPage) drawDetails(m *Model, w, h int) []string {
 	if len(lines) > h-1 {
 		right = "Ctrl-D: more, " + right
 	}
-	return append([]string{m.heading(title, right, w)}, lines[l.detailScroll.top:min(l.detailScroll.top+h-1, len(lines))]...)
+	return append([]string{m.heading(title, right, w)},
+		lines[l.detailScroll.top:min(l.detailScroll.top+h-1, len(lines))]...)
 }
 
 // emptyMessage explains why the page has no rows.

@@ -71,7 +71,8 @@ func (l *logPage) rowOf(m *Model, id uint32) int {
 	if l.query == nil {
 		return row
 	}
-	return min(sort.Search(len(l.filterJob.ids), func(i int) bool { return m.opt.Log.Row(l.filterJob.ids[i]) >= row }), max(0, len(l.filterJob.ids)-1))
+	return min(sort.Search(len(l.filterJob.ids), func(i int) bool { return m.opt.Log.Row(l.filterJob.ids[i]) >= row }),
+		max(0, len(l.filterJob.ids)-1))
 }
 
 // goTo moves the cursor to row and shares its line and time with the other pages.

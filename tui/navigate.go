@@ -1,6 +1,8 @@
 package tui
 
 import (
+	"strconv"
+
 	tea "github.com/charmbracelet/bubbletea"
 )
 
@@ -68,7 +70,7 @@ func (m *Model) openLine(source string, line int) tea.Cmd {
 		if len(m.latest.Loading) > 0 {
 			return m.notifyError("that line has not been loaded yet")
 		}
-		return m.notifyError(sanitize(source) + ":" + itoa(line) + " is not in the log")
+		return m.notifyError(sanitize(source) + ":" + strconv.Itoa(line) + " is not in the log")
 	}
 	m.compare = nil
 	if m.view != viewLog {

@@ -35,26 +35,101 @@ type plainCommand struct {
 func plainCommands() []plainCommand {
 	return []plainCommand{
 		{[]string{"next", "n"}, "", "show the next finding", func(p *plainSession, _ string) { p.stepFinding(1) }},
-		{[]string{"previous", "p"}, "", "show the previous finding", func(p *plainSession, _ string) { p.stepFinding(-1) }},
+		{
+			[]string{"previous", "p"},
+			"",
+			"show the previous finding",
+			func(p *plainSession, _ string) { p.stepFinding(-1) },
+		},
 		{[]string{"findings"}, "", "list all findings", func(p *plainSession, _ string) { p.printFindings() }},
-		{[]string{"finding"}, "NUMBER", "show a finding", func(p *plainSession, a string) { p.printFinding(atoiOrZero(a)) }},
-		{[]string{"evidence", "e"}, "", "list the evidence for this finding", func(p *plainSession, _ string) { p.printEvidence() }},
-		{[]string{"open", "o"}, "NUMBER", "show the log from a line of evidence", func(p *plainSession, a string) { p.openEvidence(atoiOrZero(a)) }},
-		{[]string{"log", "l"}, "", "show the next 20 log lines; Enter repeats", func(p *plainSession, _ string) { p.printLogPage() }},
-		{[]string{"error"}, "", "go to the next error in the log", func(p *plainSession, _ string) { p.jumpToLevel(event.LevelError) }},
-		{[]string{"warning"}, "", "go to the next warning in the log", func(p *plainSession, _ string) { p.jumpToLevel(event.LevelWarning) }},
-		{[]string{"search", "/"}, "TEXT", "go to the next line that contains TEXT", func(p *plainSession, a string) { p.search(a) }},
-		{[]string{"filter", "f"}, "FILTER", "filter the log, as in level>=warn node=ctrl2; omit FILTER to clear it", func(p *plainSession, a string) { p.filter(a) }},
-		{[]string{"timeline", "t"}, "", "list events in time order", func(p *plainSession, _ string) { p.printTimeline() }},
-		{[]string{"nodes"}, "", "show each node's state at the time of this finding", func(p *plainSession, _ string) { p.printNodes() }},
-		{[]string{"unrecognized", "u", "unrecognised"}, "", "list warnings and errors that match no rule", func(p *plainSession, _ string) { p.printUnrecognized() }},
+		{
+			[]string{"finding"},
+			"NUMBER",
+			"show a finding",
+			func(p *plainSession, a string) { p.printFinding(atoiOrZero(a)) },
+		},
+		{
+			[]string{"evidence", "e"},
+			"",
+			"list the evidence for this finding",
+			func(p *plainSession, _ string) { p.printEvidence() },
+		},
+		{
+			[]string{"open", "o"},
+			"NUMBER",
+			"show the log from a line of evidence",
+			func(p *plainSession, a string) { p.openEvidence(atoiOrZero(a)) },
+		},
+		{
+			[]string{"log", "l"},
+			"",
+			"show the next 20 log lines; Enter repeats",
+			func(p *plainSession, _ string) { p.printLogPage() },
+		},
+		{
+			[]string{"error"},
+			"",
+			"go to the next error in the log",
+			func(p *plainSession, _ string) { p.jumpToLevel(event.LevelError) },
+		},
+		{
+			[]string{"warning"},
+			"",
+			"go to the next warning in the log",
+			func(p *plainSession, _ string) { p.jumpToLevel(event.LevelWarning) },
+		},
+		{
+			[]string{"search", "/"},
+			"TEXT",
+			"go to the next line that contains TEXT",
+			func(p *plainSession, a string) { p.search(a) },
+		},
+		{
+			[]string{"filter", "f"},
+			"FILTER",
+			"filter the log, as in level>=warn node=ctrl2; omit FILTER to clear it",
+			func(p *plainSession, a string) { p.filter(a) },
+		},
+		{
+			[]string{"timeline", "t"},
+			"",
+			"list events in time order",
+			func(p *plainSession, _ string) { p.printTimeline() },
+		},
+		{
+			[]string{"nodes"},
+			"",
+			"show each node's state at the time of this finding",
+			func(p *plainSession, _ string) { p.printNodes() },
+		},
+		{
+			[]string{"unrecognized", "u", "unrecognised"},
+			"",
+			"list warnings and errors that match no rule",
+			func(p *plainSession, _ string) { p.printUnrecognized() },
+		},
 		{[]string{"sources", "s"}, "", "list the input files", func(p *plainSession, _ string) { p.printSources() }},
-		{[]string{"copy", "c"}, "[NUMBER]", "copy one of the finding's commands; by default, the first without a warning", func(p *plainSession, a string) { p.copy(a) }},
-		{[]string{"save"}, "", "save the filtered log, unredacted, to a file", func(p *plainSession, _ string) { p.m.view = viewLog; p.run(p.m.save()) }},
+		{
+			[]string{"copy", "c"},
+			"[NUMBER]",
+			"copy one of the finding's commands; by default, the first without a warning",
+			func(p *plainSession, a string) { p.copy(a) },
+		},
+		{
+			[]string{"save"},
+			"",
+			"save the filtered log, unredacted, to a file",
+			func(p *plainSession, _ string) { p.m.view = viewLog; p.run(p.m.save()) },
+		},
 		{[]string{"markdown"}, "", "copy the finding as Markdown", func(p *plainSession, _ string) {
 			p.run(p.m.copy("the finding as unredacted Markdown", p.m.markdown(p.currentFinding())))
 		}},
-		{[]string{"report", "r"}, "[KIND]", "save a redacted report", func(p *plainSession, a string) { p.run(p.m.writeReport(a)) }},
+		{
+			[]string{"report", "r"},
+			"[KIND]",
+			"save a redacted report",
+			func(p *plainSession, a string) { p.run(p.m.writeReport(a)) },
+		},
 		{[]string{"help", "h", "?"}, "", "show this list", func(p *plainSession, _ string) { p.printHelp() }},
 		{[]string{"quit", "q"}, "", "exit", func(p *plainSession, _ string) { p.quit = true }},
 	}
@@ -166,7 +241,8 @@ func (p *plainSession) applyUpdate(u Update) {
 		p.printOverview()
 		if len(p.m.result.Diagnoses) > 0 {
 			p.printFinding(1)
-			p.printWrapped("Type copy to copy a command, evidence to list the evidence, next for the next finding, or help.")
+			p.printWrapped("Type copy to copy a command, evidence to list the evidence, " +
+				"next for the next finding, or help.")
 		}
 	case changed:
 		p.m.note = ""

@@ -8,6 +8,7 @@ import (
 	"zlog/internal/event"
 	"zlog/internal/report"
 	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
 )
 
 func (p *plainSession) printOverview() {
@@ -16,7 +17,8 @@ func (p *plainSession) printOverview() {
 	if p.m.latest.Share < 1 {
 		share = fmt.Sprintf(" Based on the first %.0f percent of the input; still reading.", 100*p.m.latest.Share)
 	}
-	p.printWrapped("Verdict: %s. %s. %s.%s", r.Verdict, plural(len(r.Diagnoses), "finding"), strings.ReplaceAll(stripANSI(p.m.inputSizeText()), " "+p.m.symbols.dot+" ", ", "), share)
+	p.printWrapped("Verdict: %s. %s. %s.%s", r.Verdict, plural(len(r.Diagnoses), "finding"),
+		strings.ReplaceAll(stripANSI(p.m.inputSizeText()), " "+p.m.symbols.dot+" ", ", "), share)
 }
 
 func (p *plainSession) stepFinding(d int) { p.printFinding(p.findingIndex + 1 + d) }
@@ -25,7 +27,8 @@ func (p *plainSession) printFindings() {
 	p.printOverview()
 	for i := range p.m.result.Diagnoses {
 		d := &p.m.result.Diagnoses[i]
-		p.printWrapped("%d: %s, %s, %s. %s", i+1, d.Severity, d.Role, sanitize(summary.Title(d)), sanitize(strings.Join(d.Nodes, ", ")))
+		p.printWrapped("%d: %s, %s, %s. %s", i+1, d.Severity, d.Role, sanitize(summary.Title(d)),
+			sanitize(strings.Join(d.Nodes, ", ")))
 	}
 }
 
@@ -42,7 +45,8 @@ func (p *plainSession) printFinding(n int) {
 		p.m.cursorTime = d.First.Time
 	}
 	p.printWrapped("Finding %d of %d: %s.", n, len(all), sanitize(summary.Title(d)))
-	p.printWrapped("Severity %s, %s, %s, on %s, %s.", d.Severity, strings.ReplaceAll(string(d.Role), "-", " "), d.Confidence, sanitize(strings.Join(d.Nodes, ", ")), formatTimeRange(d.First.Time, d.Last.Time))
+	p.printWrapped("Severity %s, %s, %s, on %s, %s.", d.Severity, strings.ReplaceAll(string(d.Role), "-", " "),
+		d.Confidence, sanitize(strings.Join(d.Nodes, ", ")), formatTimeRange(d.First.Time, d.Last.Time))
 	p.printLabeled("Summary", d.Summary)
 	p.printLabeled("Cause", d.Cause)
 	for i, s := range d.Remediation {
@@ -110,7 +114,8 @@ func (p *plainSession) printEvidence() {
 	}
 	for i := range d.Evidence {
 		e := &d.Evidence[i]
-		p.printWrapped("%d: %s %s, %s. %s", i+1, formatTimestamp(e.Time.Time), sanitize(e.Node), sanitize(report.Message(e.Text)), p.m.formatLocation(e.Source, e.Line))
+		p.printWrapped("%d: %s %s, %s. %s", i+1, formatTimestamp(e.Time.Time), sanitize(e.Node),
+			sanitize(report.Message(e.Text)), p.m.formatLocation(e.Source, e.Line))
 	}
 }
 
@@ -145,9 +150,10 @@ func (p *plainSession) printLogPage() {
 		ids = append(ids, l.idAt(p.m, r))
 	}
 	for _, e := range p.m.opt.Log.Events(ids) {
-		p.printUnwrapped("%s %s %s: %s", formatClock(e.Time), sanitize(p.m.node(e.Source, e.Stream)), e.Level, p.m.message(&e))
+		p.printUnwrapped("%s %s %s: %s", formatClock(e.Time), sanitize(p.m.node(e.Source, e.Stream)), e.Level,
+			p.m.message(&e))
 	}
-	p.printWrapped("Shown up to line %s of %s.", count(l.cur+len(ids)), count(n))
+	p.printWrapped("Shown up to line %s of %s.", textutil.Thousands(l.cur+len(ids)), textutil.Thousands(n))
 	l.goTo(p.m, l.cur+plainPageSize, false)
 	p.lastCommand = "log"
 }
@@ -165,7 +171,8 @@ func (p *plainSession) printCurrentLine() {
 		return
 	}
 	e := p.m.opt.Log.Events([]uint32{l.id})[0]
-	p.printUnwrapped("%s %s %s: %s", formatClock(e.Time), sanitize(p.m.node(e.Source, e.Stream)), e.Level, p.m.message(&e))
+	p.printUnwrapped("%s %s %s: %s", formatClock(e.Time), sanitize(p.m.node(e.Source, e.Stream)), e.Level,
+		p.m.message(&e))
 	if k := p.m.cachedMeaning(l.id, &e); k.ID != "" {
 		p.printLabeled("Meaning", k.Title+". "+k.Means)
 		p.printLabeled("Harmless?", p.m.harmlessText(k, &e))
@@ -216,7 +223,7 @@ func (p *plainSession) printTimeline() {
 		o := &p.m.latest.Story[i]
 		times := ""
 		if o.Count > 1 {
-			times = ", " + count(o.Count) + " times"
+			times = ", " + textutil.Thousands(o.Count) + " times"
 		}
 		p.printWrapped("%s %s %s%s", formatClock(o.Time.Time), sanitize(o.Node), sanitize(o.What), times)
 	}
@@ -241,7 +248,8 @@ func (p *plainSession) printUnrecognized() {
 	}
 	for i := range p.m.result.Unrecognised {
 		u := &p.m.result.Unrecognised[i]
-		p.printWrapped("%s, %s: %s. First at %s.", plural(u.Count, "line"), u.Level, sanitize(u.Template), p.m.formatLocation(u.Source, u.Line))
+		p.printWrapped("%s, %s: %s. First at %s.", plural(u.Count, "line"), u.Level, sanitize(u.Template),
+			p.m.formatLocation(u.Source, u.Line))
 	}
 }
 
@@ -256,7 +264,8 @@ func (m *Model) describeSource(s *diagnosis.Source) string {
 	if s.Error != "" {
 		t += "error: " + sanitize(s.Error) + "; "
 	}
-	t += plural(s.Lines, "line") + ", " + plural(s.Events, "event") + ", " + count(s.Unparsed) + " not parsed"
+	t += plural(s.Lines, "line") + ", " + plural(s.Events, "event") + ", " + textutil.Thousands(s.Unparsed) +
+		" not parsed"
 	for _, g := range s.Gaps {
 		t += "; gap " + formatTimeRange(g.From.Time, g.To.Time) + ": " + sanitize(g.Reason)
 	}

@@ -24,6 +24,11 @@ const (
 	promptOpen               // the path of more logs
 )
 
+var promptLabels = map[promptKind]string{
+	promptSearch: "search /", promptFilter: "filter ", promptPalette: ":", promptHelp: "search help: ",
+	promptIgnore: "reason: ", promptCompare: "compare with: ", promptOpen: "add logs: ",
+}
+
 // prompt is the input line at the bottom of the screen, with its suggestions.
 type prompt struct {
 	kind          promptKind
@@ -84,7 +89,16 @@ func (m *Model) filterText() string {
 }
 
 // promptMoveKeys maps keys to the number of items by which they move a prompt's cursor.
-var promptMoveKeys = map[string]int{"down": 1, "tab": 1, "ctrl+n": 1, "up": -1, "shift+tab": -1, "ctrl+p": -1, "pgdown": 10, "pgup": -10}
+var promptMoveKeys = map[string]int{
+	"down":      1,
+	"tab":       1,
+	"ctrl+n":    1,
+	"up":        -1,
+	"shift+tab": -1,
+	"ctrl+p":    -1,
+	"pgdown":    10,
+	"pgup":      -10,
+}
 
 // handleKey handles a key while the prompt is open.
 func (p *prompt) handleKey(m *Model, k tea.KeyMsg) tea.Cmd {
@@ -184,7 +198,7 @@ func (p *prompt) stop() {
 
 // line renders the prompt's label and input field.
 func (p *prompt) line(m *Model) string {
-	label := [...]string{"search /", "filter ", ":", "search help: ", "reason: ", "compare with: ", "add logs: "}[p.kind]
+	label := promptLabels[p.kind]
 	p.input.Width = max(4, m.w-width(label)-2)
 	return m.styles.accent.Render(label) + p.input.View()
 }
@@ -195,7 +209,10 @@ func (p *prompt) drawPanel(m *Model, w, h int) []string {
 	case promptFilter, promptSearch:
 		return p.drawPreview(m, w, h)
 	case promptIgnore:
-		return []string{m.heading("Ignore", "Enter: add to .zlogignore", w), " zlog will no longer report " + sanitize(p.ignorePattern) + "."}
+		return []string{
+			m.heading("Ignore", "Enter: add to .zlogignore", w),
+			" zlog will no longer report " + sanitize(p.ignorePattern) + ".",
+		}
 	case promptOpen:
 		return []string{m.heading("Open more logs", "file, directory or archive", w)}
 	}
@@ -264,7 +281,12 @@ func (m *Model) paletteItems(notes bool) []promptItem {
 		if a.hidden {
 			continue
 		}
-		c := promptItem{name: a.name, key: a.key.Help().Key, desc: a.key.Help().Desc, enabled: a.enabled == nil || a.enabled(m)}
+		c := promptItem{
+			name:    a.name,
+			key:     a.key.Help().Key,
+			desc:    a.key.Help().Desc,
+			enabled: a.enabled == nil || a.enabled(m),
+		}
 		if c.enabled {
 			c.run = a.run
 			here = append(here, c)
@@ -280,18 +302,21 @@ func (m *Model) paletteItems(notes bool) []promptItem {
 	}
 	here = append(here, not...)
 	if notes {
+		s := m.symbols
 		for _, n := range [][2]string{
 			{"filter, search", `word  this|that  !not  "exact text"`},
 			{"filter, search", "key=value  /regex/  ~fuzzy"},
 			{"filter, search", "ctrl2  error  20:00-20:05 (quote to match as text)"},
 			{"filter, search", "level=error  node!=ctrl1  rule:raft-*  source:ctrl1*"},
 			{"filter, search", "since:10m (last 10 minutes)  until:19:40"},
-			{"timeline", m.symbols.leader + " leader  " + m.symbols.follower + " running  " + m.symbols.disconnected + " connection down"},
-			{"timeline", m.symbols.candidate + " no leader  " + m.symbols.down + " down  " + m.symbols.incident + " incident"},
-			{"log", m.symbols.critical + " error  " + m.symbols.warning + " warning  " + m.symbols.evidence + " evidence  " + m.symbols.mark + " mark"},
+			{"timeline", s.leader + " leader  " + s.follower + " running  " + s.disconnected + " connection down"},
+			{"timeline", s.candidate + " no leader  " + s.down + " down  " + s.incident + " incident"},
+			{"log", s.critical + " error  " + s.warning + " warning  " + s.evidence + " evidence  " + s.mark + " mark"},
 			{"mouse", "drag to select text; F2 enables clicks and scrolling"},
 		} {
-			here = append(here, promptItem{name: n[0], desc: n[1], enabled: true, run: func(*Model) tea.Cmd { return nil }})
+			here = append(here, promptItem{
+				name: n[0], desc: n[1], enabled: true, run: func(*Model) tea.Cmd { return nil },
+			})
 		}
 	}
 	return here

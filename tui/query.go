@@ -170,7 +170,13 @@ func (q *query) parseTerm(t token, known knownNames) (term, error) {
 	}
 	if f, ok := parseField(t); ok {
 		q.checkKeyTypo(f.key, "=", "a field match")
-		return term{description: "field match", negated: f.negated, requiredText: f.requiredText(), matchLine: func(line, _ []byte) bool { return f.re.Match(line) }, highlight: regexp.QuoteMeta(f.value)}, nil
+		return term{
+			description:  "field match",
+			negated:      f.negated,
+			requiredText: f.requiredText(),
+			matchLine:    func(line, _ []byte) bool { return f.re.Match(line) },
+			highlight:    regexp.QuoteMeta(f.value),
+		}, nil
 	}
 	if key, _, ok := strings.Cut(t.text, ":"); ok {
 		q.checkKeyTypo(key, ":", "plain text")
@@ -183,7 +189,13 @@ func (q *query) parseTerm(t token, known knownNames) (term, error) {
 // exactTerm returns a term that matches s literally, ignoring case.
 func exactTerm(s string) term {
 	text := []byte(strings.ToLower(s))
-	return term{text: `"` + s + `"`, description: "exact text", requiredText: text, matchLine: func(_, low []byte) bool { return bytes.Contains(low, text) }, highlight: regexp.QuoteMeta(s)}
+	return term{
+		text:         `"` + s + `"`,
+		description:  "exact text",
+		requiredText: text,
+		matchLine:    func(_, low []byte) bool { return bytes.Contains(low, text) },
+		highlight:    regexp.QuoteMeta(s),
+	}
 }
 
 // parseTextTerm parses word, this|that, /regex/ and ~fuzzy. A word that contains regular expression metacharacters
@@ -194,11 +206,18 @@ func parseTextTerm(s string) (term, error) {
 		if err != nil {
 			return term{}, fmt.Errorf("%s: %s", s, strings.TrimPrefix(err.Error(), "error parsing regexp: "))
 		}
-		return term{description: "regular expression", matchLine: func(line, _ []byte) bool { return re.Match(line) }, highlight: s[1 : len(s)-1]}, nil
+		return term{
+			description: "regular expression",
+			matchLine:   func(line, _ []byte) bool { return re.Match(line) },
+			highlight:   s[1 : len(s)-1],
+		}, nil
 	}
 	if letters, ok := strings.CutPrefix(strings.ToLower(s), "~"); ok && len(letters) > 1 {
 		text := []byte(letters)
-		return term{description: "fuzzy match", matchLine: func(_, low []byte) bool { return matchFuzzyWord(low, text) }}, nil
+		return term{
+			description: "fuzzy match",
+			matchLine:   func(_, low []byte) bool { return matchFuzzyWord(low, text) },
+		}, nil
 	}
 	var alternatives [][]byte
 	var patterns []string
@@ -239,7 +258,10 @@ func parseTextTerm(s string) (term, error) {
 func parseImplicitTerm(s string, known knownNames) (term, bool) {
 	parts := strings.Split(s, "|")
 	if !slices.ContainsFunc(parts, func(p string) bool { return !slices.Contains(known.nodes, p) }) {
-		return term{description: "logged by " + strings.Join(parts, " or "), matchMeta: func(h *recordMeta) bool { return matchAnyGlob(parts, h.node()) }}, true
+		return term{
+			description: "logged by " + strings.Join(parts, " or "),
+			matchMeta:   func(h *recordMeta) bool { return matchAnyGlob(parts, h.node()) },
+		}, true
 	}
 	if l := event.ParseLevel(s); l != event.LevelUnknown && len(parts) == 1 && s == strings.ToLower(s) {
 		desc := map[event.Level]string{event.LevelWarning: "warning or above", event.LevelError: "error or above"}[l]

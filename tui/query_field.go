@@ -57,8 +57,14 @@ func (f *fieldMatcher) requiredText() []byte {
 }
 
 // filterKeys lists the built-in filter keys, each with an example.
-var filterKeys = []struct{ name, want string }{{"level", "level>=warn"}, {"node", "node=ctrl2"}, {"rule", "rule:raft-*"}, {"source", "source:ctrl1*"},
-	{"since", "since:10m"}, {"until", "until:19:40"}}
+var filterKeys = []struct{ name, want string }{
+	{"level", "level>=warn"},
+	{"node", "node=ctrl2"},
+	{"rule", "rule:raft-*"},
+	{"source", "source:ctrl1*"},
+	{"since", "since:10m"},
+	{"until", "until:19:40"},
+}
 
 // checkKeyTypo adds a warning if key looks like a misspelling of a built-in filter key.
 func (q *query) checkKeyTypo(key, sign, taken string) {
@@ -115,7 +121,10 @@ func (q *query) warningText(m *Model) string {
 		}
 		if p := strings.TrimPrefix(t.text, "!"); hasKey(p, "source") && len(known.sources) > 0 {
 			_, p = splitOperator(p[len("source"):])
-			if !slices.ContainsFunc(known.sources, func(s string) bool { return matchGlob(p, s) || matchGlob(p, path.Base(s)) }) {
+			if !slices.ContainsFunc(
+				known.sources,
+				func(s string) bool { return matchGlob(p, s) || matchGlob(p, path.Base(s)) },
+			) {
 				out = append(out, "unknown source “"+p+"”; press 4 for the list")
 			}
 		}

@@ -19,7 +19,11 @@ func parseKeyedTerm(s string) (t term, ok bool, err error) {
 	case hasKey(s, "node"):
 		op, v := splitOperator(s[len("node"):])
 		list := strings.Split(v, ",")
-		t = term{description: "logged by " + strings.Join(list, " or "), negated: op == "!=", matchMeta: func(h *recordMeta) bool { return matchAnyGlob(list, h.node()) }}
+		t = term{
+			description: "logged by " + strings.Join(list, " or "),
+			negated:     op == "!=",
+			matchMeta:   func(h *recordMeta) bool { return matchAnyGlob(list, h.node()) },
+		}
 	case hasKey(s, "rule"):
 		if _, t.rule = splitOperator(s[len("rule"):]); t.rule == "" {
 			return t, true, fmt.Errorf("rule: needs a rule ID, which may contain *")

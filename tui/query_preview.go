@@ -67,7 +67,15 @@ func (p *prompt) startCounting(m *Model, queries []*query) tea.Cmd {
 		if q == nil || len(q.rules()) > 0 { // a rule: term would have to read the logs again
 			continue
 		}
-		scan, msg := Scan{Keep: q.metaFilter(m), Need: q.requiredText(), Match: q.lineFilter()}, countMsg{seq: seq, index: i, next: next}
+		scan, msg := Scan{
+			Keep:  q.metaFilter(m),
+			Need:  q.requiredText(),
+			Match: q.lineFilter(),
+		}, countMsg{
+			seq:   seq,
+			index: i,
+			next:  next,
+		}
 		next = func() tea.Msg {
 			if ctx.Err() != nil || log.Scan(ctx, scan, func(ids []uint32, _, _ int64) { msg.n += len(ids) }) != nil {
 				return nil
@@ -116,7 +124,9 @@ func (p *prompt) addSuggestions(m *Model, q *query) {
 		add(q.text+" since:"+formatSeconds(e.Time), "from the selected line onward")
 	}
 	for _, f := range e.Fields {
-		if value := f.Value; f.Key != "" && value != "" && len(value) < 60 && isPrintableASCII(value) && !strings.ContainsAny(value, `"{[`) && len(p.items) < 4 {
+		if value := f.Value; f.Key != "" && value != "" && len(value) < 60 && isPrintableASCII(value) &&
+			!strings.ContainsAny(value, `"{[`) &&
+			len(p.items) < 4 {
 			if strings.Contains(value, " ") {
 				value = `"` + value + `"`
 			}

@@ -12,8 +12,6 @@ import (
 	"zlog/internal/event"
 )
 
-func itoa(n int) string { return strconv.Itoa(n) }
-
 // errorFields lists the fields that hold the reason for a failure.
 var errorFields = []string{"error", "err", "reason", "cause"}
 
@@ -44,7 +42,9 @@ func subjectAndMessage(e *event.Event) string {
 // and its error, because the end of an error chain names the cause.
 func (m *Model) fitMessage(e *event.Event, w int) string {
 	msg := subjectAndMessage(e)
-	i := slices.IndexFunc(e.Fields, func(f event.Field) bool { return f.Value != "" && slices.Contains(errorFields, f.Key) })
+	i := slices.IndexFunc(e.Fields, func(f event.Field) bool {
+		return f.Value != "" && slices.Contains(errorFields, f.Key)
+	})
 	if i < 0 {
 		if e.Level >= event.LevelWarning && width(msg) > w {
 			return elideMiddle(msg, w)
@@ -89,7 +89,8 @@ func (m *Model) recordLines(e *event.Event, w int) []string {
 		s.indent = max(s.indent, min(width(sanitize(f.Key))+2, 17))
 	}
 	plain := m.styles.plain.Render
-	head := formatTimestamp(e.Time) + "  " + m.node(e.Source, e.Stream) + "  " + m.styles.level(e.Level).Render(levelName(e.Level))
+	level := m.styles.level(e.Level).Render(levelName(e.Level))
+	head := formatTimestamp(e.Time) + "  " + m.node(e.Source, e.Stream) + "  " + level
 	s.lines = append(s.lines, " "+head)
 	s.addParagraph("Message", truncateBytes(e.Msg, 16<<10), m.styles.bold.Render)
 	for _, f := range e.Fields {
@@ -109,7 +110,7 @@ func (m *Model) recordLines(e *event.Event, w int) []string {
 	if e.Func != "" || e.File != "" {
 		s.addParagraph("Code", strings.TrimSpace(e.Func+"  "+e.File), m.styles.dim.Render)
 	}
-	where := m.sourceLabel(e.Source) + ":" + itoa(e.Line)
+	where := m.sourceLabel(e.Source) + ":" + strconv.Itoa(e.Line)
 	if e.Lines > 1 {
 		where += fmt.Sprintf(" (%d lines)", e.Lines)
 	}

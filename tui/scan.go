@@ -170,7 +170,13 @@ func (m *Model) findRuleMatches(ctx context.Context, q *query) ([]uint32, error)
 }
 
 // scanRecords applies the other terms of q to the records in ids and passes the matches to found.
-func (m *Model) scanRecords(ctx context.Context, q *query, keep func(*event.Event) bool, ids []uint32, found func([]uint32, int64, int64)) error {
+func (m *Model) scanRecords(
+	ctx context.Context,
+	q *query,
+	keep func(*event.Event) bool,
+	ids []uint32,
+	found func([]uint32, int64, int64),
+) error {
 	match, need := q.lineFilter(), q.requiredText()
 	total := int64(len(ids))
 	for at := 0; at < len(ids); at += 256 {
@@ -180,7 +186,8 @@ func (m *Model) scanRecords(ctx context.Context, q *query, keep func(*event.Even
 		part := ids[at:min(at+256, len(ids))]
 		var out []uint32
 		for i, e := range m.opt.Log.Events(part) {
-			if (keep == nil || keep(&e)) && strings.Contains(strings.ToLower(e.Text), string(need)) && (match == nil || match([]byte(e.Text))) {
+			if (keep == nil || keep(&e)) && strings.Contains(strings.ToLower(e.Text), string(need)) &&
+				(match == nil || match([]byte(e.Text))) {
 				out = append(out, part[i])
 			}
 		}
@@ -214,7 +221,8 @@ func (l *logPage) handleJobMsg(m *Model, msg jobMsg) tea.Cmd {
 	if msg.last {
 		if j.stale {
 			seq := j.seq
-			next = tea.Tick(min(time.Since(j.startedAt), 10*time.Second), func(time.Time) tea.Msg { return rerunMsg{msg.kind, seq} })
+			pause := min(time.Since(j.startedAt), 10*time.Second)
+			next = tea.Tick(pause, func(time.Time) tea.Msg { return rerunMsg{msg.kind, seq} })
 		}
 		j.running, j.isRerun, j.stale = false, false, false
 		if j.cancel != nil {

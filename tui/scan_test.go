@@ -55,10 +55,10 @@ func TestFilter_FinishesOnGrowingLog(t *testing.T) {
 	close(log.gate)
 	s.runCmd(cmd)
 	if n := len(s.m.log.filterJob.ids); n != 11 || s.m.log.filterJob.running {
-		t.Errorf("%d lines are kept, want 6 and the 5 that came", n)
+		t.Errorf("got %d matches, want 11", n)
 	}
 	if n := log.scans.Load(); n != 2 {
-		t.Errorf("%d scans for 5 lines that came while one ran, want one more", n)
+		t.Errorf("got %d scans, want 2", n)
 	}
 }
 
@@ -73,12 +73,12 @@ func TestFilter_KeepsResultsDuringRescan(t *testing.T) {
 	log.events = append(log.events, e)
 	cmd := s.m.log.refresh(s.m)
 	if n := len(s.m.log.filterJob.ids); n != 6 || s.m.log.cur != 5 {
-		t.Errorf("%d lines, the cursor at %d, while it is looked for again", n, s.m.log.cur)
+		t.Errorf("during the rescan: %d matches, cursor at %d; want 6 and 5", n, s.m.log.cur)
 	}
 	close(log.gate)
 	s.runCmd(cmd)
 	if n := len(s.m.log.filterJob.ids); n != 7 {
-		t.Errorf("%d lines in the end", n)
+		t.Errorf("got %d matches, want 7", n)
 	}
 }
 

@@ -73,11 +73,11 @@ func TestFilter_WarnsAboutTypos(t *testing.T) {
 		s.press("2", "f")
 		s.typeText(filter)
 		if got := s.text(); !strings.Contains(got, want) {
-			t.Errorf("%s: %q is not said while it is typed:\n%s", filter, want, got)
+			t.Errorf("%s: missing %q in the preview:\n%s", filter, want, got)
 		}
 		s.press("enter")
 		if got := s.text(); !strings.Contains(strings.Join(strings.Fields(got), " "), want) {
-			t.Errorf("%s: %q is not said of the filter:\n%s", filter, want, got)
+			t.Errorf("%s: missing %q after Enter:\n%s", filter, want, got)
 		}
 	}
 	for _, fine := range []string{"peerId=ctrl2", "term=2", "tls:127.0.0.1", "node=ctrl*", "source:ctrl1*", "error=x", "rate=1"} {
@@ -86,7 +86,7 @@ func TestFilter_WarnsAboutTypos(t *testing.T) {
 			t.Fatal(err)
 		}
 		if got := q.warningText(newTestScreen(t, 80, 24).m); got != "" {
-			t.Errorf("%s is doubted: %s", fine, got)
+			t.Errorf("%s: unexpected warning: %s", fine, got)
 		}
 	}
 }
@@ -100,7 +100,7 @@ func TestSearch_ShowsHiddenMatch(t *testing.T) {
 	s.typeText(`/level.:.e/`)
 	s.press("enter")
 	if got := s.text(); !strings.Contains(got, `"level":"error"`) {
-		t.Errorf("the hit is not in sight:\n%s", got)
+		t.Errorf("the match is not visible:\n%s", got)
 	}
 }
 
@@ -168,7 +168,7 @@ func TestEmptyPages_ShowReason(t *testing.T) {
 		for v, want := range test.wants {
 			test.s.press(string(rune('1' + v)))
 			if got := strings.Join(strings.Fields(test.s.text()), " "); !strings.Contains(got, want) {
-				t.Errorf("%s, %s: %q is not said:\n%s", test.name, viewNames[v], want, test.s.text())
+				t.Errorf("%s, %s: missing %q:\n%s", test.name, viewNames[v], want, test.s.text())
 			}
 		}
 	}
@@ -215,7 +215,7 @@ func TestHeadline_KeepsNewFindingUntilOpened(t *testing.T) {
 	}
 	tell(diagnosis.Over)
 	if got := s.text(); !strings.HasPrefix(got, "● NEW: Resolved: A disk is full") {
-		t.Errorf("what is over is not told as past:\n%s", got)
+		t.Errorf("the finding is not marked as resolved:\n%s", got)
 	}
 	s.press("1")
 	if got := s.text(); strings.Contains(got, "NEW") || s.m.answer.finding.ID != "new" {
@@ -224,7 +224,7 @@ func TestHeadline_KeepsNewFindingUntilOpened(t *testing.T) {
 	u.Live = false
 	s.send(updateMsg{u, true})
 	if got := s.text(); !strings.Contains(got, "end of input") {
-		t.Errorf("the end of the input is not told:\n%s", got)
+		t.Errorf("the end of the input is not announced:\n%s", got)
 	}
 }
 
@@ -353,7 +353,7 @@ func TestEsc_UndoesInReverseOrder(t *testing.T) {
 	}
 	s.press("x", "esc")
 	if got := s.text(); s.m.log.query != nil || s.m.log.activeSearch == nil || got != before {
-		t.Errorf("Esc does not bring back what was:\n%s\nwant\n%s", got, before)
+		t.Errorf("Esc does not restore the screen:\n%s\nwant\n%s", got, before)
 	}
 	s.press("esc")
 	if s.m.log.activeSearch != nil {
@@ -369,7 +369,7 @@ func TestFilter_PreviewsMatchCounts(t *testing.T) {
 	got := s.text()
 	for _, want := range []string{"all terms: 0 lines", "error or above", "6 lines", "exclude: word", "54 lines"} {
 		if !strings.Contains(got, want) {
-			t.Errorf("%q is not said:\n%s", want, got)
+			t.Errorf("missing %q:\n%s", want, got)
 		}
 	}
 	s.press("enter")
@@ -380,7 +380,7 @@ func TestFilter_PreviewsMatchCounts(t *testing.T) {
 	s.typeText("ctrl1")
 	s.press("down", "enter")
 	if q := s.m.log.query; q == nil || q.text != `"ctrl1"` {
-		t.Errorf("the offer is not taken: %+v", q)
+		t.Errorf("the suggestion was not applied: %+v", q)
 	}
 }
 
@@ -461,7 +461,7 @@ func TestFollow_ContinuesWithFilter(t *testing.T) {
 	}
 	s.press("k")
 	if got := s.text(); !strings.Contains(got, "paused") {
-		t.Errorf("scrolling does not leave:\n%s", got)
+		t.Errorf("scrolling does not pause follow mode:\n%s", got)
 	}
 	log.events = nil
 	s.press("esc")

@@ -3,6 +3,7 @@ package tui
 import (
 	"slices"
 	"sort"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -76,7 +77,13 @@ func (l *logPage) hits() []uint32 {
 	if l.query == nil {
 		return l.searchJob.ids
 	}
-	if k := [4]int{l.searchJob.seq, len(l.searchJob.ids), l.filterJob.seq, len(l.filterJob.ids)}; k != l.filteredHitsKey || l.filteredHits == nil {
+	if k := [4]int{
+		l.searchJob.seq,
+		len(l.searchJob.ids),
+		l.filterJob.seq,
+		len(l.filterJob.ids),
+	}; k != l.filteredHitsKey ||
+		l.filteredHits == nil {
 		var maxID uint32
 		for _, id := range l.filterJob.ids {
 			maxID = max(maxID, id)
@@ -103,13 +110,13 @@ func (l *logPage) searchStatus(m *Model) string {
 		here := m.opt.Log.Row(l.id)
 		i := sort.Search(n, func(i int) bool { return m.opt.Log.Row(ids[i]) >= here })
 		if i < n && ids[i] == l.id {
-			t = "match " + count(i+1) + " of " + count(n)
+			t = "match " + textutil.Thousands(i+1) + " of " + textutil.Thousands(n)
 		} else {
 			t = textutil.Count(n, "match", "matches")
 		}
 	}
 	if l.searchJob.running && !l.searchJob.isRerun {
-		t += " so far (" + itoa(l.searchJob.percent()) + "%)"
+		t += " so far (" + strconv.Itoa(l.searchJob.percent()) + "%)"
 	}
 	return t
 }
@@ -219,7 +226,8 @@ func (l *logPage) startSearch(m *Model, q *query) tea.Cmd {
 // widenSearch searches for the separate words once it is certain that the phrase does not occur.
 func (l *logPage) widenSearch(m *Model) tea.Cmd {
 	stillReading := m.resultVersion == 0 || len(m.latest.Loading) > 0
-	if l.activeSearch == nil || l.activeSearch.fallback == nil || l.searchJob.running || stillReading || len(l.hits()) > 0 {
+	if l.activeSearch == nil || l.activeSearch.fallback == nil || l.searchJob.running || stillReading ||
+		len(l.hits()) > 0 {
 		return nil
 	}
 	l.activeSearch.query, l.activeSearch.fallback = l.activeSearch.fallback, nil

@@ -16,11 +16,11 @@ import (
 // styles holds the text styles. They use the terminal's 16 colors, so that both light and dark backgrounds work. Color
 // is never the only indicator: a word or symbol always accompanies it.
 type styles struct {
-	title, dim, bold, accent, command, danger, good lipgloss.Style
-	cursor, hit                                     lipgloss.Style
-	critical, failure, warning                      lipgloss.Style
-	plain                                           lipgloss.Style
-	nodes                                           []lipgloss.Style
+	dim, bold, accent, command, danger, good lipgloss.Style
+	cursor, hit                              lipgloss.Style
+	critical, failure, warning               lipgloss.Style
+	plain                                    lipgloss.Style
+	nodes                                    []lipgloss.Style
 }
 
 func newStyles(color bool) *styles {
@@ -38,7 +38,7 @@ func newStyles(color bool) *styles {
 		hit = c("0").Background(lipgloss.Color("3"))
 	}
 	st := &styles{
-		title: r.NewStyle().Bold(true), bold: r.NewStyle().Bold(true), dim: r.NewStyle().Faint(true), plain: r.NewStyle(),
+		bold: r.NewStyle().Bold(true), dim: r.NewStyle().Faint(true), plain: r.NewStyle(),
 		accent: c("6"), command: c("6").Bold(true), danger: c("3").Bold(true), good: c("2").Bold(true),
 		cursor: r.NewStyle().Reverse(true), hit: hit,
 		critical: c("1").Bold(true), failure: c("1"), warning: c("3"),
@@ -76,11 +76,23 @@ type symbols struct {
 
 func newSymbols(ascii bool) *symbols {
 	if ascii {
-		return &symbols{"X", "E", "!", "i", "OK", "?", "+", "-", ">", "...", "-", "x", "!", "m", "*", "|",
-			"#", "=", "-", "?", "~", "x", " ", ">", "v", "!", "..", "||", ".", []string{".", ":", "#"}}
+		return &symbols{
+			critical: "X", failure: "E", warning: "!", info: "i", good: "OK", unclear: "?", missing: "+",
+			rule: "-", cursor: ">", ellipsis: "...", dot: "-", times: "x",
+			danger: "!", mark: "m", evidence: "*", verticalBar: "|",
+			leader: "#", follower: "=", disconnected: "-", candidate: "?", running: "~", down: "x", silent: " ",
+			pointer: ">", downArrow: "v", incident: "!", gap: "..", pause: "||", bullet: ".",
+			bars: []string{".", ":", "#"},
+		}
 	}
-	return &symbols{"✘", "●", "▲", "·", "✔", "?", "+", "─", "▌", "…", "·", "×", "▲", "⚑", "◆", "│",
-		"█", "━", "┅", "≈", "─", "╳", " ", "▸", "▾", "▒", "‥", "‖", "•", []string{"▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"}}
+	return &symbols{
+		critical: "✘", failure: "●", warning: "▲", info: "·", good: "✔", unclear: "?", missing: "+",
+		rule: "─", cursor: "▌", ellipsis: "…", dot: "·", times: "×",
+		danger: "▲", mark: "⚑", evidence: "◆", verticalBar: "│",
+		leader: "█", follower: "━", disconnected: "┅", candidate: "≈", running: "─", down: "╳", silent: " ",
+		pointer: "▸", downArrow: "▾", incident: "▒", gap: "‥", pause: "‖", bullet: "•",
+		bars: []string{"▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"},
+	}
 }
 
 // verticalState returns the symbol for state s in the Log page's gutter, where lanes run from top to bottom.
@@ -155,8 +167,8 @@ func (m *Model) toASCII(s string) string {
 	return b.String()
 }
 
-var asciiReplacer = strings.NewReplacer("–", "-", "—", "-", "…", "~", "·", "-", "⏎", "/", "←", "<", "→", ">", "↓", "v", "↑", "^", "“", `"`, "”", `"`, "‥", "..", "‖", "|", "•", ".",
-	"✔", "+", "✘", "X", "×", "x", "≥", ">=", "’", "'")
+var asciiReplacer = strings.NewReplacer("–", "-", "—", "-", "…", "~", "·", "-", "⏎", "/", "←", "<", "→", ">", "↓", "v",
+	"↑", "^", "“", `"`, "”", `"`, "‥", "..", "‖", "|", "•", ".", "✔", "+", "✘", "X", "×", "x", "≥", ">=", "’", "'")
 
 // nodeColors are the ANSI colors that are legible on light and dark backgrounds and do not signal a problem.
 var nodeColors = []string{"6", "5", "4", "2"}

@@ -92,9 +92,7 @@ func capitalize(s string) string {
 	return strings.ToUpper(s[:n]) + s[n:]
 }
 
-func count(n int) string { return textutil.Thousands(n) }
-
-// plural returns "1 node", "3 nodes".
+// plural formats a count of a noun that has a regular plural, as in "3 nodes".
 func plural(n int, one string) string { return textutil.Count(n, one, one+"s") }
 
 func formatBytes(n int64) string {
@@ -150,24 +148,7 @@ func formatTimeRange(a, b time.Time) string {
 	case b.IsZero() || a.Equal(b):
 		return formatTimestamp(a)
 	case b.Sub(a) < 12*time.Hour:
-		return formatTimestamp(a) + " for " + formatDuration(b.Sub(a))
+		return formatTimestamp(a) + " for " + textutil.Duration(b.Sub(a))
 	}
 	return formatTimestamp(a) + " to " + formatTimestamp(b)
-}
-
-// formatDuration formats the absolute value of d in a single unit, as in "1.5 s" or "12 min".
-func formatDuration(d time.Duration) string {
-	switch d = d.Abs(); {
-	case d < time.Second:
-		return fmt.Sprintf("%d ms", d.Milliseconds())
-	case d < 10*time.Second:
-		return fmt.Sprintf("%.1f s", d.Seconds())
-	case d < 2*time.Minute:
-		return fmt.Sprintf("%.0f s", d.Seconds())
-	case d < 2*time.Hour:
-		return fmt.Sprintf("%.0f min", d.Minutes())
-	case d < 48*time.Hour:
-		return fmt.Sprintf("%.1f h", d.Hours())
-	}
-	return fmt.Sprintf("%.1f days", d.Hours()/24)
 }

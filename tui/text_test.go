@@ -26,7 +26,7 @@ func TestSanitize(t *testing.T) {
 		"tab\there":                 "tab    here",
 	} {
 		if got := sanitize(in); got != want {
-			t.Errorf("clean(%q) = %q, want %q", in, got, want)
+			t.Errorf("sanitize(%q) = %q, want %q", in, got, want)
 		}
 	}
 }
@@ -42,11 +42,11 @@ func FuzzClean(f *testing.F) {
 		}
 		for _, r := range got {
 			if r < 0x20 || r >= 0x7f && r < 0xa0 || textutil.IsHidden(r) {
-				t.Fatalf("clean(%q) = %q holds %U", s, got, r)
+				t.Fatalf("sanitize(%q) = %q holds %U", s, got, r)
 			}
 		}
 		if again := sanitize(got); again != got {
-			t.Fatalf("clean is not at rest: %q then %q", got, again)
+			t.Fatalf("sanitize is not idempotent: %q then %q", got, again)
 		}
 	})
 }
@@ -119,13 +119,13 @@ func TestFilters(t *testing.T) {
 			}
 			s.press("esc")
 			if s.m.log.query != nil || s.m.log.rowCount(s.m) != 60 {
-				t.Error("Esc does not take the filter off")
+				t.Error("Esc does not clear the filter")
 			}
 		})
 	}
 	for _, bad := range []string{"level>=loud", "since:yesterday", `"open`, "level<>warn", "/[/"} {
 		if _, err := parseQuery(bad, knownNames{}); err == nil {
-			t.Errorf("%s is taken", bad)
+			t.Errorf("%s was accepted, want an error", bad)
 		}
 	}
 }
@@ -195,11 +195,11 @@ func TestPlain_Commands(t *testing.T) {
 		"6 of 60 lines, 1 term.", "Unknown command “nonsense”", "saved “ziti agent cluster list” to", "Warning: data may be",
 		"There is no command 9; the finding has 3 commands.", "did you mean node=ctrl2?", "nothing to save here", "ctrl1: leader; it says so.", "4 lines, error: strange <n>"} {
 		if !strings.Contains(out.String(), want) {
-			t.Errorf("%q is not said in\n%s", want, out)
+			t.Errorf("missing %q in\n%s", want, out)
 		}
 	}
 	if strings.ContainsAny(out.String(), "\x1b─│▌") {
-		t.Errorf("there is drawing in\n%s", out)
+		t.Errorf("unexpected drawing characters in\n%s", out)
 	}
 }
 

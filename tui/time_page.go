@@ -9,6 +9,7 @@ import (
 
 	"zlog/internal/diagnosis"
 	"zlog/internal/report/summary"
+	"zlog/internal/textutil"
 )
 
 // timePage is page 3. It lists the events in time order and shows each node's state at the cursor time.
@@ -27,7 +28,8 @@ func (p *timePage) sync(m *Model) {
 	}
 	events, row := m.latest.Story, 0
 	for i := range events {
-		if s := m.selected; s.source != "" && s.at.Equal(m.cursorTime) && events[i].Source == s.source && events[i].Line == s.line {
+		if s := m.selected; s.source != "" && s.at.Equal(m.cursorTime) && events[i].Source == s.source &&
+			events[i].Line == s.line {
 			row = i
 			break
 		}
@@ -95,7 +97,7 @@ func (p *timePage) status(m *Model) string {
 	if !m.strip.to.After(m.strip.from) {
 		return ""
 	}
-	return formatDuration(m.strip.to.Sub(m.strip.from)) + " shown"
+	return textutil.Duration(m.strip.to.Sub(m.strip.from)) + " shown"
 }
 
 func (p *timePage) draw(m *Model, w, h int) []string {
@@ -169,7 +171,7 @@ func (p *timePage) drawEvents(m *Model, w, h, y int) []string {
 		left := formatClock(o.Time.Time) + "  " + m.nodeStyle(o.Node, fitWidth(sanitize(o.Node), nw)) + "  "
 		text := sanitize(o.What)
 		if o.Count > 1 {
-			text += " " + m.symbols.times + count(o.Count)
+			text += " " + m.symbols.times + textutil.Thousands(o.Count)
 		}
 		if o.IsIncident() { // spans the node column, because a headline needs the room
 			sign, style := m.statusSymbol(summary.Wrong)
@@ -185,7 +187,8 @@ func (p *timePage) drawEvents(m *Model, w, h, y int) []string {
 		if width(left)+width(text)+width(right) > w-1 {
 			right = ""
 		}
-		out = append(out, m.renderRow(left+fitWidth(text, w-1-width(left)-width(right))+m.styles.dim.Render(right), i == p.cur, w))
+		out = append(out, m.renderRow(left+fitWidth(text, w-1-width(left)-width(right))+m.styles.dim.Render(right),
+			i == p.cur, w))
 		marks = append(marks, i)
 	}
 	return m.clipToViewport(out, marks, cursor, y, w, h)
@@ -203,7 +206,7 @@ func (p *timePage) separator(m *Model, i int) string {
 	before := m.latest.Story[i-1].Time.Time
 	quiet, text := now.Sub(before), ""
 	if quiet >= 10*time.Minute {
-		text = "  " + m.symbols.pause + " " + formatDuration(quiet) + " " + m.symbols.pause
+		text = "  " + m.symbols.pause + " " + textutil.Duration(quiet) + " " + m.symbols.pause
 	}
 	if m.spansDays() && formatDay(now) != formatDay(before) {
 		text += "  " + formatDay(now)
@@ -243,7 +246,8 @@ func (m *Model) nodeStateTable(w, h int) []string {
 	}
 	for i := range all {
 		s := &all[i]
-		lead := " " + m.styles.state(s.Role)(m.symbols.state(s.Role)) + " " + m.nodeStyle(s.Node, fitWidth(sanitize(s.Node), nw)) + "  "
+		lead := " " + m.styles.state(s.Role)(m.symbols.state(s.Role)) + " " +
+			m.nodeStyle(s.Node, fitWidth(sanitize(s.Node), nw)) + "  "
 		facts := sanitize(strings.Join(stateFacts(s), " "+m.symbols.dot+" "))
 		out = append(out, truncate(lead+fitWidth(roleText(s), roleWidth)+"  "+facts, w))
 	}

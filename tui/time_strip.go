@@ -147,7 +147,8 @@ func (m *Model) clusterLanes() []diagnosis.Lane {
 	}
 	var out []diagnosis.Lane
 	for _, l := range all {
-		if slices.ContainsFunc(m.result.Nodes, func(n diagnosis.Node) bool { return n.Name == l.Node && n.Cluster == d.Cluster }) {
+		if slices.ContainsFunc(m.result.Nodes,
+			func(n diagnosis.Node) bool { return n.Name == l.Node && n.Cluster == d.Cluster }) {
 			out = append(out, l)
 		}
 	}
@@ -217,7 +218,8 @@ func (m *Model) drawStrip(w, room int) []string {
 				}
 			}
 		}
-		out = append(out, " "+m.nodeStyle(l.Node, fitWidth(sanitize(l.Node), nw))+" "+s.drawLane(m, l, here)+" "+m.styles.dim.Render(truncate(role, side-1)))
+		label := m.nodeStyle(l.Node, fitWidth(sanitize(l.Node), nw))
+		out = append(out, " "+label+" "+s.drawLane(m, l, here)+" "+m.styles.dim.Render(truncate(role, side-1)))
 	}
 	if found := summary.Findings(m.result); len(found) > 0 && (m.h >= 28 || m.view == viewTime) {
 		out = append(out, " "+m.styles.dim.Render(fitWidth("incident", nw))+" "+s.drawIncidents(m, found, here))
@@ -225,7 +227,8 @@ func (m *Model) drawStrip(w, room int) []string {
 	out = append(out, s.drawHistogram(m, nw, here), s.drawAxis(m, nw, w))
 	for i := range out {
 		for c := range s.cols {
-			m.clickTargets = append(m.clickTargets, clickTarget{y + i, nw + 2 + c, nw + 3 + c, func(m *Model) tea.Cmd { return m.goToTime(s.columnMiddle(c)) }})
+			m.clickTargets = append(m.clickTargets, clickTarget{y + i, nw + 2 + c, nw + 3 + c,
+				func(m *Model) tea.Cmd { return m.goToTime(s.columnMiddle(c)) }})
 		}
 	}
 	return out
@@ -334,7 +337,12 @@ func (s *timeStrip) drawAxis(m *Model, nw, w int) string {
 // current. It reads only the index.
 func (s *timeStrip) requestHistogram(m *Model) tea.Cmd {
 	// Recount for each new result and, while loading, whenever the log has doubled in length.
-	key := histogramKey{m.resultVersion*64 + bits.Len(uint(m.opt.Log.Len())), s.from.UnixNano(), s.to.UnixNano(), s.cols}
+	key := histogramKey{
+		m.resultVersion*64 + bits.Len(uint(m.opt.Log.Len())),
+		s.from.UnixNano(),
+		s.to.UnixNano(),
+		s.cols,
+	}
 	if key == s.requestedKey || s.cols == 0 || !s.to.After(s.from) || m.opt.Log.Len() == 0 || s.busy() {
 		return nil
 	}

@@ -112,7 +112,7 @@ func Run(ctx context.Context, opt Options, keys io.Reader, out *os.File) error {
 	_, err := tea.NewProgram(m, po...).Run()
 	m.stop()
 	if ctx.Err() != nil {
-		return nil //nolint:nilerr // whoever ended the context wanted the screen gone
+		return nil //nolint:nilerr // cancellation is a normal exit
 	}
 	return err
 }

@@ -31,7 +31,8 @@ func (l *Loader) followFiles(ctx context.Context) {
 		for _, p := range paths {
 			sources, _ := parser.Expand([]string{p}, nil, l.analysis.Limits)
 			for _, s := range sources {
-				if !fileio.IsPipe(s.Name) && !isContainer(s.Name) && (l.findInput(s.Name) != nil || !isTUIOutput(s.Name)) {
+				if !fileio.IsPipe(s.Name) && !isContainer(s.Name) &&
+					(l.findInput(s.Name) != nil || !isTUIOutput(s.Name)) {
 					out = append(out, s.Name)
 				}
 			}
@@ -79,7 +80,8 @@ func (l *Loader) filePaths() []string {
 // isTUIOutput reports whether the TUI itself saved the file. Such files are not followed.
 func isTUIOutput(name string) bool {
 	base := filepath.Base(name)
-	return strings.HasPrefix(base, "zlog-view") || strings.HasPrefix(base, "zlog-copy") || strings.HasPrefix(base, "zlog-report")
+	return strings.HasPrefix(base, "zlog-view") || strings.HasPrefix(base, "zlog-copy") ||
+		strings.HasPrefix(base, "zlog-report")
 }
 
 // allInputs returns a snapshot of the inputs.

@@ -47,7 +47,7 @@ func (s *ignoreList) accept(r *diagnosis.Result, pattern, reason string) (*diagn
 	if len(text) > 0 && text[len(text)-1] != '\n' {
 		entry = "\n" + entry
 	}
-	f, err := os.OpenFile(s.file, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o644) //nolint:gosec // others read it, too
+	f, err := os.OpenFile(s.file, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o644) //nolint:gosec // meant to be shared
 	if err != nil {
 		return nil, nil, err
 	}
@@ -100,7 +100,9 @@ func (s *ignoreList) apply(r *diagnosis.Result) *diagnosis.Result {
 	left, before := *r, r.Hidden
 	a.Hide(&left)
 	h := &left.Hidden
-	h.Diagnoses, h.Signatures, h.Unrecognised = h.Diagnoses+before.Diagnoses, h.Signatures+before.Signatures, h.Unrecognised+before.Unrecognised
+	h.Diagnoses += before.Diagnoses
+	h.Signatures += before.Signatures
+	h.Unrecognised += before.Unrecognised
 	h.Findings = append(h.Findings, before.Findings...)
 	for _, f := range before.Files {
 		if !slices.Contains(h.Files, f) {

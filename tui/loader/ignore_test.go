@@ -25,16 +25,16 @@ func TestIgnoreList_AcceptAndUndo(t *testing.T) {
 		t.Errorf("%q, %s, %+v", text, left.Verdict, left.Hidden)
 	}
 	if later := a.apply(r); len(later.Diagnoses) != 0 {
-		t.Error("a later answer has it again")
+		t.Error("a later result still has the finding")
 	}
 	if err := undo(); err != nil {
 		t.Fatal(err)
 	}
 	text, _ = os.ReadFile(file)
 	if string(text) != "other-id" || a.apply(r) != r {
-		t.Errorf("after it is taken back: %q", text)
+		t.Errorf("after undo: %q", text)
 	}
 	if _, _, err := a.accept(r, "two words", ""); err == nil {
-		t.Error("what is no pattern is written")
+		t.Error("an invalid pattern was accepted")
 	}
 }

@@ -59,7 +59,13 @@ func (l *Loader) RuleLines(ctx context.Context, pattern string, found func(sourc
 			}
 		}
 	}
-	opt := parser.Options{Filter: l.analysis.Rules.Filter(parser.PlainAlarms(), nil), Alarms: true, Told: true, Loose: true, Limits: l.analysis.Limits}
+	opt := parser.Options{
+		Filter: l.analysis.Rules.Filter(parser.PlainAlarms(), nil),
+		Alarms: true,
+		Told:   true,
+		Loose:  true,
+		Limits: l.analysis.Limits,
+	}
 	for _, s := range l.allInputs() {
 		if s.spooler != nil {
 			l.read(ctx, s.src.Name, s.spooler.newReader(), opt, emit)
