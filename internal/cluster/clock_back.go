@@ -24,9 +24,10 @@ func (s *Story) setBack() []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
 	for _, n := range s.Nodes {
 		if was, is := n.goesBack(); is != nil {
-			out = append(out, diagnosis.Unassessed{ID: limitBack, Need: "how the clock of " + n.Name + "'s host was set at that time (timedatectl, the log of its NTP service)",
-				Reason: fmt.Sprintf("the times in the log of %s go back from %s to %s at line %d, and no process starts there: its clock was set back, or lines of another log follow; order and distance in time are not known around it",
-					n.Name, was.Last.UTC().Format("15:04:05"), is.Time.UTC().Format("15:04:05"), is.Line)})
+			reason := fmt.Sprintf("timestamps in the log from %s go back from %s to %s at line %d without a restart, "+
+				"so the order of nearby events is uncertain. The clock may have been set back, or two logs may have "+
+				"been concatenated", n.Name, timeOfDay(was.Last), timeOfDay(is.Time), is.Line)
+			out = append(out, diagnosis.Unassessed{ID: limitBack, Reason: reason, Need: clockHistoryRequest(n)})
 		}
 	}
 	return out
@@ -58,4 +59,8 @@ func (st *stream) goesBack(from, to int) *event.Match {
 		}
 	}
 	return nil
+}
+
+func clockHistoryRequest(n *Node) string {
+	return "the clock history of " + n.Name + "'s host (timedatectl and the NTP service log)"
 }

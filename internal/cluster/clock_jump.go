@@ -28,9 +28,10 @@ func (s *Story) setAhead() []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
 	for _, n := range s.Nodes {
 		if n.ahead > 0 {
-			out = append(out, diagnosis.Unassessed{ID: limitAhead, Need: "how the clock of " + n.Name + "'s host was set at that time (timedatectl, the log of its NTP service)",
-				Reason: fmt.Sprintf("the times in the log of %s jump ahead by %s at line %d against those of the others, for good, and no process starts there: its clock was set ahead, or the others' fell behind; order and distance in time are not known around it",
-					n.Name, spell(n.ahead), n.jumped)})
+			reason := fmt.Sprintf("timestamps in the log from %s jump %s ahead of the other nodes at line %d without "+
+				"a restart, so the order of nearby events is uncertain. A clock was probably changed",
+				n.Name, spell(n.ahead), n.jumped)
+			out = append(out, diagnosis.Unassessed{ID: limitAhead, Reason: reason, Need: clockHistoryRequest(n)})
 		}
 	}
 	return out

@@ -9,6 +9,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/internal/textutil"
 )
 
 // View is the story as rules look at it.
@@ -79,19 +80,20 @@ func (s *Story) clockNote(n *Node) string {
 	if rest > 15*time.Minute/2 {
 		rest = 15*time.Minute - rest
 	}
+	offset, shared := n.Offset.Round(100*time.Millisecond), textutil.Count(n.Pairs, "shared event", "shared events")
 	switch {
 	case len(s.Nodes) < 2:
-		return "nothing to compare it with"
+		return "no other node to compare with"
 	case n.Pairs == 0 && off != 0:
-		return fmt.Sprintf("taken to be that of the other process with its id, %s off: no event of it pairs with one of another node", n.Offset.Round(100*time.Millisecond))
+		return fmt.Sprintf("assumed to be off by %s, like the other process with the same ID", offset)
 	case n.Pairs == 0:
-		return "not compared: no event of it pairs with one of another node, so their order is by the clocks alone"
+		return "not compared: no events shared with another node, so timestamps are used as logged"
 	case off == 0:
-		return fmt.Sprintf("agrees within a second (%d pairs of events)", n.Pairs)
+		return "in sync within 1s, based on " + shared
 	case rest <= 2*time.Second && off > 10*time.Minute:
-		return fmt.Sprintf("%s off by whole quarters of an hour: another time zone (%d pairs, within 1 s)", n.Offset.Round(time.Second), n.Pairs)
+		return fmt.Sprintf("off by %s, probably a different time zone, based on %s", n.Offset.Round(time.Second), shared)
 	}
-	return fmt.Sprintf("%s off (%d pairs, within 1 s)", n.Offset.Round(100*time.Millisecond), n.Pairs)
+	return fmt.Sprintf("off by %s, based on %s", offset, shared)
 }
 
 // Missing says why lines of a node (of any node for "") may be missing in a span, "" if none are. Zero times stand for
@@ -111,25 +113,25 @@ func (s *Story) Missing(node string, from, to time.Time) string {
 			return ""
 		}
 		if node != "" && n.quiet() {
-			return "the log of " + n.Name + " has no line below warning: its level hides what happened"
+			return "the log from " + n.Name + " has only warnings and errors"
 		}
 		for _, m := range n.dropped {
 			if (from.IsZero() || m.LastAt.After(from)) && (to.IsZero() || m.At.Before(to.Add(time.Minute))) {
-				return "the logger of " + n.Name + " dropped lines around " + m.At.UTC().Format("15:04:05")
+				return n.Name + " dropped log lines at about " + timeOfDay(m.At)
 			}
 		}
 		if node != "" && !from.IsZero() && from.Before(n.First) && n.beginsLate() {
-			return "the log of " + n.Name + " begins at " + n.First.UTC().Format("15:04:05") + ", in the midst of a process's life"
+			return "the log from " + n.Name + " starts at " + timeOfDay(n.First) + ", after the process started"
 		}
 		if !to.IsZero() && to.After(n.Last) && node != "" {
 			last := lastRun(n)
 			if last != nil && (last.How == LogEnd || last.How == NoTrace) {
-				return fmt.Sprintf("the log of %s ends at %s, %s too early", n.Name, n.Last.UTC().Format("15:04:05"), spell(to.Sub(n.Last)))
+				return fmt.Sprintf("the log from %s ends at %s, %s too early", n.Name, timeOfDay(n.Last), spell(to.Sub(n.Last)))
 			}
 		}
 		for _, g := range n.gaps {
 			if node != "" && g.kind == gapHole && (to.IsZero() || g.from.Before(to)) && (from.IsZero() || g.to.After(from)) {
-				return "the log of " + n.Name + " has a hole from " + g.from.UTC().Format("15:04:05") + " to " + g.to.UTC().Format("15:04:05")
+				return "the log from " + n.Name + " has a gap from " + timeOfDay(g.from) + " to " + timeOfDay(g.to)
 			}
 		}
 		for _, st := range n.streams {
@@ -139,7 +141,7 @@ func (s *Story) Missing(node string, from, to time.Time) string {
 			}
 			for _, g := range src.Gaps {
 				if (to.IsZero() || g.From.Add(-n.Offset).Before(to)) && (from.IsZero() || g.To.Add(-n.Offset).After(from)) {
-					return fmt.Sprintf("%s has a gap from %s: %s", src.Name, g.From.UTC().Format("15:04:05"), g.Reason)
+					return fmt.Sprintf("%s has a gap starting at %s: %s", src.Name, timeOfDay(g.From.Time), g.Reason)
 				}
 			}
 		}

@@ -255,11 +255,11 @@ func (n *Node) unseenTurns() []gap {
 			switch {
 			case m.Effect == effect.ReadOnly:
 				if v := m.Capture("version"); v != "" && v == r.Version && len(out) < mostGaps {
-					out = append(out, gap{kind: gapHole, node: n, from: from, to: m.At, why: "a peer's " + v + " is another release to it, and its last start that is here tells of that very one"})
+					out = append(out, gap{kind: gapHole, node: n, from: from, to: m.At, why: "the node reported a version mismatch with " + v + ", the version it last logged for itself"})
 				}
 				readOnly, from = true, m.At
 			case m.Effect == effect.ReadWrite && !readOnly && len(out) < mostGaps:
-				out = append(out, gap{kind: gapHole, node: n, from: from, to: m.At, why: "it is writable again and never says that it went read-only"})
+				out = append(out, gap{kind: gapHole, node: n, from: from, to: m.At, why: "the node left read-only mode, but no line shows it entering that mode"})
 				readOnly, from = false, m.At
 			case m.Effect == effect.ReadWrite:
 				readOnly, from = false, m.At

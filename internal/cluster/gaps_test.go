@@ -82,24 +82,24 @@ func TestHolesAreFoundByWhatOthersSaw(t *testing.T) {
 		name, says string
 		lines      []string
 	}{
-		{"entries that another applied", "lines of 6s are missing from 2026-11-22 19:00:14 on: 5 raft entries that others applied by then are not in it",
+		{"entries that another applied", "the log has a gap of 6s starting at 2026-11-22 19:00:14: 5 Raft entries that other nodes applied are missing",
 			lines(pairOf(), entries("ctrl1", 10, 5, 24), entries("ctrl2", 10, 5, 9), entries("ctrl2", 20, 15, 24))},
 		{"a snapshot in their place", "", lines(pairOf(), entries("ctrl1", 10, 5, 24), entries("ctrl2", 10, 5, 9), []string{"ctrl2 18 snapshot-received"}, entries("ctrl2", 20, 15, 24))},
 		{"two entries that it may have got as no command", "", lines(pairOf(), entries("ctrl1", 10, 5, 24), entries("ctrl2", 10, 5, 9), entries("ctrl2", 17, 12, 24))},
-		{"a port that was closed while it seems to run", "lines of 39s are missing from 2026-11-22 19:00:02 on: ctrl1 found its port closed meanwhile",
+		{"a port that was closed while it seems to run", "the log has a gap of 39s starting at 2026-11-22 19:00:02: ctrl1 got connection refused during that time",
 			pairOf("ctrl1 10 unreachable peer=ctrl2 address=tls:b:1 why=refused", "ctrl1 30 unreachable peer=ctrl2 address=tls:b:1 why=refused",
 				"ctrl1 39 peer-connected peer=ctrl2 address=tls:b:1", "ctrl2 41 members-changed", "ctrl2 60 stopping")},
 		{"a port that is closed while it does write", "",
 			pairOf("ctrl1 10 unreachable peer=ctrl2 address=tls:b:1 why=refused", "ctrl2 20 members-changed", "ctrl1 30 unreachable peer=ctrl2 address=tls:b:1 why=refused",
 				"ctrl1 39 peer-connected peer=ctrl2 address=tls:b:1", "ctrl2 41 members-changed", "ctrl2 60 stopping")},
-		{"writable again, and never read-only", "lines are missing between 2026-11-22 19:00:00 and 2026-11-22 19:00:30: it is writable again and never says that it went read-only",
+		{"writable again, and never read-only", "the log has a gap of 30s starting at 2026-11-22 19:00:00: the node left read-only mode, but no line shows it entering that mode",
 			pairOf("ctrl2 30 read-write", "ctrl2 60 stopping")},
 		{"writable again", "", pairOf("ctrl2 20 read-only", "ctrl2 30 read-write", "ctrl2 60 stopping")},
 	} {
 		got := ""
 		for _, g := range story(x.lines...).node("ctrl2").gaps {
 			if g.kind == gapHole {
-				got += g.says()
+				got += g.says("the log")
 			}
 		}
 		if got != x.says {
@@ -138,9 +138,9 @@ func TestLimitsNameTheLogThatIsNeeded(t *testing.T) {
 		m.Source, m.Line, m.Time, m.Last, m.Count = "ctrl1.log", i+1, at, at, 1
 		b.Add(m)
 	}
-	want := "log-not-given: ctrl2, ctrl3 are spoken of and their logs are not here: what only those tell cannot be judged\n" +
-		"  the log of ctrl2 (tls:b:1) from 2026-11-22 19:00:00 on; the log of ctrl3 from 2026-11-22 19:00:00 on\n" +
-		"log-is-empty: ctrl9.log is empty\n  the lines of ctrl9.log\n"
+	want := "log-not-given: the logs from ctrl2 and ctrl3 were not provided, so problems on those controllers may be missed\n" +
+		"  the log from ctrl2 (tls:b:1) since 2026-11-22 19:00:00; the log from ctrl3 since 2026-11-22 19:00:00\n" +
+		"log-is-empty: ctrl9.log is empty\n  the contents of ctrl9.log\n"
 	got := ""
 	for _, u := range b.Tell().Limits() {
 		got += u.ID + ": " + u.Reason + "\n  " + u.Need + "\n"
@@ -233,8 +233,8 @@ func TestLogsOfWhichNoneShowsAStartAreALimit(t *testing.T) {
 		name, limits, wanted string
 		lines                []string
 	}{
-		{"none", limitMid, "the logs of ctrl1, ctrl2 from their last starts on", running},
-		{"one of them", limitMid, "the log of ctrl1 from its last start on", []string{running[0], running[2]}},
+		{"none", limitMid, "the logs from ctrl1 and ctrl2 since their last startup", running},
+		{"one of them", limitMid, "the log from ctrl1 since its last startup", []string{running[0], running[2]}},
 		{"a start is shown later", "", "", lines(running, []string{"ctrl1 25 started id=ctrl1", "ctrl1 26 storage-opened", "ctrl1 26 became-follower", "ctrl1 30 stopping", "ctrl2 30 stopping"})},
 		{"all start", "", "", lines(pairOf(), running)},
 		{"of another process", "", "", []string{"router1 10 connection-broke", "router1 20 stopping"}},

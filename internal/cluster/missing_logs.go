@@ -9,6 +9,7 @@ import (
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
 	"zlog/internal/event/effect"
+	"zlog/internal/textutil"
 )
 
 // The limits of a story. They stand beside the ids of diagnoses in Result.NotAssessable.
@@ -40,21 +41,21 @@ func (s *Story) Wanted() []diagnosis.Wanted {
 		out = append(out, diagnosis.Wanted{Node: a.id, What: a.need(s.Begin()), Why: a.why})
 	}
 	for _, src := range s.empty() {
-		out = append(out, diagnosis.Wanted{What: "the lines of " + src, Why: "it is empty"})
+		out = append(out, diagnosis.Wanted{What: "the contents of " + src, Why: "it is empty"})
 	}
 	if len(s.parts) > 0 {
 		return out
 	}
 	for _, n := range s.Nodes {
 		for _, g := range s.gapsOf(n) {
-			out = append(out, diagnosis.Wanted{What: g.need(), Why: g.says()})
+			out = append(out, diagnosis.Wanted{What: g.need(), Why: g.says("the log")})
 		}
 	}
 	if names := s.withoutRaft(); len(names) > 0 {
-		out = append(out, diagnosis.Wanted{What: raftFiles(names), Why: "their logs have no line of raft at all: they are written to another file, or nowhere, as by 2.1.0-pre2 without such a setting"})
+		out = append(out, diagnosis.Wanted{What: raftFiles(names), Why: "Raft messages are missing. They go to a separate file if one is configured; otherwise 2.1.0-pre2 discards them"})
 	}
 	if names := s.midway(); len(names) > 0 {
-		out = append(out, diagnosis.Wanted{What: sinceStart(names), Why: "no log shows a start"})
+		out = append(out, diagnosis.Wanted{What: sinceStart(names), Why: "no log includes a startup"})
 	}
 	return out
 }
@@ -72,13 +73,13 @@ func (s *Story) Limits() []diagnosis.Unassessed {
 	}
 	switch {
 	case len(names) == 1:
-		out = append(out, diagnosis.Unassessed{ID: limitAbsent, Reason: names[0] + " is spoken of and its log is not here: what only that tells cannot be judged", Need: needs[0]})
+		out = append(out, diagnosis.Unassessed{ID: limitAbsent, Reason: "the log from " + names[0] + " was not provided, so problems on that controller may be missed", Need: needs[0]})
 	case len(names) > 1:
-		out = append(out, diagnosis.Unassessed{ID: limitAbsent, Reason: strings.Join(names, ", ") + " are spoken of and their logs are not here: what only those tell cannot be judged",
+		out = append(out, diagnosis.Unassessed{ID: limitAbsent, Reason: "the logs from " + textutil.And(names) + " were not provided, so problems on those controllers may be missed",
 			Need: strings.Join(needs, "; ")})
 	}
 	for _, src := range s.empty() {
-		out = append(out, diagnosis.Unassessed{ID: limitEmpty, Reason: src + " is empty", Need: "the lines of " + src})
+		out = append(out, diagnosis.Unassessed{ID: limitEmpty, Reason: src + " is empty", Need: "the contents of " + src})
 	}
 	if len(s.parts) > 0 {
 		return out
@@ -87,15 +88,15 @@ func (s *Story) Limits() []diagnosis.Unassessed {
 	ids := map[gapKind]string{gapLate: limitLate, gapHole: limitHole, gapEarly: limitEarly, gapStart: limitStart}
 	for _, n := range s.Nodes {
 		for _, g := range s.gapsOf(n) {
-			out = append(out, diagnosis.Unassessed{ID: ids[g.kind], Reason: g.reason(), Need: g.need()})
+			out = append(out, diagnosis.Unassessed{ID: ids[g.kind], Reason: g.says("the log from " + n.Name), Need: g.need()})
 		}
 	}
 	if names := s.withoutRaft(); len(names) > 0 {
-		out = append(out, diagnosis.Unassessed{ID: limitRaft, Reason: "no line of raft is in the log of " + listed(names) +
-			": elections, lost votes and changes of members show in other lines, or not at all", Need: raftFiles(names)})
+		out = append(out, diagnosis.Unassessed{ID: limitRaft, Reason: "there are no Raft messages from " + listed(names) +
+			", so elections and membership changes may be missed", Need: raftFiles(names)})
 	}
 	if names := s.midway(); len(names) > 0 {
-		out = append(out, diagnosis.Unassessed{ID: limitMid, Reason: "no log shows a start: what came before cannot be judged", Need: sinceStart(names)})
+		out = append(out, diagnosis.Unassessed{ID: limitMid, Reason: "no log includes a startup, so earlier problems may be missed", Need: sinceStart(names)})
 	}
 	return out
 }
@@ -113,18 +114,18 @@ func (s *Story) withoutRaft() []string {
 
 // raftFiles says what is wanted of them.
 func raftFiles(names []string) string {
-	return "the raft log file of " + listed(names) + " (raft.logFile or cluster.logFile in the configuration)"
+	return "the file with the Raft messages from " + listed(names) + " (raft.logFile or cluster.logFile in the configuration)"
 }
 
 // listed gives the first of some names, for a sentence.
-func listed(names []string) string { return strings.Join(names[:min(len(names), mostAbsent)], ", ") }
+func listed(names []string) string { return textutil.And(names[:min(len(names), mostAbsent)]) }
 
 // sinceStart says what is wanted of logs that begin in the midst of a process's life.
 func sinceStart(names []string) string {
 	if len(names) == 1 {
-		return "the log of " + names[0] + " from its last start on"
+		return "the log from " + names[0] + " since its last startup"
 	}
-	return "the logs of " + listed(names) + " from their last starts on"
+	return "the logs from " + listed(names) + " since their last startup"
 }
 
 // works says whether a node's log shows a controller that came through its start.
@@ -172,16 +173,17 @@ func (s *Story) Unreached() []diagnosis.Unassessed {
 				}
 			}
 			told[o.id] = true
-			how := map[string]string{"refused": "finds the port of " + o.id + " closed", "timeout": "gets no answer from " + o.id}[o.cause()]
-			if how == "" {
-				how = "cannot reach " + o.id
-			}
+			cause := map[string]string{"refused": " (connection refused)", "timeout": " (timeout)"}[o.cause()]
 			at := ""
 			if o.addr != "" {
 				at = " (" + o.addr + ")"
 			}
-			out = append(out, diagnosis.Unassessed{ID: limitLost, Reason: fmt.Sprintf("%s %s from %s until the logs end; only the log of %s tells why", n.Name, how, clock(o.from), o.id),
-				Need: "the log of " + o.id + at + " from shortly before " + clock(o.from) + " on"})
+			out = append(out, diagnosis.Unassessed{
+				ID: limitLost,
+				Reason: fmt.Sprintf("%s could not reach %s%s from %s until the end of the logs",
+					n.Name, o.id, cause, clock(o.from)),
+				Need: "the log from " + o.id + at + ", starting shortly before " + clock(o.from),
+			})
 		}
 	}
 	return out
@@ -223,7 +225,7 @@ func (a absentee) need(begin time.Time) string {
 	if a.address != "" {
 		at = " (" + a.address + ")"
 	}
-	return "the log of " + a.id + at + " from " + clock(begin) + " on"
+	return "the log from " + a.id + at + " since " + clock(begin)
 }
 
 // absent gives the members, and the controllers that a node was connected with or followed, whose logs are not here. Of several
@@ -244,15 +246,15 @@ func (s *Story) absent() []absentee {
 	}
 	for _, m := range s.members {
 		for _, sv := range m.servers {
-			add(sv.id, sv.address, "it is a member of the cluster, and only its own log tells what it did")
+			add(sv.id, sv.address, "this controller is a cluster member")
 		}
 	}
 	for _, m := range s.telling {
 		switch m.Effect {
 		case effect.PeerConnected:
-			add(m.Capture("peer"), m.Capture("address"), m.Node+" was connected with it, and only its own log tells what it did")
+			add(m.Capture("peer"), m.Capture("address"), m.Node+" was connected to this controller")
 		case effect.BecameFollower:
-			add(m.Capture("leader"), "", m.Node+" followed it, and only its own log tells what it did")
+			add(m.Capture("leader"), "", m.Node+" followed this controller as leader")
 		}
 	}
 	return out
@@ -298,60 +300,54 @@ func (s *Story) stuckNode(n *Node) bool {
 	return false
 }
 
-// says tells of a gap in a few words that follow "the log of ctrl1".
-func (g gap) says() string {
-	entries := ""
-	if g.lost >= leastLost {
-		entries = fmt.Sprintf(": %d raft entries that others applied by then are not in it", g.lost)
+// says returns a sentence about the gap. subject names the log, such as "the log from ctrl1".
+func (g gap) says(subject string) string {
+	length, from, to := spell(g.to.Sub(g.from)), clock(g.from), clock(g.to)
+	switch {
+	case g.kind == gapLate:
+		return fmt.Sprintf("%s starts %s after the other logs, when the process was already running", subject, length)
+	case g.kind == gapStart:
+		return fmt.Sprintf("%s ends during startup, at %s", subject, from)
+	case g.kind == gapEarly:
+		return fmt.Sprintf("%s ends %s before the other logs, without a shutdown%s", subject, length, g.evidence())
+	case g.more > 0:
+		return fmt.Sprintf("%s has %d gaps between %s and %s%s", subject, g.more+1, from, to, g.evidence())
 	}
-	length := spell(g.to.Sub(g.from))
-	if g.kind == gapHole && g.more == 0 && g.lost < leastLost && g.sign == nil && g.why != "" {
-		return "lines are missing between " + clock(g.from) + " and " + clock(g.to) + ": " + g.why
-	}
-	switch g.kind {
-	case gapLate:
-		return "it begins " + length + " after the others', in the midst of a process's life"
-	case gapHole:
-		switch {
-		case g.more > 0:
-			return fmt.Sprintf("lines are missing in %d places between %s and %s%s", g.more+1, clock(g.from), clock(g.to), entries)
-		case g.lost < leastLost && g.sign != nil && g.sign.Effect == effect.PeerConnected:
-			entries = ": " + g.sign.Node + " connected with it meanwhile"
-		case g.lost < leastLost && g.sign != nil:
-			entries = ": " + g.sign.Node + " found its port closed meanwhile"
-		case g.lost < leastLost:
-			entries = ": the others did not lose it, so it did not end there"
-		}
-		return "lines of " + length + " are missing from " + clock(g.from) + " on" + entries
-	case gapStart:
-		return "it stops right after a start, at " + clock(g.from) + ", before it shows what came of that"
-	}
-	return "it stops " + length + " before the others', without a word about an end" + entries
+	return fmt.Sprintf("%s has a gap of %s starting at %s%s", subject, length, from, g.evidence())
 }
 
-// reason is says as a sentence of its own.
-func (g gap) reason() string {
-	if rest, ok := strings.CutPrefix(g.says(), "it "); ok {
-		return "the log of " + g.node.Name + " " + rest
+// evidence returns a colon and a clause that explains how the gap was detected, or "".
+func (g gap) evidence() string {
+	switch {
+	case g.lost >= leastLost:
+		return fmt.Sprintf(": %d Raft entries that other nodes applied are missing", g.lost)
+	case g.kind != gapHole || g.more > 0:
+		return ""
+	case g.sign != nil && g.sign.Effect == effect.PeerConnected:
+		return ": " + g.sign.Node + " connected to the node during that time"
+	case g.sign != nil:
+		return ": " + g.sign.Node + " got connection refused during that time"
+	case g.why != "":
+		return ": " + g.why
 	}
-	return "in the log of " + g.node.Name + " " + g.says()
+	return ": the other nodes never lost contact, so the process was still running"
 }
 
 // need names what would close a gap.
 func (g gap) need() string {
 	switch g.kind {
 	case gapLate:
-		return "the log of " + g.node.Name + " before " + clock(g.to)
+		return "the log from " + g.node.Name + " before " + clock(g.to)
 	case gapHole:
-		return "the log of " + g.node.Name + " from " + clock(g.from) + " to " + clock(g.to)
+		return "the log from " + g.node.Name + " between " + clock(g.from) + " and " + clock(g.to)
 	}
-	return "the log of " + g.node.Name + " from " + clock(g.from) + " on"
+	return "the log from " + g.node.Name + " after " + clock(g.from)
 }
 
 // clock writes a time. Some logs only count seconds and know no date.
 func clock(t time.Time) string {
 	if t.Unix() < int64(365*24*time.Hour/time.Second) {
-		return fmt.Sprintf("second %d of their own count", t.Unix())
+		return fmt.Sprintf("second %d (relative time)", t.Unix())
 	}
 	return t.UTC().Format("2006-01-02 15:04:05")
 }

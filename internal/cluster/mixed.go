@@ -60,8 +60,8 @@ func (s *Story) Mixed() []diagnosis.Unassessed {
 	var out []diagnosis.Unassessed
 	for _, source := range slices.Sorted(maps.Keys(s.mixed)) {
 		out = append(out, diagnosis.Unassessed{ID: diagnosis.LinesMixed,
-			Reason: "in " + source + " the lines of " + listed(s.mixed[source]) + " are mixed, and no line says whose it is",
-			Need:   "a log of each node, or its lines behind the nodes' names"})
+			Reason: source + " mixes lines from " + listed(s.mixed[source]) + " and does not show which node wrote each line",
+			Need:   "a separate log from each node, or a node name prefix on every line"})
 	}
 	return out
 }

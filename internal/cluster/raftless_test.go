@@ -96,7 +96,7 @@ func TestLogsWithoutALineOfRaftAreALimit(t *testing.T) {
 	if got := limitsOf(s.Limits()); got != limitRaft {
 		t.Errorf("limits %q, want %q", got, limitRaft)
 	}
-	if w := s.Wanted(); len(w) != 1 || w[0].What != "the raft log file of ctrl1, ctrl2 (raft.logFile or cluster.logFile in the configuration)" {
+	if w := s.Wanted(); len(w) != 1 || w[0].What != "the file with the Raft messages from ctrl1 and ctrl2 (raft.logFile or cluster.logFile in the configuration)" {
 		t.Errorf("wanted: %v", w)
 	}
 	if got := limitsOf(story(append([]string{"ctrl1 0.5 blank", "ctrl2 0.5 became-follower"}, lines...)...).Limits()); got != "" {

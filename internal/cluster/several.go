@@ -168,9 +168,9 @@ func nameByFolder(clusters [][]*stream) []string {
 		}
 		switch names[i] = strings.Join(parts, "/"); names[i] {
 		case ".":
-			names[i] = "this folder"
+			names[i] = "current directory"
 		case "..":
-			names[i] = "the folder above"
+			names[i] = "parent directory"
 		}
 	}
 	return names
