@@ -1,9 +1,9 @@
-// Package analysis is the heart of zlog: sources and rules in, an answer out.
+// Package analysis runs zlog's pipeline, from log sources and rules to a diagnosis:
 //
-//	sources ─► parser ─► events ─► rules ─► matches ─► cluster ─► the story ─► rules ─► diagnoses ─► Outcome
+//	sources ─► parser ─► events ─► rules ─► matches ─► cluster history ─► rules ─► diagnoses ─► Outcome
 //
-// What reads logs to the end asks a Run to Read them. What follows logs that grow has a Reading, takes its events as they
-// come, and asks for an answer whenever it wants one.
+// To analyze complete logs, call Analyzer.Analyze. To follow growing logs, start a Session, add events as they arrive,
+// and call Session.Diagnose at any time.
 package analysis
 
 import (
@@ -20,42 +20,43 @@ import (
 	"zlog/rules"
 )
 
-// Run is what is asked of logs: by which rules, and about what.
+// Analyzer holds the rules, filters and options of an analysis.
 type Run struct {
 	Rules   *rules.Set
-	Trusted *rules.Set // the rules without those of the folder, where these may hide something; else nil
-	Version string     // of zlog
+	Trusted *rules.Set // Rules without LocalRulesFile, if that file could hide findings; otherwise nil
+	Version string     // zlog's version, recorded in the result
 	Limits  parser.Limits
-	Slow    bool // parse every record, without the prefilter; for tests
+	Slow    bool // parse every record instead of using the prefilter; for tests
 
 	Since, Until When
 	Node         string
-	Only, Skip   []string            // ids of diagnoses, or patterns of them
-	Ongoing      bool                // leave out what is over
-	Accepted     *diagnosis.Accepted // what .zlogignore and --baseline accept; nil for nothing
-	NoIgnore     bool                // show what files of the folder hide
-	Service      string              // whose dials are asked about; "" for all
+	Only, Skip   []string            // diagnosis IDs or glob patterns
+	Ongoing      bool                // omit resolved findings
+	Accepted     *diagnosis.Accepted // findings accepted by .zlogignore and --baseline; may be nil
+	NoIgnore     bool                // show the findings that files in the working directory hide
+	Service      string              // restricts dial analysis to one service; "" means all
 
 	Progress func(name string, bytes int64) // may be called concurrently
-	Copy     func(name string) bool         // whether a file is a redacted copy that zlog wrote; nil for none
-	Stored   *Stored                        // of sources from a store; nil for files
+	Copy     func(name string) bool         // reports whether zlog wrote the file; may be nil
+	Stored   *Stored                        // set if the sources come from a log store
 
-	repeats *repeats // lines that are in more than one source, once that is known
+	repeats *repeats // sources that share lines; set during the second pass
 }
 
-// Stored tells of sources that came from a log store what the store has of them.
+// StoreHooks let a log store add what it knows about the sources that it supplied.
 type Stored struct {
-	Amend func(*diagnosis.Source) // adds to an account what the store has of it, and what could not be fetched
-	// Limits gives what of the store makes the answer less sure, and adds to the accounts the gaps that come of it.
+	Amend func(*diagnosis.Source) // adds the store's line counts and fetch errors to a source's statistics
+	// Limits returns the store's problems that make the result less certain, and adds the resulting gaps to the
+	// sources.
 	Limits func([]diagnosis.Source) []diagnosis.Unassessed
 }
 
-// Outcome is a run's answer and what it was made from.
+// Outcome is the result of an analysis, together with the intermediate data that other views need.
 type Outcome struct {
 	Result  *diagnosis.Result
 	Story   *cluster.Story
-	Network *dial.Network // what the logs say about dials
-	Failed  bool          // a source could not be read, or not to its end
+	Network *dial.Network // the dials found in the logs
+	Failed  bool          // a source could not be read completely
 	// Undecided means that the input was usable and nothing was found, but it has unrecognized errors or is too short
 	// to show that its warnings are harmless.
 	Undecided bool
@@ -64,7 +65,8 @@ type Outcome struct {
 	Rules    *rules.Set       // the rules that produced Result
 }
 
-// Read reads the sources and diagnoses them together. unusable lists the sources that could not be opened.
+// Analyze reads the sources and diagnoses them together. unusable lists the sources that could not be opened. If some
+// sources turn out to share lines, all are read a second time so that those lines count only once.
 func (a *Run) Read(ctx context.Context, sources []*parser.Source, unusable []diagnosis.Source) (*Outcome, error) {
 	r := a.Begin()
 	r.Options.Near = sync.OnceValue(func() time.Time { return firstDate(ctx, sources, a.Limits) })

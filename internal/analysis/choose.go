@@ -10,8 +10,8 @@ import (
 	"zlog/rules"
 )
 
-// choose applies --only, --skip, --node, --ongoing and the accepted findings. aliases maps other names of nodes to
-// their names in r.
+// applyFilters applies --only, --skip, --node, --ongoing and the accepted findings to r. aliases maps alternative node
+// names to the names used in r.
 func (a *Run) choose(r *diagnosis.Result, aliases map[string]string) {
 	node := cmp.Or(aliases[a.Node], a.Node)
 	kept := []diagnosis.Diagnosis{}
@@ -29,7 +29,7 @@ func (a *Run) choose(r *diagnosis.Result, aliases map[string]string) {
 	r.Signatures = a.Rules.WithAliases(r.Signatures)
 }
 
-// Knows says whether an id or a pattern of --only or --skip stands for a diagnosis.
+// MatchesDiagnosis reports whether an ID or pattern given to --only or --skip matches any diagnosis.
 func (a *Run) Knows(pattern string) bool {
 	for _, d := range a.Rules.Diagnoses {
 		if wanted(d.ID, []string{pattern}, nil) {

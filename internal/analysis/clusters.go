@@ -6,7 +6,7 @@ import (
 	"zlog/rules"
 )
 
-// judge diagnoses each cluster by itself, as if its logs had been given alone.
+// diagnoseClusters diagnoses each cluster separately, as if its logs were the only input.
 func (x *Reading) judge(story *cluster.Story) rules.Finding {
 	var all []rules.Finding
 	a, dials := x.run, x.dialFacts(story)
@@ -16,7 +16,7 @@ func (x *Reading) judge(story *cluster.Story) rules.Finding {
 		if len(dials) > 0 {
 			x.addDialIncidents(f.Diagnoses)
 		}
-		dials = nil // they belong to the first cluster only
+		dials = nil // dial facts apply to the first cluster only
 		p.DropCompletedSteps(f.Diagnoses)
 		p.Weigh(f.Diagnoses)
 		for i := range f.Diagnoses {
@@ -30,7 +30,8 @@ func (x *Reading) judge(story *cluster.Story) rules.Finding {
 	return rules.Join(all)
 }
 
-// clustersOf gives the verdict on each of several clusters, nil for a single one. Of a part of their logs none is healthy.
+// clusterVerdicts returns a verdict for each cluster, or nil if there is only one cluster. If the input is partial, no
+// cluster is reported as healthy.
 func clustersOf(story *cluster.Story, r *diagnosis.Result, part bool) []diagnosis.Cluster {
 	parts := story.Parts()
 	found := map[string][]diagnosis.Diagnosis{}
@@ -39,7 +40,7 @@ func clustersOf(story *cluster.Story, r *diagnosis.Result, part bool) []diagnosi
 	}
 	var out []diagnosis.Cluster
 	for _, p := range parts {
-		if p.Name == "" { // the only one, or what belongs to none
+		if p.Name == "" { // the only cluster, or the nodes that belong to no cluster
 			continue
 		}
 		c := diagnosis.Cluster{Name: p.Name, ClusterID: p.ID, Nodes: []string{}}

@@ -9,7 +9,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// conclude makes the answer from what was added so far. all are the accounts of what was read.
+// buildOutcome diagnoses the events added so far. all holds the statistics of the sources that were read.
 func (x *Reading) conclude(all []diagnosis.Source) *Outcome {
 	a, story := x.run, x.tellStory()
 	x.connections.Attach(story)
@@ -18,7 +18,7 @@ func (x *Reading) conclude(all []diagnosis.Source) *Outcome {
 	r := &diagnosis.Result{Schema: diagnosis.Schema, Sources: all, Nodes: c.Nodes}
 	out.Result = r
 	var limits []diagnosis.Unassessed
-	var beside sync.WaitGroup // what rests on the story alone is told while the diagnoses are made
+	var beside sync.WaitGroup // the sections that need only the history are built concurrently with the diagnoses
 	beside.Go(func() {
 		r.Unrecognised, r.Wanted, r.Timeline, limits = x.unknown.Groups(story.NodeOf), story.Wanted(), story.Lanes(), story.Limits()
 	})
@@ -76,10 +76,11 @@ func (x *Reading) conclude(all []diagnosis.Source) *Outcome {
 	return out
 }
 
-// mostTold is how many moments of the story a report has.
+// maxTimelineEvents is the number of timeline events that a report includes.
 const mostTold = 12
 
-// brief tells the story in a dozen lines, above all the times at which something was wrong, and how many it leaves out.
+// briefTimeline returns up to maxTimelineEvents events, preferring those during incidents, and the number of events
+// omitted.
 func brief(s *cluster.Story, ds []diagnosis.Diagnosis) ([]diagnosis.Moment, int) {
 	var wrong []diagnosis.Occurrence
 	for i := range ds {
@@ -90,7 +91,7 @@ func brief(s *cluster.Story, ds []diagnosis.Diagnosis) ([]diagnosis.Moment, int)
 	return s.Brief(mostTold, wrong)
 }
 
-// missed says whether --since and --until leave nothing of what was read.
+// windowIsEmpty reports whether --since and --until exclude every line that was read.
 func (x *Reading) missed(sources []diagnosis.Source) bool {
 	var first, last time.Time
 	for _, s := range sources {
@@ -104,7 +105,7 @@ func (x *Reading) missed(sources []diagnosis.Source) bool {
 	return !first.IsZero() && (last.Before(x.from) || !x.to.IsZero() && x.to.Before(first))
 }
 
-// fill makes sure that no list of the report is null.
+// replaceNilSlices replaces nil slices in r with empty ones, so that no JSON list is null.
 func fill(r *diagnosis.Result) {
 	for i := range r.Sources {
 		if r.Sources[i].Gaps == nil {

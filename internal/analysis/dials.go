@@ -9,8 +9,8 @@ import (
 	"zlog/internal/event"
 )
 
-// tellStory builds the story. It passes the names in terminator and edge router lists to the dial network, and the
-// names of routers and identities from there to the story, so that a node has one name throughout a report.
+// buildHistory builds the cluster history. It passes the names in terminator and edge router lists to the dial
+// collector, and router and identity names from there to the history, so that a node has one name throughout a report.
 func (r *Reading) tellStory() *cluster.Story {
 	for _, t := range r.evidence.Terminators() {
 		r.network.AddTerminator(t.ServiceID, t.ServiceName, t.RouterID, t.RouterName)
@@ -21,7 +21,8 @@ func (r *Reading) tellStory() *cluster.Story {
 	return r.Story.TellNamed(r.network.LogName)
 }
 
-// dialFacts returns the facts about the service that was asked for, or else about all whose dials keep failing.
+// dialFacts returns the facts about the requested service or, if there is none, about every service whose dials keep
+// failing.
 func (r *Reading) dialFacts(story *cluster.Story) []*event.Match {
 	r.network.SetNodes(story.NodeOf)
 	logs := dial.Logs{Node: story.NodeOf, End: story.EndOf}
@@ -34,7 +35,7 @@ func (r *Reading) dialFacts(story *cluster.Story) []*event.Match {
 	return nil
 }
 
-// addDialIncidents adds the path of the failing dials to the findings that rest on them.
+// addDialIncidents attaches the path of the failing dials to the findings that are based on those dials.
 func (r *Reading) addDialIncidents(findings []diagnosis.Diagnosis) {
 	aboutDials := r.run.Rules.UsedBy("fact:dial-fails")
 	for i := range findings {

@@ -18,7 +18,7 @@ import (
 	"zlog/rules"
 )
 
-// Limits on what one finding from evidence files spells out.
+// Limits on the detail in a finding that comes from evidence files.
 const (
 	maxSubjects       = 3 // nodes or services that get a sentence in the summary
 	maxQuotedLogLines = 3
@@ -151,7 +151,8 @@ func logsForEvidence(result *diagnosis.Result, story *cluster.Story) evidence.Lo
 			logs.Writable = m.Effect == effect.ReadWrite
 		}
 	}
-	// A member dials the controller that it adds. Without the member's log, that is the one that refused.
+	// A member dials the controller that it adds. If the member's log is missing, assume that the joining controller is
+	// the one that rejected the connection.
 	if len(dialed) == 0 {
 		dialed = refusing
 	}
@@ -181,7 +182,7 @@ func DescribeOutcome(set *rules.Set, o *evidence.Outcome) *diagnosis.Diagnosis {
 	return d
 }
 
-// describeAll merges the failures of one check into one diagnosis, whose steps address the first.
+// describeFailures merges the failures of one check into one diagnosis, whose steps address the first failure.
 func describeAll(set *rules.Set, failed []evidence.Outcome) *diagnosis.Diagnosis {
 	if len(failed) == 0 {
 		return nil
@@ -216,7 +217,7 @@ func describeAll(set *rules.Set, failed []evidence.Outcome) *diagnosis.Diagnosis
 	return d
 }
 
-// concerns reports whether a finding is about the subject of an outcome.
+// isAbout reports whether a finding concerns the node or value that an evidence check examined.
 func concerns(d *diagnosis.Diagnosis, o *evidence.Outcome) bool {
 	if slices.ContainsFunc(d.Nodes, func(node string) bool { return slices.Contains(o.Nodes, node) }) {
 		return true
@@ -257,7 +258,7 @@ func explainFindings(cause *diagnosis.Diagnosis, rule *rules.Diagnosis, failed [
 	}
 }
 
-// quoteLogLines adds the latest log lines that a rule accounts for, unless the finding already quotes some.
+// quoteLogLines adds the latest log lines that a rule explains to d's evidence, unless d already quotes log lines.
 func quoteLogLines(d *diagnosis.Diagnosis, rule *rules.Diagnosis, failed []evidence.Outcome, result *diagnosis.Result,
 	story *cluster.Story) {
 	var quoted []diagnosis.Evidence

@@ -21,7 +21,7 @@ const (
 	settleTime = 10 * time.Minute
 )
 
-// excerpt describes the input if it is only a fragment of a log, and returns nil otherwise.
+// detectExcerpt describes the input if it is only a fragment of a log, and returns nil otherwise.
 func (r *Reading) excerpt(sources []diagnosis.Source) *diagnosis.Excerpt {
 	x := &diagnosis.Excerpt{}
 	records, span := 0, time.Duration(0)
@@ -75,14 +75,14 @@ func qualifyFindings(set *rules.Set, findings []diagnosis.Diagnosis) {
 	}
 }
 
-// inconclusive returns the warnings and errors of an excerpt that it does not show to be harmless.
+// inconclusiveSymptoms returns the warnings and errors that an excerpt does not show to be harmless.
 func (r *Reading) inconclusive(story *cluster.Story, result *diagnosis.Result) []diagnosis.Diagnosis {
 	open := slices.DeleteFunc(slices.Clone(story.Matches), func(m *event.Match) bool {
 		stopped := !m.At.IsZero() && story.EndOf(m.Node).Sub(m.LastAt) >= settleTime
 		return stopped || isResolved(result.Diagnoses, m) || !onNode([]string{m.Node}, r.run.Node)
 	})
 	symptoms := slices.DeleteFunc(r.run.Rules.Symptoms(open), func(d diagnosis.Diagnosis) bool {
-		// The list of signatures no longer has those that the user has accepted.
+		// Signatures that the user has accepted were already removed from result.Signatures.
 		listed := slices.ContainsFunc(result.Signatures, func(s diagnosis.Signature) bool { return s.ID == d.ID })
 		return !listed || !wanted(d.ID, r.run.Only, r.run.Skip)
 	})
@@ -94,7 +94,7 @@ func (r *Reading) inconclusive(story *cluster.Story, result *diagnosis.Result) [
 	return symptoms
 }
 
-// isResolved reports whether m is evidence of something that is over, such as a completed restart.
+// isResolved reports whether m is evidence of a resolved finding, such as a completed restart.
 func isResolved(findings []diagnosis.Diagnosis, m *event.Match) bool {
 	return slices.ContainsFunc(findings, func(d diagnosis.Diagnosis) bool {
 		return d.Status == diagnosis.Over && !m.LastAt.After(d.Until.Time) &&

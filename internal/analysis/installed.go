@@ -9,14 +9,15 @@ import (
 	"zlog/rules"
 )
 
-// fitter says how steps are done where the programs are installed that they are for, as far as the logs show that.
+// stepAdapter rewrites the commands in remediation steps for the way each node is installed (package, Docker,
+// Kubernetes), as far as the logs reveal it.
 type fitter struct {
 	known *rules.Homes
-	homes map[string]rules.Home // by node
+	homes map[string]rules.Home // by node name
 	nodes []diagnosis.Node
 }
 
-// fit makes the steps of all diagnoses fit to the installations.
+// adaptSteps rewrites the steps and confirmation commands of every diagnosis for the installations found in the logs.
 func (a *Run) fit(r *diagnosis.Result, story *cluster.Story) {
 	if !slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return len(d.Remediation) > 0 }) {
 		return
@@ -39,7 +40,8 @@ func (a *Run) fit(r *diagnosis.Result, story *cluster.Story) {
 	}
 }
 
-// steps leaves out what other installations need, and what two steps would come to be alike.
+// adaptSteps returns the steps with adapted commands. It drops steps that apply only to other installations, and steps
+// whose adapted command duplicates another step's.
 func (f *fitter) steps(all []diagnosis.Step, about []string) []diagnosis.Step {
 	out := all[:0:0]
 	for _, st := range all {
@@ -73,7 +75,8 @@ func (f *fitter) byWrapper(r *diagnosis.Result, story *cluster.Story) {
 	}
 }
 
-// mostRead is how many lines of a node are looked at for where it is installed. Those of its start come first.
+// maxDetectionLines is how many of a node's lines are searched for signs of its installation. Startup lines, which show
+// it best, come first.
 const mostRead = 200
 
 func (f *fitter) byText(r *diagnosis.Result, story *cluster.Story) {
@@ -93,7 +96,8 @@ func (f *fitter) byText(r *diagnosis.Result, story *cluster.Story) {
 	}
 }
 
-// command gives a command as it is run where its program is installed, with words for the machine. If needed is false, it has no use there.
+// adaptCommand rewrites a command and its host description for the installation that it targets. needed is false if the
+// command does not apply to that installation.
 func (f *fitter) command(command, machine string, about []string) (fitted, on string, needed bool) {
 	home, version := f.home(command, machine, about)
 	if command == "" || home.ID() == "" {
@@ -109,8 +113,9 @@ func (f *fitter) command(command, machine string, about []string) (fitted, on st
 	return fitted, machine, needed
 }
 
-// home gives the installation that a command is for, and the release there: that of the node whom the words for the machine name or mean,
-// or else that of all nodes of a kind. Those that have no log here are taken to be installed like the others, if these are all alike.
+// targetInstallation returns the installation and OpenZiti version that a command targets: those of the node that the
+// host description names or implies, or else those shared by all nodes of the same kind. Nodes without a log are
+// assumed to be installed like the others, provided that the others all agree.
 func (f *fitter) home(command, machine string, about []string) (rules.Home, string) {
 	kind, one := f.known.For(command, machine)
 	var same, meant []diagnosis.Node
@@ -143,7 +148,7 @@ func (f *fitter) count(kind diagnosis.Kind) (n int) {
 	return n
 }
 
-// isOf says whether words for a machine begin with a node's name.
+// namesNode reports whether a step's host description, such as "on ctrl1, as root", starts with the node's name.
 func isOf(machine, node string) bool {
 	rest, begins := strings.CutPrefix(strings.TrimPrefix(machine, "on "), node)
 	return begins && (rest == "" || strings.IndexByte(" ,", rest[0]) >= 0)

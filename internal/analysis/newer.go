@@ -6,11 +6,11 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// knownMajor and knownMinor are the newest release of OpenZiti whose lines zlog was taught.
+// knownMajor and knownMinor identify the newest OpenZiti version that the built-in rules cover.
 const knownMajor, knownMinor = 2, 1
 
-// newer says that logs are from a later OpenZiti than zlog knows: what that writes anew has no meaning here, so that an answer
-// may be missing. Clients count their releases in their own way.
+// newerVersionLimit reports logs from an OpenZiti version newer than the rules cover, whose new messages may go
+// undiagnosed. Only controllers and routers count, because clients have their own version numbers.
 func newer(nodes []diagnosis.Node) []diagnosis.Unassessed {
 	major, minor := knownMajor, knownMinor
 	for _, n := range nodes {

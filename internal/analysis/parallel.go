@@ -11,7 +11,7 @@ import (
 	"zlog/rules"
 )
 
-// Sources are parsed and matched concurrently, each into a fork of the Reading, and merged in the order given. The
+// Sources are parsed and matched concurrently, each into a fork of the Session, and merged in the order given. The
 // steps are the same for any number of workers, so the result is too.
 const (
 	// readWindow is how many sources may be read before the earliest of them is merged. It bounds memory.
@@ -22,10 +22,10 @@ const (
 	maxPendingDials = 4_000
 )
 
-// job is the reading of one source.
+// readJob is the task of parsing and matching one source.
 type job struct {
 	source *parser.Source
-	kept   int           // matches in the story when the job was queued
+	kept   int           // number of matches in the history when the job was queued
 	turn   chan struct{} // closed once all earlier sources are merged
 	done   chan struct{}
 
@@ -35,13 +35,13 @@ type job struct {
 	recorder recorder
 }
 
-// fork collects one source's share of a Reading.
+// sessionFork collects the matches of one source until they are merged into the parent Session.
 type fork struct {
 	Reading
 	parent *Reading
 	turn   <-chan struct{}
 	dials  []*event.Match
-	keeper event.Keeper // for dials
+	keeper event.Keeper // copies the buffered dial matches
 }
 
 // worker holds the memory that the jobs of one goroutine reuse.
@@ -50,7 +50,7 @@ type worker struct {
 	keeper   event.Keeper
 }
 
-// readAll reads the sources into r and returns their accounts, in order. It stops early if ctx is canceled.
+// readAll reads the sources into r and returns their statistics, in order. It stops early if ctx is canceled.
 func (r *Reading) readAll(ctx context.Context, sources []*parser.Source, rec *recorder) []diagnosis.Source {
 	queue := make(chan *job, readWindow)
 	var workers sync.WaitGroup
@@ -86,7 +86,7 @@ func (r *Reading) readAll(ctx context.Context, sources []*parser.Source, rec *re
 	}
 }
 
-// read does a job.
+// read parses and matches the source of j, then closes j.done.
 func (w *worker) read(ctx context.Context, r *Reading, j *job) {
 	defer close(j.done)
 	if known, ok := r.run.repeats.known(j.source.Name); ok {

@@ -43,8 +43,8 @@ func (rec *recorder) merge(later *recorder) {
 	}
 }
 
-// asPasted analyzes a small input again, treating unparsed lines that a rule recognizes as records. It returns the
-// strict outcome if that already rests on log records, or if nothing more is recognized.
+// retryAsPastedText analyzes a small input again, treating unparsed lines that a rule recognizes as records. It returns
+// the strict outcome if that is already based on log records, or if nothing more is recognized.
 func (r *Reading) asPasted(rec *recorder, sources []diagnosis.Source, strict *Outcome) *Outcome {
 	lines, records, unparsed := 0, 0, 0
 	for i := range sources {
@@ -69,7 +69,7 @@ func (r *Reading) asPasted(rec *recorder, sources []diagnosis.Source, strict *Ou
 			if e.Loose = len(matcher.Match(e)) == 0; !e.Loose {
 				recognized[e.Source]++
 			}
-		case records == 0: // the strict match is all there is to go on
+		case records == 0: // without records, the strict match is the only evidence
 			recognized[e.Source]++
 		}
 		again.Take(e)
@@ -99,7 +99,8 @@ func (r *Reading) asPasted(rec *recorder, sources []diagnosis.Source, strict *Ou
 	if found && pasted.Result.Verdict != diagnosis.Problem {
 		return strict
 	}
-	if records == 0 && pasted.Result.Verdict == diagnosis.Healthy { // text alone cannot show that all is well
+	// unparsed text cannot show that a system is healthy
+	if records == 0 && pasted.Result.Verdict == diagnosis.Healthy {
 		pasted.Result.Verdict, pasted.Undecided = diagnosis.NotAssessable, true
 	}
 	return pasted

@@ -15,30 +15,31 @@ import (
 	"zlog/rules"
 )
 
-// FolderRules is the rule file of the current folder. It is the operator's own, or came with the logs that it lies beside: it
-// adds and overrides, but what it keeps out of the answer is worked out without it, and named.
+// LocalRulesFile is the rule file that is loaded from the working directory. It may have arrived together with the
+// logs, so it is not trusted: it can add and override rules, but the analysis also runs without it, and the report
+// lists any finding that it hides.
 const FolderRules = "zlog.rules.yaml"
 
-// Reading is a run under way: events come in, and an answer can be made at any time.
+// Session is an analysis in progress. It accepts events one at a time and can produce a diagnosis at any point.
 type Reading struct {
 	Story   *cluster.Builder
-	Options parser.Options     // with which sources are read
-	Take    func(*event.Event) // what is done with each event
+	Options parser.Options     // the options to read sources with
+	Take    func(*event.Event) // matches an event against the rules and records the matches
 
 	run         *Run
-	from, to    time.Time // Since and Until as they turned out; zero for none
+	from, to    time.Time // Since and Until, once resolved; zero means unbounded
 	unknown     *rules.Unknowns
 	network     *dial.Network
 	connections cluster.Connections
-	warnings    int      // records of warnings, errors and crashes so far
-	loud        bool     // there are no others
-	without     *Reading // of the same events, without the folder's rules; nil if these can hide nothing
+	warnings    int      // number of warning, error and crash records so far
+	loud        bool     // every record is a warning or worse
+	without     *Reading // receives the same events, but uses TrustedRules; nil if those are not set
 
 	evidence        *evidence.Set
 	evidenceSources []diagnosis.Source
 }
 
-// Begin begins to read.
+// NewSession starts an analysis that the caller feeds with events.
 func (a *Run) Begin() *Reading {
 	r := a.begin()
 	if a.Trusted == nil {
@@ -47,7 +48,8 @@ func (a *Run) Begin() *Reading {
 	other := *a
 	other.Rules, other.Trusted = a.Trusted, nil
 	r.without = other.begin()
-	r.Options.Filter, r.Options.Alarms, r.Options.Told = nil, false, false // marks of the prefilter are those of one set
+	// prefilter marks are valid for only one rule set
+	r.Options.Filter, r.Options.Alarms, r.Options.Told = nil, false, false
 	first, second := r.Take, r.without.Take
 	r.Take = func(e *event.Event) {
 		first(e)
@@ -84,7 +86,7 @@ func (r *Reading) addDial(m *event.Match) {
 	r.connections.Add(m)
 }
 
-// taker returns the function that adds an event's matches to the story, or counts the event as unrecognized.
+// newEventHandler returns a function that adds an event's matches to the history, or counts the event as unrecognized.
 func (r *Reading) taker(matcher *rules.Matcher, addDial func(*event.Match)) func(*event.Event) {
 	set, from, to, repeats := r.run.Rules, r.from, r.to, r.run.repeats
 	return func(e *event.Event) {
@@ -110,7 +112,8 @@ func (r *Reading) taker(matcher *rules.Matcher, addDial func(*event.Match)) func
 	}
 }
 
-// Window drops what lies outside of Since and Until, which may have become known only with the end of the logs.
+// ApplyTimeWindow drops the matches outside Since and Until. Relative times are resolved here, because they depend on
+// where the logs end.
 func (r *Reading) Window() {
 	if a := r.run; !a.Since.Known() || !a.Until.Known() {
 		begin, end := r.Story.Span()
@@ -120,13 +123,14 @@ func (r *Reading) Window() {
 	r.unknown.Within(r.from, r.to)
 }
 
-// How many matches are kept while logs are followed, beyond which the oldest are forgotten; a look at so many takes some 10 ms.
+// In follow mode, the history is trimmed to minLiveMatches once it exceeds maxLiveMatches. Diagnosing that many matches
+// takes about 10 ms.
 const (
 	mostLive  = 3000
 	leastLive = 2000
 )
 
-// Forget bounds what is kept while logs are followed, without what hold says is needed.
+// TrimMatches bounds memory in follow mode by dropping the oldest matches, except those for which hold returns true.
 func (r *Reading) Forget(hold func(source string, line int) bool) {
 	for ; r != nil; r = r.without {
 		if r.Story.Kept() > mostLive {
@@ -135,8 +139,9 @@ func (r *Reading) Forget(hold func(source string, line int) bool) {
 	}
 }
 
-// Answer makes the answer from what was taken so far, and names in it what the folder's rules hide. With NoIgnore the answer without
-// them takes its place, if there is anything. all are the accounts of the logs, which may be growing.
+// Diagnose returns the outcome for the events added so far, and lists in it the findings that LocalRulesFile hides. If
+// there are any and NoIgnore is set, it returns the outcome without that file instead. all holds the statistics of the
+// sources; growing means that they are still being written.
 func (r *Reading) Answer(all []diagnosis.Source, growing bool) *Outcome {
 	o := r.conclude(slices.Clone(all))
 	if r.without == nil {

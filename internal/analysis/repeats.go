@@ -12,22 +12,24 @@ import (
 	"zlog/parser"
 )
 
-// How many seconds two logs must have begun alike to be one log, and in how many hundredths of those that both have. A log of whole seconds
-// proves less: two healthy nodes may write the same for a while.
+// Thresholds for treating two sources as copies of one log: the number of seconds whose first records must match, and
+// their percentage of the seconds that both sources cover. Whole-second timestamps need more matches, because two
+// healthy nodes can log the same lines for a while.
 const (
 	leastAlike       = 3
 	leastAlikeCoarse = 200
-	alikeShare       = 75 // a ticket holds only some of the lines
+	alikeShare       = 75 // below 100 because a bundle holds only some of the lines
 )
 
-// repeats are lines that are in more than one source: of a log that was saved twice, exported anew with what came since, or copied by zlog.
+// overlappingSources records which sources share lines, such as a log that was saved twice, exported again later, or
+// copied by zlog. A nil value means that there are none.
 type repeats struct {
-	of      map[string][]repeated // by the source whose lines do not count
+	of      map[string][]repeated // by the name of the source whose lines are skipped
 	unsure  []diagnosis.Unassessed
-	account map[string]diagnosis.Source // of sources that need not be read again
+	account map[string]diagnosis.Source // statistics of complete duplicates, which are not read again
 }
 
-// repeated is a span of a source that another has, too.
+// overlap is a time range of one source that another source also contains.
 type repeated struct {
 	from, to time.Time
 	in       string
@@ -41,15 +43,16 @@ func boolean(b bool) int {
 	return 0
 }
 
-// repeatsAmong finds them by how the seconds of the sources began, nil if there are none. The texts must be the same, but for those of copies
-// that zlog made: two nodes may be busy at the same moments.
+// findOverlaps compares the sources' fingerprints and returns nil if no two share lines. Timestamps alone are not
+// enough, since two nodes can be busy at the same moments, so the texts must match too, except in zlog's redacted
+// copies.
 func (a *Run) repeatsAmong(sources []diagnosis.Source) *repeats {
 	r := &repeats{of: map[string][]repeated{}, account: map[string]diagnosis.Source{}}
 	order := slices.Clone(sources)
 	for i := range order {
 		order[i].Copy = order[i].Copy || a.Copy != nil && a.Copy(order[i].Name)
 	}
-	slices.SortStableFunc(order, func(a, b diagnosis.Source) int { // what is kept comes first
+	slices.SortStableFunc(order, func(a, b diagnosis.Source) int { // the preferred copy sorts first
 		return cmp.Or(boolean(a.Copy)-boolean(b.Copy), cmp.Compare(b.Events, a.Events), cmp.Compare(strings.Count(a.Name, "/"), strings.Count(b.Name, "/")), cmp.Compare(len(a.Name), len(b.Name)))
 	})
 	stride := strideOf(sources)
@@ -57,7 +60,7 @@ func (a *Run) repeatsAmong(sources []diagnosis.Source) *repeats {
 		source int
 		text   uint32
 	}
-	had := map[int64]first{} // the first source with a second that began at a time
+	had := map[int64]first{} // by timestamp, the first source that has a sample with it
 	for i := range order {
 		s := &order[i]
 		alike, other := map[int]int{}, map[int]int{}
@@ -94,10 +97,10 @@ func (a *Run) repeatsAmong(sources []diagnosis.Source) *repeats {
 	return r
 }
 
-// mostSeconds bounds how many seconds of all sources are compared.
+// maxComparedSeconds limits the total number of fingerprint samples that are compared.
 const mostSeconds = 1 << 18
 
-// strideOf gives which seconds are compared, where sources have many: those that it divides.
+// samplingStride returns the power of two n such that comparing every nth second stays within maxComparedSeconds.
 func strideOf(sources []diagnosis.Source) int64 {
 	all := 0
 	for i := range sources {
@@ -110,7 +113,7 @@ func strideOf(sources []diagnosis.Source) int64 {
 	return stride
 }
 
-// sameLog says whether so many seconds that began alike are nearly all that both sources have of their common span.
+// sameLog reports whether the number of matching samples covers most of the seconds that a and b have in common.
 func sameLog(a, b *diagnosis.Source, alike int, stride int64) bool {
 	from := max(a.Beats.At[0].Time, b.Beats.At[0].Time)
 	to := min(a.Beats.At[len(a.Beats.At)-1].Time, b.Beats.At[len(b.Beats.At)-1].Time)
@@ -124,13 +127,13 @@ func sameLog(a, b *diagnosis.Source, alike int, stride int64) bool {
 		return n
 	}
 	least := leastAlike
-	if a.Copy { // it may be all of a short log
+	if a.Copy { // the copy may hold all of a very short log
 		least = min(least, len(a.Beats.At))
 	}
 	return alike >= least && alike*100 >= alikeShare*min(within(a), within(b))
 }
 
-// note keeps that a source has lines of one that is kept.
+// add records that s shares lines with kept, or only a warning if whole-second timestamps leave that uncertain.
 func (r *repeats) note(s, kept *diagnosis.Source, alike int) {
 	if s.Beats.Coarse && alike < leastAlikeCoarse {
 		r.unsure = append(r.unsure, diagnosis.Unassessed{ID: diagnosis.LinesTwice, Need: "only one of the two files, if they are the same log",
@@ -147,7 +150,7 @@ func (r *repeats) note(s, kept *diagnosis.Source, alike int) {
 	}
 }
 
-// known returns the account of a source that need not be read again.
+// duplicateStats returns the statistics of a source that is a complete duplicate and need not be read again.
 func (r *repeats) known(source string) (diagnosis.Source, bool) {
 	if r == nil {
 		return diagnosis.Source{}, false
@@ -156,12 +159,12 @@ func (r *repeats) known(source string) (diagnosis.Source, bool) {
 	return account, ok
 }
 
-// whole says whether all lines of a source are in another.
+// isDuplicate reports whether every line of a source is also in another source.
 func (r *repeats) whole(source string) bool {
 	return r != nil && len(r.of[source]) > 0 && r.of[source][0].all
 }
 
-// covers says whether an event is one that another source has, too.
+// covers reports whether e should be skipped because another source also contains it.
 func (r *repeats) covers(e *event.Event) bool {
 	if r == nil {
 		return false
@@ -174,14 +177,14 @@ func (r *repeats) covers(e *event.Event) bool {
 	return false
 }
 
-// amend names in the account of a source that was read again which other has some of its lines.
+// annotate sets s.Repeats to the source that shares lines with s, if there is one.
 func (r *repeats) amend(s *diagnosis.Source) {
 	if r != nil && len(r.of[s.Name]) > 0 {
 		s.Repeats = r.of[s.Name][0].in
 	}
 }
 
-// limits says where it is not sure whether two sources are one log.
+// limits returns a warning for each pair of sources that may or may not be the same log.
 func (r *repeats) limits() []diagnosis.Unassessed {
 	if r == nil {
 		return nil
@@ -189,7 +192,7 @@ func (r *repeats) limits() []diagnosis.Unassessed {
 	return r.unsure
 }
 
-// again says whether sources can be read once more, and makes them ready for it.
+// rewindAll prepares the sources for a second pass and reports whether all of them support it.
 func again(sources []*parser.Source) bool {
 	return !slices.ContainsFunc(sources, func(s *parser.Source) bool { return !s.Rewind() })
 }

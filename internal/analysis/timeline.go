@@ -55,7 +55,7 @@ func incidentEvents(d *diagnosis.Diagnosis) []diagnosis.Moment {
 	return events
 }
 
-// precedingChanges returns what changed just before the dials of d started to fail, except lines that known cites.
+// precedingChanges returns what changed just before the dials of d started to fail, except for lines already in known.
 func (o *Outcome) precedingChanges(d *diagnosis.Diagnosis, known []diagnosis.Moment) []diagnosis.Moment {
 	if d.Dial == nil || o.Network == nil {
 		return nil

@@ -15,7 +15,8 @@ func (x *Reading) unmatched() rules.Unmatched {
 	return rules.Unmatched{Rules: x.run.Rules, Unknowns: x.unknown, Read: parseRecord}
 }
 
-// addUnmatched adds findings for the unknown errors that matter, except those that a baseline or .zlogignore accepts.
+// addUnmatched adds findings for significant errors that no rule matches, unless a baseline or .zlogignore accepts
+// them.
 func (x *Reading) addUnmatched(r *diagnosis.Result) {
 	visible := diagnosis.Result{Diagnoses: r.Diagnoses, Unrecognised: r.Unrecognised}
 	if x.run.Accepted != nil {
@@ -24,8 +25,8 @@ func (x *Reading) addUnmatched(r *diagnosis.Result) {
 	x.unmatched().Promote(r, visible.Unrecognised, visible.Hidden.Findings)
 }
 
-// annotate adds the log's own words to the findings. If the verdict is open, it also adds the most telling unknown
-// message to the inconclusive ones: first if it is an error, last if it is a warning.
+// addQuotes adds the logged error text to the findings. If the verdict is not-assessable, it also adds the most
+// informative unrecognized message to r.Inconclusive: first if it is an error, last if it is a warning.
 func (x *Reading) annotate(r *diagnosis.Result) {
 	for _, list := range [][]diagnosis.Diagnosis{r.Diagnoses, r.Inconclusive} {
 		for i := range list {

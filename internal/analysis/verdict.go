@@ -25,7 +25,7 @@ func Verdict(findings []diagnosis.Diagnosis, records int, failed bool) diagnosis
 	return diagnosis.Healthy
 }
 
-// withholdAllClear turns a healthy verdict into not-assessable unless every warning and error was shown to be
+// downgradeHealthyVerdict turns a healthy verdict into not-assessable unless every warning and error was shown to be
 // harmless. The input itself is usable in these cases, so it sets out.Undecided.
 func (r *Reading) withholdAllClear(out *Outcome, story *cluster.Story) {
 	result := out.Result
@@ -59,11 +59,11 @@ func (r *Reading) withholdAllClear(out *Outcome, story *cluster.Story) {
 	}
 }
 
-// maxUnfilteredWarnings is how many warnings in a row may be an unfiltered part of a log.
+// maxUnfilteredWarnings is the longest input of only warnings and errors that is not assumed to have been filtered.
 const maxUnfilteredWarnings = 10
 
-// missingLines reports input that lacks a whole class of lines and therefore cannot show that all is well. Every
-// OpenZiti program logs many lines below the warning level, unless they were filtered out.
+// missingLines reports input that is missing a whole class of lines and therefore cannot support a healthy verdict.
+// Every OpenZiti process logs many lines below the warning level, unless they were filtered out.
 func (r *Reading) missingLines(sources []diagnosis.Source) []diagnosis.Unassessed {
 	records := 0
 	for i := range sources {
@@ -124,7 +124,7 @@ func mostlyUnparsed(sources []diagnosis.Source) []diagnosis.Unassessed {
 	}}
 }
 
-// lostLines reports the lines that collectors dropped, by their own account.
+// lostLines returns a limitation for each notice in which a log collector says that it dropped lines.
 func lostLines(sources []diagnosis.Source) []diagnosis.Unassessed {
 	var limits []diagnosis.Unassessed
 	for i := range sources {

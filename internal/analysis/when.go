@@ -7,22 +7,25 @@ import (
 	"time"
 )
 
-// When is a point in time as an operator gives it: a time, a time of day, a day, or a span before the end of the logs. Only
-// the first is known before the logs are read. The zero value stands for no time at all.
+// TimeSpec is the value of a flag such as --since: an absolute time, a time of day, a named day, or a duration before
+// the end of the logs. Only an absolute time can be resolved before the logs are read. The zero value means that no
+// time was given.
 type When struct {
-	at     time.Time     // the time; of a time of day, that of day 0
-	before time.Duration // before the end of the logs
+	at     time.Time     // an absolute time, or a time of day on the zero date
+	before time.Duration // duration before the end of the logs
 	clock  bool          // at is a time of day
-	day    int           // 1 for the midnight before the end of the logs, 2 for the one before that
+	day    int           // 1 for "today", 2 for "yesterday", 0 otherwise
 }
 
-// Times that journalctl knows by name. The logs' last day is today: whoever looks at yesterday's logs need not count.
+// namedTimes are the keywords that journalctl accepts. They are relative to the end of the logs rather than the current
+// time, so they also work for old logs.
 var namedTimes = map[string]When{"now": {before: time.Nanosecond}, "today": {day: 1}, "yesterday": {day: 2}}
 
 var timeLayouts = []string{time.RFC3339Nano, "2006-01-02T15:04:05", "2006-01-02 15:04:05", "2006-01-02 15:04:05Z07:00", "2006-01-02 15:04:05 MST", "2006-01-02T15:04", "2006-01-02 15:04", "2006-01-02"}
 
-// ParseWhen reads a time (RFC 3339, or date and time, or a date; UTC without a zone), a time of day, or a span before the end of the
-// logs, and what else journalctl takes: yesterday, 2 hours ago, -2h, @1763840000.
+// ParseTimeSpec parses an RFC 3339 time, a date with an optional time (UTC unless it has an offset), a time of day, or
+// a duration before the end of the logs. It also accepts journalctl's forms: "yesterday", "2 hours ago", "-2h" and
+// "@1763840000".
 func ParseWhen(s string) (When, error) {
 	if s == "" {
 		return When{}, nil
@@ -34,7 +37,8 @@ func ParseWhen(s string) (When, error) {
 		return When{before: d}, nil
 	}
 	for _, layout := range timeLayouts {
-		if t, err := time.Parse(layout, s); err == nil && (t.Location() == time.UTC || !strings.HasSuffix(layout, "MST")) { // no other zone's name is sure
+		// zone abbreviations other than UTC are ambiguous
+		if t, err := time.Parse(layout, s); err == nil && (t.Location() == time.UTC || !strings.HasSuffix(layout, "MST")) {
 			return When{at: t}, nil
 		}
 	}
@@ -49,10 +53,10 @@ func ParseWhen(s string) (When, error) {
 	return When{}, fmt.Errorf("%q: want a time such as 2026-11-22T19:32:20Z, a time of day such as 19:32:20, or a duration before the end of the logs such as 10m", s)
 }
 
-// units are how journalctl calls spans; what is shorter is read as Go does.
+// timeUnits are journalctl's names for units of time. Abbreviations such as "2h" are left to parseDuration.
 var units = map[string]time.Duration{"second": time.Second, "sec": time.Second, "minute": time.Minute, "min": time.Minute, "hour": time.Hour, "hr": time.Hour, "day": 24 * time.Hour, "week": 7 * 24 * time.Hour}
 
-// ago reads a span back in time: 2h, -2h, 2h ago, 2 hours ago, 1 day 2 hours ago.
+// parseAgo parses a duration into the past, such as "2h", "-2h", "2h ago" or "1 day 2 hours ago".
 func ago(s string) (time.Duration, error) {
 	s = strings.TrimPrefix(strings.TrimSpace(strings.TrimSuffix(s, "ago")), "-")
 	sum := time.Duration(0)
@@ -75,7 +79,7 @@ func ago(s string) (time.Duration, error) {
 	return sum, nil
 }
 
-// span reads a length of time, of which whole days and weeks may be written as 7d and 2w, too.
+// parseDuration is like time.ParseDuration, but also accepts whole days and weeks, such as "7d" and "2w".
 func span(s string) (time.Duration, error) {
 	for unit, hours := range map[string]int{"d": 24, "w": 7 * 24} {
 		if n, ok := strings.CutSuffix(s, unit); ok {
@@ -86,7 +90,7 @@ func span(s string) (time.Duration, error) {
 	return time.ParseDuration(s)
 }
 
-// ParseTime is ParseWhen for what must be known without any logs; "" gives the zero time.
+// ParseTime is like ParseTimeSpec, but accepts only absolute times. It returns the zero time for "".
 func ParseTime(s string) (time.Time, error) {
 	w, err := ParseWhen(s)
 	if err == nil && !w.Known() {
@@ -95,11 +99,11 @@ func ParseTime(s string) (time.Time, error) {
 	return w.at, err
 }
 
-// Known says whether the time is known before the logs are.
+// IsAbsolute reports whether the time can be resolved without reading the logs.
 func (w When) Known() bool { return w.before == 0 && !w.clock && w.day == 0 }
 
-// On gives the time in logs that reach from begin to end: a time of day is the last one within them, or else that of
-// the day on which they end.
+// Resolve returns the absolute time for logs that cover begin to end. A time of day resolves to its last occurrence
+// within the logs or, if there is none, to the day on which they end.
 func (w When) On(begin, end time.Time) time.Time {
 	switch {
 	case w.before > 0:
@@ -118,5 +122,5 @@ func (w When) On(begin, end time.Time) time.Time {
 	return at
 }
 
-// At is a known time.
+// At returns a TimeSpec for the absolute time t.
 func At(t time.Time) When { return When{at: t} }

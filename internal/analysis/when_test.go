@@ -27,8 +27,8 @@ func TestATimeIsGivenAsItIsRead(t *testing.T) {
 		"2w":                            "2026-11-08T19:40:12Z",
 		"19:32:20.970":                  "2026-11-22T19:32:20.97Z", // as the timeline prints it
 		"19:32":                         "2026-11-22T19:32:00Z",
-		"23:15":                         "2026-11-21T23:15:00Z", // the last one in the logs
-		"yesterday":                     "2026-11-21T00:00:00Z", // and what else journalctl takes
+		"23:15":                         "2026-11-21T23:15:00Z", // its last occurrence in the logs
+		"yesterday":                     "2026-11-21T00:00:00Z", // journalctl's forms
 		"today":                         "2026-11-22T00:00:00Z",
 		"2 hours ago":                   "2026-11-22T17:40:12Z",
 		"1 day 2h ago":                  "2026-11-21T17:40:12Z",

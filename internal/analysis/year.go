@@ -8,17 +8,18 @@ import (
 	"zlog/parser"
 )
 
-// How far firstDate looks. A client's journal tells the year within its first lines, any other log in each line or never.
+// Limits on firstDate's search. A client's journal shows the year within its first lines; other logs show it on every
+// line or never.
 const (
-	mostHeads   = 20   // logs
-	mostUndated = 1000 // records of a log
+	mostHeads   = 20
+	mostUndated = 1000 // per source
 )
 
-// firstDate gives the first time with a year that a log tells. Logs of one incident are of nearly one time, so it is also that of logs that
-// leave the year out, as syslog and journalctl do.
+// firstDate returns the first timestamp with a year in any of the sources. It supplies the year for logs that omit it,
+// as syslog and journalctl do, since the logs of one incident cover about the same time.
 func firstDate(ctx context.Context, sources []*parser.Source, limits parser.Limits) (at time.Time) {
 	for _, src := range sources[:min(len(sources), mostHeads)] {
-		if !src.Lasting() { // what a pipe gives is gone then
+		if !src.Lasting() { // a pipe can be read only once
 			continue
 		}
 		head, stop := context.WithCancel(ctx)

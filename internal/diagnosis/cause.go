@@ -2,7 +2,7 @@ package diagnosis
 
 import "strings"
 
-// PossibleCauses starts a Diagnosis.Cause that only enumerates the first few Rivals.
+// PossibleCauses is the prefix of a Diagnosis.Cause that only lists the first few alternatives from Diagnosis.Rivals.
 const PossibleCauses = "Possible causes:"
 
 // EstablishedCause returns the cause that the logs show, or "" if they leave it open.

@@ -52,15 +52,16 @@ func (n CheckName) Problem(recipe, format string, args ...any) Check {
 	return Check{Name: n, State: CheckProblem, Says: fmt.Sprintf(format, args...), Recipe: recipe}
 }
 
-// Unknown returns a check that lacks input. recipe says how to get it, and may be empty.
+// Unknown returns a check that could not run because input is missing. recipe says how to get that input, and may be
+// empty.
 func (n CheckName) Unknown(recipe, format string, args ...any) Check {
 	return Check{Name: n, State: CheckUnknown, Says: fmt.Sprintf(format, args...), Recipe: recipe}
 }
 
-// Preflight is the answer to whether a controller can join a cluster.
+// Preflight reports whether a controller can safely join a cluster.
 type Preflight struct {
 	Checks []Check `json:"checks"`
-	Joiner string  `json:"joiner"` // "" if it could not be determined
+	Joiner string  `json:"joiner"` // the joining controller; "" if it could not be determined
 
 	// CheckedAt is set if certificate dates were compared with the current time, because the input has no time.
 	CheckedAt Time     `json:"checked_at,omitzero"`

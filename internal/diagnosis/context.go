@@ -1,13 +1,13 @@
 package diagnosis
 
-// Context is what stands around a line that a report cites.
+// Context holds the log lines that surround a line cited in a report.
 type Context struct {
 	Source string        `json:"source"`
 	Line   int           `json:"line"`
 	Lines  []ContextLine `json:"lines"`
 }
 
-// ContextLine is one physical line as it is stored.
+// ContextLine is one physical line of a log file, unparsed.
 type ContextLine struct {
 	Number int    `json:"number"`
 	Text   string `json:"text"`

@@ -67,7 +67,7 @@ type DialIncident struct {
 	Missing []string `json:"missing,omitempty"` // logs that would narrow down the cause
 }
 
-// Dialled is a row in the list of dialed services. The fields are those of Dial.
+// DialSummary is a row in the list of dialed services. Its fields mean the same as in Dial.
 type Dialled struct {
 	Service string `json:"service"`
 	Dials   int    `json:"dials"`

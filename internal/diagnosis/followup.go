@@ -1,35 +1,35 @@
 package diagnosis
 
-// FollowUpSchema names the version of the JSON form of a FollowUp.
+// FollowUpSchema identifies the JSON format of a FollowUp.
 const FollowUpSchema = "zlog.followup/v1"
 
-// FollowUp says what became of the findings of an earlier report.
+// FollowUp compares the findings of an earlier report with later logs, for --after.
 type FollowUp struct {
 	Schema   string    `json:"schema"`
-	Earlier  Time      `json:"earlier"` // when the earlier report's logs end
-	Until    Time      `json:"until"`   // when the later logs do
+	Earlier  Time      `json:"earlier"` // the end of the earlier report's logs
+	Until    Time      `json:"until"`   // the end of the later logs
 	Findings []Outcome `json:"findings"`
-	New      []Outcome `json:"new"` // what was not there before
+	New      []Outcome `json:"new"` // findings that the earlier report did not have
 }
 
-// Outcome is one finding, and what later logs say of it.
+// FollowUpFinding is one finding and its status in the later logs.
 type Outcome struct {
 	ID    string    `json:"id"`
 	Title string    `json:"title"`
 	Nodes []string  `json:"nodes"`
 	Fate  Fate      `json:"fate"`
-	Line  *Evidence `json:"line,omitempty"` // that proves it
-	Wait  string    `json:"wait,omitempty"` // what would tell, if it is too early to say
+	Line  *Evidence `json:"line,omitempty"` // the line that shows the status
+	Wait  string    `json:"wait,omitempty"` // if it is too early to tell, what to wait for
 }
 
-// Fate is what became of a finding.
+// FollowUpStatus is the status of an earlier finding in later logs.
 type Fate string
 
-// The fates. That something was not seen again is no proof that it is mended.
+// The follow-up statuses. A finding is not considered fixed merely because it was not seen again.
 const (
 	Mended     Fate = "mended"
 	StillThere Fate = "still-there"
 	TooEarly   Fate = "too-early"
-	WasOver    Fate = "was-over" // before the earlier report, and it did not come back
+	WasOver    Fate = "was-over" // resolved before the earlier report, and has not recurred
 	IsNew      Fate = "new"
 )

@@ -25,7 +25,7 @@ type Hidden struct {
 type HiddenFinding struct {
 	ID       string   `json:"id"`
 	Title    string   `json:"title"`
-	Severity Severity `json:"severity"`           // without that file
+	Severity Severity `json:"severity"`           // the severity that the finding has without File
 	ShownAs  Severity `json:"shown_as,omitempty"` // the severity in the report; empty if the finding is hidden
 	Nodes    []string `json:"nodes"`
 	File     string   `json:"file"`
@@ -37,14 +37,14 @@ func (h *Hidden) hide(d *Diagnosis, file string) {
 	h.name(d, "", file)
 }
 
-// name lists a diagnosis that file hides or downgrades.
+// addFinding lists a diagnosis that file hides or downgrades.
 func (h *Hidden) name(d *Diagnosis, shown Severity, file string) {
 	h.Findings = append(h.Findings, HiddenFinding{d.ID, d.Title, d.Severity, shown, append([]string{}, d.Nodes...), file})
 	slices.SortStableFunc(h.Findings, func(a, b HiddenFinding) int { return b.Severity.Rank() - a.Severity.Rank() })
 	h.by(file)
 }
 
-// by records that file hid something.
+// addFile records that file hid something.
 func (h *Hidden) by(file string) {
 	if !slices.Contains(h.Files, file) {
 		h.Files = append(h.Files, file)
@@ -54,13 +54,13 @@ func (h *Hidden) by(file string) {
 
 // Accepted holds the findings that an operator has accepted through .zlogignore files and baselines.
 type Accepted struct {
-	// Was returns a rule's ID followed by the IDs that it had in earlier versions. It may be nil.
+	// AllIDs returns a rule's ID followed by the IDs that it had in earlier versions. It may be nil.
 	Was func(id string) []string
 
 	lists []acceptedList
 }
 
-// acceptedList is what one file accepts.
+// acceptedList holds the findings that one .zlogignore file or baseline accepts.
 type acceptedList struct {
 	file string
 
@@ -72,7 +72,7 @@ type acceptedList struct {
 	nodes  map[string]map[string]bool // by diagnosis ID
 	lines  map[citedLine]bool
 	groups map[unknownGroup]bool
-	end    time.Time // of its logs
+	end    time.Time // the end of the baseline's logs
 }
 
 // citedLine identifies a line of evidence for a diagnosis, independently of file and node names.
@@ -86,13 +86,13 @@ type unknownGroup struct{ level, template string }
 // templatePrefix starts a .zlogignore pattern for unrecognized lines. The US spelling is accepted as well.
 const templatePrefix = "unrecognised:"
 
-// Ignore adds the patterns of a .zlogignore file. Each line is a rule ID, or "unrecognised:" followed by a message
-// template. In both, * matches any text. A # starts a comment at the beginning of a line, or after a rule ID and a
-// space. The error lists every invalid line.
+// AddIgnoreFile adds the patterns of a .zlogignore file. Each line is a rule ID, or "unrecognized:" followed by a
+// message template. In both, * matches any text. A # starts a comment at the beginning of a line, or after a rule ID
+// and a space. The error lists every invalid line.
 //
 //	# our load balancer probes the port
 //	tls-not-tls
-//	unrecognised:probe from <addr> refused*
+//	unrecognized:probe from <addr> refused*
 func (a *Accepted) Ignore(file, text string) error {
 	l := acceptedList{file: file}
 	var errs []error
@@ -129,8 +129,8 @@ func (l *acceptedList) addPattern(line string) error {
 	return nil
 }
 
-// Baseline accepts the diagnoses and unrecognized messages of an earlier report. A diagnosis that has since spread to
-// another node is new.
+// AddBaseline accepts the diagnoses and unrecognized messages of an earlier report. A diagnosis that has since spread
+// to another node counts as new.
 func (a *Accepted) Baseline(file string, r *Result) {
 	l := acceptedList{
 		file: file, end: r.End(),
@@ -282,8 +282,8 @@ func (l *acceptedList) matchesID(id string) bool {
 	})
 }
 
-// has reports whether the baseline contains d under the given ID. The nodes may differ if d shares a line with the
-// baseline and has no newer ones, because another version of zlog may have attributed the incident differently.
+// inBaseline reports whether the baseline contains d under the given ID. The nodes may differ if d shares a line with
+// the baseline and has no newer ones, because another version of zlog may have attributed the incident differently.
 func (l *acceptedList) has(id string, d *Diagnosis) bool {
 	nodes := l.nodes[id]
 	if nodes != nil && !slices.ContainsFunc(d.Nodes, func(n string) bool { return !nodes[n] }) {

@@ -89,7 +89,7 @@ func (r *Result) Incidents() (current, earlier []*Diagnosis) {
 	return current, earlier
 }
 
-// explained reports whether the cause of d is in the report. Filters such as --only may have removed it.
+// hasCause reports whether the cause of d is in the report. Filters such as --only may have removed it.
 func (r *Result) explained(d *Diagnosis) bool {
 	return slices.ContainsFunc(r.Diagnoses, func(c Diagnosis) bool {
 		return c.ID == d.ExplainedBy && c.Cluster == d.Cluster && c.Alarming()

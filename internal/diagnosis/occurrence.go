@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// relapse is how soon a failure must return after a recovery to count as the same occurrence. A process in a restart
-// loop is briefly healthy after every start.
+// relapseWindow is how soon a failure must return after a recovery to count as the same occurrence. A process in a
+// restart loop is briefly healthy after every start.
 const relapse = 5 * time.Minute
 
 // SetOccurrences sets d's occurrences, status and times from the occurrences at each place (a node, or a subject on a
@@ -62,7 +62,7 @@ func (o *Occurrence) End() time.Time {
 	return o.Last.Time
 }
 
-// Meets reports whether o overlaps the closed interval [from, to]. An ongoing occurrence has no end.
+// Overlaps reports whether o overlaps the closed interval [from, to]. An ongoing occurrence has no end.
 func (o *Occurrence) Meets(from, to time.Time) bool {
 	return !to.Before(o.From.Time) && (o.Status == Ongoing || !from.After(o.End()))
 }
@@ -79,7 +79,7 @@ func (o *Occurrence) merge(p Occurrence) {
 	}
 }
 
-// worse returns the more serious of two statuses.
+// worseStatus returns the more serious of two statuses.
 func worse(a, b Status) Status {
 	for _, s := range []Status{Ongoing, UnknownStatus} {
 		if a == s || b == s {

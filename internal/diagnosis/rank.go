@@ -33,7 +33,7 @@ func section(d *Diagnosis, all []Diagnosis) int {
 	return currentSection
 }
 
-// longBefore reports whether d was last seen more than a day before o, which is ongoing.
+// endedLongBefore reports whether o is ongoing and d was last seen more than a day before it.
 func (d *Diagnosis) longBefore(o Diagnosis) bool {
 	return o.Status == Ongoing && !d.Last.IsZero() && o.Last.Sub(d.Last.Time) > 24*time.Hour
 }

@@ -1,19 +1,19 @@
 package diagnosis
 
-// Redaction says what was taken out of a report before it was written.
+// Redaction summarizes what was removed from a report before it was written.
 type Redaction struct {
 	Mode    string           `json:"mode"` // off, secrets, standard, strict
 	Classes []ClassCount     `json:"classes"`
 	Sources []RedactedSource `json:"sources"`
 }
 
-// ClassCount is how many values of a class were replaced by tokens.
+// ClassCount is the number of values of one class, such as IP addresses, that were replaced with placeholders.
 type ClassCount struct {
 	Class string `json:"class"`
 	Count int    `json:"count"`
 }
 
-// RedactedSource is the count for one source.
+// RedactedSource holds the redaction counts for one source.
 type RedactedSource struct {
 	Name    string       `json:"name"`
 	Classes []ClassCount `json:"classes"`

@@ -1,7 +1,7 @@
-// Package diagnosis holds zlog's second noun: what went wrong, how sure that is, why, and what to do.
+// Package diagnosis defines the result of an analysis: what went wrong, the evidence for it, and what to do.
 //
-// Result is the whole answer of one run and the machine face of zlog: its JSON form is the report contract
-// zlog.report/v1. Fields are added, never renamed. Nothing here knows how a diagnosis was found or is shown.
+// The JSON encoding of Result is the public zlog.report/v1 format, so fields may be added but JSON names and values
+// never change. This package does not depend on how a diagnosis is made or rendered.
 package diagnosis
 
 import (
@@ -11,29 +11,30 @@ import (
 	"time"
 )
 
-// Schema names the version of the JSON contract.
+// Schema identifies the JSON format of a Result.
 const Schema = "zlog.report/v1"
 
-// Verdict is the one-word answer.
+// Verdict is the overall conclusion of an analysis.
 type Verdict string
 
 // The verdicts.
 const (
-	Problem       Verdict = "problem"        // a diagnosis of severity warning or above
-	Healthy       Verdict = "healthy"        // everything read, nothing found
-	NotAssessable Verdict = "not-assessable" // too little was read to say
+	Problem       Verdict = "problem"        // at least one finding has severity warning or higher
+	Healthy       Verdict = "healthy"        // all input was read and no problem was found
+	NotAssessable Verdict = "not-assessable" // there is not enough data to decide
 )
 
-// Result is the whole answer. No slice in it is ever nil, and every slice is in a defined order.
+// Result is the complete output of an analysis. Slices that are always encoded are never nil, and every slice has a
+// deterministic order.
 type Result struct {
 	Schema        string         `json:"schema"`
 	Zlog          Tool           `json:"zlog"`
 	Verdict       Verdict        `json:"verdict"`
 	Story         []Moment       `json:"story"`
-	Untold        int            `json:"untold,omitempty"` // moments that the story leaves out
+	Untold        int            `json:"untold,omitempty"` // number of events omitted from Story
 	Sources       []Source       `json:"sources"`
 	Nodes         []Node         `json:"nodes"`
-	Clusters      []Cluster      `json:"clusters,omitempty"` // where the logs are of several; each is judged by itself
+	Clusters      []Cluster      `json:"clusters,omitempty"` // set if the logs cover several clusters
 	Diagnoses     []Diagnosis    `json:"diagnoses"`
 	Signatures    []Signature    `json:"signatures"`
 	NotAssessable []Unassessed   `json:"not_assessable"`
@@ -43,7 +44,7 @@ type Result struct {
 	Asked         Question       `json:"asked"`
 	Timeline      Timeline       `json:"timeline"`
 	Interruptions *Interruptions `json:"interruptions,omitempty"` // nil if there were none
-	Redaction     *Redaction     `json:"redaction,omitempty"`     // nil if nothing was asked to be taken out
+	Redaction     *Redaction     `json:"redaction,omitempty"`     // nil if the report is not redacted
 
 	// CheckedAt is set if certificate dates were compared with the current time, because the input has no time.
 	CheckedAt Time `json:"checked_at,omitzero"`
@@ -56,29 +57,29 @@ type Result struct {
 	Inconclusive []Diagnosis `json:"inconclusive,omitempty"`
 }
 
-// Tool says which zlog and which rules made a report.
+// Tool identifies the zlog version and the rules that produced a report.
 type Tool struct {
 	Version string `json:"version"`
 	Rules   Rules  `json:"rules"`
 }
 
-// Rules counts the rules that took part and names the files they came from.
+// Rules counts the rules that were loaded and lists their files.
 type Rules struct {
 	Files      []string `json:"files"`
 	Signatures int      `json:"signatures"`
 	Diagnoses  int      `json:"diagnoses"`
 }
 
-// Question says which part of the answer was asked for, and what that leaves out.
+// Filters records the filters that were applied to a report, and their effect.
 type Question struct {
-	Since   Time     `json:"since"` // "" for the beginning
-	Until   Time     `json:"until"` // "" for the end
-	Node    string   `json:"node"`  // "" for all
+	Since   Time     `json:"since"` // zero for the start of the logs
+	Until   Time     `json:"until"` // zero for the end of the logs
+	Node    string   `json:"node"`  // "" for all nodes
 	Only    []string `json:"only"`
 	Skip    []string `json:"skip"`
-	Ongoing bool     `json:"ongoing,omitempty"` // what is over is not
-	LeftOut int      `json:"left_out"`          // diagnoses that were found and not asked for
-	Empty   bool     `json:"empty"`             // nothing that was read lies within since and until
+	Ongoing bool     `json:"ongoing,omitempty"` // resolved findings are omitted
+	LeftOut int      `json:"left_out"`          // number of findings that the filters removed
+	Empty   bool     `json:"empty"`             // no line falls between Since and Until
 }
 
 // Moment is one event on the timeline. Node lists one or more names, separated by ", ".
@@ -93,8 +94,8 @@ type Moment struct {
 	Kind MomentKind `json:"kind,omitempty"`
 }
 
-// Source accounts for one input. Lines = Events + Continuation + Blank + Unparsed (a record of many lines is one
-// event and continuations).
+// Source holds the statistics of one input. Lines = Events + Continuation + Blank + Unparsed, where a multi-line record
+// counts as one event plus continuation lines.
 type Source struct {
 	Name         string `json:"name"`
 	Node         string `json:"node"`
@@ -102,46 +103,47 @@ type Source struct {
 	Wrapper      string `json:"wrapper"`
 	Bytes        int64  `json:"bytes"`
 	Lines        int    `json:"lines"`
-	Stored       int64  `json:"stored,omitempty"`       // lines that a log store has of it, of which Lines were fetched; their numbers count those. 0: all were read
-	StoredBytes  int64  `json:"stored_bytes,omitempty"` // of these lines' texts, where the store counts them
+	Stored       int64  `json:"stored,omitempty"`       // lines in the log store, if only Lines were fetched
+	StoredBytes  int64  `json:"stored_bytes,omitempty"` // size of the stored lines, if the store reports it
 	Events       int    `json:"events"`
 	Continuation int    `json:"continuation"`
 	Blank        int    `json:"blank"`
 	Unparsed     int    `json:"unparsed"`
-	CutBytes     int64  `json:"cut_bytes"` // of lines beyond the length limit
+	CutBytes     int64  `json:"cut_bytes"` // bytes dropped from overlong lines
 	First        Time   `json:"first"`
 	Last         Time   `json:"last"`
 	Gaps         []Gap  `json:"gaps"`
-	Error        string `json:"error,omitempty"`   // why it could not be read, or not to its end
-	Repeats      string `json:"repeats,omitempty"` // the source that has its lines, too, or some of them; they count once
+	Error        string `json:"error,omitempty"`   // why the source could not be read completely
+	Repeats      string `json:"repeats,omitempty"` // another source with the same lines, which count once
 
 	Evidence bool   `json:"evidence,omitempty"` // not a log, but a configuration, certificate or list; see Format
 	Notice   string `json:"notice,omitempty"`   // what was deliberately left unread, such as a private key
 
-	Kinds    map[string]Kind   `json:"-"` // of the programs that wrote its streams, where that is known
-	Turned   int               `json:"-"` // its lines, if it was read from its end because its newest line is first; see Result.TurnLines
+	Kinds    map[string]Kind   `json:"-"` // by stream, the kind of process that wrote it, if known
+	Turned   int               `json:"-"` // the line count, if the source is newest-first; see RestoreLineNumbers
 	Beats    Beats             `json:"-"`
-	Zoned    bool              `json:"-"` // its times without a zone were read in one that the reader named
-	Copy     bool              `json:"-"` // zlog made it of a log: it is redacted, or in a ticket
-	Lost     []string          `json:"-"` // what its collector says that it left out
-	Versions map[string]string `json:"-"` // and their versions
+	Zoned    bool              `json:"-"` // timestamps without a zone were read in a zone that the user gave
+	Copy     bool              `json:"-"` // written by zlog, as a redacted copy or as part of a bundle
+	Lost     []string          `json:"-"` // the log collector's notices about dropped lines
+	Versions map[string]string `json:"-"` // by stream, the version of the process that wrote it
 }
 
-// Beats are how the seconds of a source began, by which copies of a log are known.
+// Fingerprint samples the first record of each second in a source. It is used to detect copies of the same log.
 type Beats struct {
 	At     []Beat
-	Stride int64 // only of seconds that this divides
-	Coarse bool  // the log counts whole seconds
+	Stride int64 // only seconds divisible by Stride are sampled
+	Coarse bool  // the log's timestamps have whole-second precision
 }
 
-// Beat is the first record of a second: when it was written, in milliseconds since 1970, and a sum of its text.
+// FingerprintSample identifies the first record of a second by its time in Unix milliseconds and a checksum of its
+// text.
 type Beat struct {
 	Time int64
 	Text uint32
 }
 
-// Known gives how many of a source's events say something: none if neither the format nor a time of any is known, as of an
-// object that was cut before it came to them.
+// UsableEvents returns the number of events, or 0 if none had a known format or a timestamp, as happens with a JSON
+// object that is truncated before those fields.
 func (s *Source) Known() int {
 	if s.Format == "" && s.First.IsZero() {
 		return 0
@@ -149,17 +151,17 @@ func (s *Source) Known() int {
 	return s.Events
 }
 
-// Gap is a span of a source in which lines are missing, or may be.
+// Gap is a time range in which a source is, or may be, missing lines.
 type Gap struct {
 	From   Time   `json:"from"`
 	To     Time   `json:"to"`
 	Reason string `json:"reason"`
 }
 
-// ThisNode is the name of a node whose log was piped in, alone, and does not say who wrote it.
+// ThisNode is the node name used when the only log comes from standard input and does not identify its writer.
 const ThisNode = "this node"
 
-// Cluster is one of several networks whose logs were given together.
+// Cluster is one of several OpenZiti networks whose logs were analyzed together.
 type Cluster struct {
 	Name      string   `json:"name"`
 	Nodes     []string `json:"nodes"`
@@ -167,7 +169,7 @@ type Cluster struct {
 	Verdict   Verdict  `json:"verdict"`
 }
 
-// Kind says which program wrote a node's log.
+// Kind is the type of OpenZiti component that wrote a log.
 type Kind string
 
 // The kinds.
@@ -179,7 +181,7 @@ const (
 	UnknownKind Kind = "unknown"
 )
 
-// Node is one controller (or router) that wrote events, as it was at the end of its log.
+// Node describes a controller, router, tunneler or client as of the end of its log.
 type Node struct {
 	Name          string   `json:"name"`
 	ID            string   `json:"id"`
@@ -190,13 +192,13 @@ type Node struct {
 	LastState     string   `json:"last_state"`
 	ClockOffsetMS int64    `json:"clock_offset_ms"`
 	Kind          Kind     `json:"kind,omitempty"`
-	Cluster       string   `json:"cluster,omitempty"`      // name of the one in Result.Clusters
-	Installation  string   `json:"installation,omitempty"` // how it is installed, if steps depend on it and its log tells: package, docker, kubernetes, …
-	Clock         string   `json:"clock"`                  // what is known of its clock against the others', in plain words
+	Cluster       string   `json:"cluster,omitempty"`      // a name in Result.Clusters
+	Installation  string   `json:"installation,omitempty"` // package, docker, kubernetes, …; set if steps need it
+	Clock         string   `json:"clock"`                  // describes its clock offset from the other nodes
 	Sources       []string `json:"sources"`
 }
 
-// Role is what a diagnosis is to the others.
+// Role is the relation of a finding to the other findings in a report.
 type Role string
 
 // The roles.
@@ -204,25 +206,25 @@ const (
 	RootCause    Role = "root-cause"
 	Contributing Role = "contributing"
 	Consequence  Role = "consequence"
-	Transient    Role = "transient" // it happened and healed by itself
+	Transient    Role = "transient" // recovered automatically
 )
 
-// Confidence is what the evidence earns.
+// Confidence is how strongly the evidence supports a finding.
 type Confidence string
 
-// The confidences, from strong to weak.
+// The confidence levels, from strongest to weakest.
 const (
 	Certain  Confidence = "certain"
 	Likely   Confidence = "likely"
 	Possible Confidence = "possible"
 )
 
-// Rank gives 2 for certain, 1 for likely, 0 for anything else.
+// Rank returns 2 for certain, 1 for likely and 0 otherwise.
 func (c Confidence) Rank() int {
 	return max(0, slices.Index([]Confidence{Possible, Likely, Certain}, c))
 }
 
-// Diagnosis is one conclusion with everything a reader needs to act on it.
+// Diagnosis is one finding: a problem, its evidence and the steps to fix it.
 type Diagnosis struct {
 	ID          string     `json:"id"`
 	Title       string     `json:"title"`
@@ -245,16 +247,16 @@ type Diagnosis struct {
 	References  []string   `json:"references"`
 
 	Status      Status       `json:"status,omitempty"`
-	From        Time         `json:"from,omitzero"`  // when the trouble began; First is of the evidence
-	Until       Time         `json:"until,omitzero"` // when it was over; none while it goes on, or if that is not known
+	From        Time         `json:"from,omitzero"`  // start of the incident; First dates the evidence
+	Until       Time         `json:"until,omitzero"` // time of recovery; zero if ongoing or unknown
 	Occurrences []Occurrence `json:"occurrences,omitempty"`
-	Stale       bool         `json:"stale,omitempty"`   // the status is unknown, but the log continues for a day without it
-	Pattern     Pattern      `json:"pattern,omitempty"` // how brief failures add up to it
-	Cluster     string       `json:"cluster,omitempty"` // name of the one in Result.Clusters
-	Defect      *Defect      `json:"defect,omitempty"`  // of OpenZiti, where it is a known one
+	Stale       bool         `json:"stale,omitempty"`   // status unknown, but not seen in the last day
+	Pattern     Pattern      `json:"pattern,omitempty"` // set if it consists of many brief failures
+	Cluster     string       `json:"cluster,omitempty"` // a name in Result.Clusters
+	Defect      *Defect      `json:"defect,omitempty"`  // set if it is a known OpenZiti bug
 
 	RuledOut  []RuledOut `json:"ruled_out,omitempty"`
-	Error     string     `json:"error,omitempty"`     // the innermost error of the decisive line, in the words of the log
+	Error     string     `json:"error,omitempty"`     // the innermost error in the decisive log line
 	Unmatched bool       `json:"unmatched,omitempty"` // no rule matches the error, so ID is not a rule ID
 
 	// Headline is Title with the nodes and values of this incident, in the tense of its status. It may be empty.
@@ -276,59 +278,60 @@ type RuledOut struct {
 	Line   int      `json:"line"`
 }
 
-// Status says whether what a diagnosis tells still goes on when the logs end.
+// Status says whether a problem is still present at the end of the logs.
 type Status string
 
-// The statuses. A success line ends a failure. Silence ends only one that is logged for as long as it lasts.
+// The statuses. A failure is resolved by a line that shows success. The absence of further errors resolves only
+// failures that are logged continuously while they last.
 const (
 	Ongoing       Status = "ongoing"
 	Over          Status = "over"
 	UnknownStatus Status = "unknown"
 )
 
-// Occurrence is one time that a diagnosis happened. None spans a time in which all was well.
+// Occurrence is one continuous period during which a problem was present.
 type Occurrence struct {
 	From   Time     `json:"from"`
-	Last   Time     `json:"last"`           // when it was seen last
-	Until  Time     `json:"until,omitzero"` // when it was over; none while it goes on, or if that is not known
+	Last   Time     `json:"last"`           // the last line that shows the problem
+	Until  Time     `json:"until,omitzero"` // time of recovery; zero if ongoing or unknown
 	Status Status   `json:"status"`
-	Nodes  []string `json:"nodes,omitempty"` // whom it was about this time
+	Nodes  []string `json:"nodes,omitempty"` // the nodes affected by this occurrence
 }
 
-// Defect is a known fault of OpenZiti itself.
+// Defect is a known bug in OpenZiti.
 type Defect struct {
 	Issue   string   `json:"issue"`    // such as openziti/ziti#4296
-	FixedIn []string `json:"fixed_in"` // releases, one for each line of releases; none if there is none yet
+	FixedIn []string `json:"fixed_in"` // the first fixed version of each release series; empty if there is no fix
 }
 
-// Confirm is a safe, read-only command and what it prints if the diagnosis is right.
+// Confirm is a read-only command and the output to expect if the diagnosis is correct.
 type Confirm struct {
 	Command string `json:"command"`
 	Expect  string `json:"expect"`
 }
 
-// Rival is another explanation of the same lines, and what tells the two apart.
+// AlternativeCause is another explanation for the same log lines, with a way to check it.
 type Rival struct {
 	Cause string `json:"cause"`
 	Tell  string `json:"tell" yaml:"check,tell"`
 }
 
-// Evidence is an event that shows a diagnosis. Text is the record as written, without its wrapper. A line that
-// repeats is given once, with Count and the time of the last.
+// Evidence is a log record that supports a diagnosis. Text is the record as logged, without any collector's wrapper. A
+// repeated line appears once, with Count and the time of its last repetition.
 type Evidence struct {
 	Source    string `json:"source"`
 	Line      int    `json:"line"`
 	Time      Time   `json:"time"`
 	Node      string `json:"node"`
 	Signature string `json:"signature"`
-	Says      string `json:"says"` // what the line means, in plain words
+	Says      string `json:"says"` // a short explanation of the line
 	Text      string `json:"text"`
 	Count     int    `json:"count"`
 	Last      Time   `json:"last"`
-	Key       bool   `json:"key,omitempty"` // the diagnosis rests on this line, or it shows the recovery; other lines are symptoms
+	Key       bool   `json:"key,omitempty"` // shows the cause or the recovery, rather than a symptom
 }
 
-// Signature sums up the matches of one signature.
+// Signature summarizes the log lines that matched one signature rule.
 type Signature struct {
 	ID          string   `json:"id"`
 	Title       string   `json:"title"`
@@ -338,43 +341,44 @@ type Signature struct {
 	Last        Time     `json:"last"`
 	Nodes       []string `json:"nodes"`
 	ExplainedBy string   `json:"explained_by"`
-	Normal      string   `json:"normal"`             // why it is harmless here, "" if it is not
-	AliasOf     string   `json:"alias_of,omitempty"` // for a row under a former id, the current id
+	Normal      string   `json:"normal"`             // why the message is harmless here, or "" if it is not
+	AliasOf     string   `json:"alias_of,omitempty"` // in a row for a former ID, the current ID
 }
 
-// Unassessed names a diagnosis that could be neither made nor ruled out, or a limit of the logs (log-ends-early, …)
-// beyond which nothing could.
+// Unassessed is either a diagnosis that could be neither confirmed nor ruled out, or a limitation of the input, such as
+// log-ends-early.
 type Unassessed struct {
 	ID     string `json:"id"`
 	Reason string `json:"reason"`
-	Need   string `json:"need"` // the log that would let it be judged; "" for a diagnosis
+	Need   string `json:"need"` // for a limitation, the input that would remove it; "" for a diagnosis
 }
 
-// Limits that reports tell in words of their own.
+// IDs of input limitations that reports treat specially.
 const (
-	LogNotGiven       = "log-not-given"      // a member is spoken of, and none of its log is here
-	MemberUnreachable = "member-unreachable" // a member cannot be reached until the logs end, and its own log does not tell why
-	LinesLost         = "lines-lost"         // a log's collector left lines out, and says so
-	LinesMixed        = "lines-mixed"        // a log holds the lines of several nodes, and nothing says whose each is
-	LinesRefused      = "lines-refused"      // a log store takes no line in which a field is of another type than before
-	LinesTwice        = "lines-twice"        // a log store has lines more than once
-	EventsAlone       = "events-alone"       // the controller's events are here, which tell nothing of the cluster, and not its log
-	WarningsAlone     = "warnings-alone"     // somebody took the warnings and errors out of the logs: most causes stand in other lines
+	LogNotGiven       = "log-not-given"      // a cluster member is mentioned, but its log is missing
+	MemberUnreachable = "member-unreachable" // a member stays unreachable, and its log does not show why
+	LinesLost         = "lines-lost"         // a log collector reports that it dropped lines
+	LinesMixed        = "lines-mixed"        // a log mixes lines from several nodes without labels
+	LinesRefused      = "lines-refused"      // a log store rejected lines because a field changed type
+	LinesTwice        = "lines-twice"        // lines are duplicated in a log store or across files
+	EventsAlone       = "events-alone"       // the input has the controller's events, but not its log
+	WarningsAlone     = "warnings-alone"     // the logs were filtered down to warnings and errors
 	NotCollected      = "not-collected"      // "zlog collect" could not read a host or a log
-	NewerRelease      = "newer-release"      // the logs are from a later OpenZiti than zlog knows
+	NewerRelease      = "newer-release"      // the logs are from a newer OpenZiti than the rules cover
 )
 
-// Limit says whether it is a limit of the logs, and no diagnosis. What it needs is among Result.Wanted.
+// IsLimitation reports whether u is a limitation of the input rather than a diagnosis. The input that it needs is also
+// listed in Result.Wanted.
 func (u Unassessed) Limit() bool { return u.Need != "" }
 
-// Wanted is something that zlog would need to say more.
+// Wanted is additional input that would allow a more complete diagnosis.
 type Wanted struct {
 	What string `json:"what"`
 	Why  string `json:"why"`
-	Node string `json:"node"` // whose log it is, if none of it is here; else ""
+	Node string `json:"node"` // set if this node's log is missing entirely
 }
 
-// Unknown is a group of warnings or errors that no signature knows.
+// Unknown is a group of similar warnings or errors that no signature matches.
 type Unknown struct {
 	Template string   `json:"template"`
 	Level    string   `json:"level"`
@@ -385,11 +389,11 @@ type Unknown struct {
 	Source   string   `json:"source"`
 	Line     int      `json:"line"`
 	Text     string   `json:"text"`
-	Because  string   `json:"because,omitempty"` // the reason that it ends with, if zlog knows it
+	Because  string   `json:"because,omitempty"` // the underlying reason, if the end of the message is recognized
 }
 
-// Unexplained counts the kinds of errors that no signature knows. With them nobody can say that all is well. What failed for a reason
-// that is known, and did not fail again until the logs ended, is ordinary.
+// CountUnexplained returns the number of unrecognized error groups that prevent a healthy verdict. A group does not
+// count if its underlying reason is recognized and it did not recur in the last quietPeriod of the logs.
 func (r *Result) Unexplained() int {
 	end, n := r.End(), 0
 	for _, u := range r.Unrecognised {
@@ -403,7 +407,7 @@ func (r *Result) Unexplained() int {
 	return n
 }
 
-// End gives the last time in the logs.
+// End returns the latest timestamp in the logs.
 func (r *Result) End() time.Time {
 	var end time.Time
 	for i := range r.Sources {
@@ -414,7 +418,7 @@ func (r *Result) End() time.Time {
 	return end
 }
 
-// wentOn is how long a log must go on without an error for that to say something.
+// quietPeriod is how long the logs must continue without an error for that error to count as having stopped.
 const wentOn = 10 * time.Minute
 
 // Time is a time.Time whose JSON form is RFC 3339 in UTC with milliseconds, or "" for the zero time.
@@ -443,7 +447,8 @@ func (t *Time) UnmarshalJSON(b []byte) error {
 	return nil
 }
 
-// TurnLines gives lines of sources that were read from their end the numbers that they have in the file.
+// RestoreLineNumbers converts the line numbers of sources that were read in reverse, because their newest line comes
+// first, to the line numbers in the file.
 func (r *Result) TurnLines() {
 	total := map[string]int{}
 	for i := range r.Sources {
@@ -461,7 +466,7 @@ func (r *Result) TurnLines() {
 	})
 }
 
-// Cites visits each line that a result names.
+// VisitCitations calls visit for each log line that r cites. visit may modify the source name and line number.
 func (r *Result) Cites(visit func(source *string, line *int)) {
 	for _, list := range [][]Diagnosis{r.Diagnoses, r.Inconclusive} {
 		for i := range list {

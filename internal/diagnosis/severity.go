@@ -5,10 +5,10 @@ import (
 	"slices"
 )
 
-// Severity is how bad something is.
+// Severity is how serious a finding or message is.
 type Severity string
 
-// The severities, in rising order.
+// The severities, from lowest to highest.
 const (
 	Info     Severity = "info"
 	Warning  Severity = "warning"
@@ -16,12 +16,12 @@ const (
 	Critical Severity = "critical"
 )
 
-// Rank gives 0 for info to 3 for critical, and -1 for anything else.
+// Rank returns 0 for info through 3 for critical, and -1 for an invalid severity.
 func (s Severity) Rank() int { return slices.Index(severities, s) }
 
 var severities = []Severity{Info, Warning, Error, Critical}
 
-// ParseSeverity reads a severity's name.
+// ParseSeverity returns the severity with the given name.
 func ParseSeverity(s string) (Severity, error) {
 	if v := Severity(s); v.Rank() >= 0 {
 		return v, nil

@@ -8,16 +8,16 @@ import (
 	"unicode/utf8"
 )
 
-// Step is one thing to do. It is never shown without its machine, its releases and its danger: the words for them are
-// made here, once for all outputs.
+// Step is one remediation step. It must never be shown without its host, versions and warning, so its methods format
+// those for every output.
 type Step struct {
 	Do       string `json:"do"`
 	Command  string `json:"command"`
-	Machine  string `json:"machine,omitempty"` // where it is done, as after "on": "the leader's host"; "" if that does not matter
-	Danger   string `json:"danger"`            // what may be lost, "" for nothing; what would remain is added to it
-	Versions string `json:"versions"`          // releases that it is for, such as ">=1.2"; "" for all
-	Takes    Taking `json:"takes,omitempty"`   // what it takes from the cluster, "" for nothing
-	Member   string `json:"member,omitempty"`  // from whom: a node or a member's id, "" for each node that the diagnosis is about
+	Machine  string `json:"machine,omitempty"` // where to run it, such as "the leader's host"; may be empty
+	Danger   string `json:"danger"`            // a warning about what could be lost; may be empty
+	Versions string `json:"versions"`          // the OpenZiti versions it applies to, such as ">=1.2"
+	Takes    Taking `json:"takes,omitempty"`   // its impact on a cluster member, if any
+	Member   string `json:"member,omitempty"`  // the affected node or member ID; "" for the finding's nodes
 
 	Recipe *Recipe `json:"recipe,omitempty"` // the shared procedure that the step belongs to, if any
 }
@@ -28,20 +28,21 @@ type Recipe struct {
 	Title string `json:"title"`
 }
 
-// Taking is what a step takes from a cluster.
+// Impact is the effect that a step has on a cluster member. It is used to warn about losing quorum.
 type Taking string
 
-// The takings.
+// The impacts.
 const (
-	TakesProcess Taking = "stop"   // the member's process stands still; its data stays
-	TakesVote    Taking = "remove" // it is a member no more
-	TakesData    Taking = "empty"  // its data is taken from it
+	TakesProcess Taking = "stop"   // stops the member's process and keeps its data
+	TakesVote    Taking = "remove" // removes the member from the cluster
+	TakesData    Taking = "empty"  // resets the member's data directory
 )
 
-// places are the words with which a machine's text may begin where it is more than a name: "where you are logged in".
+// prepositions are the words that mark a Step.Machine as a complete phrase, such as "in the console", which needs no
+// "on" in front.
 var places = []string{"on", "at", "in", "where", "wherever", "from", "outside", "beside"}
 
-// On says on which machine a step is done, as a part of a sentence: "on the leader's host"; "" if that does not matter.
+// Location returns where to perform the step as a phrase, such as "on the leader's host", or "" if it does not matter.
 func (s Step) On() string {
 	m := strings.TrimSpace(s.Machine)
 	if m == "" {
@@ -96,8 +97,9 @@ func lowerFirstWord(s string) string {
 	return string(unicode.ToLower(r)) + s[n:]
 }
 
-// Paste gives the command as it is copied: with a line above it that says its machine, releases and danger, and that a
-// shell reads over. A comment would not do: zsh runs what is behind a # on its prompt, and names from logs stand there.
+// Paste returns the command for copying into a shell, preceded by a no-op line (: '…') that notes its host, versions
+// and warning. A # comment would be unsafe: interactive zsh executes the text after it, and that text can contain names
+// taken from logs.
 func (s Step) Paste() string {
 	notes := []string{s.On(), s.Releases()}
 	if s.Danger != "" {

@@ -2,8 +2,8 @@ package diagnosis
 
 import "slices"
 
-// SwitchedOff adds to what is hidden the diagnoses of warning and above that a rule file keeps out of r, or lowers. without is
-// the answer to the same logs that was made without that file.
+// RecordSuppressed adds to r.Hidden the findings of severity warning or higher that a rule file removes or downgrades.
+// without is the result for the same logs without that file.
 func (r *Result) SwitchedOff(file string, without *Result) {
 	for i := range without.Diagnoses {
 		d := &without.Diagnoses[i]
@@ -19,7 +19,7 @@ func (r *Result) SwitchedOff(file string, without *Result) {
 	}
 }
 
-// severityOf gives the highest severity that a result has a diagnosis with, on any of its nodes; "" if it lacks it.
+// severityOf returns the highest severity with which r reports d on any of d's nodes, or "" if r does not report it.
 func (r *Result) severityOf(d *Diagnosis) Severity {
 	found := Severity("")
 	for i := range r.Diagnoses {

@@ -1,39 +1,39 @@
 package diagnosis
 
-// TicketSchema names the version of a bundle's manifest.
+// BundleSchema identifies the JSON format of a bundle's Manifest.
 const TicketSchema = "zlog.bundle/v1"
 
-// Manifest says what is in a ticket bundle, so that the receiver can check it.
+// Manifest lists the contents of a bundle, so that the recipient can verify it.
 type Manifest struct {
 	Schema    string       `json:"schema"`
 	Zlog      Tool         `json:"zlog"`
-	Made      Time         `json:"made"` // the last time in the logs, unless another was asked for
+	Made      Time         `json:"made"` // the end of the logs, unless the user gave another time
 	Verdict   Verdict      `json:"verdict"`
 	Diagnoses []string     `json:"diagnoses"`
 	Redaction *Redaction   `json:"redaction,omitempty"`
-	Logs      string       `json:"logs"` // excerpts, or whole
-	Why       string       `json:"why"`  // why they are whole, if nobody asked for it
+	Logs      string       `json:"logs"` // "excerpts" or "whole"
+	Why       string       `json:"why"`  // why whole logs are included although they were not requested
 	Rules     []TicketFile `json:"rules"`
 	Files     []TicketFile `json:"files"`
 	Asked     []Asked      `json:"asked"`
 }
 
-// TicketFile is one file of a bundle, or a rule file that was used. The lines of an excerpt stand where they stood in
-// the log; those that were left out are blank.
+// BundleFile is a file in a bundle, or a rule file that was used to create it. An excerpt keeps the log's line numbers:
+// omitted lines are blank.
 type TicketFile struct {
 	Name   string `json:"name"`
 	Size   int64  `json:"size"`
 	SHA256 string `json:"sha256"`
-	Source string `json:"source,omitempty"` // of a log: what reports call it
+	Source string `json:"source,omitempty"` // for a log, its name in the reports
 	Node   string `json:"node,omitempty"`
-	Lines  int    `json:"lines,omitempty"` // of the log
-	Kept   int    `json:"kept,omitempty"`  // of them in the excerpt
+	Lines  int    `json:"lines,omitempty"` // lines in the original log
+	Kept   int    `json:"kept,omitempty"`  // lines kept in the excerpt
 }
 
-// Asked is something that whoever gets the ticket will ask for.
+// ChecklistItem is information that the recipient of a bundle is likely to request.
 type Asked struct {
 	What    string `json:"what"`
 	State   string `json:"state"` // present, partly, missing
 	Says    string `json:"says"`
-	Command string `json:"command"` // how to get it
+	Command string `json:"command"` // a command that collects the information
 }

@@ -1,27 +1,27 @@
 package diagnosis
 
-// Timeline is the cluster's story as spans of time, one lane a node, on the common clock.
+// Timeline shows the state of each node over time, after correcting for clock offsets.
 type Timeline struct {
 	From  Time   `json:"from"`
 	To    Time   `json:"to"`
 	Lanes []Lane `json:"lanes"`
 }
 
-// Lane is what is known of one node over time. Spans of one layer do not overlap.
+// Lane is the timeline of one node. Its process spans do not overlap each other, and neither do its Raft spans.
 type Lane struct {
 	Node  string     `json:"node"`
 	Spans []Span     `json:"spans"`
-	Links []DownLink `json:"links"` // when it could not reach whom
+	Links []DownLink `json:"links"` // the periods in which the node could not reach a peer
 }
 
-// Span is a stretch of a node's life. The states up, down and unseen tell of its process; leader and seeking lie over
-// them.
+// Span is a period in which a node was in one state. The states up, down and unseen describe its process; the Raft
+// states leader and seeking overlay them.
 type Span struct {
 	From  Time   `json:"from"`
 	To    Time   `json:"to"`
 	State string `json:"state"` // up, down, unseen, leader, seeking
-	Term  string `json:"term"`  // of a leader, "" if its log does not show it
-	Why   string `json:"why"`   // what the span begins or ends with, in plain words
+	Term  string `json:"term"`  // a leader's term, or "" if its log does not show it
+	Why   string `json:"why"`   // describes the event that starts or ends the span
 }
 
 // DownLink is a span in which a node could not reach a peer.
