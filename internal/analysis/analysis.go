@@ -40,7 +40,7 @@ type Run struct {
 	Copy     func(name string) bool         // reports whether zlog wrote the file; may be nil
 	Stored   *Stored                        // set if the sources come from a log store
 
-	repeats *repeats // sources that share lines; set during the second pass
+	overlaps *overlappingSources // sources that share lines; set during the second pass
 }
 
 // StoreHooks let a log store add what it knows about the sources that it supplied.
@@ -75,14 +75,14 @@ func (a *Run) Read(ctx context.Context, sources []*parser.Source, unusable []dia
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	if a.repeats == nil && a.Stored == nil {
-		if a.repeats = a.repeatsAmong(all); a.repeats != nil {
-			defer func() { a.repeats = nil }()
-			if len(a.repeats.of) > 0 && again(sources) {
+	if a.overlaps == nil && a.Stored == nil {
+		if a.overlaps = a.findOverlaps(all); a.overlaps != nil {
+			defer func() { a.overlaps = nil }()
+			if len(a.overlaps.bySource) > 0 && rewindAll(sources) {
 				return a.Read(ctx, sources, unusable)
 			}
 		}
 	}
 	r.Window()
-	return r.asPasted(&rec, all, r.Answer(slices.Clone(all), false)), nil
+	return r.retryAsPastedText(&rec, all, r.Answer(slices.Clone(all), false)), nil
 }

@@ -7,12 +7,12 @@ import (
 )
 
 // diagnoseClusters diagnoses each cluster separately, as if its logs were the only input.
-func (x *Reading) judge(story *cluster.Story) rules.Finding {
+func (x *Reading) diagnoseClusters(story *cluster.Story) rules.Finding {
 	var all []rules.Finding
-	a, dials := x.run, x.dialFacts(story)
+	a, dials := x.analyzer, x.dialFacts(story)
 	for _, p := range story.Parts() {
 		c := p.Case()
-		f := a.Rules.Diagnose(&rules.Case{Matches: c.Matches, Facts: append(c.Facts, dials...), Nodes: c.Nodes, Missing: p.Missing, End: p.EndOf, Whose: p.Called, Loud: x.loud})
+		f := a.Rules.Diagnose(&rules.Case{Matches: c.Matches, Facts: append(c.Facts, dials...), Nodes: c.Nodes, Missing: p.Missing, End: p.EndOf, Whose: p.Called, Loud: x.onlyWarnings})
 		if len(dials) > 0 {
 			x.addDialIncidents(f.Diagnoses)
 		}
@@ -32,7 +32,7 @@ func (x *Reading) judge(story *cluster.Story) rules.Finding {
 
 // clusterVerdicts returns a verdict for each cluster, or nil if there is only one cluster. If the input is partial, no
 // cluster is reported as healthy.
-func clustersOf(story *cluster.Story, r *diagnosis.Result, part bool) []diagnosis.Cluster {
+func clusterVerdicts(story *cluster.Story, r *diagnosis.Result, partial bool) []diagnosis.Cluster {
 	parts := story.Parts()
 	found := map[string][]diagnosis.Diagnosis{}
 	for _, d := range r.Diagnoses {
@@ -52,7 +52,7 @@ func clustersOf(story *cluster.Story, r *diagnosis.Result, part bool) []diagnosi
 			events += s.Known()
 			failed = failed || s.Error != ""
 		}
-		if c.Verdict = Verdict(found[p.Name], events, failed); c.Verdict == diagnosis.Healthy && (part || len(p.Unreached()) > 0) {
+		if c.Verdict = Verdict(found[p.Name], events, failed); c.Verdict == diagnosis.Healthy && (partial || len(p.Unreached()) > 0) {
 			c.Verdict = diagnosis.NotAssessable
 		}
 		out = append(out, c)

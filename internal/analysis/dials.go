@@ -11,7 +11,7 @@ import (
 
 // buildHistory builds the cluster history. It passes the names in terminator and edge router lists to the dial
 // collector, and router and identity names from there to the history, so that a node has one name throughout a report.
-func (r *Reading) tellStory() *cluster.Story {
+func (r *Reading) buildHistory() *cluster.Story {
 	for _, t := range r.evidence.Terminators() {
 		r.network.AddTerminator(t.ServiceID, t.ServiceName, t.RouterID, t.RouterName)
 	}
@@ -26,10 +26,10 @@ func (r *Reading) tellStory() *cluster.Story {
 func (r *Reading) dialFacts(story *cluster.Story) []*event.Match {
 	r.network.SetNodes(story.NodeOf)
 	logs := dial.Logs{Node: story.NodeOf, End: story.EndOf}
-	if r.run.Service == "" {
+	if r.analyzer.Service == "" {
 		return r.network.Facts(logs)
 	}
-	if f := r.network.Fact(r.network.Dial(r.run.Service), logs); f != nil {
+	if f := r.network.Fact(r.network.Dial(r.analyzer.Service), logs); f != nil {
 		return append(r.network.LostLinks(logs), f)
 	}
 	return nil
@@ -37,7 +37,7 @@ func (r *Reading) dialFacts(story *cluster.Story) []*event.Match {
 
 // addDialIncidents attaches the path of the failing dials to the findings that are based on those dials.
 func (r *Reading) addDialIncidents(findings []diagnosis.Diagnosis) {
-	aboutDials := r.run.Rules.UsedBy("fact:dial-fails")
+	aboutDials := r.analyzer.Rules.UsedBy("fact:dial-fails")
 	for i := range findings {
 		if slices.Contains(aboutDials, findings[i].ID) {
 			findings[i].Dial = r.network.Incident(&findings[i])

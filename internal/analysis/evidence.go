@@ -60,7 +60,7 @@ func (r *Reading) applyEvidence(result *diagnosis.Result, story *cluster.Story) 
 	report := r.evidence.Check(logsForEvidence(result, story), time.Now)
 	var found []diagnosis.Diagnosis
 	for _, name := range evidence.Facts {
-		rule := r.run.Rules.Diagnosis(name)
+		rule := r.analyzer.Rules.Diagnosis(name)
 		var failed, passed []evidence.Outcome
 		for _, o := range report.Outcomes {
 			switch {
@@ -71,7 +71,7 @@ func (r *Reading) applyEvidence(result *diagnosis.Result, story *cluster.Story) 
 				passed = append(passed, o)
 			}
 		}
-		if d := describeAll(r.run.Rules, failed); d != nil {
+		if d := describeFailures(r.analyzer.Rules, failed); d != nil {
 			explainFindings(d, rule, failed, result.Diagnoses)
 			quoteLogLines(d, rule, failed, result, story)
 			found = append(found, *d)
@@ -80,7 +80,7 @@ func (r *Reading) applyEvidence(result *diagnosis.Result, story *cluster.Story) 
 		}
 	}
 	for i := range found {
-		explainFindings(&found[i], r.run.Rules.Diagnosis(found[i].ID), nil, found[i+1:])
+		explainFindings(&found[i], r.analyzer.Rules.Diagnosis(found[i].ID), nil, found[i+1:])
 	}
 	result.Diagnoses = mergeFindings(result.Diagnoses, found)
 	return report
@@ -101,8 +101,8 @@ func (r *Reading) appendEvidenceSources(result *diagnosis.Result, report *eviden
 	}
 }
 
-// uncollected returns the hosts and logs that "zlog collect" could not read.
-func (r *Reading) uncollected() []diagnosis.Unassessed {
+// collectionFailures returns the hosts and logs that "zlog collect" could not read.
+func (r *Reading) collectionFailures() []diagnosis.Unassessed {
 	var limits []diagnosis.Unassessed
 	for _, collection := range r.evidence.Collections() {
 		for _, m := range collection.Missed {
@@ -183,7 +183,7 @@ func DescribeOutcome(set *rules.Set, o *evidence.Outcome) *diagnosis.Diagnosis {
 }
 
 // describeFailures merges the failures of one check into one diagnosis, whose steps address the first failure.
-func describeAll(set *rules.Set, failed []evidence.Outcome) *diagnosis.Diagnosis {
+func describeFailures(set *rules.Set, failed []evidence.Outcome) *diagnosis.Diagnosis {
 	if len(failed) == 0 {
 		return nil
 	}
@@ -218,15 +218,15 @@ func describeAll(set *rules.Set, failed []evidence.Outcome) *diagnosis.Diagnosis
 }
 
 // isAbout reports whether a finding concerns the node or value that an evidence check examined.
-func concerns(d *diagnosis.Diagnosis, o *evidence.Outcome) bool {
+func isAbout(d *diagnosis.Diagnosis, o *evidence.Outcome) bool {
 	if slices.ContainsFunc(d.Nodes, func(node string) bool { return slices.Contains(o.Nodes, node) }) {
 		return true
 	}
-	return mentions(d.Summary, o) ||
-		slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool { return mentions(e.Text, o) })
+	return mentionsSubject(d.Summary, o) ||
+		slices.ContainsFunc(d.Evidence, func(e diagnosis.Evidence) bool { return mentionsSubject(e.Text, o) })
 }
 
-func mentions(text string, o *evidence.Outcome) bool {
+func mentionsSubject(text string, o *evidence.Outcome) bool {
 	return slices.ContainsFunc(o.Mentions, func(word string) bool { return evidence.ContainsWord(text, word) })
 }
 
@@ -242,7 +242,7 @@ func explainFindings(cause *diagnosis.Diagnosis, rule *rules.Diagnosis, failed [
 	for i := range findings {
 		d := &findings[i]
 		if !mayExplain(rule, d) || !slices.ContainsFunc(subjects,
-			func(o evidence.Outcome) bool { return concerns(d, &o) }) {
+			func(o evidence.Outcome) bool { return isAbout(d, &o) }) {
 			continue
 		}
 		if d.Role == diagnosis.RootCause || d.Role == diagnosis.Contributing {
@@ -266,7 +266,7 @@ func quoteLogLines(d *diagnosis.Diagnosis, rule *rules.Diagnosis, failed []evide
 	count := 0
 	for _, m := range slices.Backward(story.Matches) {
 		if !slices.Contains(rule.Shows, m.Signature) || !slices.ContainsFunc(failed, func(o evidence.Outcome) bool {
-			return slices.Contains(o.Nodes, m.Node) || mentions(m.Text, &o)
+			return slices.Contains(o.Nodes, m.Node) || mentionsSubject(m.Text, &o)
 		}) {
 			continue
 		}

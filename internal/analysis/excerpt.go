@@ -22,7 +22,7 @@ const (
 )
 
 // detectExcerpt describes the input if it is only a fragment of a log, and returns nil otherwise.
-func (r *Reading) excerpt(sources []diagnosis.Source) *diagnosis.Excerpt {
+func (r *Reading) detectExcerpt(sources []diagnosis.Source) *diagnosis.Excerpt {
 	x := &diagnosis.Excerpt{}
 	records, span := 0, time.Duration(0)
 	for i := range sources {
@@ -76,15 +76,15 @@ func qualifyFindings(set *rules.Set, findings []diagnosis.Diagnosis) {
 }
 
 // inconclusiveSymptoms returns the warnings and errors that an excerpt does not show to be harmless.
-func (r *Reading) inconclusive(story *cluster.Story, result *diagnosis.Result) []diagnosis.Diagnosis {
+func (r *Reading) inconclusiveSymptoms(story *cluster.Story, result *diagnosis.Result) []diagnosis.Diagnosis {
 	open := slices.DeleteFunc(slices.Clone(story.Matches), func(m *event.Match) bool {
 		stopped := !m.At.IsZero() && story.EndOf(m.Node).Sub(m.LastAt) >= settleTime
-		return stopped || isResolved(result.Diagnoses, m) || !onNode([]string{m.Node}, r.run.Node)
+		return stopped || isResolved(result.Diagnoses, m) || !matchesNodeFilter([]string{m.Node}, r.analyzer.Node)
 	})
-	symptoms := slices.DeleteFunc(r.run.Rules.Symptoms(open), func(d diagnosis.Diagnosis) bool {
+	symptoms := slices.DeleteFunc(r.analyzer.Rules.Symptoms(open), func(d diagnosis.Diagnosis) bool {
 		// Signatures that the user has accepted were already removed from result.Signatures.
 		listed := slices.ContainsFunc(result.Signatures, func(s diagnosis.Signature) bool { return s.ID == d.ID })
-		return !listed || !wanted(d.ID, r.run.Only, r.run.Skip)
+		return !listed || !isSelected(d.ID, r.analyzer.Only, r.analyzer.Skip)
 	})
 	for i := range symptoms {
 		d := &symptoms[i]

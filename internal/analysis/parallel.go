@@ -23,20 +23,20 @@ const (
 )
 
 // readJob is the task of parsing and matching one source.
-type job struct {
-	source *parser.Source
-	kept   int           // number of matches in the history when the job was queued
-	turn   chan struct{} // closed once all earlier sources are merged
-	done   chan struct{}
+type readJob struct {
+	source     *parser.Source
+	matchCount int           // number of matches in the history when the job was queued
+	turn       chan struct{} // closed once all earlier sources are merged
+	done       chan struct{}
 
-	forks    []*fork // one for each rule set
-	accounts []diagnosis.Source
+	forks    []*sessionFork // one for each rule set
+	stats    []diagnosis.Source
 	evidence []parser.EvidenceFile
 	recorder recorder
 }
 
 // sessionFork collects the matches of one source until they are merged into the parent Session.
-type fork struct {
+type sessionFork struct {
 	Reading
 	parent *Reading
 	turn   <-chan struct{}
@@ -52,7 +52,7 @@ type worker struct {
 
 // readAll reads the sources into r and returns their statistics, in order. It stops early if ctx is canceled.
 func (r *Reading) readAll(ctx context.Context, sources []*parser.Source, rec *recorder) []diagnosis.Source {
-	queue := make(chan *job, readWindow)
+	queue := make(chan *readJob, readWindow)
 	var workers sync.WaitGroup
 	for range min(runtime.GOMAXPROCS(0), readWindow, len(sources)) {
 		workers.Go(func() {
@@ -65,43 +65,43 @@ func (r *Reading) readAll(ctx context.Context, sources []*parser.Source, rec *re
 	defer workers.Wait()
 	defer close(queue)
 
-	var accounts []diagnosis.Source
-	var pending []*job
+	var stats []diagnosis.Source
+	var pending []*readJob
 	for {
 		for ; len(pending) < readWindow && len(sources) > 0 && ctx.Err() == nil; sources = sources[1:] {
-			j := &job{source: sources[0], kept: r.Story.Kept(), turn: make(chan struct{}), done: make(chan struct{})}
+			j := &readJob{source: sources[0], matchCount: r.Story.Kept(), turn: make(chan struct{}), done: make(chan struct{})}
 			pending = append(pending, j)
 			queue <- j
 		}
 		if len(pending) == 0 {
-			return accounts
+			return stats
 		}
 		j := pending[0]
 		close(j.turn)
 		<-j.done
 		r.merge(j)
 		rec.merge(&j.recorder)
-		accounts = append(accounts, j.accounts...)
+		stats = append(stats, j.stats...)
 		pending[0], pending = nil, pending[1:]
 	}
 }
 
 // read parses and matches the source of j, then closes j.done.
-func (w *worker) read(ctx context.Context, r *Reading, j *job) {
+func (w *worker) read(ctx context.Context, r *Reading, j *readJob) {
 	defer close(j.done)
-	if known, ok := r.run.repeats.known(j.source.Name); ok {
-		j.accounts = []diagnosis.Source{known}
+	if known, ok := r.analyzer.overlaps.duplicateStats(j.source.Name); ok {
+		j.stats = []diagnosis.Source{known}
 		return
 	}
-	for parent := r; parent != nil; parent = parent.without {
+	for parent := r; parent != nil; parent = parent.trusted {
 		j.forks = append(j.forks, w.fork(parent, j))
 	}
 	options := r.Options
 	options.Evidence = func(file parser.EvidenceFile) { j.evidence = append(j.evidence, file) }
-	if progress := r.run.Progress; progress != nil {
+	if progress := r.analyzer.Progress; progress != nil {
 		options.Progress = func(n int64) { progress(j.source.Name, n) }
 	}
-	j.accounts = j.source.Read(ctx, options, func(e *event.Event) {
+	j.stats = j.source.Read(ctx, options, func(e *event.Event) {
 		j.recorder.add(e)
 		for _, f := range j.forks {
 			f.Take(e)
@@ -109,21 +109,21 @@ func (w *worker) read(ctx context.Context, r *Reading, j *job) {
 	})
 }
 
-func (w *worker) fork(parent *Reading, j *job) *fork {
-	set := parent.run.Rules
+func (w *worker) fork(parent *Reading, j *readJob) *sessionFork {
+	set := parent.analyzer.Rules
 	if w.matchers[set] == nil {
 		w.matchers[set] = set.Matcher()
 	}
-	f := &fork{parent: parent, turn: j.turn, Reading: Reading{
-		run: parent.run, from: parent.from, to: parent.to,
-		Story: parent.Story.Fork(j.kept, &w.keeper), unknown: rules.NewUnknowns(),
+	f := &sessionFork{parent: parent, turn: j.turn, Reading: Reading{
+		analyzer: parent.analyzer, from: parent.from, to: parent.to,
+		Story: parent.Story.Fork(j.matchCount, &w.keeper), unknown: rules.NewUnknowns(),
 	}}
-	f.Take = f.taker(w.matchers[set], f.addDial)
+	f.Take = f.newEventHandler(w.matchers[set], f.addDial)
 	return f
 }
 
 // addDial passes a match to the dial collector if it is this source's turn, and buffers it otherwise.
-func (f *fork) addDial(m *event.Match) {
+func (f *sessionFork) addDial(m *event.Match) {
 	if len(f.dials) == maxPendingDials {
 		<-f.turn
 	}
@@ -136,7 +136,7 @@ func (f *fork) addDial(m *event.Match) {
 	}
 }
 
-func (f *fork) flushDials() {
+func (f *sessionFork) flushDials() {
 	for _, m := range f.dials {
 		f.parent.addDial(m)
 	}
@@ -144,7 +144,7 @@ func (f *fork) flushDials() {
 }
 
 // merge adds the results of a finished job to r.
-func (r *Reading) merge(j *job) {
+func (r *Reading) merge(j *readJob) {
 	if j.forks == nil { // a copy of another source, which was not read again
 		return
 	}
@@ -157,14 +157,14 @@ func (r *Reading) merge(j *job) {
 	for _, file := range j.evidence {
 		r.Options.Evidence(file)
 	}
-	for i := range j.accounts {
-		account := &j.accounts[i]
-		if r.run.Stored != nil {
-			r.run.Stored.Amend(account)
+	for i := range j.stats {
+		stats := &j.stats[i]
+		if r.analyzer.Stored != nil {
+			r.analyzer.Stored.Amend(stats)
 		}
-		r.run.repeats.amend(account)
-		if !r.run.repeats.whole(account.Name) {
-			r.Story.AddSource(*account)
+		r.analyzer.overlaps.annotate(stats)
+		if !r.analyzer.overlaps.isDuplicate(stats.Name) {
+			r.Story.AddSource(*stats)
 		}
 	}
 }

@@ -45,7 +45,7 @@ func (rec *recorder) merge(later *recorder) {
 
 // retryAsPastedText analyzes a small input again, treating unparsed lines that a rule recognizes as records. It returns
 // the strict outcome if that is already based on log records, or if nothing more is recognized.
-func (r *Reading) asPasted(rec *recorder, sources []diagnosis.Source, strict *Outcome) *Outcome {
+func (r *Reading) retryAsPastedText(rec *recorder, sources []diagnosis.Source, strict *Outcome) *Outcome {
 	lines, records, unparsed := 0, 0, 0
 	for i := range sources {
 		s := &sources[i]
@@ -55,8 +55,8 @@ func (r *Reading) asPasted(rec *recorder, sources []diagnosis.Source, strict *Ou
 	if rec.overflow || lines > maxExcerptRecords || unparsed == 0 || found && records > 0 {
 		return strict
 	}
-	again, matcher := r.run.Begin(), r.run.Rules.Matcher()
-	for to := again; to != nil; to = to.without {
+	again, matcher := r.analyzer.Begin(), r.analyzer.Rules.Matcher()
+	for to := again; to != nil; to = to.trusted {
 		to.evidence, to.evidenceSources = r.evidence, r.evidenceSources
 	}
 	recognized := map[string]int{}

@@ -11,37 +11,37 @@ import (
 	"zlog/rules"
 )
 
-func (x *Reading) unmatched() rules.Unmatched {
-	return rules.Unmatched{Rules: x.run.Rules, Unknowns: x.unknown, Read: parseRecord}
+func (x *Reading) unmatchedErrors() rules.Unmatched {
+	return rules.Unmatched{Rules: x.analyzer.Rules, Unknowns: x.unknown, Read: parseRecord}
 }
 
 // addUnmatched adds findings for significant errors that no rule matches, unless a baseline or .zlogignore accepts
 // them.
 func (x *Reading) addUnmatched(r *diagnosis.Result) {
 	visible := diagnosis.Result{Diagnoses: r.Diagnoses, Unrecognised: r.Unrecognised}
-	if x.run.Accepted != nil {
-		x.run.Accepted.Hide(&visible)
+	if x.analyzer.Accepted != nil {
+		x.analyzer.Accepted.Hide(&visible)
 	}
-	x.unmatched().Promote(r, visible.Unrecognised, visible.Hidden.Findings)
+	x.unmatchedErrors().Promote(r, visible.Unrecognised, visible.Hidden.Findings)
 }
 
 // addQuotes adds the logged error text to the findings. If the verdict is not-assessable, it also adds the most
 // informative unrecognized message to r.Inconclusive: first if it is an error, last if it is a warning.
-func (x *Reading) annotate(r *diagnosis.Result) {
+func (x *Reading) addQuotes(r *diagnosis.Result) {
 	for _, list := range [][]diagnosis.Diagnosis{r.Diagnoses, r.Inconclusive} {
 		for i := range list {
-			x.run.Rules.Quote(&list[i], r.Nodes, parseRecord)
+			x.analyzer.Rules.Quote(&list[i], r.Nodes, parseRecord)
 		}
 	}
 	if len(r.Diagnoses) > 0 {
-		x.unmatched().AddLeadUp(r, &r.Diagnoses[0])
+		x.unmatchedErrors().AddLeadUp(r, &r.Diagnoses[0])
 	}
 	if r.Verdict != diagnosis.NotAssessable {
 		return
 	}
-	d, ok := x.unmatched().MostTelling(r)
+	d, ok := x.unmatchedErrors().MostTelling(r)
 	switch {
-	case !ok || !wanted(d.ID, x.run.Only, x.run.Skip) || !onNode(d.Nodes, x.run.Node):
+	case !ok || !isSelected(d.ID, x.analyzer.Only, x.analyzer.Skip) || !matchesNodeFilter(d.Nodes, x.analyzer.Node):
 	case d.Severity == diagnosis.Warning:
 		r.Inconclusive = append(r.Inconclusive, d)
 	default:

@@ -11,14 +11,14 @@ import (
 // Limits on firstDate's search. A client's journal shows the year within its first lines; other logs show it on every
 // line or never.
 const (
-	mostHeads   = 20
-	mostUndated = 1000 // per source
+	maxSourcesSearched = 20
+	maxRecordsSearched = 1000 // per source
 )
 
 // firstDate returns the first timestamp with a year in any of the sources. It supplies the year for logs that omit it,
 // as syslog and journalctl do, since the logs of one incident cover about the same time.
 func firstDate(ctx context.Context, sources []*parser.Source, limits parser.Limits) (at time.Time) {
-	for _, src := range sources[:min(len(sources), mostHeads)] {
+	for _, src := range sources[:min(len(sources), maxSourcesSearched)] {
 		if !src.Lasting() { // a pipe can be read only once
 			continue
 		}
@@ -28,7 +28,7 @@ func firstDate(ctx context.Context, sources []*parser.Source, limits parser.Limi
 			if records++; at.IsZero() && e.Clock >= event.ClockLocal {
 				at = e.Time
 			}
-			if !at.IsZero() || records == mostUndated {
+			if !at.IsZero() || records == maxRecordsSearched {
 				stop()
 			}
 		})

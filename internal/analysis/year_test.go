@@ -15,7 +15,7 @@ import (
 
 // Syslog and journalctl omit the year, and such a log may come before the one that has it. A pipe can be read only
 // once, so it is not searched for a year.
-func TestLogsWithoutAYearAreOfTheYearOfTheOthers(t *testing.T) {
+func TestFirstDate_SuppliesMissingYear(t *testing.T) {
 	const client = `Dec 31 23:59:58 laptop systemd[1]: Started ziti-edge-tunnel.service - Ziti Edge Tunnel.
 Dec 31 23:59:59 laptop ziti-edge-tunnel[71]: (71)[        0.000]    INFO ziti-sdk:utils.c:200 ziti_log_set_level() set log level: root=3/INFO
 Jan  1 00:00:01 laptop ziti-edge-tunnel[71]: (71)[        2.000]    INFO ziti-sdk:utils.c:200 ziti_log_set_level() set log level: root=3/INFO

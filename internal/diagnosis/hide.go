@@ -34,18 +34,18 @@ type HiddenFinding struct {
 // hide records a diagnosis that file removes from the report.
 func (h *Hidden) hide(d *Diagnosis, file string) {
 	h.Diagnoses++
-	h.name(d, "", file)
+	h.addFinding(d, "", file)
 }
 
 // addFinding lists a diagnosis that file hides or downgrades.
-func (h *Hidden) name(d *Diagnosis, shown Severity, file string) {
+func (h *Hidden) addFinding(d *Diagnosis, shown Severity, file string) {
 	h.Findings = append(h.Findings, HiddenFinding{d.ID, d.Title, d.Severity, shown, append([]string{}, d.Nodes...), file})
 	slices.SortStableFunc(h.Findings, func(a, b HiddenFinding) int { return b.Severity.Rank() - a.Severity.Rank() })
-	h.by(file)
+	h.addFile(file)
 }
 
 // addFile records that file hid something.
-func (h *Hidden) by(file string) {
+func (h *Hidden) addFile(file string) {
 	if !slices.Contains(h.Files, file) {
 		h.Files = append(h.Files, file)
 		slices.Sort(h.Files)
@@ -183,7 +183,7 @@ func (a *Accepted) Hide(r *Result) {
 	r.Diagnoses = a.hideDiagnoses(r.Diagnoses, &h)
 	count := func(n *int, file string) bool {
 		if file != "" {
-			h.by(file)
+			h.addFile(file)
 			*n++
 		}
 		return file != ""
@@ -249,7 +249,7 @@ func (a *Accepted) acceptingFiles(all []Diagnosis) []string {
 	for i := range all {
 		d := &all[i]
 		file := a.acceptingFile(func(l *acceptedList) bool {
-			return slices.ContainsFunc(a.allIDs(d.ID), func(id string) bool { return l.matchesID(id) || l.has(id, d) })
+			return slices.ContainsFunc(a.allIDs(d.ID), func(id string) bool { return l.matchesID(id) || l.inBaseline(id, d) })
 		})
 		if file != "" {
 			accept(i, file, d.Severity)
@@ -284,7 +284,7 @@ func (l *acceptedList) matchesID(id string) bool {
 
 // inBaseline reports whether the baseline contains d under the given ID. The nodes may differ if d shares a line with
 // the baseline and has no newer ones, because another version of zlog may have attributed the incident differently.
-func (l *acceptedList) has(id string, d *Diagnosis) bool {
+func (l *acceptedList) inBaseline(id string, d *Diagnosis) bool {
 	nodes := l.nodes[id]
 	if nodes != nil && !slices.ContainsFunc(d.Nodes, func(n string) bool { return !nodes[n] }) {
 		return true

@@ -15,7 +15,7 @@ func sampleResult() *Result {
 	}
 }
 
-func ids(r *Result) string {
+func remainingIDs(r *Result) string {
 	var out []string
 	for _, d := range r.Diagnoses {
 		out = append(out, d.ID)
@@ -29,14 +29,14 @@ func ids(r *Result) string {
 	return strings.Join(out, ",")
 }
 
-func TestIgnoreHidesWhatItsPatternsNameAndCountsIt(t *testing.T) {
+func TestIgnore_HidesAndCountsMatches(t *testing.T) {
 	a := &Accepted{}
 	if err := a.Ignore(".zlogignore", "# known\n\nquorum-* # since May\npeer-lost\nunrecognised:probe from <addr> * [x]\r\n"); err != nil {
 		t.Fatal(err)
 	}
 	r := sampleResult()
 	a.Hide(r)
-	if got := ids(r); got != "killed,disk-full,other" {
+	if got := remainingIDs(r); got != "killed,disk-full,other" {
 		t.Errorf("left: %s", got)
 	}
 	if h := r.Hidden; h.Diagnoses != 2 || h.Signatures != 1 || h.Unrecognised != 1 || strings.Join(h.Files, " ") != ".zlogignore" {
@@ -47,7 +47,7 @@ func TestIgnoreHidesWhatItsPatternsNameAndCountsIt(t *testing.T) {
 	}
 }
 
-func TestHidingAConsequenceLeavesNoTraceOfItAtItsCause(t *testing.T) {
+func TestHide_RemovesConsequenceFromItsCause(t *testing.T) {
 	a := &Accepted{}
 	if err := a.Ignore("x", "noise"); err != nil {
 		t.Fatal(err)
@@ -59,14 +59,14 @@ func TestHidingAConsequenceLeavesNoTraceOfItAtItsCause(t *testing.T) {
 	}
 }
 
-func TestABaselineHidesTheSameOnTheSameNodesOnly(t *testing.T) {
+func TestBaseline_HidesOnlyOnSameNodes(t *testing.T) {
 	a := &Accepted{}
 	a.Baseline("base.json", sampleResult())
 	r := sampleResult()
 	r.Diagnoses[1].Nodes = []string{"ctrl2", "ctrl3"}
 	r.Unrecognised = append(r.Unrecognised, Unknown{Level: "warning", Template: "other"})
 	a.Hide(r)
-	if got := ids(r); got != "killed,peer-lost,disk-full,other" {
+	if got := remainingIDs(r); got != "killed,peer-lost,disk-full,other" {
 		t.Errorf("left: %s", got)
 	}
 	if h := r.Hidden; h.Diagnoses != 2 || h.Unrecognised != 2 || strings.Join(h.Files, " ") != "base.json" {
@@ -74,15 +74,15 @@ func TestABaselineHidesTheSameOnTheSameNodesOnly(t *testing.T) {
 	}
 }
 
-func TestNothingAcceptedHidesNothing(t *testing.T) {
+func TestHide_NothingAccepted(t *testing.T) {
 	r := sampleResult()
 	(&Accepted{}).Hide(r)
-	if ids(r) != ids(sampleResult()) || r.Hidden.Files == nil {
-		t.Errorf("left: %s, files %v", ids(r), r.Hidden.Files)
+	if remainingIDs(r) != remainingIDs(sampleResult()) || r.Hidden.Files == nil {
+		t.Errorf("left: %s, files %v", remainingIDs(r), r.Hidden.Files)
 	}
 }
 
-func TestIgnoreTellsEveryLineThatIsWrong(t *testing.T) {
+func TestIgnore_ReportsEveryInvalidLine(t *testing.T) {
 	err := (&Accepted{}).Ignore("f", "two words\nok\n[bad\nunknown:x\n")
 	want := `f:1: "two words" is not a rule ID; to ignore an unrecognized message, write "unrecognized:TEMPLATE"
 f:3: "[bad" is not a valid pattern
@@ -92,7 +92,7 @@ f:4: "unknown:x" is not a rule ID; to ignore an unrecognized message, write "unr
 	}
 }
 
-func TestAPatternOfUnknownLinesStandsForAnyText(t *testing.T) {
+func TestIgnore_TemplateWildcards(t *testing.T) {
 	for _, c := range []struct {
 		pattern, text string
 		want          bool
@@ -109,7 +109,7 @@ func TestAPatternOfUnknownLinesStandsForAnyText(t *testing.T) {
 	}
 }
 
-func TestWhatIsAcceptedMayHaveItsIDOfAnEarlierRelease(t *testing.T) {
+func TestHide_AcceptsFormerIDs(t *testing.T) {
 	was := func(id string) []string {
 		return append([]string{id}, map[string][]string{"killed": {"old-killed"}}[id]...)
 	}
@@ -121,7 +121,7 @@ func TestWhatIsAcceptedMayHaveItsIDOfAnEarlierRelease(t *testing.T) {
 	for _, a := range []*Accepted{ignored, known} {
 		r := sampleResult()
 		a.Hide(r)
-		if got := ids(r); !strings.HasPrefix(got, "quorum-loss,noise,") {
+		if got := remainingIDs(r); !strings.HasPrefix(got, "quorum-loss,noise,") {
 			t.Errorf("left: %s", got)
 		}
 	}
@@ -143,8 +143,8 @@ func TestBaseline_AcceptsReattributedIncidentUnlessItContinues(t *testing.T) {
 		"other lines": {report("ctrl3", "tls", at), "expired"},
 		"newer lines": {report("ctrl3", "x509", Time{at.Add(time.Second)}), "expired"},
 	} {
-		if a.Hide(c.r); ids(c.r) != c.want {
-			t.Errorf("%s: left %q, want %q", name, ids(c.r), c.want)
+		if a.Hide(c.r); remainingIDs(c.r) != c.want {
+			t.Errorf("%s: left %q, want %q", name, remainingIDs(c.r), c.want)
 		}
 	}
 }

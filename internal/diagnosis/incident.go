@@ -79,7 +79,7 @@ func (d *Diagnosis) Current(all []Diagnosis) bool {
 func (r *Result) Incidents() (current, earlier []*Diagnosis) {
 	for i := range r.Diagnoses {
 		switch d := &r.Diagnoses[i]; {
-		case !d.Alarming() || d.Role == Consequence && r.explained(d):
+		case !d.Alarming() || d.Role == Consequence && r.hasCause(d):
 		case d.Current(r.Diagnoses):
 			current = append(current, d)
 		default:
@@ -90,7 +90,7 @@ func (r *Result) Incidents() (current, earlier []*Diagnosis) {
 }
 
 // hasCause reports whether the cause of d is in the report. Filters such as --only may have removed it.
-func (r *Result) explained(d *Diagnosis) bool {
+func (r *Result) hasCause(d *Diagnosis) bool {
 	return slices.ContainsFunc(r.Diagnoses, func(c Diagnosis) bool {
 		return c.ID == d.ExplainedBy && c.Cluster == d.Cluster && c.Alarming()
 	})

@@ -7,7 +7,7 @@ import (
 
 // relapseWindow is how soon a failure must return after a recovery to count as the same occurrence. A process in a
 // restart loop is briefly healthy after every start.
-const relapse = 5 * time.Minute
+const relapseWindow = 5 * time.Minute
 
 // SetOccurrences sets d's occurrences, status and times from the occurrences at each place (a node, or a subject on a
 // node). Each place's occurrences must be in order. Occurrences that overlap are merged. Status is the worst final
@@ -20,7 +20,7 @@ func (d *Diagnosis) SetOccurrences(places ...[]Occurrence) {
 	}
 	slices.SortStableFunc(all, func(a, b Occurrence) int { return a.From.Compare(b.From.Time) })
 	for _, o := range all {
-		if n := len(d.Occurrences); n > 0 && d.Occurrences[n-1].Meets(o.From.Add(-relapse), o.From.Time) {
+		if n := len(d.Occurrences); n > 0 && d.Occurrences[n-1].Meets(o.From.Add(-relapseWindow), o.From.Time) {
 			d.Occurrences[n-1].merge(o)
 			continue
 		}
@@ -29,7 +29,7 @@ func (d *Diagnosis) SetOccurrences(places ...[]Occurrence) {
 	status := Over
 	for _, place := range places {
 		if n := len(place); n > 0 {
-			status = worse(status, place[n-1].Status)
+			status = worseStatus(status, place[n-1].Status)
 		}
 	}
 	d.Status = status
@@ -72,7 +72,7 @@ func (o *Occurrence) merge(p Occurrence) {
 	if p.Last.After(o.Last.Time) {
 		o.Last = p.Last
 	}
-	if o.Status = worse(o.Status, p.Status); o.Status != Over {
+	if o.Status = worseStatus(o.Status, p.Status); o.Status != Over {
 		o.Until = Time{}
 	} else if p.Until.After(o.Until.Time) {
 		o.Until = p.Until
@@ -80,7 +80,7 @@ func (o *Occurrence) merge(p Occurrence) {
 }
 
 // worseStatus returns the more serious of two statuses.
-func worse(a, b Status) Status {
+func worseStatus(a, b Status) Status {
 	for _, s := range []Status{Ongoing, UnknownStatus} {
 		if a == s || b == s {
 			return s

@@ -8,21 +8,21 @@ import (
 
 func minute(m int) Time { return Time{time.Date(2026, 11, 22, 0, m, 0, 0, time.UTC)} }
 
-func over(from, last, until int) Occurrence {
+func resolvedOccurrence(from, last, until int) Occurrence {
 	return Occurrence{From: minute(from), Last: minute(last), Until: minute(until), Status: Over}
 }
 
 func TestSetOccurrences_MergesPlaces(t *testing.T) {
-	first, second := []Occurrence{over(10, 14, 15), over(500, 500, 501)}, []Occurrence{over(12, 16, 17)}
+	first, second := []Occurrence{resolvedOccurrence(10, 14, 15), resolvedOccurrence(500, 500, 501)}, []Occurrence{resolvedOccurrence(12, 16, 17)}
 	ongoing := Occurrence{From: minute(502), Last: minute(502), Status: Ongoing}
 	for name, tc := range map[string]struct {
 		places [][]Occurrence
 		want   []Occurrence
 	}{
-		"all recovered": {[][]Occurrence{first, second}, []Occurrence{over(10, 16, 17), over(500, 500, 501)}},
+		"all recovered": {[][]Occurrence{first, second}, []Occurrence{resolvedOccurrence(10, 16, 17), resolvedOccurrence(500, 500, 501)}},
 		"one is ongoing": {[][]Occurrence{{ongoing}, first, second},
-			[]Occurrence{over(10, 16, 17), {From: minute(500), Last: minute(502), Status: Ongoing}}},
-		"relapse": {[][]Occurrence{{over(10, 10, 11), over(14, 14, 15), over(18, 18, 19)}}, []Occurrence{over(10, 18, 19)}},
+			[]Occurrence{resolvedOccurrence(10, 16, 17), {From: minute(500), Last: minute(502), Status: Ongoing}}},
+		"relapse": {[][]Occurrence{{resolvedOccurrence(10, 10, 11), resolvedOccurrence(14, 14, 15), resolvedOccurrence(18, 18, 19)}}, []Occurrence{resolvedOccurrence(10, 18, 19)}},
 	} {
 		var d Diagnosis
 		d.SetOccurrences(tc.places...)

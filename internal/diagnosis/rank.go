@@ -27,14 +27,14 @@ func section(d *Diagnosis, all []Diagnosis) int {
 		return infoSection
 	case !d.Current(all):
 		return earlierSection
-	case d.Status == UnknownStatus && d.Severity != Critical && slices.ContainsFunc(all, d.longBefore):
+	case d.Status == UnknownStatus && d.Severity != Critical && slices.ContainsFunc(all, d.endedLongBefore):
 		return dormantSection
 	}
 	return currentSection
 }
 
 // endedLongBefore reports whether o is ongoing and d was last seen more than a day before it.
-func (d *Diagnosis) longBefore(o Diagnosis) bool {
+func (d *Diagnosis) endedLongBefore(o Diagnosis) bool {
 	return o.Status == Ongoing && !d.Last.IsZero() && o.Last.Sub(d.Last.Time) > 24*time.Hour
 }
 

@@ -399,7 +399,7 @@ func (r *Result) Unexplained() int {
 	for _, u := range r.Unrecognised {
 		switch u.Level {
 		case "error", "fatal", "panic":
-			if u.Because == "" || end.Sub(u.Last.Time) < wentOn {
+			if u.Because == "" || end.Sub(u.Last.Time) < quietPeriod {
 				n++
 			}
 		}
@@ -419,7 +419,7 @@ func (r *Result) End() time.Time {
 }
 
 // quietPeriod is how long the logs must continue without an error for that error to count as having stopped.
-const wentOn = 10 * time.Minute
+const quietPeriod = 10 * time.Minute
 
 // Time is a time.Time whose JSON form is RFC 3339 in UTC with milliseconds, or "" for the zero time.
 type Time struct{ time.Time }

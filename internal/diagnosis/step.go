@@ -40,7 +40,7 @@ const (
 
 // prepositions are the words that mark a Step.Machine as a complete phrase, such as "in the console", which needs no
 // "on" in front.
-var places = []string{"on", "at", "in", "where", "wherever", "from", "outside", "beside"}
+var prepositions = []string{"on", "at", "in", "where", "wherever", "from", "outside", "beside"}
 
 // Location returns where to perform the step as a phrase, such as "on the leader's host", or "" if it does not matter.
 func (s Step) On() string {
@@ -49,7 +49,7 @@ func (s Step) On() string {
 		return ""
 	}
 	first, _, _ := strings.Cut(m, " ")
-	if lower := strings.ToLower(first); slices.Contains(places, lower) {
+	if lower := strings.ToLower(first); slices.Contains(prepositions, lower) {
 		return lower + m[len(first):]
 	}
 	return "on " + m

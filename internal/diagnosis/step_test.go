@@ -2,7 +2,7 @@ package diagnosis
 
 import "testing"
 
-func TestAStepSaysWhereItIsDoneAndForWhichReleases(t *testing.T) {
+func TestStep_SaysIncludesHostAndVersions(t *testing.T) {
 	for _, c := range []struct{ machine, versions, want string }{
 		{"", "", "Stop it."},
 		{"the leader's host", "", "On the leader's host, stop it."},
@@ -16,7 +16,7 @@ func TestAStepSaysWhereItIsDoneAndForWhichReleases(t *testing.T) {
 	}
 }
 
-func TestACopiedCommandKeepsItsWarningAndRunsNothingElse(t *testing.T) {
+func TestStep_PasteQuotesWarningSafely(t *testing.T) {
 	if got := (Step{Command: "ls"}).Paste(); got != "ls" {
 		t.Errorf("%q", got)
 	}

@@ -12,11 +12,11 @@ import (
 
 // applyFilters applies --only, --skip, --node, --ongoing and the accepted findings to r. aliases maps alternative node
 // names to the names used in r.
-func (a *Run) choose(r *diagnosis.Result, aliases map[string]string) {
+func (a *Run) applyFilters(r *diagnosis.Result, aliases map[string]string) {
 	node := cmp.Or(aliases[a.Node], a.Node)
 	kept := []diagnosis.Diagnosis{}
 	for _, d := range r.Diagnoses {
-		if wanted(d.ID, a.Only, a.Skip) && onNode(d.Nodes, node) && !(a.Ongoing && !d.Current(r.Diagnoses)) {
+		if isSelected(d.ID, a.Only, a.Skip) && matchesNodeFilter(d.Nodes, node) && !(a.Ongoing && !d.Current(r.Diagnoses)) {
 			kept = append(kept, d)
 		}
 	}
@@ -32,14 +32,14 @@ func (a *Run) choose(r *diagnosis.Result, aliases map[string]string) {
 // MatchesDiagnosis reports whether an ID or pattern given to --only or --skip matches any diagnosis.
 func (a *Run) Knows(pattern string) bool {
 	for _, d := range a.Rules.Diagnoses {
-		if wanted(d.ID, []string{pattern}, nil) {
+		if isSelected(d.ID, []string{pattern}, nil) {
 			return true
 		}
 	}
 	return a.Rules.Diagnosis(pattern) != nil || strings.HasPrefix(pattern, strings.TrimSuffix(rules.UnmatchedPrefix, "-"))
 }
 
-func wanted(id string, only, skip []string) bool {
+func isSelected(id string, only, skip []string) bool {
 	match := func(list []string) bool {
 		for _, p := range list {
 			if ok, _ := path.Match(p, id); ok {
@@ -51,7 +51,7 @@ func wanted(id string, only, skip []string) bool {
 	return (len(only) == 0 || match(only)) && !match(skip)
 }
 
-func onNode(nodes []string, node string) bool {
+func matchesNodeFilter(nodes []string, node string) bool {
 	if node == "" {
 		return true
 	}

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-func TestATimeIsGivenAsItIsRead(t *testing.T) {
+func TestParseTimeSpec(t *testing.T) {
 	at := func(s string) time.Time {
 		x, err := time.Parse(time.RFC3339Nano, s)
 		if err != nil {

@@ -14,7 +14,7 @@ func (r *Result) SwitchedOff(file string, without *Result) {
 		case shown == "":
 			r.Hidden.hide(d, file)
 		case shown.Rank() < d.Severity.Rank():
-			r.Hidden.name(d, shown, file)
+			r.Hidden.addFinding(d, shown, file)
 		}
 	}
 }

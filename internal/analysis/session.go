@@ -26,14 +26,14 @@ type Reading struct {
 	Options parser.Options     // the options to read sources with
 	Take    func(*event.Event) // matches an event against the rules and records the matches
 
-	run         *Run
-	from, to    time.Time // Since and Until, once resolved; zero means unbounded
-	unknown     *rules.Unknowns
-	network     *dial.Network
-	connections cluster.Connections
-	warnings    int      // number of warning, error and crash records so far
-	loud        bool     // every record is a warning or worse
-	without     *Reading // receives the same events, but uses TrustedRules; nil if those are not set
+	analyzer     *Run
+	from, to     time.Time // Since and Until, once resolved; zero means unbounded
+	unknown      *rules.Unknowns
+	network      *dial.Network
+	connections  cluster.Connections
+	warnings     int      // number of warning, error and crash records so far
+	onlyWarnings bool     // every record is a warning or worse
+	trusted      *Reading // receives the same events, but uses TrustedRules; nil if those are not set
 
 	evidence        *evidence.Set
 	evidenceSources []diagnosis.Source
@@ -41,29 +41,29 @@ type Reading struct {
 
 // NewSession starts an analysis that the caller feeds with events.
 func (a *Run) Begin() *Reading {
-	r := a.begin()
+	r := a.newSingleSession()
 	if a.Trusted == nil {
 		return r
 	}
 	other := *a
 	other.Rules, other.Trusted = a.Trusted, nil
-	r.without = other.begin()
+	r.trusted = other.newSingleSession()
 	// prefilter marks are valid for only one rule set
 	r.Options.Filter, r.Options.Alarms, r.Options.Told = nil, false, false
-	first, second := r.Take, r.without.Take
+	first, second := r.Take, r.trusted.Take
 	r.Take = func(e *event.Event) {
 		first(e)
 		second(e)
 	}
 	r.Options.Evidence = func(file parser.EvidenceFile) {
 		r.addEvidence(file)
-		r.without.addEvidence(file)
+		r.trusted.addEvidence(file)
 	}
 	return r
 }
 
-func (a *Run) begin() *Reading {
-	r := &Reading{run: a, Story: cluster.NewBuilder(), unknown: rules.NewUnknowns(), network: dial.New(), evidence: &evidence.Set{}}
+func (a *Run) newSingleSession() *Reading {
+	r := &Reading{analyzer: a, Story: cluster.NewBuilder(), unknown: rules.NewUnknowns(), network: dial.New(), evidence: &evidence.Set{}}
 	r.Options = parser.Options{Limits: a.Limits, Loose: true, Lend: true, Ahead: runtime.GOMAXPROCS(0) > 1}
 	r.Options.Evidence = r.addEvidence
 	if !a.Slow {
@@ -76,7 +76,7 @@ func (a *Run) begin() *Reading {
 		r.to = a.Until.at
 	}
 	r.Story.Within(r.from, r.to)
-	r.Take = r.taker(a.Rules.Matcher(), r.addDial)
+	r.Take = r.newEventHandler(a.Rules.Matcher(), r.addDial)
 	return r
 }
 
@@ -87,8 +87,8 @@ func (r *Reading) addDial(m *event.Match) {
 }
 
 // newEventHandler returns a function that adds an event's matches to the history, or counts the event as unrecognized.
-func (r *Reading) taker(matcher *rules.Matcher, addDial func(*event.Match)) func(*event.Event) {
-	set, from, to, repeats := r.run.Rules, r.from, r.to, r.run.repeats
+func (r *Reading) newEventHandler(matcher *rules.Matcher, addDial func(*event.Match)) func(*event.Event) {
+	set, from, to, repeats := r.analyzer.Rules, r.from, r.to, r.analyzer.overlaps
 	return func(e *event.Event) {
 		if !e.Loose && (e.Level >= event.LevelWarning || e.Level == event.LevelUnknown) {
 			r.warnings++
@@ -115,7 +115,7 @@ func (r *Reading) taker(matcher *rules.Matcher, addDial func(*event.Match)) func
 // ApplyTimeWindow drops the matches outside Since and Until. Relative times are resolved here, because they depend on
 // where the logs end.
 func (r *Reading) Window() {
-	if a := r.run; !a.Since.Known() || !a.Until.Known() {
+	if a := r.analyzer; !a.Since.Known() || !a.Until.Known() {
 		begin, end := r.Story.Span()
 		r.from, r.to = a.Since.On(begin, end), a.Until.On(begin, end)
 	}
@@ -126,15 +126,15 @@ func (r *Reading) Window() {
 // In follow mode, the history is trimmed to minLiveMatches once it exceeds maxLiveMatches. Diagnosing that many matches
 // takes about 10 ms.
 const (
-	mostLive  = 3000
-	leastLive = 2000
+	maxLiveMatches = 3000
+	minLiveMatches = 2000
 )
 
 // TrimMatches bounds memory in follow mode by dropping the oldest matches, except those for which hold returns true.
 func (r *Reading) Forget(hold func(source string, line int) bool) {
-	for ; r != nil; r = r.without {
-		if r.Story.Kept() > mostLive {
-			r.Story.Forget(leastLive, hold)
+	for ; r != nil; r = r.trusted {
+		if r.Story.Kept() > maxLiveMatches {
+			r.Story.Forget(minLiveMatches, hold)
 		}
 	}
 }
@@ -143,16 +143,16 @@ func (r *Reading) Forget(hold func(source string, line int) bool) {
 // there are any and NoIgnore is set, it returns the outcome without that file instead. all holds the statistics of the
 // sources; growing means that they are still being written.
 func (r *Reading) Answer(all []diagnosis.Source, growing bool) *Outcome {
-	o := r.conclude(slices.Clone(all))
-	if r.without == nil {
+	o := r.buildOutcome(slices.Clone(all))
+	if r.trusted == nil {
 		return o
 	}
-	r.without.Story.SetSources(all, growing)
-	r.without.Window()
-	without := r.without.conclude(all)
+	r.trusted.Story.SetSources(all, growing)
+	r.trusted.Window()
+	without := r.trusted.buildOutcome(all)
 	before := len(o.Result.Hidden.Findings)
 	o.Result.SwitchedOff(FolderRules, without.Result)
-	if r.run.NoIgnore && len(o.Result.Hidden.Findings) > before {
+	if r.analyzer.NoIgnore && len(o.Result.Hidden.Findings) > before {
 		return without
 	}
 	return o

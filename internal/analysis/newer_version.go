@@ -11,7 +11,7 @@ const knownMajor, knownMinor = 2, 1
 
 // newerVersionLimit reports logs from an OpenZiti version newer than the rules cover, whose new messages may go
 // undiagnosed. Only controllers and routers count, because clients have their own version numbers.
-func newer(nodes []diagnosis.Node) []diagnosis.Unassessed {
+func newerVersionLimit(nodes []diagnosis.Node) []diagnosis.Unassessed {
 	major, minor := knownMajor, knownMinor
 	for _, n := range nodes {
 		var a, b int

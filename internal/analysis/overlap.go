@@ -16,27 +16,27 @@ import (
 // their percentage of the seconds that both sources cover. Whole-second timestamps need more matches, because two
 // healthy nodes can log the same lines for a while.
 const (
-	leastAlike       = 3
-	leastAlikeCoarse = 200
-	alikeShare       = 75 // below 100 because a bundle holds only some of the lines
+	minMatchingSeconds       = 3
+	minMatchingSecondsCoarse = 200
+	minMatchingPercent       = 75 // below 100 because a bundle holds only some of the lines
 )
 
 // overlappingSources records which sources share lines, such as a log that was saved twice, exported again later, or
 // copied by zlog. A nil value means that there are none.
-type repeats struct {
-	of      map[string][]repeated // by the name of the source whose lines are skipped
-	unsure  []diagnosis.Unassessed
-	account map[string]diagnosis.Source // statistics of complete duplicates, which are not read again
+type overlappingSources struct {
+	bySource   map[string][]overlap // by the name of the source whose lines are skipped
+	uncertain  []diagnosis.Unassessed
+	duplicates map[string]diagnosis.Source // statistics of complete duplicates, which are not read again
 }
 
 // overlap is a time range of one source that another source also contains.
-type repeated struct {
-	from, to time.Time
-	in       string
-	all      bool
+type overlap struct {
+	from, to    time.Time
+	otherSource string
+	complete    bool
 }
 
-func boolean(b bool) int {
+func boolToInt(b bool) int {
 	if b {
 		return 1
 	}
@@ -46,75 +46,75 @@ func boolean(b bool) int {
 // findOverlaps compares the sources' fingerprints and returns nil if no two share lines. Timestamps alone are not
 // enough, since two nodes can be busy at the same moments, so the texts must match too, except in zlog's redacted
 // copies.
-func (a *Run) repeatsAmong(sources []diagnosis.Source) *repeats {
-	r := &repeats{of: map[string][]repeated{}, account: map[string]diagnosis.Source{}}
+func (a *Run) findOverlaps(sources []diagnosis.Source) *overlappingSources {
+	r := &overlappingSources{bySource: map[string][]overlap{}, duplicates: map[string]diagnosis.Source{}}
 	order := slices.Clone(sources)
 	for i := range order {
 		order[i].Copy = order[i].Copy || a.Copy != nil && a.Copy(order[i].Name)
 	}
 	slices.SortStableFunc(order, func(a, b diagnosis.Source) int { // the preferred copy sorts first
-		return cmp.Or(boolean(a.Copy)-boolean(b.Copy), cmp.Compare(b.Events, a.Events), cmp.Compare(strings.Count(a.Name, "/"), strings.Count(b.Name, "/")), cmp.Compare(len(a.Name), len(b.Name)))
+		return cmp.Or(boolToInt(a.Copy)-boolToInt(b.Copy), cmp.Compare(b.Events, a.Events), cmp.Compare(strings.Count(a.Name, "/"), strings.Count(b.Name, "/")), cmp.Compare(len(a.Name), len(b.Name)))
 	})
-	stride := strideOf(sources)
+	stride := samplingStride(sources)
 	type first struct {
 		source int
 		text   uint32
 	}
-	had := map[int64]first{} // by timestamp, the first source that has a sample with it
+	seen := map[int64]first{} // by timestamp, the first source that has a sample with it
 	for i := range order {
 		s := &order[i]
-		alike, other := map[int]int{}, map[int]int{}
+		matching, differentText := map[int]int{}, map[int]int{}
 		for _, b := range s.Beats.At {
-			if f, ok := had[b.Time]; ok {
-				alike[f.source]++
+			if f, ok := seen[b.Time]; ok {
+				matching[f.source]++
 				if f.text != b.Text {
-					other[f.source]++
+					differentText[f.source]++
 				}
 			}
 		}
 		best := -1
-		for j, n := range alike {
-			same := other[j] == 0 || s.Copy || order[j].Copy
-			if same && sameLog(s, &order[j], n, stride) && (best < 0 || n > alike[best] || n == alike[best] && j < best) {
+		for j, n := range matching {
+			same := differentText[j] == 0 || s.Copy || order[j].Copy
+			if same && sameLog(s, &order[j], n, stride) && (best < 0 || n > matching[best] || n == matching[best] && j < best) {
 				best = j
 			}
 		}
 		if best >= 0 {
-			r.note(s, &order[best], alike[best])
+			r.add(s, &order[best], matching[best])
 		}
-		if r.whole(s.Name) {
+		if r.isDuplicate(s.Name) {
 			continue
 		}
 		for _, b := range s.Beats.At {
-			if _, ok := had[b.Time]; !ok && b.Time/1000%stride == 0 {
-				had[b.Time] = first{i, b.Text}
+			if _, ok := seen[b.Time]; !ok && b.Time/1000%stride == 0 {
+				seen[b.Time] = first{i, b.Text}
 			}
 		}
 	}
-	if len(r.of) == 0 && len(r.unsure) == 0 {
+	if len(r.bySource) == 0 && len(r.uncertain) == 0 {
 		return nil
 	}
 	return r
 }
 
 // maxComparedSeconds limits the total number of fingerprint samples that are compared.
-const mostSeconds = 1 << 18
+const maxComparedSeconds = 1 << 18
 
 // samplingStride returns the power of two n such that comparing every nth second stays within maxComparedSeconds.
-func strideOf(sources []diagnosis.Source) int64 {
+func samplingStride(sources []diagnosis.Source) int64 {
 	all := 0
 	for i := range sources {
 		all += len(sources[i].Beats.At)
 	}
 	stride := int64(1)
-	for ; all > mostSeconds; all /= 2 {
+	for ; all > maxComparedSeconds; all /= 2 {
 		stride *= 2
 	}
 	return stride
 }
 
 // sameLog reports whether the number of matching samples covers most of the seconds that a and b have in common.
-func sameLog(a, b *diagnosis.Source, alike int, stride int64) bool {
+func sameLog(a, b *diagnosis.Source, matching int, stride int64) bool {
 	from := max(a.Beats.At[0].Time, b.Beats.At[0].Time)
 	to := min(a.Beats.At[len(a.Beats.At)-1].Time, b.Beats.At[len(b.Beats.At)-1].Time)
 	stride = max(stride, a.Beats.Stride, b.Beats.Stride)
@@ -126,51 +126,51 @@ func sameLog(a, b *diagnosis.Source, alike int, stride int64) bool {
 		}
 		return n
 	}
-	least := leastAlike
+	required := minMatchingSeconds
 	if a.Copy { // the copy may hold all of a very short log
-		least = min(least, len(a.Beats.At))
+		required = min(required, len(a.Beats.At))
 	}
-	return alike >= least && alike*100 >= alikeShare*min(within(a), within(b))
+	return matching >= required && matching*100 >= minMatchingPercent*min(within(a), within(b))
 }
 
 // add records that s shares lines with kept, or only a warning if whole-second timestamps leave that uncertain.
-func (r *repeats) note(s, kept *diagnosis.Source, alike int) {
-	if s.Beats.Coarse && alike < leastAlikeCoarse {
-		r.unsure = append(r.unsure, diagnosis.Unassessed{ID: diagnosis.LinesTwice, Need: "only one of the two files, if they are the same log",
+func (r *overlappingSources) add(s, kept *diagnosis.Source, matching int) {
+	if s.Beats.Coarse && matching < minMatchingSecondsCoarse {
+		r.uncertain = append(r.uncertain, diagnosis.Unassessed{ID: diagnosis.LinesTwice, Need: "only one of the two files, if they are the same log",
 			Reason: fmt.Sprintf("%s and %s match where they overlap, but have only whole-second timestamps, so they may be copies of one log", s.Name, kept.Name)})
 		return
 	}
-	x := repeated{from: kept.First.Time, to: kept.Last.Time, in: kept.Name}
-	x.all = !s.First.Before(kept.First.Time) && !s.Last.After(kept.Last.Time)
-	r.of[s.Name] = append(r.of[s.Name], x)
-	if x.all {
-		again := *s
-		again.Repeats = kept.Name
-		r.account[s.Name] = again
+	x := overlap{from: kept.First.Time, to: kept.Last.Time, otherSource: kept.Name}
+	x.complete = !s.First.Before(kept.First.Time) && !s.Last.After(kept.Last.Time)
+	r.bySource[s.Name] = append(r.bySource[s.Name], x)
+	if x.complete {
+		duplicate := *s
+		duplicate.Repeats = kept.Name
+		r.duplicates[s.Name] = duplicate
 	}
 }
 
 // duplicateStats returns the statistics of a source that is a complete duplicate and need not be read again.
-func (r *repeats) known(source string) (diagnosis.Source, bool) {
+func (r *overlappingSources) duplicateStats(source string) (diagnosis.Source, bool) {
 	if r == nil {
 		return diagnosis.Source{}, false
 	}
-	account, ok := r.account[source]
-	return account, ok
+	stats, ok := r.duplicates[source]
+	return stats, ok
 }
 
 // isDuplicate reports whether every line of a source is also in another source.
-func (r *repeats) whole(source string) bool {
-	return r != nil && len(r.of[source]) > 0 && r.of[source][0].all
+func (r *overlappingSources) isDuplicate(source string) bool {
+	return r != nil && len(r.bySource[source]) > 0 && r.bySource[source][0].complete
 }
 
 // covers reports whether e should be skipped because another source also contains it.
-func (r *repeats) covers(e *event.Event) bool {
+func (r *overlappingSources) covers(e *event.Event) bool {
 	if r == nil {
 		return false
 	}
-	for _, x := range r.of[e.Source] {
-		if x.all || !e.Time.Before(x.from) && !e.Time.After(x.to) {
+	for _, x := range r.bySource[e.Source] {
+		if x.complete || !e.Time.Before(x.from) && !e.Time.After(x.to) {
 			return true
 		}
 	}
@@ -178,21 +178,21 @@ func (r *repeats) covers(e *event.Event) bool {
 }
 
 // annotate sets s.Repeats to the source that shares lines with s, if there is one.
-func (r *repeats) amend(s *diagnosis.Source) {
-	if r != nil && len(r.of[s.Name]) > 0 {
-		s.Repeats = r.of[s.Name][0].in
+func (r *overlappingSources) annotate(s *diagnosis.Source) {
+	if r != nil && len(r.bySource[s.Name]) > 0 {
+		s.Repeats = r.bySource[s.Name][0].otherSource
 	}
 }
 
 // limits returns a warning for each pair of sources that may or may not be the same log.
-func (r *repeats) limits() []diagnosis.Unassessed {
+func (r *overlappingSources) limits() []diagnosis.Unassessed {
 	if r == nil {
 		return nil
 	}
-	return r.unsure
+	return r.uncertain
 }
 
 // rewindAll prepares the sources for a second pass and reports whether all of them support it.
-func again(sources []*parser.Source) bool {
+func rewindAll(sources []*parser.Source) bool {
 	return !slices.ContainsFunc(sources, func(s *parser.Source) bool { return !s.Rewind() })
 }

@@ -2,7 +2,7 @@ package diagnosis
 
 import "testing"
 
-func TestLinesOfATurnedSourceAreThoseOfTheFile(t *testing.T) {
+func TestRestoreLineNumbers(t *testing.T) {
 	r := Result{
 		Sources:      []Source{{Name: "a", Turned: 10}, {Name: "b"}},
 		Diagnoses:    []Diagnosis{{Evidence: []Evidence{{Source: "a", Line: 1}, {Source: "b", Line: 1}}}},

@@ -11,30 +11,30 @@ import (
 
 // stepAdapter rewrites the commands in remediation steps for the way each node is installed (package, Docker,
 // Kubernetes), as far as the logs reveal it.
-type fitter struct {
-	known *rules.Homes
-	homes map[string]rules.Home // by node name
-	nodes []diagnosis.Node
+type stepAdapter struct {
+	detector      *rules.Homes
+	installations map[string]rules.Home // by node name
+	nodes         []diagnosis.Node
 }
 
 // adaptSteps rewrites the steps and confirmation commands of every diagnosis for the installations found in the logs.
-func (a *Run) fit(r *diagnosis.Result, story *cluster.Story) {
+func (a *Run) adaptSteps(r *diagnosis.Result, story *cluster.Story) {
 	if !slices.ContainsFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool { return len(d.Remediation) > 0 }) {
 		return
 	}
-	f := &fitter{a.Rules.Homes(), map[string]rules.Home{}, r.Nodes}
-	f.byWrapper(r, story)
-	f.byText(r, story)
+	f := &stepAdapter{a.Rules.Homes(), map[string]rules.Home{}, r.Nodes}
+	f.detectFromWrappers(r, story)
+	f.detectFromMessages(r, story)
 	f.markClustered(a.Rules, story)
 	for i := range r.Nodes {
-		r.Nodes[i].Installation = f.homes[r.Nodes[i].Name].ID()
+		r.Nodes[i].Installation = f.installations[r.Nodes[i].Name].ID()
 	}
 	for i := range r.Diagnoses {
 		d := &r.Diagnoses[i]
-		d.Remediation = f.steps(d.Remediation, d.Nodes)
+		d.Remediation = f.adaptSteps(d.Remediation, d.Nodes)
 		for k := range d.Confirm {
 			c := &d.Confirm[k]
-			c.Command, _, _ = f.command(c.Command, "", d.Nodes)
+			c.Command, _, _ = f.adaptCommand(c.Command, "", d.Nodes)
 		}
 		d.Confirm = slices.DeleteFunc(d.Confirm, func(c diagnosis.Confirm) bool { return c.Command == "" })
 	}
@@ -42,13 +42,13 @@ func (a *Run) fit(r *diagnosis.Result, story *cluster.Story) {
 
 // adaptSteps returns the steps with adapted commands. It drops steps that apply only to other installations, and steps
 // whose adapted command duplicates another step's.
-func (f *fitter) steps(all []diagnosis.Step, about []string) []diagnosis.Step {
+func (f *stepAdapter) adaptSteps(all []diagnosis.Step, about []string) []diagnosis.Step {
 	out := all[:0:0]
 	for _, st := range all {
-		was, needed := st.Command, false
-		st.Command, st.Machine, needed = f.command(st.Command, st.Machine, about)
-		again := was != st.Command && slices.ContainsFunc(all, func(o diagnosis.Step) bool { return o.Command == st.Command && st.Command != "" })
-		if needed && !again {
+		original, needed := st.Command, false
+		st.Command, st.Machine, needed = f.adaptCommand(st.Command, st.Machine, about)
+		duplicate := original != st.Command && slices.ContainsFunc(all, func(o diagnosis.Step) bool { return o.Command == st.Command && st.Command != "" })
+		if needed && !duplicate {
 			out = append(out, st)
 		}
 	}
@@ -56,34 +56,34 @@ func (f *fitter) steps(all []diagnosis.Step, about []string) []diagnosis.Step {
 }
 
 // markClustered records which nodes have logged Raft messages.
-func (f *fitter) markClustered(set *rules.Set, story *cluster.Story) {
+func (f *stepAdapter) markClustered(set *rules.Set, story *cluster.Story) {
 	for _, m := range story.Case().Matches {
-		if home := f.homes[m.Node]; home.ID() != "" && !home.Clustered {
+		if home := f.installations[m.Node]; home.ID() != "" && !home.Clustered {
 			sig := set.Signature(m.Signature)
 			home.Clustered = sig != nil && (sig.Category == "raft" || sig.Category == "mesh")
-			f.homes[m.Node] = home
+			f.installations[m.Node] = home
 		}
 	}
 }
 
-func (f *fitter) byWrapper(r *diagnosis.Result, story *cluster.Story) {
+func (f *stepAdapter) detectFromWrappers(r *diagnosis.Result, story *cluster.Story) {
 	for i := range r.Sources {
 		s := &r.Sources[i]
-		for called := range s.Kinds {
-			f.homes[story.NodeOf(s.Name, called)] = f.known.ByWrapper(s.Wrapper, called)
+		for stream := range s.Kinds {
+			f.installations[story.NodeOf(s.Name, stream)] = f.detector.ByWrapper(s.Wrapper, stream)
 		}
 	}
 }
 
 // maxDetectionLines is how many of a node's lines are searched for signs of its installation. Startup lines, which show
 // it best, come first.
-const mostRead = 200
+const maxDetectionLines = 200
 
-func (f *fitter) byText(r *diagnosis.Result, story *cluster.Story) {
+func (f *stepAdapter) detectFromMessages(r *diagnosis.Result, story *cluster.Story) {
 	read := map[string]int{}
 	look := func(node, text string) {
-		if read[node]++; read[node] <= mostRead && f.homes[node].ID() == "" {
-			f.homes[node] = f.known.ByText(text)
+		if read[node]++; read[node] <= maxDetectionLines && f.installations[node].ID() == "" {
+			f.installations[node] = f.detector.ByText(text)
 		}
 	}
 	for i := range r.Diagnoses {
@@ -97,9 +97,9 @@ func (f *fitter) byText(r *diagnosis.Result, story *cluster.Story) {
 }
 
 // adaptCommand rewrites a command and its host description for the installation that it targets. needed is false if the
-// command does not apply to that installation.
-func (f *fitter) command(command, machine string, about []string) (fitted, on string, needed bool) {
-	home, version := f.home(command, machine, about)
+// adaptCommand does not apply to that installation.
+func (f *stepAdapter) adaptCommand(command, machine string, about []string) (fitted, on string, needed bool) {
+	home, version := f.targetInstallation(command, machine, about)
 	if command == "" || home.ID() == "" {
 		return command, machine, true
 	}
@@ -116,14 +116,14 @@ func (f *fitter) command(command, machine string, about []string) (fitted, on st
 // targetInstallation returns the installation and OpenZiti version that a command targets: those of the node that the
 // host description names or implies, or else those shared by all nodes of the same kind. Nodes without a log are
 // assumed to be installed like the others, provided that the others all agree.
-func (f *fitter) home(command, machine string, about []string) (rules.Home, string) {
-	kind, one := f.known.For(command, machine)
+func (f *stepAdapter) targetInstallation(command, machine string, about []string) (rules.Home, string) {
+	kind, one := f.detector.For(command, machine)
 	var same, meant []diagnosis.Node
 	for _, n := range f.nodes {
-		if isOf(machine, n.Name) {
-			return f.homes[n.Name], n.Version
+		if namesNode(machine, n.Name) {
+			return f.installations[n.Name], n.Version
 		}
-		if n.Kind == kind && (len(same) == 0 || f.homes[n.Name].ID() == f.homes[same[0].Name].ID()) {
+		if n.Kind == kind && (len(same) == 0 || f.installations[n.Name].ID() == f.installations[same[0].Name].ID()) {
 			same = append(same, n)
 		}
 		if one && (n.Kind == kind || kind == "") && slices.Contains(about, n.Name) {
@@ -132,14 +132,14 @@ func (f *fitter) home(command, machine string, about []string) (rules.Home, stri
 	}
 	switch {
 	case len(meant) == 1:
-		return f.homes[meant[0].Name], meant[0].Version
-	case kind != "" && len(same) > 0 && len(same) == f.count(kind):
-		return f.homes[same[0].Name].Unnamed(), same[0].Version
+		return f.installations[meant[0].Name], meant[0].Version
+	case kind != "" && len(same) > 0 && len(same) == f.countNodes(kind):
+		return f.installations[same[0].Name].Unnamed(), same[0].Version
 	}
 	return rules.Home{}, ""
 }
 
-func (f *fitter) count(kind diagnosis.Kind) (n int) {
+func (f *stepAdapter) countNodes(kind diagnosis.Kind) (n int) {
 	for i := range f.nodes {
 		if f.nodes[i].Kind == kind {
 			n++
@@ -149,7 +149,7 @@ func (f *fitter) count(kind diagnosis.Kind) (n int) {
 }
 
 // namesNode reports whether a step's host description, such as "on ctrl1, as root", starts with the node's name.
-func isOf(machine, node string) bool {
+func namesNode(machine, node string) bool {
 	rest, begins := strings.CutPrefix(strings.TrimPrefix(machine, "on "), node)
 	return begins && (rest == "" || strings.IndexByte(" ,", rest[0]) >= 0)
 }

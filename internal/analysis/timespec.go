@@ -11,10 +11,10 @@ import (
 // the end of the logs. Only an absolute time can be resolved before the logs are read. The zero value means that no
 // time was given.
 type When struct {
-	at     time.Time     // an absolute time, or a time of day on the zero date
-	before time.Duration // duration before the end of the logs
-	clock  bool          // at is a time of day
-	day    int           // 1 for "today", 2 for "yesterday", 0 otherwise
+	at          time.Time     // an absolute time, or a time of day on the zero date
+	before      time.Duration // duration before the end of the logs
+	isTimeOfDay bool          // at is a time of day
+	day         int           // 1 for "today", 2 for "yesterday", 0 otherwise
 }
 
 // namedTimes are the keywords that journalctl accepts. They are relative to the end of the logs rather than the current
@@ -33,7 +33,7 @@ func ParseWhen(s string) (When, error) {
 	if w, ok := namedTimes[s]; ok {
 		return w, nil
 	}
-	if d, err := ago(s); err == nil && d > 0 {
+	if d, err := parseAgo(s); err == nil && d > 0 {
 		return When{before: d}, nil
 	}
 	for _, layout := range timeLayouts {
@@ -44,7 +44,7 @@ func ParseWhen(s string) (When, error) {
 	}
 	for _, layout := range []string{"15:04:05", "15:04"} {
 		if t, err := time.Parse(layout, s); err == nil {
-			return When{at: t, clock: true}, nil
+			return When{at: t, isTimeOfDay: true}, nil
 		}
 	}
 	if n, err := strconv.ParseInt(strings.TrimPrefix(s, "@"), 10, 64); err == nil && s[0] == '@' {
@@ -54,18 +54,18 @@ func ParseWhen(s string) (When, error) {
 }
 
 // timeUnits are journalctl's names for units of time. Abbreviations such as "2h" are left to parseDuration.
-var units = map[string]time.Duration{"second": time.Second, "sec": time.Second, "minute": time.Minute, "min": time.Minute, "hour": time.Hour, "hr": time.Hour, "day": 24 * time.Hour, "week": 7 * 24 * time.Hour}
+var timeUnits = map[string]time.Duration{"second": time.Second, "sec": time.Second, "minute": time.Minute, "min": time.Minute, "hour": time.Hour, "hr": time.Hour, "day": 24 * time.Hour, "week": 7 * 24 * time.Hour}
 
 // parseAgo parses a duration into the past, such as "2h", "-2h", "2h ago" or "1 day 2 hours ago".
-func ago(s string) (time.Duration, error) {
+func parseAgo(s string) (time.Duration, error) {
 	s = strings.TrimPrefix(strings.TrimSpace(strings.TrimSuffix(s, "ago")), "-")
 	sum := time.Duration(0)
 	parts := strings.Fields(s)
 	for i := 0; i < len(parts); i++ {
-		d, err := span(parts[i])
+		d, err := parseDuration(parts[i])
 		if n, bad := strconv.ParseUint(parts[i], 10, 16); bad == nil && i+1 < len(parts) {
 			i++
-			unit := units[strings.TrimSuffix(parts[i], "s")]
+			unit := timeUnits[strings.TrimSuffix(parts[i], "s")]
 			d, err = time.Duration(n)*unit, nil
 			if unit == 0 {
 				return 0, fmt.Errorf("%q is not a unit of time", parts[i])
@@ -80,7 +80,7 @@ func ago(s string) (time.Duration, error) {
 }
 
 // parseDuration is like time.ParseDuration, but also accepts whole days and weeks, such as "7d" and "2w".
-func span(s string) (time.Duration, error) {
+func parseDuration(s string) (time.Duration, error) {
 	for unit, hours := range map[string]int{"d": 24, "w": 7 * 24} {
 		if n, ok := strings.CutSuffix(s, unit); ok {
 			days, err := strconv.ParseUint(n, 10, 12)
@@ -100,7 +100,7 @@ func ParseTime(s string) (time.Time, error) {
 }
 
 // IsAbsolute reports whether the time can be resolved without reading the logs.
-func (w When) Known() bool { return w.before == 0 && !w.clock && w.day == 0 }
+func (w When) Known() bool { return w.before == 0 && !w.isTimeOfDay && w.day == 0 }
 
 // Resolve returns the absolute time for logs that cover begin to end. A time of day resolves to its last occurrence
 // within the logs or, if there is none, to the day on which they end.
@@ -111,7 +111,7 @@ func (w When) On(begin, end time.Time) time.Time {
 	case w.day > 0:
 		y, m, d := end.UTC().Date()
 		return time.Date(y, m, d-w.day+1, 0, 0, 0, 0, time.UTC)
-	case !w.clock:
+	case !w.isTimeOfDay:
 		return w.at
 	}
 	y, m, d := end.UTC().Date()
