@@ -13,7 +13,7 @@ import (
 // ignoreFile lists accepted findings. It is read from the current directory.
 const ignoreFile = ".zlogignore"
 
-// accepted reads the baseline reports and, unless noIgnore is set, .zlogignore.
+// loadAccepted reads the baseline reports and, unless noIgnore is set, .zlogignore.
 func accepted(baselines []string, noIgnore bool) (*diagnosis.Accepted, error) {
 	a := &diagnosis.Accepted{}
 	if !noIgnore {

@@ -17,7 +17,7 @@ import (
 	"zlog/internal/report"
 )
 
-// after runs diagnose --after, which compares newer logs with an earlier report or bundle.
+// runFollowUp runs diagnose --after, which compares newer logs with an earlier report or bundle.
 func (e *env) after(c *cobra.Command, in *input, earlier string, paths []string, outs []output) error {
 	for _, o := range outs {
 		if o.kind != "text" && o.kind != "json" {
@@ -57,7 +57,7 @@ func followUpExitCode(f *diagnosis.FollowUp) int {
 	return code
 }
 
-// earlierReport reads a JSON report, or the report inside a bundle.
+// readEarlierReport reads a JSON report, or the report inside a bundle.
 func (e *env) earlierReport(name string) (*diagnosis.Result, error) {
 	data, err := fileio.ReadText(name, mostBaseline)
 	if info, statErr := os.Stat(name); statErr != nil || err != nil && !info.IsDir() {

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// linesOf writes some lines of a log, from the first to the last, into a folder of its own.
+// copyLines copies lines from through to of a log, counted from 1, to a temporary directory and returns the new path.
 func linesOf(t *testing.T, log string, from, to int) string {
 	t.Helper()
 	text, err := os.ReadFile(log)

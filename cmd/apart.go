@@ -12,14 +12,14 @@ import (
 	"zlog/parser"
 )
 
-// target is something that a command will write.
+// outputFile is an existing file that the command will write to.
 type target struct {
-	flag, file string // "-o", "report.html"; "" and "" for a standard stream
+	flag, file string // such as "-o" and "report.html"; flag is "" for a standard stream
 	info       fs.FileInfo
-	log        bool // a log is there
+	log        bool // the file contains log records
 }
 
-// noLog is the error of input that is nothing but what zlog itself writes.
+// noLogsError reports that the input consists only of zlog's own output.
 type noLog string
 
 func (n noLog) Error() string { return string(n) }
@@ -29,17 +29,17 @@ func isFolder(path string) bool {
 	return err == nil && info.IsDir()
 }
 
-// writes notes a file that the command will write, for apart to check.
+// registerOutput records a file that the command will write, so that guardLogs can check it.
 func (e *env) writes(flag, file string) {
 	if file == "" || file == "-" {
 		return
 	}
-	if info, err := os.Stat(file); err == nil && info.Mode().IsRegular() { // others are made, or devices
+	if info, err := os.Stat(file); err == nil && info.Mode().IsRegular() { // new files and devices are safe
 		e.targets = append(e.targets, target{flag, file, info, parser.HoldsRecords(fileio.Head(file))})
 	}
 }
 
-// streams gives standard output and standard error, as far as they go into files.
+// redirectedStreams returns standard output and standard error, if they are redirected to regular files.
 func (e *env) streams() []target {
 	var out []target
 	for i, w := range []io.Writer{e.out, e.err} {
@@ -52,9 +52,11 @@ func (e *env) streams() []target {
 	return out
 }
 
-// apart keeps what is read and what is written apart, by the files themselves, whatever they are called: it refuses a log that
-// would be changed, read or not, and leaves out what is no log but this run's output, as "zlog . >report.txt" finds it in the folder, empty.
-// Reports of earlier runs are left out, too.
+// guardLogs keeps a command from overwriting logs and from reading its own output. It returns an error if any output
+// would modify a log, whether or not that log is an input. Files are compared by identity, so links are detected.
+//
+// It returns the sources without zlog's own output: earlier reports, and the empty file that the shell creates for
+// "zlog . >report.txt".
 func (e *env) apart(sources []*parser.Source) ([]*parser.Source, error) {
 	streams := e.streams()
 	var kept []*parser.Source
@@ -94,7 +96,7 @@ func (e *env) apart(sources []*parser.Source) ([]*parser.Source, error) {
 	return kept, nil
 }
 
-// sourceInfo gives a source's file and how to call it.
+// sourceInfo returns a source's display name and, if it has any, its file information.
 func (e *env) sourceInfo(s *parser.Source) (string, fs.FileInfo) {
 	if s.Name != "-" {
 		return textutil.Escape(s.Name), s.Info()
@@ -106,7 +108,7 @@ func (e *env) sourceInfo(s *parser.Source) (string, fs.FileInfo) {
 	return "", nil
 }
 
-// ours says whether a file was written by zlog and is no copy of a log.
+// isOwnReport reports whether a source is a report that zlog wrote. Redacted copies of logs are not reports.
 func ours(s *parser.Source) bool {
 	return s.Name != "-" && !s.Found() && parser.Ours(fileio.Head(s.Name))
 }

@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-// TestNoOutputChangesALog: whatever is read and wherever the output goes, links and standard streams among them.
+// The cases combine every way to name an input with every way to name an output, including links and standard streams.
 func TestNoOutputChangesALog(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	line := `{"file":"x.go:1","func":"x","level":"error","msg":"x","error":"write /x: no space left on device","time":"2026-11-22T19:32:11.401Z"}` + "\n"
@@ -53,7 +53,7 @@ func TestNoOutputChangesALog(t *testing.T) {
 			for _, in := range reads {
 				for _, out := range writes {
 					if strings.Contains(command, "--follow") && in != "-" {
-						continue // until somebody ends it; what it refuses is refused before it begins
+						continue // it would run until interrupted, and the guard runs before it starts
 					}
 					args := strings.Fields(strings.NewReplacer("IN", in, "OUT", out).Replace(command))
 					var said bytes.Buffer

@@ -9,7 +9,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// told gives what is said of the logs, without the names of nodes.
+// findingSummary returns the ID, severity, role and confidence of each finding, sorted and without node names.
 func told(r *diagnosis.Result) string {
 	var out []string
 	for _, d := range r.Diagnoses {
@@ -19,8 +19,7 @@ func told(r *diagnosis.Result) string {
 	return strings.Join(out, "\n")
 }
 
-// TestEachClusterIsJudgedAsIfItWereAlone gives the logs of all cases at once, as a support engineer gives all tickets. Their controllers
-// have the same names and addresses in many of them.
+// All fixtures are analyzed at once, although many of their controllers share names and addresses.
 func TestEachClusterIsJudgedAsIfItWereAlone(t *testing.T) {
 	cases, err := os.ReadDir("../testdata/logs")
 	if err != nil || len(cases) == 0 {
@@ -68,7 +67,7 @@ func TestTwoHealthyClustersAreTwo(t *testing.T) {
 	}
 }
 
-// TestOneLogOfEachOfTwoClusters: each of the two names controllers of the other's names, and their raft logs differ.
+// Each log mentions a controller with the other's name, so only the Raft logs show that the clusters differ.
 func TestOneLogOfEachOfTwoClusters(t *testing.T) {
 	for _, x := range [][2]int{{0, 1}, {0, 0}, {1, 2}, {1, 0}} {
 		r := analyseFiles(t, []string{logs(t, "healthy-join")[x[0]], logs(t, "leadership-transfer")[x[1]]}).Result

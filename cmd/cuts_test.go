@@ -17,7 +17,7 @@ import (
 	"zlog/rules"
 )
 
-// rightAnswer is what a bundled case's expect.json says of a right answer.
+// expectation is the content of a fixture's expect.json.
 type rightAnswer struct {
 	Healthy   bool     `json:"healthy"`
 	Root      []string `json:"root"`
@@ -26,7 +26,7 @@ type rightAnswer struct {
 	Transient []string `json:"transient"`
 }
 
-// packRules are the built-in rules, read once.
+// cachedRules returns the built-in rules, which are loaded once.
 var packRules = sync.OnceValue(func() *rules.Set {
 	set, err := builtin.Load(os.DirFS(".."), nil)
 	if err != nil {
@@ -35,11 +35,11 @@ var packRules = sync.OnceValue(func() *rules.Set {
 	return set
 })
 
-// loud gives the ids of the diagnoses that call for action now, the first root cause first.
+// problemIDs returns the IDs of the correlated diagnoses that require action, in report order.
 func loud(r *diagnosis.Result) []string {
 	var ids []string
 	for _, d := range r.Diagnoses {
-		line := packRules().Diagnosis(d.ID) == nil // a finding of a single line: what healed it may be cut out
+		line := packRules().Diagnosis(d.ID) == nil // a single-line finding, whose recovery may have been cut out
 		if d.Severity.Rank() >= diagnosis.Warning.Rank() && d.Role != diagnosis.Transient && !line {
 			ids = append(ids, d.ID)
 		}
@@ -47,8 +47,8 @@ func loud(r *diagnosis.Result) []string {
 	return ids
 }
 
-// TestALogThatIsCutOrMissingMakesNoOtherFault takes parts out of every log of every bundled case, and whole logs. The answer
-// is still right, or it is a limit that is named: never another fault, and never silence.
+// This test removes parts of each fixture's logs, and whole logs. The result must remain correct or name the missing
+// input. It must never report a different fault, or silently report nothing.
 func TestALogThatIsCutOrMissingMakesNoOtherFault(t *testing.T) {
 	cases, err := filepath.Glob(filepath.Join("..", "testdata", "logs", "*", "expect.json"))
 	if err != nil || len(cases) < 20 {
@@ -85,7 +85,7 @@ func TestALogThatIsCutOrMissingMakesNoOtherFault(t *testing.T) {
 	}
 }
 
-// unseen are the cuts of a case of which no log that is left has a trace, and why.
+// undetectableCuts lists the cuts that leave no trace of the fault in any log, with the reason.
 var unseen = map[string]string{
 	"database-locked-v2.0.3: without prod3-ctrl-second.log":            "only the log of a second process on one data directory tells of it",
 	"never-joined-v2.0.3: without kyiv.log":                            "nobody else knows of a controller that was never added",
@@ -98,14 +98,14 @@ var unseen = map[string]string{
 	"removed-member-runs: prod1-ctrl.log without 21.75s from 25% on":   "the removal itself, and nothing else, was written in those seconds of silence",
 }
 
-// mistaken are the cuts of a case that still mislead, and what of: releases up to 1.3 tell little of joining, and a start
-// tells of the certificate's name where later ones tell of the id.
+// misleadingCuts lists the cuts that are known to produce a wrong diagnosis, with its ID. Versions up to 1.3 log little
+// about joins, and log the certificate's name at startup where later versions log the ID.
 var mistaken = map[string]string{
 	"two-of-one-name-v1.1.15: kyiv.log without 5.25s from 10% on": "duplicate-controller-id",
 	"two-of-one-name-v1.1.15: lima.log without 5.25s from 40% on": "not-initialized",
 }
 
-// hold compares what is said of logs that are not whole with what is right.
+// check compares the result for incomplete logs with the acceptable IDs and with the IDs found in the complete logs.
 func (want *rightAnswer) hold(t *testing.T, what string, fine, whole []string, r *diagnosis.Result) {
 	t.Helper()
 	said, key := loud(r), filepath.Base(t.Name())+": "+what
@@ -127,8 +127,8 @@ func (want *rightAnswer) hold(t *testing.T, what string, fine, whole []string, r
 	}
 }
 
-// cuts gives a log less a part: its last third, by lines and by time, and ten minutes, or a quarter if it is shorter, at
-// five places.
+// cutVariants returns copies of a log with one part removed, keyed by a description of that part: the last third by
+// lines or by time, or ten minutes (at most a quarter of the log) at each of five positions.
 func cuts(t *testing.T, file string) map[string][]byte {
 	t.Helper()
 	data, err := os.ReadFile(file)
@@ -136,7 +136,7 @@ func cuts(t *testing.T, file string) map[string][]byte {
 		t.Fatal(err)
 	}
 	lines := strings.SplitAfter(string(data), "\n")
-	at := make([]time.Time, len(lines)) // a line without a time has that of the one before
+	at := make([]time.Time, len(lines)) // a line without a timestamp inherits the previous one
 	var first, last time.Time
 	for i, l := range lines {
 		if m := anyStamp.FindString(l); m != "" {
@@ -174,5 +174,5 @@ func cuts(t *testing.T, file string) map[string][]byte {
 	return out
 }
 
-// anyStamp finds the first time in a line, to the second.
+// anyTimestamp matches a timestamp with whole-second precision.
 var anyStamp = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d`)

@@ -14,8 +14,8 @@ import (
 	"zlog/parser"
 )
 
-// demoLogs is the folder within the program that has the logs of the incident: what real controllers wrote when two clusters were
-// joined by mistake.
+// demoLogs is the embedded directory with the sample incident: logs from two real controllers that had each
+// bootstrapped a cluster and were then joined by mistake.
 const demoLogs = "testdata/logs/two-bootstrapped-join"
 
 func demoCommand(e *env) *cobra.Command {
@@ -66,7 +66,7 @@ func demoCommand(e *env) *cobra.Command {
 	return c
 }
 
-// saveDemo writes the logs into a folder. What is there already stays.
+// saveDemo writes the sample logs to dir. It never overwrites existing files.
 func (e *env) saveDemo(names []string, dir string) error {
 	if err := os.MkdirAll(dir, 0o755); err != nil { //nolint:gosec // the logs are public
 		return fmt.Errorf("demo: %w", err)

@@ -12,7 +12,7 @@ import (
 	"zlog/rules/ruletest"
 )
 
-// TestWhatWasPastedBadlyIsExplained: people copy a part of a line, with quotes around it, another time in front, or cut in the middle.
+// Pasted lines are often quoted, prefixed with another timestamp, or truncated.
 func TestWhatWasPastedBadlyIsExplained(t *testing.T) {
 	set, read := packSet(t), ruletest.Reader(t.Context(), nil)
 	for text, want := range map[string]string{
@@ -57,7 +57,7 @@ func TestExplain_UnknownLine(t *testing.T) {
 	}
 }
 
-// TestAWayThatHoldsIsTracedBesideTheFindingThatTookItsPlace: a known defect tells more of the same lines than "it crashed".
+// A known bug replaces the generic panic finding, but the trace must still show that the generic rule matched.
 func TestAWayThatHoldsIsTracedBesideTheFindingThatTookItsPlace(t *testing.T) {
 	log := filepath.Join(t.TempDir(), "app.log")
 	text := "fatal error: concurrent map iteration and map write\n\ngoroutine 7 [running]:\ngithub.com/openziti/sdk-golang/ziti.(*ContextImpl).getEdgeRouterConn(0xc0)\n\t/src/ziti.go:9 +0x1d\n"

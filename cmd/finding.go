@@ -9,7 +9,8 @@ import (
 	"zlog/internal/textutil"
 )
 
-// pickFinding keeps of a result the finding of a number, as the report lists them, and what follows from it; 0 keeps all.
+// selectFinding reduces r to its nth finding, counted from 1 in report order, and that finding's consequences. If n is
+// 0, r is unchanged.
 func pickFinding(r *diagnosis.Result, n int) error {
 	if n == 0 {
 		return nil

@@ -11,14 +11,14 @@ import (
 	"zlog/rules"
 )
 
-// trusted loads the rules without those of the folder, if these may hide something; else nil.
+// loadTrustedRules returns the rules without ./zlog.rules.yaml if that file could hide findings, and nil otherwise.
 func (e *env) trusted(set *rules.Set, extra []string) (*rules.Set, error) {
 	if !slices.Contains(set.Files, analysis.FolderRules) || slices.Contains(extra, analysis.FolderRules) {
 		return nil, nil
 	}
 	without, err := e.loadRules(extra, false)
 	var wrong rules.Mistakes
-	if errors.As(err, &wrong) { // files of --rules may build on those of the folder
+	if errors.As(err, &wrong) { // files in --rules may depend on the local rule file
 		without, err = e.loadRules(nil, false)
 	}
 	if err != nil || !mayHide(set, without) {
@@ -27,8 +27,8 @@ func (e *env) trusted(set *rules.Set, extra []string) (*rules.Set, error) {
 	return without, nil
 }
 
-// mayHide says whether the folder's rules do more than to add findings: they change or disable other rules, or have a say in
-// the cluster's story or over other diagnoses.
+// mayHideFindings reports whether the local rule file does more than add findings: whether it changes or disables other
+// rules, affects the cluster history, or hides or explains other diagnoses.
 func mayHide(set, without *rules.Set) bool {
 	changed := func(files []string, enabled *bool) bool {
 		return slices.Contains(files, analysis.FolderRules) || enabled != nil && !*enabled
@@ -51,7 +51,8 @@ func mayHide(set, without *rules.Set) bool {
 		})
 }
 
-// tellHidden says on standard error what files of the folder hide, once each.
+// warnHiddenFindings lists on standard error the findings that .zlogignore or the local rule file hides. warned holds
+// the IDs that were already listed, and is updated.
 func (e *env) tellHidden(r *diagnosis.Result, said map[string]bool) {
 	for _, f := range r.Hidden.Findings {
 		if f.File != analysis.FolderRules && f.File != ignoreFile || said[f.ID] {

@@ -42,7 +42,7 @@ func (ff *followFlags) flags(c *cobra.Command) {
 	heading(f, forScripts, "on-finding", "resume")
 }
 
-// check rejects flags that have no effect without --follow.
+// validate rejects flags that have no effect without --follow.
 func (ff *followFlags) check(c *cobra.Command) error {
 	for _, name := range []string{"resume", "state", "on-finding", "on-finding-timeout", "settle"} {
 		if !ff.on && c.Flags().Changed(name) {
@@ -52,7 +52,7 @@ func (ff *followFlags) check(c *cobra.Command) error {
 	return nil
 }
 
-// followDiagnose runs diagnose --follow.
+// runFollow runs diagnose --follow.
 func (e *env) followDiagnose(
 	c *cobra.Command, in *input, ff *followFlags, paths []string,
 	outs []output, text report.TextOptions, limit diagnosis.Severity,

@@ -12,12 +12,12 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// plainLine is a line that means nothing; n makes it another one.
+// plainLine returns a log line that matches no rule and is distinct for each n.
 func plainLine(n int) string {
 	return fmt.Sprintf(`{"level":"info","msg":"tick %d","time":"2026-11-22T19:30:%02d.000Z"}`+"\n", n, n%60)
 }
 
-// lineCounts gives the lines of each source of a report, "ctrl.log=3 ctrl.log.1=5".
+// lineCounts returns the number of lines in each source of a report, such as "ctrl.log=3 ctrl.log.1=5".
 func lineCounts(r *diagnosis.Result) string {
 	var out []string
 	for _, s := range r.Sources {
@@ -34,7 +34,7 @@ func TestRotationLosesNoLineAndReadsNoneTwice(t *testing.T) {
 	}{
 		"by rename": {func(t *testing.T, log string) {
 			must(t, os.Rename(log, log+".1"))
-			appendTo(t, log+".1", plainLine(3)) // its writer has not turned yet
+			appendTo(t, log+".1", plainLine(3)) // the writer has not reopened the log yet
 			appendTo(t, log, plainLine(4), full)
 		}, "ctrl.log.1=3 ctrl.log=2"},
 		"by copy and truncation": {func(t *testing.T, log string) {
@@ -47,7 +47,8 @@ func TestRotationLosesNoLineAndReadsNoneTwice(t *testing.T) {
 		"by copy and truncation, and a longer log after it": {func(t *testing.T, log string) {
 			data, err := os.ReadFile(log)
 			must(t, err)
-			must(t, os.WriteFile(log+".1", append(data, plainLine(3)...), 0o600)) // written between the last look and the copy
+			// written between the last poll and the copy
+			must(t, os.WriteFile(log+".1", append(data, plainLine(3)...), 0o600))
 			must(t, os.WriteFile(log, []byte(plainLine(7)+plainLine(8)+plainLine(9)+full), 0o600))
 		}, "ctrl.log.1=3 ctrl.log=4"},
 		"by removal": {func(t *testing.T, log string) {
@@ -94,7 +95,7 @@ func TestRotatedLogsKeepTheNamesThatTheyHave(t *testing.T) {
 	}
 }
 
-// taken is what a controller writes whose port is taken.
+// portInUseLine is what a controller logs when its port is already in use.
 const taken = `{"error":"listen tcp 0.0.0.0:1280: bind: address already in use","file":"x.go:1","func":"x","level":"fatal","msg":"unable to start","time":"2026-11-22T19:35:12.401Z"}` + "\n"
 
 func must(t testing.TB, err error) {
@@ -173,8 +174,8 @@ func TestRotationWhileNobodyFollowsLosesNoLineAndReadsNoneTwice(t *testing.T) {
 	}
 	for name, c := range map[string]struct {
 		rotate func(t *testing.T, log string)
-		want   string // with the folder followed
-		alone  string // with the log alone
+		want   string // when following the directory
+		alone  string // when following only the log
 	}{
 		"by copy and truncation": {func(t *testing.T, log string) {
 			copied(t, log, plainLine(3))
@@ -215,7 +216,7 @@ func TestRotationWhileNobodyFollowsLosesNoLineAndReadsNoneTwice(t *testing.T) {
 				f.out.wait(t, "disk-full")
 				f.end(t)
 				c.rotate(t, log)
-				for again := range 2 { // the second time nothing is new
+				for again := range 2 { // the second run finds nothing new
 					f = startFollow(t, nil, "-o", "json", "--state", state, path)
 					f.end(t)
 					events, r := f.events(t)

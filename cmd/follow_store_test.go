@@ -13,7 +13,7 @@ import (
 	"time"
 )
 
-// shelf answers as VictoriaLogs does the few kinds of questions that following asks, with lines of one node that it is given.
+// fakeVictoriaLogs serves one node's lines, and supports the few queries that follow mode sends.
 type shelf struct {
 	mu    sync.Mutex
 	lines []string
@@ -65,8 +65,7 @@ func (s *shelf) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// TestAFollowedStoreIsGoneOnWith: with --state a run that begins again reads the store's lines once more and says nothing twice; what came
-// while nobody followed is said.
+// A resumed run downloads the lines again, but reports only the events that occurred while it was stopped.
 func TestAFollowedStoreIsGoneOnWith(t *testing.T) {
 	log, lost, back := quorumLoss(t)
 	s := &shelf{}

@@ -17,10 +17,10 @@ import (
 	"zlog/internal/follow"
 )
 
-// safetyNet is how long a test waits for what must happen; nothing is asserted about how long it takes.
+// waitTimeout bounds how long a test waits for an expected event. It guards against hangs and does not measure speed.
 const safetyNet = 30 * time.Second
 
-// said collects what a run writes, and lets a test wait for it.
+// syncBuffer collects the output of a concurrent run and lets a test wait for it.
 type said struct {
 	mu   sync.Mutex
 	text bytes.Buffer
@@ -46,7 +46,7 @@ func (s *said) String() string {
 	return s.text.String()
 }
 
-// wait returns when a text has been written.
+// wait blocks until text has been written.
 func (s *said) wait(t testing.TB, text string) {
 	t.Helper()
 	net := time.After(safetyNet)
@@ -59,7 +59,7 @@ func (s *said) wait(t testing.TB, text string) {
 	}
 }
 
-// following is a run of diagnose --follow beside the test.
+// followRun is diagnose --follow running in a goroutine.
 type following struct {
 	out, err *said
 	cancel   context.CancelFunc
@@ -78,7 +78,7 @@ func startFollow(t testing.TB, in io.Reader, args ...string) *following {
 	return f
 }
 
-// end ends the run as Ctrl-C does, and gives the exit code that it would have without the signal.
+// stop cancels the run as Ctrl-C does, and returns the exit code that it would have had without the signal.
 func (f *following) end(t testing.TB) int {
 	t.Helper()
 	f.cancel()
@@ -97,7 +97,7 @@ func (f *following) ended(t testing.TB) int {
 	}
 }
 
-// events gives the findings that were written as JSON, and the closing report.
+// events parses the JSON output into the events and the final report.
 func (f *following) events(t testing.TB) (events []follow.Event, report *diagnosis.Result) {
 	t.Helper()
 	for line := range strings.Lines(f.out.String()) {
@@ -125,7 +125,7 @@ func short(events []follow.Event) string {
 	return strings.Join(out, ", ")
 }
 
-// lines gives a log of a bundled case.
+// fixtureLines returns the lines of one log in a fixture.
 func lines(t testing.TB, name, file string) []string {
 	t.Helper()
 	data, err := os.ReadFile(filepath.Join("..", "testdata", "logs", name, file))
@@ -135,7 +135,7 @@ func lines(t testing.TB, name, file string) []string {
 	return slices.Collect(strings.Lines(string(data)))
 }
 
-// appendTo writes to the end of a file, which it makes if it is not there.
+// appendTo appends text to a file, creating it if necessary.
 func appendTo(t testing.TB, name string, text ...string) {
 	t.Helper()
 	f, err := os.OpenFile(name, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600)
@@ -148,8 +148,8 @@ func appendTo(t testing.TB, name string, text ...string) {
 	}
 }
 
-// lost is the place in ctrl1's log of the case quorum-loss after which the loss of the quorum is certain, back the one
-// after which a leader has led for a while again.
+// quorumLoss returns ctrl1's log from the quorum-loss fixture. The loss of quorum is certain after log[:lost], and the
+// recovery after log[:back].
 func quorumLoss(t testing.TB) (log []string, lost, back int) {
 	log = lines(t, "quorum-loss", "ctrl1.log")
 	for i, l := range log {
@@ -212,7 +212,7 @@ func TestAPipeIsFollowedToItsEnd(t *testing.T) {
 	}
 }
 
-// TestFollowingGivesTheReportThatReadingGives: files read at once, followed, and piped in pieces are one.
+// Following files as they grow must produce the same final report as reading them at once.
 func TestFollowingGivesTheReportThatReadingGives(t *testing.T) {
 	for _, name := range []string{"quorum-loss", "two-bootstrapped-join", "healthy-text", "disk-full", "config-malformed"} {
 		t.Run(name, func(t *testing.T) {
@@ -228,7 +228,7 @@ func TestFollowingGivesTheReportThatReadingGives(t *testing.T) {
 				all := lines(t, name, filepath.Base(file))
 				appendTo(t, filepath.Join(dir, filepath.Base(file)), all[len(all)/2:]...)
 			}
-			whole.end(t) // what was written before is read
+			whole.end(t) // stopping reads everything that was written before
 			_, report := whole.events(t)
 			if got := asJSON(t, report, dir); got != want {
 				t.Errorf("followed:\n%s\nread:\n%s", got, want)
@@ -237,7 +237,7 @@ func TestFollowingGivesTheReportThatReadingGives(t *testing.T) {
 	}
 }
 
-// TestTheOrderOfNodesIsThatOfTheCommandLine: not that in which their lines happened to come.
+// The order of nodes must not depend on the order in which their lines arrive.
 func TestTheOrderOfNodesIsThatOfTheCommandLine(t *testing.T) {
 	dir := t.TempDir()
 	var args []string
@@ -256,7 +256,7 @@ func TestTheOrderOfNodesIsThatOfTheCommandLine(t *testing.T) {
 	}
 }
 
-// asJSON gives a report without the folder in which the logs lie.
+// asJSON returns a report as JSON, with the logs' directory replaced by a placeholder.
 func asJSON(t *testing.T, r *diagnosis.Result, dir string) string {
 	t.Helper()
 	if r == nil {
@@ -269,8 +269,8 @@ func asJSON(t *testing.T, r *diagnosis.Result, dir string) string {
 	return strings.ReplaceAll(string(data), dir, "DIR")
 }
 
-// BenchmarkFollow measures the time from the write of a telling line to its finding, in a cluster of three whose story
-// holds an incident already.
+// BenchmarkFollow measures the latency from writing a line to printing its finding, in a three-node cluster that
+// already has an incident.
 func BenchmarkFollow(b *testing.B) {
 	log, lost, _ := quorumLoss(b)
 	var took []time.Duration
@@ -295,5 +295,5 @@ func BenchmarkFollow(b *testing.B) {
 	b.ReportMetric(float64(took[len(took)*95/100].Microseconds())/1000, "ms/p95")
 }
 
-// full is a line that makes a diagnosis by itself.
+// diskFullLine is a log line that produces a finding on its own.
 const full = `{"level":"error","msg":"x","error":"write /x: no space left on device","func":"x","time":"2026-11-22T19:35:10.401Z"}` + "\n"

@@ -82,7 +82,7 @@ func TestReport_EveryInputRendersInEveryFormat(t *testing.T) {
 	}
 }
 
-// The fixtures are covered by TestBundlesHaveTheSameDiagnoses.
+// The fixtures are covered by TestBundle_PreservesDiagnoses.
 func TestBundle_UnusualInputsVerify(t *testing.T) {
 	for _, dir := range unusualInputs(t) {
 		for _, level := range []string{"off", "standard", "strict"} {

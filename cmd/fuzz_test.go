@@ -16,8 +16,8 @@ import (
 	"zlog/parser"
 )
 
-// FuzzDiagnose: whatever a log holds, a file and a pipe, with the prefilter and without, read at once and followed, give
-// one report; and none of it can steer a terminal.
+// FuzzDiagnose checks that any log yields the same report from a file and a pipe, and with and without the prefilter,
+// and that the text output contains no terminal control characters.
 func FuzzDiagnose(f *testing.F) {
 	for _, name := range []string{"quorum-loss", "two-bootstrapped-join", "healthy-text", "config-malformed", "never-initialized", "disk-full"} {
 		all := lines(f, name, "ctrl1.log")
@@ -73,13 +73,14 @@ func diagnosedAs(t *testing.T, a *analysis.Run, paths []string, stdin []byte) *a
 	return o
 }
 
-// reportOf gives a report in JSON, in which the file is called - like standard input.
+// normalizedJSON returns the JSON report with the file name replaced by "-", so that it can be compared with a report
+// on standard input.
 func reportOf(t *testing.T, o *analysis.Outcome, name string) string {
 	var out bytes.Buffer
 	if err := report.JSON(&out, o.Result); err != nil {
 		t.Fatal(err)
 	}
-	s := strings.ReplaceAll(strings.ReplaceAll(out.String(), name, "-"), "standard input", "-") // as which what was piped in is called in sentences
+	s := strings.ReplaceAll(strings.ReplaceAll(out.String(), name, "-"), "standard input", "-") // its name in sentences
 	for _, src := range o.Result.Sources {
 		if src.Lines != src.Events+src.Continuation+src.Blank+src.Unparsed {
 			t.Errorf("lines that are not accounted for: %+v", src)

@@ -21,7 +21,7 @@ import (
 	"zlog/internal/redact"
 )
 
-// zlog runs a command line as a user would, and gives what it wrote and its exit code.
+// zlog runs a command line in process and returns its output and exit code.
 func zlog(t testing.TB, stdin string, args ...string) (out, errOut string, code int) {
 	t.Helper()
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
@@ -31,8 +31,7 @@ func zlog(t testing.TB, stdin string, args ...string) (out, errOut string, code 
 	return o.String(), e.String(), code
 }
 
-// logCases gives the folders with logs that the answers must survive in: the project's, and those of the folder that ZLOG_CORPUS
-// names.
+// fixtureDirs returns the fixture directories, and those in the directory that ZLOG_CORPUS names.
 func logCases(t *testing.T) []string {
 	t.Helper()
 	var out []string
@@ -52,10 +51,11 @@ func logCases(t *testing.T) []string {
 	return out
 }
 
-// answers keeps what answer gave; the folders of cases are asked for by several tests.
+// outlineCache holds the results of diagnosisOutline, since several tests use the same fixtures.
 var answers = map[string][]string{}
 
-// answer diagnoses a path and gives what a reader would act on, and the evidence by file and line.
+// diagnosisOutline diagnoses a path and returns the verdict, then a line for each finding and an indented line for each
+// piece of evidence.
 func answerTo(t *testing.T, path string) []string {
 	t.Helper()
 	if a := answers[path]; a != nil {
@@ -78,7 +78,7 @@ func answerTo(t *testing.T, path string) []string {
 	return lines
 }
 
-// TestRedactedLogsHaveTheSameDiagnoses: verdict, diagnoses, roles, cited lines, and, put back by the map, nodes and files.
+// The verdict, findings, roles and cited lines must match, and so must node and file names once the map is applied.
 func TestRedactedLogsHaveTheSameDiagnoses(t *testing.T) {
 	field, _ := filepath.Glob("../testdata/logs/quorum-*")
 	for _, dir := range append(logCases(t), field...) {
@@ -98,7 +98,7 @@ func TestRedactedLogsHaveTheSameDiagnoses(t *testing.T) {
 	}
 }
 
-// putBack replaces the tokens in an answer by what they stand for.
+// restoreAliases replaces the aliases in an outline with their original values from a map file.
 func putBack(t *testing.T, lines []string, key string) []string {
 	t.Helper()
 	var entries []redact.Entry
@@ -126,7 +126,7 @@ func putBack(t *testing.T, lines []string, key string) []string {
 	return inOrder(out)
 }
 
-// inOrder sorts what has no order of its own where names change: the nodes of a diagnosis, and the lines that it cites.
+// sortOutline sorts the parts of an outline whose order depends on names: the nodes and the evidence of each finding.
 func inOrder(lines []string) []string {
 	var out []string
 	from := 0
@@ -178,8 +178,8 @@ func TestBundlesHaveTheSameDiagnoses(t *testing.T) {
 	}
 }
 
-// secretLog is a log in which values of every class stand in places that reports show: lines of evidence, lines that
-// no rule knows, and what is around them.
+// secretLog writes a log with private values of every class in the places that reports show: evidence, unrecognized
+// lines and their context. It returns the directory and the values.
 func secretLog(t *testing.T) (dir string, secrets []string) {
 	t.Helper()
 	secrets = []string{"Tr0ub4dor-9x", "hunter2-hunter2", "5b0c8a4e-9f0d-4c2e-8f57-0a1b2c3d4e5f", "AKIAIOSFODNN7EXAMPLE", "s3ss10n-9921-xy", "10.42.7.19",
@@ -207,8 +207,8 @@ func secretLog(t *testing.T) (dir string, secrets []string) {
 	return dir, secrets
 }
 
-// TestNothingSecretLeaves makes every kind of output and looks for the values in it: as they are, JSON-escaped,
-// URL-encoded, base64.
+// This test writes every kind of output and searches it for the secrets: verbatim, JSON-escaped, URL-encoded and in
+// base64.
 func TestNothingSecretLeaves(t *testing.T) {
 	dir, secrets := secretLog(t)
 	out, temp := t.TempDir(), t.TempDir()
@@ -226,7 +226,7 @@ func TestNothingSecretLeaves(t *testing.T) {
 	run("redact", dir, "-o", at("logs"))
 	run("bundle", dir, "-o", at("ticket.tar.gz"))
 	run("bundle", dir, "-o", at("full.tar.gz"), "--full")
-	// what cannot be read or written is told of, without the names in its path
+	// Error messages must not reveal names in file paths.
 	broken := filepath.Join(dir, secrets[7]+".log.gz")
 	if err := os.WriteFile(broken, []byte("\x1f\x8b\x08\x00cut"), 0o600); err != nil {
 		t.Fatal(err)
@@ -287,8 +287,7 @@ func TestNothingSecretLeaves(t *testing.T) {
 	}
 }
 
-// TestTheMapIsForItsOwnerAlone: it is written where it is asked for and nowhere else, for its owner's eyes, and gives
-// the values back.
+// The map must contain the original values, have mode 0600, and be written only to the file that --map names.
 func TestTheMapIsForItsOwnerAlone(t *testing.T) {
 	dir, secrets := secretLog(t)
 	for _, command := range []string{"report", "bundle", "redact"} {
@@ -374,7 +373,7 @@ func TestHandedOverFilesAreTheSameTwice(t *testing.T) {
 	}
 }
 
-// TestReportsNameTheRulesThatWereUsed: the pack's own files are nobody's.
+// The names of the built-in rule files are not private, so they are not redacted.
 func TestReportsNameTheRulesThatWereUsed(t *testing.T) {
 	for _, level := range []string{"standard", "strict"} {
 		file := filepath.Join(t.TempDir(), "r.json")

@@ -11,10 +11,10 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// helpWidth is what no line of help is wider than.
+// helpWidth is the maximum width of help text, in columns.
 const helpWidth = 80
 
-// Headings of flags, in their order. -h stops before the log stores, as few need them.
+// Headings for the groups of flags in help. -h omits the last two groups, which are rarely needed.
 const (
 	forReading = "Input (PATH is a file, directory, glob or archive; - is standard input)"
 	forShowing = "Output"
@@ -26,7 +26,7 @@ const (
 
 var headings = []string{"", forReading, forShowing, forRedact, forScripts, forStores, forRules}
 
-// heading puts flags under a heading of the help.
+// groupFlags lists the named flags under a heading in help.
 func heading(f *pflag.FlagSet, title string, names ...string) {
 	for _, name := range names {
 		_ = f.SetAnnotation(name, "heading", []string{title})
@@ -35,14 +35,14 @@ func heading(f *pflag.FlagSet, title string, names ...string) {
 
 func headingOf(f *pflag.Flag) string { return strings.Join(f.Annotations["heading"], "") }
 
-// hide leaves flags out of the help; they go on working.
+// hideFlags omits the named flags from help. They keep working.
 func hide(f *pflag.FlagSet, names ...string) {
 	for _, name := range names {
 		_ = f.MarkHidden(name)
 	}
 }
 
-// oldName gives a flag another name that it had.
+// addFlagAlias adds a hidden flag, old, that sets the same value as the flag name.
 func oldName(f *pflag.FlagSet, name, old string) {
 	twin := *f.Lookup(name)
 	twin.Name, twin.Shorthand, twin.Hidden = old, "", true
@@ -61,7 +61,7 @@ var commandGroups = []struct {
 	{"Maintain", []string{"export", "coverage", "drift"}},
 }
 
-// help prints what a command is for, examples, and its flags. args tell whether -h was typed, or --help.
+// printHelp prints a command's description, examples and flags. If args contain -h, rarely used flags are omitted.
 func (e *env) help(c *cobra.Command, args []string) {
 	h := &helpText{all: !slices.Contains(args, "-h"), width: min(helpWidth, columns(e.out))}
 	if c.HasParent() {
@@ -69,7 +69,7 @@ func (e *env) help(c *cobra.Command, args []string) {
 	} else {
 		h.root(c)
 	}
-	_ = e.show(h.Bytes()) // what does not arrive is said at the end
+	_ = e.show(h.Bytes()) // finalExitCode reports write errors
 }
 
 type helpText struct {
@@ -80,7 +80,7 @@ type helpText struct {
 
 func (h *helpText) line(format string, args ...any) { fmt.Fprintf(h, format+"\n", args...) }
 
-// para writes a text in lines that are not too wide. What is indented or a list stays as it is.
+// paragraphs writes text wrapped to the help width. Indented paragraphs are written unchanged.
 func (h *helpText) para(text string) {
 	for i, p := range strings.Split(strings.TrimSpace(text), "\n\n") {
 		if i > 0 {
@@ -110,7 +110,7 @@ func (h *helpText) root(c *cobra.Command) {
 	h.para(`Run "zlog COMMAND -h" for common flags or "zlog COMMAND --help" for all flags.`)
 }
 
-// commands lists the subcommands of c by group.
+// commandList writes the subcommands of c by group.
 func (h *helpText) commands(c *cobra.Command) {
 	listed := map[*cobra.Command]bool{}
 	group := func(title string, subs []*cobra.Command) {
@@ -158,7 +158,7 @@ func (h *helpText) command(c *cobra.Command) {
 	h.flags(c)
 }
 
-// flags lists the flags by heading.
+// flagList writes the flags of c by group.
 func (h *helpText) flags(c *cobra.Command) {
 	left := false
 	for _, title := range headings {
@@ -186,7 +186,7 @@ func (h *helpText) flags(c *cobra.Command) {
 	}
 }
 
-// flag writes a flag and beside it what it does.
+// flag writes a flag's name and its wrapped description in two columns.
 func (h *helpText) flag(f *pflag.Flag) {
 	const column = 25
 	value, usage := flagTexts(f)
@@ -209,7 +209,8 @@ func (h *helpText) flag(f *pflag.Flag) {
 	}
 }
 
-// flagTexts gives what a flag's value is called, and what the flag does. The name may stand alone, in backquotes, before the rest.
+// splitFlagUsage returns the name of a flag's value and the flag's description. Unlike pflag.UnquoteUsage, it removes a
+// leading backquoted name from the description, so "`FILE` the output" yields "FILE" and "the output".
 func flagTexts(f *pflag.Flag) (value, usage string) {
 	value, usage = pflag.UnquoteUsage(f)
 	if strings.HasPrefix(f.Usage, "`"+value+"` ") {
@@ -218,7 +219,7 @@ func flagTexts(f *pflag.Flag) (value, usage string) {
 	return value, usage
 }
 
-// helpCommand is zlog help.
+// helpCommand returns the help command.
 func (e *env) helpCommand(root *cobra.Command) *cobra.Command {
 	return &cobra.Command{
 		Use:   "help [COMMAND]",
@@ -246,17 +247,18 @@ func (e *env) helpCommand(root *cobra.Command) *cobra.Command {
 	}
 }
 
-// noInput says that there is nothing to read, and how to give logs.
+// printMissingInput prints a command's usage line and first examples, and returns errNoInput.
 func (e *env) noInput(c *cobra.Command) error {
 	examples := strings.Split(c.Example, "\n")
 	fmt.Fprintf(e.out, "Usage: %s\n\n%s\n", c.UseLine(), strings.Join(examples[:min(2, len(examples))], "\n"))
 	return errNoInput
 }
 
-// flagError says which flag may have been meant.
+// flagError adds a hint to a flag parsing error: a similar flag name, the expected kind of value, or a pointer to
+// --help.
 func flagError(c *cobra.Command, err error) error {
 	if unknown, ok := err.(*pflag.NotExistError); ok { //nolint:errorlint // it comes as it is
-		names := &cobra.Command{SuggestionsMinimumDistance: 2} // cobra knows which commands are near
+		names := &cobra.Command{SuggestionsMinimumDistance: 2} // reuse cobra's command suggestions
 		c.Flags().VisitAll(func(f *pflag.Flag) {
 			if !f.Hidden {
 				names.AddCommand(&cobra.Command{Use: f.Name, Run: func(*cobra.Command, []string) {}})

@@ -18,7 +18,7 @@ import (
 	"zlog/parser"
 )
 
-// logs gives the log files of a bundled case.
+// fixtureLogs returns the log files of a fixture.
 func logs(t *testing.T, name string) []string {
 	t.Helper()
 	files, err := filepath.Glob(filepath.Join("..", "testdata", "logs", name, "*.log"))
@@ -28,7 +28,7 @@ func logs(t *testing.T, name string) []string {
 	return files
 }
 
-// analyseFiles runs the whole job over files.
+// analyzeFiles analyzes files with the built-in rules.
 func analyseFiles(t *testing.T, files []string) *analysis.Outcome {
 	t.Helper()
 	set, err := builtin.Load(os.DirFS(".."), nil)
@@ -47,7 +47,7 @@ func analyseFiles(t *testing.T, files []string) *analysis.Outcome {
 	return o
 }
 
-// history writes what the story says of runs and leadership, a line each.
+// formatHistory lists the process lifetimes, the leaders and the final voter status of each node, one per line.
 func history(s *cluster.Story) string {
 	var b strings.Builder
 	for _, n := range s.Nodes {
@@ -66,7 +66,7 @@ func history(s *cluster.Story) string {
 	return b.String()
 }
 
-// The expected histories were derived by hand from each case's account of what was done and from the logs.
+// The expected histories come from each fixture's description and its logs, not from zlog's output.
 func TestHistoryIsWhatWasDone(t *testing.T) {
 	for name, want := range map[string]string{
 		"quorum-loss": `run ctrl1 19:34:25-19:35:55 clean
@@ -134,7 +134,8 @@ end ctrl1 voter=unknown
 	}
 }
 
-// faults gives the ids of the diagnoses that call for action, without clock-skew, which a moved clock does earn.
+// faultIDs returns the IDs of the findings that require action, except clock-skew, which a shifted clock rightly
+// causes.
 func faults(r *diagnosis.Result) string {
 	var ids []string
 	for _, d := range r.Diagnoses {
@@ -147,7 +148,7 @@ func faults(r *diagnosis.Result) string {
 
 var stamp = regexp.MustCompile(`"time":"(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3})Z"`)
 
-// shifted copies a log with every time moved.
+// shiftTimestamps copies a log to dir with every timestamp shifted, and returns the new path.
 func shifted(t *testing.T, file string, by time.Duration, dir string) string {
 	t.Helper()
 	data, err := os.ReadFile(file)
@@ -197,8 +198,8 @@ func TestAMovedClockLeavesTheDiagnosesAndIsEstimated(t *testing.T) {
 	}
 }
 
-// estimates checks that a node's clock was found to differ from the others' by what it was moved, within a second,
-// where at least three pairs of events tell.
+// checkClockOffsets checks that the shift of one node's clock was estimated to within a second, for nodes that have at
+// least three pairs of matching events.
 func estimates(t *testing.T, s *cluster.Story, moved int, by time.Duration) {
 	t.Helper()
 	for i, n := range s.Nodes {
@@ -232,7 +233,7 @@ func TestTheStoryIsBounded(t *testing.T) {
 	}
 }
 
-// TestALogTakesNoRoomOfTheOthers: what proves that another node is well is kept, however much a busy one writes.
+// Evidence from a quiet node must be kept, however much a busy node logs.
 func TestALogTakesNoRoomOfTheOthers(t *testing.T) {
 	b := cluster.NewBuilder()
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)

@@ -10,27 +10,28 @@ import (
 	"zlog/internal/fileio"
 )
 
-// running is what a signal must know of the command that runs.
+// runState is the state that the running command shares with the signal handler.
 type running struct {
-	patient atomic.Bool                 // a signal is the way to end it, and it has something to say then
-	paging  atomic.Bool                 // a pager has the terminal, and Ctrl-C is for that
-	pipe    atomic.Pointer[fileio.Pipe] // what is read as long as somebody writes; a signal ends that first
+	patient atomic.Bool                 // the command is normally stopped by a signal, and needs time to finish
+	paging  atomic.Bool                 // a pager is running, and Ctrl-C belongs to it
+	pipe    atomic.Pointer[fileio.Pipe] // the input pipe; a signal closes it instead of canceling the command
 }
 
-// grace is what a command has after a signal to end by itself. One that waits for standard input cannot; one that
-// follows has a report to write, and ends at once at the second signal.
+// How long a command has to exit after a signal. The short period covers commands that are blocked on standard input;
+// the long one lets follow mode write its report. A second signal exits immediately.
 const (
 	grace     = 500 * time.Millisecond
 	longGrace = 10 * time.Second
-	samePress = 200 * time.Millisecond // timeout(1) and some shells send a signal to the process and to its group
+	samePress = 200 * time.Millisecond // timeout(1) and some shells signal both the process and its group
 )
 
-// interrupt ends a command after a signal and gives the exit code. Of a pipe that is still open, what came so far is judged.
+// handleInterrupt stops the command after a signal and returns the exit code. If the command is reading an open pipe,
+// the input received so far is still diagnosed.
 func (e *env) interrupt(sig os.Signal, signals <-chan os.Signal, done <-chan int, cancel func()) int {
 	over := time.After(grace)
 	switch {
 	case e.running.pipe.Load().End():
-		over = nil // until it has said what it has to say, or the second signal
+		over = nil // wait for the report, or for a second signal
 	case e.running.patient.Load():
 		over = time.After(longGrace)
 		fallthrough
@@ -45,7 +46,7 @@ waiting:
 		case <-done:
 			break waiting
 		case <-again.C:
-			for len(signals) > 0 { // of the same press
+			for len(signals) > 0 { // duplicates of the first signal
 				<-signals
 			}
 			impatient = signals

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// TestAnIssueTakesOneCommand: there is a text to paste, and an archive that fits and still proves what the text says.
+// bundle --issue must write the issue text, and an archive that fits the size limit and still verifies.
 func TestAnIssueTakesOneCommand(t *testing.T) {
 	limit := int64(25_000_000) // each case allows one byte less than the previous one needed
 	for _, c := range []struct{ name, says string }{
@@ -38,7 +38,8 @@ func TestAnIssueTakesOneCommand(t *testing.T) {
 	}
 }
 
-// TestABundleGoesToStandardOutput: -o - does what it does elsewhere, and says so where two files are written.
+// "-o -" writes to standard output rather than to a file named "-", and is rejected with --issue, which writes two
+// files.
 func TestABundleGoesToStandardOutput(t *testing.T) {
 	data, errs, code := zlog(t, "", "bundle", "../testdata/logs/disk-full", "-o", "-")
 	ticket := filepath.Join(t.TempDir(), "ticket.tar.gz")

@@ -13,8 +13,8 @@ import (
 	"zlog/parser"
 )
 
-// TestNothingLentIsKept: the text of every record is overwritten as soon as it has been looked at, and the report is still
-// the same: whatever is kept was copied.
+// Each record's text is overwritten as soon as it has been processed. The report changes only if something kept a
+// reference to the parser's buffer instead of a copy.
 func TestNothingLentIsKept(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	cases, err := filepath.Glob(filepath.Join("..", "testdata", "logs", "*"))

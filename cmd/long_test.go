@@ -10,7 +10,8 @@ import (
 	"zlog/internal/redact"
 )
 
-// longLine is a line of evidence that is longer than what is redacted, with a secret that only its end gives away.
+// writeOverlongLine writes logs in which one line of evidence exceeds the redaction limit and contains a secret that
+// can be recognized only from the whole line. It returns the directory and the line's length.
 func longLine(t *testing.T) (dir string, size int) {
 	t.Helper()
 	dir = t.TempDir()

@@ -1,5 +1,4 @@
-// Package cmd wires sources, rules, the cluster's story and reports into commands. It is the only place with exit
-// codes.
+// Package cmd implements zlog's command line: flags, help, output handling and exit codes.
 package cmd
 
 import (
@@ -21,36 +20,37 @@ import (
 	"zlog/internal/textutil"
 )
 
-// The exit codes. A signal ends zlog with 128 and its number, as a shell says it: 130 for Ctrl-C.
+// The exit codes. After a signal, zlog follows the shell convention of 128 plus the signal number: 130 for Ctrl-C.
 const (
-	exitOK      = 0 // nothing at or above --fail-on
-	exitFound   = 1 // something found
-	exitTrouble = 2 // usage, unreadable or undecodable input, bad rules
+	exitOK      = 0 // no findings at or above --fail-on
+	exitFound   = 1 // problems found
+	exitTrouble = 2 // usage error, unusable input or invalid rules
 )
 
-// env is what a command runs in: streams and the built-in rules.
+// env holds the streams, built-in rules and mutable state of one run of zlog.
 type env struct {
 	in       io.Reader
 	out, err io.Writer
 	pack     fs.FS
-	color    string // --color
+	color    string // the value of --color
 	code     int
 	targets  []target         // files that the command will write
 	temp     fileio.TempFiles // removed when the command ends
 	running  *running
 	noPager  bool
 	noColor  bool
-	onScreen bool     // a report for people goes where errors go
-	typed    []string // the arguments as they came
+	onScreen bool     // the text report and errors go to the same terminal
+	typed    []string // the command-line arguments as given
 
 	// versionIfEmpty is set for a lone -v, which means --verbose if logs are piped in and --version otherwise.
 	versionIfEmpty bool
 }
 
-// errTrouble ends a command with exit code 2; what went wrong has been said.
+// errAlreadyReported ends a command with exit code 2 after it has printed its own error message.
 var errTrouble = errors.New("trouble")
 
-// Main runs zlog with arguments and streams, and gives the exit code. pack holds rules.yaml and pack/*/*.yaml.
+// Main runs zlog with the given arguments and streams, and returns the exit code. pack holds rules.yaml and
+// pack/*/*.yaml.
 func Main(args []string, in io.Reader, out, errOut io.Writer, pack fs.FS) int {
 	if os.Getenv("GOGC") == "" {
 		tuneGC()
@@ -87,7 +87,7 @@ func newEnv(in io.Reader, out, errOut io.Writer, pack fs.FS) *env {
 	}
 }
 
-// run is Main without signals.
+// run executes a command line and returns the exit code. Unlike Main, it does not handle signals.
 func (e *env) run(ctx context.Context, args []string) int {
 	root := rootCommand(e)
 	e.typed = args
@@ -115,7 +115,7 @@ func (e *env) run(ctx context.Context, args []string) int {
 	return exitTrouble
 }
 
-// tidy removes the command's temporary files.
+// cleanup removes the command's temporary files and releases its input pipe.
 func (e *env) tidy() {
 	e.temp.RemoveAll()
 	if e.running != nil {
@@ -136,7 +136,7 @@ func rootCommand(e *env) *cobra.Command {
 		Version:           version(),
 		PersistentPreRunE: func(*cobra.Command, []string) error { return e.checkColor() },
 		ValidArgsFunction: func(_ *cobra.Command, _ []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
-			return completePaths("", typed) // beside the commands, as "zlog c" may become ctrl1.log
+			return completePaths("", typed) // in addition to commands: "zlog c" may complete to ctrl1.log
 		},
 	}
 	c.SetVersionTemplate("zlog {{.Version}}\n")
@@ -177,12 +177,13 @@ func rootCommand(e *env) *cobra.Command {
 	return c
 }
 
-// complete makes a flag's values known to the shell.
+// completeValues registers a fixed list of shell completions for a flag.
 func complete(c *cobra.Command, flag string, values []string) {
 	_ = c.RegisterFlagCompletionFunc(flag, cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp))
 }
 
-// completePaths offers the files and folders that begin as what was typed behind a prefix. Without one the shell looks by itself.
+// completePaths returns the files and directories that start with typed, each preceded by prefix. If there are none, it
+// leaves completion to the shell.
 func completePaths(prefix, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	found, _ := filepath.Glob(typed + "*")
 	dir, name := filepath.Split(typed)
@@ -192,7 +193,7 @@ func completePaths(prefix, typed string) ([]cobra.Completion, cobra.ShellCompDir
 	}
 	more := cobra.ShellCompDirectiveNoFileComp
 	for i, f := range found {
-		found[i] = prefix + dir + filepath.Base(f) // with the ./ that was typed
+		found[i] = prefix + dir + filepath.Base(f) // keep a leading ./ as typed
 		if isFolder(f) {
 			found[i] += string(filepath.Separator)
 			more |= cobra.ShellCompDirectiveNoSpace
@@ -209,7 +210,7 @@ func list(names []string) string {
 	return strings.Join(names[:len(names)-1], ", ") + " or " + names[len(names)-1]
 }
 
-// each gives what becomes of each of a list.
+// mapSlice returns the result of applying to to each element of list.
 func each[T, U any](list []T, to func(T) U) []U {
 	out := make([]U, len(list))
 	for i, x := range list {

@@ -14,7 +14,8 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// manCommand writes the manual for the packages of a release. It is made from the help, so that the two cannot differ.
+// manCommand returns the hidden command that writes the man pages for release packages. The pages are generated from
+// the help text, so the two always agree.
 func manCommand(*env) *cobra.Command {
 	return &cobra.Command{
 		Use:    "man DIR",
@@ -32,7 +33,7 @@ func manCommand(*env) *cobra.Command {
 	}
 }
 
-// eachCommand visits a command and all below it that help shows.
+// walkCommands calls visit for c and for every command below it that has a man page.
 func eachCommand(c *cobra.Command, visit func(*cobra.Command) error) error {
 	c.InitDefaultHelpFlag()
 	if err := visit(c); err != nil {
@@ -49,14 +50,14 @@ func eachCommand(c *cobra.Command, visit func(*cobra.Command) error) error {
 	return nil
 }
 
-// hasPage says whether the manual tells of a command, or of what is no command but a subject of help.
+// hasManPage reports whether c is a visible command or a help topic.
 func hasPage(c *cobra.Command) bool {
 	return c.IsAvailableCommand() || c.IsAdditionalHelpTopicCommand()
 }
 
 func pageName(c *cobra.Command) string { return strings.ReplaceAll(c.CommandPath(), " ", "-") }
 
-// manPage gives one page in the man macros of troff.
+// manPage returns the man page for c as troff source.
 func manPage(c *cobra.Command) []byte {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, ".TH %s 1 \"%s\" \"zlog %s\"\n", troff(strings.ToUpper(pageName(c))), manDate(), troff(version()))
@@ -121,7 +122,7 @@ func manPage(c *cobra.Command) []byte {
 	return b.Bytes()
 }
 
-// options lists the flags that help shows.
+// writeManOptions writes a man page section that lists the visible flags.
 func options(b *bytes.Buffer, title string, flags *pflag.FlagSet) {
 	if !flags.HasAvailableFlags() {
 		return
@@ -147,7 +148,7 @@ func options(b *bytes.Buffer, title string, flags *pflag.FlagSet) {
 	})
 }
 
-// files and environment are what zlog reads besides its arguments.
+// manFiles and manEnvironment are the FILES and ENVIRONMENT sections of zlog(1).
 var (
 	files = [][2]string{
 		{"/etc/zlog/rules.d/*.yaml", "rules of everybody on the machine"},
@@ -176,7 +177,8 @@ func entries(b *bytes.Buffer, title string, list [][2]string) {
 	}
 }
 
-// manDate is the day of the pages: SOURCE_DATE_EPOCH, as builds that can be repeated have it, or that of the commit.
+// manDate returns the date for the man pages: SOURCE_DATE_EPOCH, for reproducible builds, or else the date of the
+// commit.
 func manDate() string {
 	if n, err := strconv.ParseInt(os.Getenv("SOURCE_DATE_EPOCH"), 10, 64); err == nil {
 		return time.Unix(n, 0).UTC().Format(time.DateOnly)
@@ -185,7 +187,7 @@ func manDate() string {
 	return day
 }
 
-// troff writes text so that the typesetter takes no part of it as a command.
+// escapeTroff escapes s so that troff does not interpret any of it as a request or escape sequence.
 func troff(s string) string {
 	s = strings.NewReplacer("\t", "        ", `\`, `\e`, "-", `\-`, "'", `\(aq`, "`", `\(ga`, "^", `\(ha`, "~", `\(ti`).Replace(s)
 	lines := strings.Split(s, "\n")

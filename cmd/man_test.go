@@ -14,7 +14,7 @@ import (
 )
 
 func TestEveryCommandHasAManualPage(t *testing.T) {
-	t.Setenv("SOURCE_DATE_EPOCH", "1767225600") // a build of a test has no day
+	t.Setenv("SOURCE_DATE_EPOCH", "1767225600") // test binaries have no commit date
 	dir := filepath.Join(t.TempDir(), "man")
 	var errs bytes.Buffer
 	if code := Main([]string{"man", dir}, strings.NewReader(""), io.Discard, &errs, os.DirFS("..")); code != exitOK {
@@ -51,7 +51,7 @@ func TestTroffTakesNoTextForACommand(t *testing.T) {
 	}
 }
 
-// TestTheManualNamesEveryVariable: what the program asks the environment for stands in zlog(1).
+// Every environment variable that the code reads must be documented in zlog(1).
 func TestTheManualNamesEveryVariable(t *testing.T) {
 	told := ""
 	for _, e := range environment {

@@ -48,7 +48,7 @@ may send the results to its provider.`,
 		if err != nil {
 			return err
 		}
-		analyzer.Copy = nil // the snapshot stands in for the originals
+		analyzer.Copy = nil // the snapshot replaces the originals, so it is not a duplicate
 		e.running.patient.Store(true)
 		return mcpserver.Serve(cc.Context(), e.in, unescaped(e.out), mcpserver.Options{
 			Version:  version(),
@@ -70,8 +70,8 @@ may send the results to its provider.`,
 	return c
 }
 
-// query runs one of zlog's commands within this process and returns its output. Going through the command line keeps
-// the answers identical to those in a terminal.
+// runInProcess runs one of zlog's commands within this process and returns its output. Going through the command line
+// keeps the results identical to those in a terminal.
 func (e *env) query(ctx context.Context, ruleFiles, args []string) ([]byte, error) {
 	flags := []string{"--color=never"}
 	for _, name := range ruleFiles {

@@ -10,7 +10,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// TestMixedLinesOfSeveralNodesAreSaidToBe: put into one file by their times, they show processes that end without a word, and did not.
+// Interleaved lines from several nodes look like processes that restart without logging a shutdown.
 func TestMixedLinesOfSeveralNodesAreSaidToBe(t *testing.T) {
 	files, err := filepath.Glob("../testdata/logs/healthy-join/*.log")
 	if err != nil || len(files) < 2 {

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// TestLogsOfALaterReleaseAreSaidToBe: whether something was found or not.
+// The notice must appear whether or not there are findings.
 func TestLogsOfALaterReleaseAreSaidToBe(t *testing.T) {
 	for name, released := range map[string]string{"healthy-join-v2.0.3": "v2.0.3", "clock-skew-v2.0.3": "v2.0.3"} {
 		dir := t.TempDir()

@@ -10,7 +10,7 @@ import (
 	"zlog/parser"
 )
 
-// TestWhatZlogWritesIsNoLog: reports lie beside the logs that they are about.
+// Reports are often saved next to the logs, so every output format must be recognizable as zlog's own.
 func TestWhatZlogWritesIsNoLog(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	words := []string{"timeline -o json", "timeline -o text", "timeline -o svg", "state --format json", "state --format text", "preflight --format json",

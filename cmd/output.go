@@ -18,7 +18,7 @@ import (
 	"zlog/internal/textutil"
 )
 
-// kinds maps each report format of -o to its writer.
+// reportWriters maps each report format of -o to its writer.
 var kinds = map[string]func(io.Writer, report.Page, report.TextOptions) error{
 	"html":     func(w io.Writer, p report.Page, _ report.TextOptions) error { return report.HTML(w, p) },
 	"json":     func(w io.Writer, p report.Page, _ report.TextOptions) error { return report.JSON(w, p.Result) },
@@ -31,13 +31,13 @@ var kinds = map[string]func(io.Writer, report.Page, report.TextOptions) error{
 	"text":  func(w io.Writer, p report.Page, o report.TextOptions) error { return report.Text(w, p.Result, o) },
 }
 
-// sharedText is the layout of a text report that is meant to be shared.
+// sharedTextOptions is the layout of a text report that is meant to be shared.
 var sharedText = report.TextOptions{Width: 100, Verbose: true}
 
-// kindNames returns the sorted names of the report formats.
+// formatNames returns the sorted names of the report formats.
 func kindNames() []string { return slices.Sorted(maps.Keys(kinds)) }
 
-// fileEndings maps file extensions to formats.
+// formatByExtension maps file extensions to output formats.
 var fileEndings = map[string]string{
 	".html": "html", ".htm": "html", ".md": "markdown", ".markdown": "markdown", ".json": "json", ".sarif": "sarif",
 	".xml": "junit", ".junit": "junit", ".txt": "text", ".text": "text", ".svg": "svg", ".prom": "prometheus",
@@ -46,14 +46,14 @@ var fileEndings = map[string]string{
 // output is one value of -o: a format and a file, which is empty for standard output.
 type output struct{ kind, file string }
 
-// outputs collects the values of -o: FORMAT, FORMAT=FILE, or a file whose extension implies the format.
+// outputFlags collects the values of -o: FORMAT, FORMAT=FILE, or a file whose extension implies the format.
 type outputs struct {
-	kinds  []string // that the command has
-	usual  string   // without -o; "" if it must be there
+	kinds  []string // the formats that the command supports
+	usual  string   // used if -o is not given; "" if -o is required
 	values []string
 }
 
-// outputFlag adds -o and its hidden aliases --json and --format.
+// addOutputFlags adds -o and its hidden aliases --json and --format to c.
 func outputFlag(c *cobra.Command, usual string, kinds ...string) *outputs {
 	o := &outputs{kinds: kinds, usual: usual}
 	f := c.Flags()
@@ -76,7 +76,7 @@ func exampleFile(kinds []string) string {
 	return "out.json"
 }
 
-// outputValue is a flag value that appends to outputs: its argument, or kind if that is set.
+// outputValue is a pflag.Value that appends to an outputFlags: its argument or, for --json, a fixed format.
 type outputValue struct {
 	of   *outputs
 	kind string
@@ -106,7 +106,7 @@ func (o *outputs) complete(_ *cobra.Command, _ []string, typed string) ([]cobra.
 	return completePaths(kind+"=", file)
 }
 
-// parse validates the values. No two may share a destination.
+// parse returns the outputs that -o selects. No two may share a destination.
 func (o *outputs) parse() ([]output, error) {
 	values := o.values
 	if len(values) == 0 && o.usual != "" {
@@ -162,7 +162,7 @@ func (o *outputs) one(v string) (output, error) {
 	return output{}, fmt.Errorf("-o %s: unknown format %q; want %s, or FORMAT=FILE", v, kind, list(o.kinds))
 }
 
-// outputs parses -o and registers its files with the overwrite check. Call it before reading input.
+// parseOutputs parses -o and registers its files with the overwrite check. Call it before reading input.
 func (e *env) outputs(o *outputs) ([]output, error) {
 	outs, err := o.parse()
 	for _, out := range outs {
@@ -171,7 +171,7 @@ func (e *env) outputs(o *outputs) ([]output, error) {
 	return outs, err
 }
 
-// captured buffers a command's output. It has the width and color support of its destination.
+// outputBuffer buffers a command's output. It has the width and color support of its destination.
 type captured struct {
 	bytes.Buffer
 	to    io.Writer // nil for a file
@@ -189,8 +189,8 @@ func (c *captured) escaped() []byte {
 	return b.Bytes()
 }
 
-// deliver calls render for each output with e.out redirected to a buffer, then writes the buffer to its destination.
-// Files are written atomically.
+// writeOutputs calls render for each output with e.out redirected to a buffer, then writes the buffer to its
+// destination. Files are written atomically.
 func (e *env) deliver(outs []output, render func(kind string) error) error {
 	var failed []error
 	for _, o := range outs {
@@ -219,12 +219,12 @@ func (e *env) deliverOne(o output, render func(kind string) error) error {
 	return e.print(c.Bytes())
 }
 
-// text prints output that has only a text format.
+// writeText shows the output of render, for commands that have only a text format.
 func (e *env) text(print func() error) error {
 	return e.deliver([]output{{kind: "text"}}, func(string) error { return print() })
 }
 
-// printEither prints v as JSON or calls people to print it as text, as -o selects.
+// writeAsSelected parses -o and then calls writeJSONOrText.
 func (e *env) printEither(o *outputs, v any, people func() error) error {
 	outs, err := e.outputs(o)
 	if err != nil {
@@ -233,7 +233,7 @@ func (e *env) printEither(o *outputs, v any, people func() error) error {
 	return e.either(outs, v, people)
 }
 
-// either is printEither for outputs that are already parsed.
+// writeJSONOrText writes v to the JSON outputs, and calls renderText for the others.
 func (e *env) either(outs []output, v any, people func() error) error {
 	return e.deliver(outs, func(kind string) error {
 		if kind == "json" {
@@ -243,7 +243,7 @@ func (e *env) either(outs []output, v any, people func() error) error {
 	})
 }
 
-// written confirms on a terminal that a file was written, unless err is set. It returns err.
+// confirmWritten confirms on a terminal that a file was written, unless err is set. It returns err.
 func (e *env) written(file, how string, err error) error {
 	if err == nil && isTTY(e.err) {
 		fmt.Fprintf(e.err, "Wrote %s%s\n", textutil.Escape(file), how)
@@ -251,7 +251,7 @@ func (e *env) written(file, how string, err error) error {
 	return err
 }
 
-// headline prints the headline on a terminal if all reports go to files.
+// printHeadline prints the headline on a terminal if all reports go to files.
 func (e *env) headline(outs []output, r *diagnosis.Result) error {
 	if !isTTY(e.err) || slices.ContainsFunc(outs, func(o output) bool { return o.file == "" }) {
 		return nil
@@ -261,7 +261,7 @@ func (e *env) headline(outs []output, r *diagnosis.Result) error {
 	})
 }
 
-// unbroken is a width that keeps a piped headline on one line.
+// unlimitedWidth is a text width that prevents wrapping and clipping.
 const unbroken = 1 << 20
 
 // writeReports writes the unredacted reports of a diagnosis.

@@ -48,7 +48,7 @@ func TestParseOutputs(t *testing.T) {
 	}
 }
 
-// closed is a pipe whose reader is gone.
+// failingWriter fails every write with err.
 type closed struct{ err error }
 
 func (c closed) Write([]byte) (int, error) { return 0, &os.PathError{Op: "write", Err: c.err} }

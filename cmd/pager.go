@@ -14,8 +14,8 @@ import (
 	"zlog/internal/textutil"
 )
 
-// show prints a text for people. On a terminal that is too low for it, a pager shows its beginning first, as git does; without a
-// pager the first line, which is the answer, comes once more at the end.
+// showText prints text, through a pager if it is taller than the terminal. If there is no pager, the first line is
+// repeated at the end, so that the headline stays visible.
 func (e *env) show(text []byte) error {
 	high := e.rows()
 	if high == 0 || bytes.Count(text, []byte("\n")) < high {
@@ -28,7 +28,7 @@ func (e *env) show(text []byte) error {
 	return e.print(append(append(bytes.Clone(text), '\n'), append(headline, '\n')...))
 }
 
-// print writes to standard output. That a reader had enough is no trouble.
+// writeStdout writes to standard output. A broken pipe, as with "zlog | head", is not an error.
 func (e *env) print(text []byte) error {
 	if _, err := e.out.Write(text); err != nil && !errors.Is(err, syscall.EPIPE) {
 		return err
@@ -36,7 +36,7 @@ func (e *env) print(text []byte) error {
 	return nil
 }
 
-// rows gives the lines of the terminal that standard output is, 0 if it is none.
+// terminalHeight returns the number of rows of the terminal on standard output, or 0 if it is not a terminal.
 func (e *env) rows() int {
 	f, ok := fileOf(e.out)
 	if !ok || !term.IsTerminal(int(f.Fd())) {
@@ -49,7 +49,8 @@ func (e *env) rows() int {
 	return high
 }
 
-// throughPager shows a text in $ZLOG_PAGER, $PAGER or less, and says whether there was one. While it runs, Ctrl-C is the pager's.
+// runPager shows text in $ZLOG_PAGER, $PAGER or less, and reports whether the pager could be started. While it runs,
+// zlog ignores Ctrl-C.
 func (e *env) throughPager(text []byte) bool {
 	argv := pager()
 	if len(argv) == 0 {
@@ -72,13 +73,13 @@ func (e *env) throughPager(text []byte) bool {
 	if c.Start() != nil {
 		return false
 	}
-	_, _ = io.Copy(in, bytes.NewReader(text)) // it may be left before the end
+	_, _ = io.Copy(in, bytes.NewReader(text)) // the user may quit before the end
 	in.Close()
 	_ = c.Wait()
 	return true
 }
 
-// pager gives the command that shows long texts, none for "cat" and for a variable that is set to nothing.
+// pagerCommand returns the pager's command line, or nil if the user has disabled paging with "cat" or an empty value.
 func pager() []string {
 	for _, name := range []string{"ZLOG_PAGER", "PAGER"} {
 		value, set := os.LookupEnv(name)
@@ -94,8 +95,8 @@ func pager() []string {
 	return []string{"less"}
 }
 
-// lessOptions lets less end by itself if all fits, show colours, and leave the text on the terminal. Whoever has options of their
-// own keeps them; colours are shown in any case.
+// lessOptions returns the value of LESS for the pager. By default, less exits if the text fits, shows color and leaves
+// the text on the screen. If the user has set LESS, only color support is added.
 func lessOptions() string {
 	own := os.Getenv("LESS")
 	switch {

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// TestWhatDoesNotArriveIsTrouble: whatever prints, a full disk is said in one line, and a reader that had enough is not.
+// Every command must report a full disk in one line. A broken pipe is not an error.
 func TestWhatDoesNotArriveIsTrouble(t *testing.T) {
 	const logs = "../testdata/logs/failover"
 	for _, args := range []string{"", "--help", "help diagnose", "--version", "version", "completion bash", "__complete d", "rules", "rules list", "rules show failover",

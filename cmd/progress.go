@@ -14,29 +14,31 @@ import (
 	"zlog/parser"
 )
 
-// meter says on a terminal how far the reading is, once it takes more than a second. The nil meter says nothing.
+// progressMeter shows reading progress on a terminal, once reading has taken more than a second.
 type meter struct {
-	mu    sync.Mutex  // of a pipe's timer and those who read
-	open  *time.Timer // tells that a pipe is open, also if nothing comes
+	mu    sync.Mutex  // the pipe timer and the readers draw concurrently
+	open  *time.Timer // redraws the meter if an open pipe delivers nothing
 	over  bool
 	w     io.Writer
-	size  int64 // of all sources, 0 if it is not known
-	wide  int   // cells of the terminal's line
+	size  int64 // total size of the sources, or 0 if unknown
+	wide  int   // terminal width in columns
 	start time.Time
 	drawn time.Time
 	name  string
-	read  map[string]int64 // bytes so far, by source
+	read  map[string]int64 // bytes read so far, by source
 	total int64
 }
 
-// The meter waits before it shows at all, and between two looks.
+// Timing of the progress meter: the delay before it first appears, the interval between updates, and the delay before
+// it notes that a pipe is still open.
 const (
 	meterWait  = time.Second
 	meterEvery = 150 * time.Millisecond
 	openWait   = 2 * time.Second
 )
 
-// newMeter gives a meter for a terminal, else nil. pipe is what is read as long as somebody writes, nil for none.
+// newProgressMeter returns a meter that draws on w, or nil if w is not a terminal. pipe is the input pipe, if there is
+// one.
 func newMeter(w io.Writer, sources []*parser.Source, pipe *fileio.Pipe) *meter {
 	if !isTTY(w) || os.Getenv("TERM") == "dumb" {
 		return nil
@@ -57,7 +59,7 @@ func newMeter(w io.Writer, sources []*parser.Source, pipe *fileio.Pipe) *meter {
 	return m
 }
 
-// report is told how many bytes of a source were read so far.
+// update records that bytes of the named source have been read in total.
 func (m *meter) report(name string, bytes int64) { m.at(time.Now(), name, bytes) }
 
 func (m *meter) at(now time.Time, name string, bytes int64) {
@@ -73,7 +75,7 @@ func (m *meter) at(now time.Time, name string, bytes int64) {
 	}
 }
 
-// still shows that a pipe is open.
+// showOpenPipe tells the user that zlog is still waiting for the input pipe to close.
 func (m *meter) still() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -89,14 +91,14 @@ func (m *meter) show(now time.Time, text string) {
 	fmt.Fprintf(m.w, "\r%s\x1b[K", textutil.Clip(text, m.wide-1))
 }
 
-// fetched is told how many lines came out of a store, in how many bytes.
+// updateDownload shows how many lines and bytes have been downloaded from a log store.
 func (m *meter) fetched(done, all, wire int64) {
 	if took := time.Since(m.start); took >= meterWait {
 		m.show(time.Now(), fmt.Sprintf("fetching: %d of %d stored lines  %s, %s/s", done, all, report.Bytes(wire), report.Bytes(int64(float64(wire)/took.Seconds()))))
 	}
 }
 
-// line gives "1.2 GB of 3.0 GB  410.0 MB/s  ctrl1.log".
+// statusLine returns the meter's text, such as "reading 1.2 GB of 3.0 GB 410.0 MB/s ctrl1.log".
 func (m *meter) line(took time.Duration) string {
 	done := m.total
 	if m.open != nil && m.name == "-" && took >= openWait {
@@ -114,7 +116,7 @@ func (m *meter) line(took time.Duration) string {
 	return s + textutil.Escape(name)
 }
 
-// done clears the line.
+// stop stops the meter and clears its line. It does nothing if m is nil.
 func (m *meter) done() {
 	if m == nil {
 		return

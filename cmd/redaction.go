@@ -19,7 +19,7 @@ import (
 	"zlog/parser"
 )
 
-// redaction holds the flags of commands that redact their output.
+// redactionFlags holds the flags of commands that redact their output.
 type redaction struct {
 	level   string
 	configs []string
@@ -39,7 +39,7 @@ func (x *redaction) flags(c *cobra.Command) {
 	}
 }
 
-// redactor returns the redactor that the flags describe.
+// newRedactor returns the redactor that the flags describe.
 func (x *redaction) redactor(pack fs.FS, sources []*parser.Source) (*redact.Redactor, error) {
 	level, err := redact.ParseMode(x.level)
 	if err != nil {
@@ -90,7 +90,7 @@ func (e *env) analyzeForSharing(
 	return o, r, err
 }
 
-// printRedactionSummary prints what r replaced, and which words deserve a look before the output is shared.
+// printRedactionSummary prints what r replaced, and the remaining words that the user should review before sharing.
 func (e *env) printRedactionSummary(r *redact.Redactor) {
 	if r.Mode() == redact.Off {
 		return
@@ -113,7 +113,7 @@ func (e *env) printRedactionSummary(r *redact.Redactor) {
 	fmt.Fprintln(e.err, `  To replace them, use --level strict or list them under "names" in a --redact-config file.`)
 }
 
-// replay is command-line input that can be read more than once.
+// replayableInput is command-line input that can be read more than once.
 type replay struct {
 	in       *input
 	paths    []string
@@ -121,7 +121,7 @@ type replay struct {
 	excluded map[string]bool   // files that zlog wrote itself
 }
 
-// replayable checks the input paths and buffers standard input.
+// newReplayableInput checks the input paths and buffers standard input.
 func (e *env) replayable(c *cobra.Command, in *input, paths []string) (*replay, error) {
 	paths, err := e.toRead(c, in, paths)
 	if err != nil {
@@ -168,7 +168,7 @@ func (r *replay) open() ([]*parser.Source, []error) {
 	return slices.DeleteFunc(sources, func(s *parser.Source) bool { return r.excluded[s.Name] }), errs
 }
 
-// logs returns the input in the form that package bundle takes.
+// bundleInput returns the input in the form that package bundle takes.
 func (r *replay) logs() bundle.Input {
 	return bundle.Input{Limits: r.in.limits, Open: func() []*parser.Source {
 		sources, _ := r.open()

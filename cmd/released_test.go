@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// TestReleasedFlagsGoOnWorking: every command and flag that a release had is there, hidden or not, with the same letter, and takes a
-// value if it took one. The list only grows.
+// Every released command and flag must still exist, even if hidden, with the same shorthand and the same need for a
+// value. Entries are never removed from the list.
 func TestReleasedFlagsGoOnWorking(t *testing.T) {
 	list, err := os.ReadFile("testdata/released-flags.txt")
 	if err != nil {
@@ -42,8 +42,8 @@ func TestReleasedFlagsGoOnWorking(t *testing.T) {
 	}
 }
 
-// TestReleasedRulesGoOnWorking: every id that a release had is that of a rule, or stands for one. Users' rule files, baselines and
-// .zlogignore name them. The list only grows.
+// Every released rule ID must still resolve to a rule, because rule files, baselines and .zlogignore files use them.
+// Entries are never removed from the list.
 func TestReleasedRulesGoOnWorking(t *testing.T) {
 	list, err := os.ReadFile("testdata/released-ids.txt")
 	if err != nil {

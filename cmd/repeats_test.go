@@ -10,7 +10,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// logAt gives lines of a log, some a second, whose milliseconds are a node's own.
+// timedLog returns one line for each second in [from, to), with milliseconds that depend on node.
 func logAt(node, from, to int, layout string) string {
 	var b strings.Builder
 	for i := from; i < to; i++ {
@@ -19,7 +19,7 @@ func logAt(node, from, to int, layout string) string {
 	return b.String()
 }
 
-// TestALogThatIsThereTwiceCountsOnce: saved again, exported anew, in another folder; and nodes that did the same are two.
+// A log that was saved twice or exported again counts once, but two nodes that log the same messages count separately.
 func TestALogThatIsThereTwiceCountsOnce(t *testing.T) {
 	const fine, coarse = `{"level":"warning","msg":"nobody knows this","time":"2026-11-22T19:%02d:%02d.%03dZ"}`, `time="2026-11-22T19:%02d:%02dZ" level=warning msg="nobody knows this" n=%[3]d`
 	for _, c := range []struct {
@@ -62,7 +62,7 @@ func TestALogThatIsThereTwiceCountsOnce(t *testing.T) {
 	}
 }
 
-// TestNodesThatWriteAtTheSameMomentsAreNoCopies: their times agree to the millisecond, their lines do not.
+// The timestamps agree to the millisecond, but the lines differ.
 func TestNodesThatWriteAtTheSameMomentsAreNoCopies(t *testing.T) {
 	dir := t.TempDir()
 	for n := range 12 {
@@ -91,7 +91,7 @@ func TestNodesThatWriteAtTheSameMomentsAreNoCopies(t *testing.T) {
 	}
 }
 
-// TestALogThatIsHardlyReadIsNotHealthy: one record that is understood says nothing of the lines that are not.
+// One parsed record says nothing about the lines that were not parsed.
 func TestALogThatIsHardlyReadIsNotHealthy(t *testing.T) {
 	record := `{"level":"info","msg":"m","time":"2026-11-22T19:22:42.208Z"}` + "\n"
 	for text, want := range map[string]diagnosis.Verdict{

@@ -16,7 +16,7 @@ import (
 	"zlog/internal/report"
 )
 
-// briefFormat is the one format that only the report command has, because it needs another pass over the logs.
+// briefFormat is the output format that only the report command supports, because it needs another pass over the logs.
 const briefFormat = "brief"
 
 func reportFormats() []string { return append(kindNames(), briefFormat) }

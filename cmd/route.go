@@ -10,10 +10,11 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// route lets the command be left out: "zlog ctrl1.log" diagnoses, and "zlog 'a line'" explains. A known command wins; ./state is the
-// file. It gives the arguments with the command that they mean.
+// routeArgs returns args with the command name first, inferring the command if it was omitted: "zlog ctrl1.log" runs
+// diagnose, and "zlog 'a line'" runs explain. A command name takes precedence over a file of the same name, which can
+// be given as ./state.
 func (e *env) route(root *cobra.Command, args []string) ([]string, error) {
-	if len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd) { // the last word is not whole
+	if len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd) { // the last word is incomplete
 		plainUsages(root)
 		return e.routeCompletion(root, args), nil
 	}
@@ -34,7 +35,7 @@ func (e *env) route(root *cobra.Command, args []string) ([]string, error) {
 	case word == "":
 		e.versionIfEmpty = slices.Equal(args, []string{"-v"})
 		return append([]string{"diagnose"}, args...), nil
-	case isCommand(root, word): // first, where cobra need not guess which flags have values
+	case isCommand(root, word): // move it first, so cobra need not guess which flags take values
 		return slices.Concat(args[at:at+1], args[:at], args[at+1:]), nil
 	case isPath(word):
 		return append([]string{"diagnose"}, args...), nil
@@ -44,7 +45,7 @@ func (e *env) route(root *cobra.Command, args []string) ([]string, error) {
 	return nil, unknownCommand(root, word, ", and no such file", args)
 }
 
-// routeCompletion is route for what a shell asks about a line that is being typed.
+// routeCompletion is like routeArgs for a shell completion request, whose last argument is incomplete.
 func (e *env) routeCompletion(root *cobra.Command, args []string) []string {
 	if len(args) < 3 {
 		return args
@@ -56,7 +57,7 @@ func (e *env) routeCompletion(root *cobra.Command, args []string) []string {
 	return slices.Concat(args[:1], typed, args[len(args)-1:])
 }
 
-// plainUsages takes what a flag's value is called out of the flags' texts, which cobra gives to a shell as they stand.
+// stripValueNames removes the backquoted value names from flag descriptions, which cobra passes to the shell verbatim.
 func plainUsages(c *cobra.Command) {
 	for _, sub := range c.Commands() {
 		plainUsages(sub)
@@ -72,8 +73,8 @@ func (e *env) wantsHelp(args []string) bool {
 	return slices.ContainsFunc(args, func(a string) bool { return a == "-h" || a == "--help" || a == "--version" })
 }
 
-// firstWord gives the place of the first argument that is neither a flag nor a flag's value. A flag that no command has is taken to have
-// a value: it is what is wrong, and not the word behind it.
+// firstPositional returns the index of the first argument that is neither a flag nor a flag's value. An unknown long
+// flag is assumed to take a value, so that the error names the flag rather than the word after it.
 func firstWord(args []string, long, short func(string) *pflag.Flag) int {
 	for i := 0; i < len(args); i++ {
 		a := args[i]
@@ -115,18 +116,19 @@ func isCommand(root *cobra.Command, word string) bool {
 	})
 }
 
-// isPath says whether a word is one, or is meant to be one.
+// looksLikePath reports whether word names an existing file, or appears to be meant as a path.
 func isPath(word string) bool {
 	_, err := os.Lstat(word)
 	return err == nil || word == "-" || !strings.ContainsAny(word, " \t\n") && strings.ContainsAny(word, "./*\\")
 }
 
-// otherWords are what people type who know other tools.
+// commandSynonyms maps command names from other tools to the zlog command to suggest.
 var otherWords = map[string]string{"tail": "zlog -f", "follow": "zlog -f", "watch": "zlog -f", "monitor": "zlog -f", "browse": "zlog tui", "view": "zlog tui", "open": "zlog tui", "ui": "zlog tui",
 	"less": "zlog tui", "cat": "zlog", "read": "zlog", "run": "zlog", "scan": "zlog", "parse": "zlog", "grep": "zlog rules search", "search": "zlog rules search", "find": "zlog rules search",
 	"list": "zlog rules list", "export": "zlog report", "html": "zlog report", "ticket": "zlog bundle", "anonymize": "zlog redact", "anonymise": "zlog redact", "sanitize": "zlog redact"}
 
-// unknownCommand says what may have been meant, or, if nothing is near, what the word is not either.
+// unknownCommandError returns an error that suggests a similar command. If there is none, detail is appended to the
+// message.
 func unknownCommand(parent *cobra.Command, word, either string, args []string) error {
 	meant := otherWords[word]
 	if parent.HasParent() || meant == "" {
@@ -147,7 +149,7 @@ func unknownCommand(parent *cobra.Command, word, either string, args []string) e
 	return fmt.Errorf("unknown command %q; did you mean %q?", word, meant)
 }
 
-// tellUsage lets commands say how they are used if their arguments are too few or too many.
+// addUsageErrors makes the subcommands of parent print their usage line when given the wrong number of arguments.
 func tellUsage(of *cobra.Command) {
 	for _, c := range of.Commands() {
 		tellUsage(c)

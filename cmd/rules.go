@@ -29,7 +29,7 @@ recipe is a procedure that their steps can share. To write your own, see docs/fi
 	return c
 }
 
-// onRules adds the --rules flag to c, and makes c call run with the built-in and the user's rules.
+// withRules adds the --rules flag to c, and makes c call run with the built-in and the user's rules.
 func (e *env) onRules(c *cobra.Command, run func(*cobra.Command, *rules.Set, []string) error) *cobra.Command {
 	extra := c.Flags().StringSlice("rules", nil, "`FILE` load additional rules from a file or directory")
 	c.RunE = func(cc *cobra.Command, args []string) error {
@@ -57,7 +57,7 @@ func (e *env) loadNamedRules(paths []string) (*rules.Set, []string, error) {
 	return set, names, err
 }
 
-// table prints rows in aligned columns. On a terminal, long lines are clipped.
+// printTable prints rows in aligned columns. On a terminal, long lines are clipped.
 func (e *env) table(rows [][]string) error {
 	var b bytes.Buffer
 	w := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
@@ -80,7 +80,7 @@ func (e *env) table(rows [][]string) error {
 	return nil
 }
 
-// fold wraps text to width without breaking words. The first line has the prefix first, and the others rest.
+// wrapWords wraps text to width without breaking words. The first line has the prefix first, and the others rest.
 func fold(first, rest, text string, width int) []string {
 	var out []string
 	line, empty := first, true
@@ -97,5 +97,5 @@ func fold(first, rest, text string, width int) []string {
 	return append(out, line)
 }
 
-// count returns "1 file" or "2 files".
+// countNoun returns n with a regular noun, such as "1 file" or "2 files".
 func count(n int, noun string) string { return textutil.Count(n, noun, noun+"s") }

@@ -125,10 +125,10 @@ func (e *env) warnLosses(losses export.Losses) {
 	}
 }
 
-// ruleFilter is what rules are picked by.
+// ruleFilter holds the flags that select rules by kind, category and severity.
 type ruleFilter struct {
 	kind, category, severity string
-	waking                   bool // only what by itself is a reason to wake somebody
+	waking                   bool // select only rules that justify an alert on their own
 }
 
 func (f *ruleFilter) flags(c *cobra.Command) {
@@ -139,7 +139,7 @@ func (f *ruleFilter) flags(c *cobra.Command) {
 	complete(c, "severity", []string{"info", "warning", "error", "critical"})
 }
 
-// rows gives the rules that meet the filter.
+// entries returns the rules that pass the filter.
 func (f *ruleFilter) rows(set *rules.Set) ([]catalog.Entry, error) {
 	if f.severity != "" {
 		if _, err := diagnosis.ParseSeverity(f.severity); err != nil {
@@ -165,8 +165,8 @@ func (f *ruleFilter) rows(set *rules.Set) ([]catalog.Entry, error) {
 	return rows, nil
 }
 
-// wakes says whether a rule by itself is a reason to wake somebody: a diagnosis that is no mere information, or a signature
-// of an error that no healthy cluster writes. Warnings are for zlog to weigh: a sound join writes a dozen kinds of them.
+// justifiesAlert reports whether a rule is worth an alert on its own: a diagnosis above info, or a signature for an
+// error that healthy clusters never log. Warnings need context, since a successful join logs a dozen kinds of them.
 func wakes(set *rules.Set, r catalog.Entry) bool {
 	if sig := set.Signature(r.ID); r.Kind == "signature" {
 		return r.Severity.Rank() >= diagnosis.Error.Rank() && sig.Normal == "" && len(sig.When) > 0
@@ -174,7 +174,8 @@ func wakes(set *rules.Set, r catalog.Entry) bool {
 	return r.Severity != diagnosis.Info
 }
 
-// choose gives what picks the rules that meet the filter and, if ids are given, have one of them.
+// predicate returns a function that selects the rules that pass the filter and, if ids is not empty, have one of those
+// IDs.
 func (f *ruleFilter) choose(set *rules.Set, ids []string) (func(kind, id string) bool, error) {
 	rows, err := f.rows(set)
 	if err != nil {

@@ -52,7 +52,7 @@ func rulesSearchCommand(e *env) *cobra.Command {
 	})
 }
 
-// knownValue returns an error that lists the valid values if no entry has the given value of a filter.
+// validateFilterValue returns an error that lists the valid values if no entry has the given value of a filter.
 func knownValue(flag, value string, entries []catalog.Entry, field func(catalog.Entry) string) error {
 	seen := map[string]bool{}
 	for _, entry := range entries {

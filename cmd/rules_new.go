@@ -95,5 +95,5 @@ func (e *env) trimDraftHeader(draft []byte) []byte {
 	return draft
 }
 
-// topKey matches a top-level key whose value is on the following lines.
+// topLevelKey matches a top-level YAML key whose value is on the following lines.
 var topKey = regexp.MustCompile(`(?m)^([a-z-]+): *$`)

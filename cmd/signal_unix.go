@@ -7,6 +7,5 @@ import (
 	"syscall"
 )
 
-// ignoreFileSize makes a write beyond the limit of file sizes (ulimit -f) fail like one to a full disk, instead of ending
-// zlog in its midst.
+// ignoreFileSizeSignal ignores SIGXFSZ, so that a write beyond "ulimit -f" returns an error instead of killing zlog.
 func ignoreFileSize() { signal.Ignore(syscall.SIGXFSZ) }

@@ -9,10 +9,11 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// descriptor is how a shell calls what it reads from a command: zlog <(ssh ctrl1 …) <(ssh ctrl2 …).
+// descriptorPath matches the paths that a shell's process substitution creates, as in zlog <(ssh ctrl1 …) <(ssh ctrl2
+// …).
 var descriptor = regexp.MustCompile(`^/(?:dev|proc/self)/fd/\d+$`)
 
-// nameDescriptors calls such sources by the nodes that wrote them.
+// renameDescriptorSources renames sources such as /dev/fd/63 after the nodes that wrote them.
 func nameDescriptors(r *diagnosis.Result) {
 	names := map[string]string{}
 	var taken []string

@@ -61,7 +61,7 @@ func (sf *storeFlags) flags(c *cobra.Command) {
 	heading(f, forStores, append([]string{"from", "query", "node-label", "explain-query"}, rareStoreFlags...)...)
 }
 
-// check rejects store flags without --from, and paths with it.
+// validate rejects store flags without --from, and paths with it.
 func (sf *storeFlags) check(c *cobra.Command, paths []string) error {
 	if sf.from != "" {
 		if len(paths) > 0 {
@@ -77,7 +77,7 @@ func (sf *storeFlags) check(c *cobra.Command, paths []string) error {
 	return nil
 }
 
-// usualStore applies ZLOG_FROM and ZLOG_QUERY if there is no other input.
+// applyStoreEnv applies ZLOG_FROM and ZLOG_QUERY if there is no other input.
 func (e *env) usualStore(sf *storeFlags, paths []string) {
 	if sf.from == "" && len(paths) == 0 && isTerminal(e.in) {
 		if sf.from = os.Getenv("ZLOG_FROM"); sf.from != "" && sf.query == "" {
@@ -120,7 +120,7 @@ func (in *input) loadOptions() logstore.LoadOptions {
 	return logstore.LoadOptions{Limits: in.limits, CacheDir: sf.keep, CacheKey: key}
 }
 
-// fetch downloads the logs that the flags select, at most once per command.
+// fetchLogs downloads the logs that the store flags select, at most once per command.
 func (e *env) fetch(ctx context.Context, in *input, a *analysis.Run) (*logstore.Logs, error) {
 	if in.fetched != nil {
 		return in.fetched, nil
@@ -202,7 +202,7 @@ func credentialFromCommand(ctx context.Context, command string, stderr io.Writer
 	return c, nil
 }
 
-// storesTopic is "zlog help stores".
+// storesTopic returns the help topic for "zlog help stores".
 func storesTopic() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "stores",

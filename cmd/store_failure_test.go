@@ -12,7 +12,7 @@ import (
 	"zlog/internal/logstore"
 )
 
-// failing is a store that is too slow for questions about lines of some time on.
+// timeoutStore is a log store that times out on queries for lines after from.
 type failing struct {
 	*heap
 	from time.Time
@@ -26,8 +26,7 @@ func (f *failing) Lines(ctx context.Context, sel logstore.Selection) ([]logstore
 	return f.heap.Lines(ctx, sel)
 }
 
-// TestAStoreThatDoesNotAnswerIsNeverHealthy: what could not be fetched is a gap with its reason, and the answer is that nobody can say. What
-// could be is read.
+// The available lines are still read, the missing ones become a gap with a reason, and the verdict is not-assessable.
 func TestAStoreThatDoesNotAnswerIsNeverHealthy(t *testing.T) {
 	h := heapOf(t, logs(t, "healthy-join"))
 	first, last := time.Unix(0, h.lines[0].Time), time.Unix(0, h.lines[len(h.lines)-1].Time)
@@ -53,7 +52,7 @@ func TestAStoreThatDoesNotAnswerIsNeverHealthy(t *testing.T) {
 	}
 }
 
-// TestAStoreThatMayHaveRefusedLinesSaysSo: as a gap of each source and a limit of the answer, which stays what it is.
+// Possibly rejected lines add a gap to each source and a limitation to the result, but do not change the findings.
 func TestAStoreThatMayHaveRefusedLinesSaysSo(t *testing.T) {
 	a, f := loadStore(t, heapOf(t, logs(t, "quorum-loss")))
 	want, err := a.Read(t.Context(), f.Sources, nil)

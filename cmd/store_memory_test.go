@@ -20,13 +20,13 @@ import (
 	"zlog/internal/logstore"
 )
 
-// heap is a store of lines in memory that gives just what is wanted.
+// memoryStore is an in-memory logstore.Store.
 type heap struct {
 	lines []logstore.Line
-	label string // that names the node; "" for any
+	label string // the label that identifies the node; "" accepts any
 }
 
-// heapOf loads logs as a shipper would: a line without a time of its own comes right after the one before.
+// newMemoryStore loads logs as a log shipper would: a line without a timestamp is placed just after the previous line.
 func heapOf(t *testing.T, files []string) *heap {
 	t.Helper()
 	h := &heap{}
@@ -170,8 +170,8 @@ func TestStore_RetriesOnlyEmptyDefaultLabel(t *testing.T) {
 	}
 }
 
-// TestWhatALogLacksIsNamedFromAStoreToo: a log in a store that begins late, ends early, has a hole or was not given makes the limits that
-// it makes as a file, though most of its lines are not fetched.
+// A log that starts late, ends early, has a gap or is missing must produce the same limitations from a store as from a
+// file.
 func TestWhatALogLacksIsNamedFromAStoreToo(t *testing.T) {
 	limited := 0
 	for _, name := range []string{"quorum-loss", "failover"} {
@@ -213,8 +213,8 @@ func TestWhatALogLacksIsNamedFromAStoreToo(t *testing.T) {
 	}
 }
 
-// TestALineOfAnotherProcessMakesNoSilenceFromAStore: seconds that are read as of long ago stand among dated records. What a silence before a
-// line adds to the story is the same as from the file: nothing, but for the one that there was.
+// Lines with relative timestamps, from another process, appear among dated records. They must not be taken for pauses
+// in the log: only the one real pause is reported, as it is for a file.
 func TestALineOfAnotherProcessMakesNoSilenceFromAStore(t *testing.T) {
 	var b strings.Builder
 	at := time.Date(2026, 11, 22, 10, 46, 0, 0, time.UTC)
@@ -248,8 +248,8 @@ func TestALineOfAnotherProcessMakesNoSilenceFromAStore(t *testing.T) {
 	}
 }
 
-// TestAStoreThatHasEveryLineTwiceMakesNoOtherFault: two shippers, or batches that were sent again, make no restart and no other diagnosis;
-// that lines were there twice is a limit of the answer, and no limit where only the process wrote a line twice.
+// Two shippers, or a resent batch, must not look like a restart or change the findings. The duplicates are reported as
+// a limitation, unless the process itself logged a line twice.
 func TestAStoreThatHasEveryLineTwiceMakesNoOtherFault(t *testing.T) {
 	for _, name := range []string{"healthy-join", "quorum-loss", "failover", "two-bootstrapped-join", "disk-full", "removed-member-runs"} {
 		files := logs(t, name)
@@ -294,7 +294,7 @@ func TestAStoreThatHasEveryLineTwiceMakesNoOtherFault(t *testing.T) {
 	}
 }
 
-// fromHeap diagnoses what is fetched from a store in memory.
+// analyzeStore diagnoses the logs in an in-memory store.
 func fromHeap(t *testing.T, h *heap) (*diagnosis.Result, *logstore.Logs) {
 	t.Helper()
 	a, f := loadStore(t, h)

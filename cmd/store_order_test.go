@@ -11,8 +11,8 @@ import (
 	"zlog/internal/logstore"
 )
 
-// TestALineOfAWrongTimeIsReadInItsPlace: a collector takes the build's date in a start line for its time. The start, and each restart, is told
-// when it was.
+// Some collectors take the build date in a startup line for its timestamp. The line must still be read in its real
+// position.
 func TestALineOfAWrongTimeIsReadInItsPlace(t *testing.T) {
 	built, moved := time.Date(2020, 1, 1, 1, 1, 1, 0, time.UTC).UnixNano(), 0
 	for _, name := range []string{"healthy-join", "disk-full", "removed-member-runs", "upgrade-1.6-to-2.0"} {

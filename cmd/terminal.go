@@ -18,7 +18,7 @@ import (
 // colorModes are the values of --color.
 var colorModes = []string{"auto", "always", "never"}
 
-// checkColor reads --color.
+// validateColor applies --no-color and checks the value of --color.
 func (e *env) checkColor() error {
 	if e.noColor {
 		e.color = "never"
@@ -29,8 +29,8 @@ func (e *env) checkColor() error {
 	return nil
 }
 
-// colored reports whether w gets color, and if so lets color sequences pass through it. A caller that adds color must
-// therefore escape untrusted text itself, as the renderers in package report do.
+// enableColor reports whether w gets color, and if so lets color sequences pass through it. A caller that adds color
+// must therefore escape untrusted text itself, as the renderers in package report do.
 func (e *env) colored(w io.Writer) bool {
 	if !e.wantsColor(w) {
 		return false
@@ -63,7 +63,7 @@ func (e *env) wantsColor(w io.Writer) bool {
 	return isTTY(w)
 }
 
-// plainSigns says whether the locale asks for ASCII, as LC_ALL=C does. Without a locale terminals take UTF-8.
+// asciiLocale reports whether the locale rules out UTF-8, as LC_ALL=C does. If no locale is set, UTF-8 is assumed.
 func plainSigns() bool {
 	for _, name := range []string{"LC_ALL", "LC_CTYPE", "LANG"} {
 		if v := strings.ToLower(os.Getenv(name)); v != "" {
@@ -73,13 +73,13 @@ func plainSigns() bool {
 	return false
 }
 
-// isTTY says whether a stream is a terminal.
+// isTTY reports whether w writes to a terminal.
 func isTTY(w io.Writer) bool {
 	f, ok := fileOf(w)
 	return ok && term.IsTerminal(int(f.Fd()))
 }
 
-// columns gives the width of the terminal that a stream is, 80 for anything else.
+// terminalWidth returns the width of the terminal that w writes to, or 80 if it is not a terminal.
 func columns(w io.Writer) int {
 	if f, ok := fileOf(w); ok {
 		if n, _, err := term.GetSize(int(f.Fd())); err == nil && n > 0 {
@@ -89,8 +89,8 @@ func columns(w io.Writer) int {
 	return 80
 }
 
-// printed is standard output. It keeps the first error, for much is printed without a look at the answer: help, tables, what
-// the library writes by itself.
+// errorTrackingWriter wraps standard output and remembers the first write error, because help, tables and cobra's own
+// output are written without checking for errors.
 type printed struct {
 	io.Writer
 	failed error
@@ -105,8 +105,7 @@ func (p *printed) Write(b []byte) (int, error) {
 	return n, err
 }
 
-// arrived gives the exit code of a command that went well, unless what it printed did not arrive. A reader that had enough is
-// no trouble.
+// finalExitCode returns code, or exitError if writing to standard output failed for a reason other than a broken pipe.
 func (e *env) arrived(code int) int {
 	p, ok := unescaped(e.out).(*printed)
 	if !ok || p.failed == nil || errors.Is(p.failed, syscall.EPIPE) {
@@ -125,7 +124,8 @@ func unescaped(w io.Writer) io.Writer {
 	return w
 }
 
-// openInput returns standard input. If it is a pipe that the command reads, a signal ends the pipe, not the command.
+// openStdin returns standard input. If it is a pipe that the command reads, a signal closes the pipe instead of
+// canceling the command.
 func (e *env) openInput(paths []string) io.Reader {
 	f, ok := e.in.(*os.File)
 	if !ok || e.running == nil || !slices.Contains(paths, "-") {

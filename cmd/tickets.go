@@ -12,7 +12,7 @@ import (
 	"zlog/internal/report"
 )
 
-// ticketsOf returns the bundles among paths, if there are several and the other paths are only their issue texts.
+// separateBundles returns the bundles among paths, if there are several and the other paths are only their issue texts.
 // Separate bundles come from separate networks, so they must not be diagnosed together.
 func ticketsOf(paths []string) []string {
 	var found, others []string
@@ -32,7 +32,7 @@ func ticketsOf(paths []string) []string {
 	return found
 }
 
-// tickets diagnoses each bundle separately and prints one row for each.
+// diagnoseBundles diagnoses each bundle separately and prints one row for each.
 func (e *env) tickets(c *cobra.Command, in *input, paths []string, limit diagnosis.Severity) error {
 	var rows []report.Row
 	for _, p := range paths {

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// TestEachTicketHasARow: the nodes of two customers are called alike once they are redacted, and are two all the same.
+// After redaction, nodes in different bundles have the same aliases, but must still be diagnosed separately.
 func TestEachTicketHasARow(t *testing.T) {
 	dir := t.TempDir()
 	for file, logs := range map[string]string{"a.tar.gz": "healthy-join", "b.zip": "quorum-loss", "c.tgz": "two-bootstrapped-join"} {

@@ -13,7 +13,6 @@ import (
 	"zlog/internal/report"
 )
 
-// timelineCommand returns the timeline command.
 func timelineCommand(e *env) *cobra.Command {
 	in, c := &input{}, &cobra.Command{
 		Use:   "timeline [PATH…]",
@@ -40,7 +39,7 @@ func timelineCommand(e *env) *cobra.Command {
 	})
 }
 
-// only returns the named node and its events.
+// filterTimeline returns only the named node and its events.
 func only(nodes []diagnosis.Node, moments []diagnosis.Moment, name string) ([]diagnosis.Node, []diagnosis.Moment) {
 	kept := []diagnosis.Moment{}
 	for _, m := range moments {
@@ -52,7 +51,6 @@ func only(nodes []diagnosis.Node, moments []diagnosis.Moment, name string) ([]di
 	return slices.DeleteFunc(slices.Clone(nodes), func(n diagnosis.Node) bool { return n.Name != name }), kept
 }
 
-// stateCommand returns the state command.
 func stateCommand(e *env) *cobra.Command {
 	in, c := &input{}, &cobra.Command{
 		Use:   "state [PATH…]",
@@ -74,7 +72,8 @@ func stateCommand(e *env) *cobra.Command {
 	})
 }
 
-// looking makes a command read logs and tell of them without judging: its exit code is for trouble alone, unless run sets it.
+// withAnalysis makes c analyze its input and pass the outcome to run. Findings do not affect the exit code unless run
+// sets it.
 func (e *env) looking(c *cobra.Command, in *input, kinds []string, run func(*analysis.Outcome, []output) error) *cobra.Command {
 	kind := outputFlag(c, "text", kinds...)
 	hide(c.Flags(), "only", "skip", "baseline")
@@ -94,7 +93,7 @@ func (e *env) looking(c *cobra.Command, in *input, kinds []string, run func(*ana
 	return c
 }
 
-// troubleOnly is the exit code of commands that judge nothing.
+// readExitCode returns 2 if a source could not be read, and otherwise 0, regardless of findings.
 func troubleOnly(o *analysis.Outcome) int {
 	if o.Failed {
 		return exitTrouble
@@ -104,7 +103,7 @@ func troubleOnly(o *analysis.Outcome) int {
 
 func (e *env) json(v any) error { return report.Encode(e.out, v, "  ") }
 
-// momentAt reads "end", a span before the end, a time of day, or a time.
+// parseAtFlag resolves the value of --at: "end", or any time that --since accepts.
 func momentAt(o *analysis.Outcome, s string) (time.Time, error) {
 	if s == "end" {
 		return o.Story.End(), nil

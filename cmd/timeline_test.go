@@ -8,7 +8,7 @@ import (
 	"zlog/internal/report"
 )
 
-// TestTimelineAndState_Golden holds the text of both commands for a network with routers and for a cluster.
+// TestTimelineAndState_Golden checks the text of both commands for a network with routers and for a cluster.
 func TestTimelineAndState_Golden(t *testing.T) {
 	for _, name := range []string{"link-down", "quorum-loss"} {
 		t.Run(name, func(t *testing.T) {

@@ -23,7 +23,7 @@ import (
 	"zlog/tui/loader"
 )
 
-// screenFlags are what only the screen takes.
+// tuiFlags holds the flags that only the tui command has.
 type screenFlags struct {
 	follow, plain, noMouse, ascii bool
 	at, filter                    string
@@ -51,7 +51,7 @@ func (sf *screenFlags) flags(c *cobra.Command) {
 	f.BoolVarP(&sf.follow, "follow", "f", false, "keep reading as files grow and rotate")
 	f.BoolVar(&sf.plain, "plain", false, "use a line-based interface, for screen readers and dumb terminals")
 	f.BoolVar(&sf.noMouse, "no-mouse", false, "do not capture the mouse (the default)")
-	_ = f.MarkHidden("no-mouse") // it is so from the start
+	_ = f.MarkHidden("no-mouse") // it is now the default
 	f.StringVar(&sf.at, "at", "", "start at `FILE:LINE`")
 	f.StringVar(&sf.filter, "filter", "", "start with a filter of these `TERMS`")
 	f.BoolVar(&sf.ascii, "ascii", false, "use only ASCII characters (the default without a UTF-8 locale)")
@@ -59,10 +59,10 @@ func (sf *screenFlags) flags(c *cobra.Command) {
 	heading(f, forShowing, "at", "filter", "plain", "ascii")
 }
 
-// errNoTerminal says why a report is printed instead.
+// errNoTerminal explains why a report is printed instead of starting the TUI.
 var errNoTerminal = errors.New("no terminal available for zlog tui; printing the report instead")
 
-// screen shows the answer on the terminal, or prints the report where there is none.
+// runTUI runs the TUI or, if there is no terminal, prints the text report.
 func (e *env) screen(c *cobra.Command, in *input, sf *screenFlags, paths []string, limit diagnosis.Severity) error {
 	if len(paths) == 0 && in.store.from == "" && isTerminal(e.in) {
 		return e.noInput(c)
@@ -91,14 +91,14 @@ func (e *env) screen(c *cobra.Command, in *input, sf *screenFlags, paths []strin
 	defer done()
 	ctx, cancel := context.WithCancel(c.Context())
 	defer cancel()
-	// 300 MB is what the screen may take for a log of 1 GB; the rest is the runtime's, and stacks.
+	// The TUI's budget for a 1 GB log is 300 MB. The limit leaves room for the runtime and stacks.
 	defer debug.SetMemoryLimit(debug.SetMemoryLimit(204 << 20))
-	// Two threads more than there are processors, so that a key need not wait until those that read the logs are
-	// interrupted: the system shares the processors out sooner than the runtime. It halves the time from key to paint.
+	// Two extra threads keep key presses from waiting behind the log readers, because the OS preempts sooner than the
+	// Go scheduler. This halves the time from key press to redraw.
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(runtime.GOMAXPROCS(0) + 2))
-	var said bytes.Buffer // what would be lost behind the screen
+	var said bytes.Buffer // warnings are held until the TUI releases the screen
 	quiet := *e
-	quiet.err, quiet.running = &said, &running{} // a signal ends the screen, not what it reads
+	quiet.err, quiet.running = &said, &running{} // a signal stops the TUI, not its input
 	l := loader.Start(ctx, quiet.loaderOptions(c, in, sf.follow, paths))
 	more := ""
 	opt := tui.Options{
@@ -150,7 +150,7 @@ func (e *env) loaderOptions(c *cobra.Command, in *input, follow bool, paths []st
 	}
 }
 
-// other analyzes the logs at path, for the TUI to compare with the ones it shows.
+// loadComparison analyzes the logs at path, for the TUI to compare with the ones it shows.
 func (e *env) other(ctx context.Context, c *cobra.Command, in input, path string) (*tui.Update, error) {
 	if _, err := os.Stat(path); err != nil {
 		return nil, err
@@ -166,7 +166,7 @@ func (e *env) other(ctx context.Context, c *cobra.Command, in input, path string
 	return &tui.Update{Result: o.Result, Story: o.Timeline()}, nil
 }
 
-// reopening gives the arguments with which the same logs are opened again.
+// reopenArgs returns the arguments that open the same logs again, without the command name and the initial view.
 func reopening(typed []string) []string {
 	var out []string
 	for i := 0; i < len(typed); i++ {
@@ -181,7 +181,8 @@ func reopening(typed []string) []string {
 	return out
 }
 
-// keyboard gives where keys come from: standard input if that is the terminal, else the terminal itself.
+// openKeyboard returns the source of key presses and a function that closes it: standard input if it is a terminal, and
+// otherwise /dev/tty.
 func (e *env) keyboard() (io.Reader, func(), error) {
 	if f, ok := e.in.(*os.File); ok && isTTY(f) {
 		return f, func() {}, nil
@@ -193,7 +194,7 @@ func (e *env) keyboard() (io.Reader, func(), error) {
 	return f, func() { f.Close() }, nil
 }
 
-// reportAs writes a report of a kind.
+// writeUnredacted writes r as an unredacted report in the given format.
 func (e *env) reportAs(kind string, w io.Writer, r *diagnosis.Result) error {
 	write := kinds[kind]
 	if write == nil {
@@ -202,7 +203,7 @@ func (e *env) reportAs(kind string, w io.Writer, r *diagnosis.Result) error {
 	return write(w, report.Page{Result: r}, sharedText)
 }
 
-// kindsForPeople gives the kinds of report, the one that people read best first.
+// formatsByReadability returns the names of the report formats, with those meant for people first.
 func kindsForPeople() []string {
 	names := kindNames()
 	rank := func(name string) int { return strings.Index("text markdown html", name) }

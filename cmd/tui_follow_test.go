@@ -13,14 +13,14 @@ import (
 	"zlog/tui/loader"
 )
 
-// chased is a loader that follows a folder.
+// followedLoader wraps a loader in follow mode and remembers its last update.
 type chased struct {
 	t    *testing.T
 	l    *loader.Loader
 	last tui.Update
 }
 
-// until takes updates until something holds.
+// waitUntil receives updates until condition returns true.
 func (f *chased) until(what string, holds func() bool) {
 	f.t.Helper()
 	late := time.After(time.Minute)
@@ -37,7 +37,7 @@ func (f *chased) until(what string, holds func() bool) {
 	}
 }
 
-// texts gives every record's text, sorted.
+// texts returns the text of every record, sorted.
 func (f *chased) texts() []string {
 	var ids []uint32
 	for row := range f.l.Log().Len() {
@@ -51,8 +51,8 @@ func (f *chased) texts() []string {
 	return out
 }
 
-// TestTheScreenFollowsFilesOverRotation: by rename, while the old file is still written to, and by truncation; and files
-// that appear. Each line is there once, the answer is kept, and what the screen itself saves beside the logs is not read.
+// This test rotates a log by renaming and by truncation, and adds a new log. Each line must appear once, the finding
+// must persist, and files that the TUI saves next to the logs must not be read.
 func TestTheScreenFollowsFilesOverRotation(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	t.Setenv("TMPDIR", t.TempDir())
@@ -94,7 +94,7 @@ func TestTheScreenFollowsFilesOverRotation(t *testing.T) {
 		t.Fatal(err)
 	}
 	now := create(name)
-	write(old, 80, 100) // its writer has not turned yet
+	write(old, 80, 100) // the writer has not reopened the log yet
 	write(now, 100, 250)
 	f.until("rotation by rename", func() bool { return l.Log().Len() == 250 })
 

@@ -20,8 +20,8 @@ import (
 
 func (s *terminal) text() string { return ansi.Strip(s.m.View()) }
 
-// TestTheFirstScreenSaysItAll: for every case in which something is wrong, on 80 by 24 cells stand the answer, the lanes, the line
-// that decides with the cursor on it, and the first step. Enter shows that line with four above it, if there are as many.
+// For every fixture with a problem, an 80x24 screen must show the headline, the lanes, the selected key evidence and
+// the first step. Enter must show that line with up to four lines of context above it.
 func TestTheFirstScreenSaysItAll(t *testing.T) {
 	dirs, err := filepath.Glob(filepath.Join("..", "testdata", "logs", "*"))
 	if err != nil {
@@ -62,7 +62,7 @@ func TestTheFirstScreenSaysItAll(t *testing.T) {
 	}
 }
 
-// TestSilenceIsARow: of a node that was killed no line tells. Enter on the proof leads there, with lines above it.
+// A killed node logs nothing, so the log view has a row for the downtime. Enter on the evidence must jump there.
 func TestSilenceIsARow(t *testing.T) {
 	_, l, last := load(t, false, nil, caseLogs(t, "failover")...)
 	s := newTerminal(t, l, last, tui.Options{})
@@ -83,7 +83,7 @@ func TestSilenceIsARow(t *testing.T) {
 	t.Errorf("the silence has no row:\n%s", s.text())
 }
 
-// TestTwoIncidentsBesideEachOther: what the case of two clusters has and an ordinary join has not is the second cluster.
+// Compared with a healthy join, the first difference in the two-bootstrap fixture is the second bootstrap.
 func TestTwoIncidentsBesideEachOther(t *testing.T) {
 	_, l, last := load(t, false, nil, caseLogs(t, "two-bootstrapped-join")...)
 	s := newTerminal(t, l, last, tui.Options{Load: func(path string) (*tui.Update, error) {
@@ -98,7 +98,7 @@ func TestTwoIncidentsBesideEachOther(t *testing.T) {
 	}
 }
 
-// TestProofThatIsNoRecordIsInTheLog: what a script wrote between the records, or instead of them, can be the whole proof.
+// Plain output from a script can be the only evidence, so the log view must include it.
 func TestProofThatIsNoRecordIsInTheLog(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "router.log")
 	if err := os.WriteFile(file, []byte(strings.Repeat("waiting for https://\n", 3)), 0o600); err != nil {

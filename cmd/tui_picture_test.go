@@ -12,7 +12,7 @@ import (
 	"zlog/tui"
 )
 
-// TestPictures draws the pictures of the documentation from the real screen, in colour.
+// TestTUI_DocScreenshots renders the screenshots in the documentation from the real TUI, in color.
 func TestPictures(t *testing.T) {
 	for _, p := range []struct {
 		file, name string
@@ -34,19 +34,19 @@ func TestPictures(t *testing.T) {
 	}
 }
 
-// The terminal's 16 colours as the pictures show them, and the size of a cell.
+// ansiPalette holds the 16 terminal colors as the screenshots show them.
 var palette = []string{"#1d2021", "#e5534b", "#57ab5a", "#d4a72c", "#539bf5", "#b083f0", "#39c5cf", "#adbac7",
 	"#768390", "#ff7b72", "#7ee787", "#ffd866", "#79c0ff", "#d2a8ff", "#56d4dd", "#f0f6fc"}
 
 const cellW, cellH = 8.4, 18.0
 
-// style is what SGR sequences have set.
+// cellStyle is the text style that SGR sequences have selected.
 type style struct {
 	fg, bg                int
 	bold, faint, reversed bool
 }
 
-// svg draws a screen with SGR sequences, cell by cell, so that columns stand straight in any font.
+// renderSVG draws a screen with SGR sequences cell by cell, so that columns line up in any font.
 func svg(view string, w, h int) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" width="%.0f" height="%.0f" font-family="ui-monospace,Menlo,Consolas,monospace" font-size="14">`+"\n",
@@ -102,7 +102,7 @@ func cells(b *strings.Builder, text string, x, y, n int, st style) {
 	fmt.Fprintf(b, `<text x="%.1f" y="%.1f" textLength="%.1f" fill="%s"%s xml:space="preserve">%s</text>`+"\n", px, py+13.5, cellW*float64(n), palette[fg], extra, html.EscapeString(text))
 }
 
-// set takes one SGR sequence.
+// apply updates the style from one SGR sequence.
 func (st *style) set(seq string) {
 	if !strings.HasSuffix(seq, "m") {
 		return

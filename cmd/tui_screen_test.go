@@ -29,13 +29,13 @@ import (
 
 var updateScreens = flag.Bool("update", false, "rewrite the golden screens of testdata/screens")
 
-// terminal is a screen without a terminal: messages in, a drawing out.
+// tuiDriver runs the TUI model without a terminal, by sending it messages and reading its view.
 type terminal struct {
 	t *testing.T
 	m tea.Model
 }
 
-// send hands a message to the model and carries out what it asks for, to the end.
+// send passes a message to the model and runs all resulting commands to completion.
 func (s *terminal) send(msg tea.Msg) {
 	var cmd tea.Cmd
 	s.m, cmd = s.m.Update(msg)
@@ -95,7 +95,7 @@ func startTestLoader(t *testing.T, follow bool, stdin io.Reader, paths ...string
 	}
 }
 
-// load reads logs to the end, and returns a TUI that shows them and the last update.
+// loadTUI reads logs to the end, and returns a TUI that shows them, their loader and its last update.
 func load(t *testing.T, follow bool, stdin io.Reader, paths ...string) (*terminal, *loader.Loader, tui.Update) {
 	t.Helper()
 	l, stop := startTestLoader(t, follow, stdin, paths...)
@@ -109,7 +109,7 @@ func load(t *testing.T, follow bool, stdin io.Reader, paths ...string) (*termina
 	return newTerminal(t, l, last, tui.Options{}), l, last
 }
 
-// newTerminal is a screen of what was loaded.
+// newTUIDriver returns a TUI that shows the logs that l has loaded.
 func newTerminal(t *testing.T, l *loader.Loader, last tui.Update, opt tui.Options) *terminal {
 	t.Helper()
 	updates := make(chan tui.Update, 1)
@@ -148,8 +148,8 @@ func screenLogs(t *testing.T, name string) []string {
 	return caseLogs(t, name)
 }
 
-// TestScreens draws every view of four cases at four sizes, in ASCII, and at a size that is too small, and holds them
-// against testdata/screens. Each screen is drawn when all is read, so it does not depend on the machine's load.
+// TestTUI_GoldenScreens compares every view of four fixtures with testdata/screens: at four sizes, in ASCII, and at a
+// size that is too small. Screens are drawn after loading has finished, so they do not depend on timing.
 func TestScreens(t *testing.T) {
 	walk := []struct {
 		name string
@@ -162,7 +162,7 @@ func TestScreens(t *testing.T) {
 		{"line details", []string{"enter"}},
 		{"log searched", []string{"esc", "/", "raft", "enter", "g"}},
 		{"filter typed", []string{"f", "warn !refused"}},
-		{"log filtered", []string{"enter", "g"}}, // to the top: where it scrolled to while filtering depends on the load
+		{"log filtered", []string{"enter", "g"}}, // go to the top, since the position after filtering depends on timing
 		{"time", []string{"esc", "3"}},
 		{"files", []string{"4"}},
 		{"commands", []string{"1", ":", "rep"}},
@@ -230,8 +230,7 @@ func golden(t *testing.T, file, got string) {
 	}
 }
 
-// TestScreenAnswersAsDiagnoseDoes: the screen's answer is that of diagnose, from files, a pipe, an archive in a pipe
-// and followed files alike.
+// The TUI must show the same result as diagnose, for files and for a pipe.
 func TestScreenAnswersAsDiagnoseDoes(t *testing.T) {
 	logs := caseLogs(t, "quorum-loss")
 	_, _, u := load(t, false, nil, logs...)
@@ -264,7 +263,7 @@ func TestScreenAnswersAsDiagnoseDoes(t *testing.T) {
 	}
 }
 
-// TestLogHoldsEveryEvent: the index has as many records as events were counted, and reads each back as it was.
+// The index must have one record per event, and return the original text of each cited line.
 func TestLogHoldsEveryEvent(t *testing.T) {
 	for _, name := range []string{"quorum-loss", "healthy-text", "certificate-expired"} {
 		t.Run(name, func(t *testing.T) {
@@ -301,7 +300,7 @@ func TestLogHoldsEveryEvent(t *testing.T) {
 	}
 }
 
-// TestCopy_RemedyCommands copies two commands of the two-bootstrap remedy. Without a terminal they go to a file.
+// This test copies two commands of the two-bootstrap procedure. Without a terminal they go to a file.
 func TestCopy_RemedyCommands(t *testing.T) {
 	_, l, last := load(t, false, nil, caseLogs(t, "two-bootstrapped-join")...)
 	copied := func(navigate func(*terminal)) string {
@@ -337,7 +336,7 @@ func TestCopy_RemedyCommands(t *testing.T) {
 	}
 }
 
-// TestANodeThatWasFoundDeadIsDownInItsLane: its log only stops, but its peers find the port closed.
+// The node's own log simply ends, but its peers report that connections to it are refused.
 func TestANodeThatWasFoundDeadIsDownInItsLane(t *testing.T) {
 	dir := t.TempDir()
 	for _, name := range caseLogs(t, "quorum-loss") {
@@ -345,7 +344,7 @@ func TestANodeThatWasFoundDeadIsDownInItsLane(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		var kept []byte // what was written before the dead came back
+		var kept []byte // the lines from before the nodes restarted
 		for line := range bytes.Lines(data) {
 			if m := regexp.MustCompile(`"time":"([^"]+)"`).FindSubmatch(line); m == nil || string(m[1]) < "2026-11-22T19:35:10" {
 				kept = append(kept, line...)
@@ -365,7 +364,7 @@ func TestANodeThatWasFoundDeadIsDownInItsLane(t *testing.T) {
 	}
 }
 
-// TestLoaderLeavesNothingBehind: no goroutine and no spool outlives the screen, in the midst of a pipe too.
+// No goroutine or spool file may outlive the loader, even if it is stopped while a pipe is still open.
 func TestLoaderLeavesNothingBehind(t *testing.T) {
 	t.Setenv("TMPDIR", t.TempDir())
 	before := runtime.NumGoroutine()

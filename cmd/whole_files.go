@@ -5,14 +5,14 @@ import (
 	"zlog/rules"
 )
 
-// Bounds of files that are read whole.
+// Size limits for files that are read into memory.
 const (
 	mostRules    = rules.MaxFile
 	mostConfig   = 8 << 20
 	mostBaseline = 256 << 20
 )
 
-// readRules reads rule files.
+// readRuleFiles returns the contents of the named rule files.
 func readRules(names []string) ([]rules.File, error) {
 	var files []rules.File
 	for _, n := range names {

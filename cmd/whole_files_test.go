@@ -11,7 +11,7 @@ import (
 func TestFilesThatAreReadWholeAreBounded(t *testing.T) {
 	big := filepath.Join(t.TempDir(), "a.log")
 	must(t, os.WriteFile(big, nil, 0o600))
-	must(t, os.Truncate(big, 1<<40)) // a hole: it takes no room on the disk, and would in memory
+	must(t, os.Truncate(big, 1<<40)) // a sparse file uses no disk space
 	for _, args := range [][]string{
 		{"diagnose", "--rules", big, "x"}, {"rules", "check", big}, {"redact", "-o", "-", "--redact-config", big, "x"}, {"diagnose", "--baseline", big, "x"},
 	} {
