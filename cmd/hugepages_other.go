@@ -1,7 +1,0 @@
-//go:build !linux
-
-package cmd
-
-import "zlog/parser"
-
-func hugePages([]*parser.Source) {}
