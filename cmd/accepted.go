@@ -14,10 +14,10 @@ import (
 const ignoreFile = ".zlogignore"
 
 // loadAccepted reads the baseline reports and, unless noIgnore is set, .zlogignore.
-func accepted(baselines []string, noIgnore bool) (*diagnosis.Accepted, error) {
+func loadAccepted(baselines []string, noIgnore bool) (*diagnosis.Accepted, error) {
 	a := &diagnosis.Accepted{}
 	if !noIgnore {
-		text, err := fileio.ReadText(ignoreFile, mostConfig)
+		text, err := fileio.ReadText(ignoreFile, maxIgnoreFileBytes)
 		switch {
 		case errors.Is(err, fs.ErrNotExist):
 		case err != nil:
@@ -29,7 +29,7 @@ func accepted(baselines []string, noIgnore bool) (*diagnosis.Accepted, error) {
 		}
 	}
 	for _, name := range baselines {
-		data, err := fileio.ReadText(name, mostBaseline)
+		data, err := fileio.ReadText(name, maxReportBytes)
 		if err != nil {
 			return nil, fmt.Errorf("--baseline: %w", err)
 		}

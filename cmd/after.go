@@ -18,13 +18,13 @@ import (
 )
 
 // runFollowUp runs diagnose --after, which compares newer logs with an earlier report or bundle.
-func (e *env) after(c *cobra.Command, in *input, earlier string, paths []string, outs []output) error {
+func (e *env) runFollowUp(c *cobra.Command, in *inputFlags, earlier string, paths []string, outs []output) error {
 	for _, o := range outs {
-		if o.kind != "text" && o.kind != "json" {
-			return fmt.Errorf("--after: -o %s: want text or json", o.kind)
+		if o.format != "text" && o.format != "json" {
+			return fmt.Errorf("--after: -o %s: want text or json", o.format)
 		}
 	}
-	old, err := e.earlierReport(earlier)
+	old, err := e.readEarlierReport(earlier)
 	if err != nil {
 		return fmt.Errorf("--after %s: %w", earlier, err)
 	}
@@ -37,10 +37,10 @@ func (e *env) after(c *cobra.Command, in *input, earlier string, paths []string,
 		return err
 	}
 	f := compare.FollowUp(set, old, o)
-	if e.code = followUpExitCode(f); o.Failed {
-		e.code = exitTrouble
+	if e.exitCode = followUpExitCode(f); o.Failed {
+		e.exitCode = exitError
 	}
-	return e.either(outs, f, func() error { return report.FollowUp(e.out, f, e.textOptions()) })
+	return e.writeJSONOrText(outs, f, func() error { return report.FollowUp(e.out, f, e.textOptions()) })
 }
 
 // followUpExitCode returns 1 if a problem persists or is new, 2 if it is too early to tell, and otherwise 0.
@@ -51,15 +51,15 @@ func followUpExitCode(f *diagnosis.FollowUp) int {
 		case diagnosis.StillThere, diagnosis.IsNew:
 			return exitFound
 		case diagnosis.TooEarly:
-			code = exitTrouble
+			code = exitError
 		}
 	}
 	return code
 }
 
 // readEarlierReport reads a JSON report, or the report inside a bundle.
-func (e *env) earlierReport(name string) (*diagnosis.Result, error) {
-	data, err := fileio.ReadText(name, mostBaseline)
+func (e *env) readEarlierReport(name string) (*diagnosis.Result, error) {
+	data, err := fileio.ReadText(name, maxReportBytes)
 	if info, statErr := os.Stat(name); statErr != nil || err != nil && !info.IsDir() {
 		return nil, cmp.Or(statErr, err)
 	}

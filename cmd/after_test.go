@@ -9,7 +9,7 @@ import (
 )
 
 // copyLines copies lines from through to of a log, counted from 1, to a temporary directory and returns the new path.
-func linesOf(t *testing.T, log string, from, to int) string {
+func copyLines(t *testing.T, log string, from, to int) string {
 	t.Helper()
 	text, err := os.ReadFile(log)
 	if err != nil {
@@ -23,7 +23,7 @@ func linesOf(t *testing.T, log string, from, to int) string {
 	return name
 }
 
-func TestLaterLogsTellWhatBecameOfAFinding(t *testing.T) {
+func TestAfter_ReportsStatusOfEarlierFindings(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	log := "../testdata/logs/quorum-loss/ctrl1.log"
 	old := filepath.Join(t.TempDir(), "old.json")
@@ -36,18 +36,18 @@ func TestLaterLogsTellWhatBecameOfAFinding(t *testing.T) {
 		}
 		return out
 	}
-	run(exitFound, "diagnose", linesOf(t, log, 1, 290), "-o", old)
-	run(exitOK, "bundle", linesOf(t, log, 1, 290), "-o", ticket)
+	run(exitFound, "diagnose", copyLines(t, log, 1, 290), "-o", old)
+	run(exitOK, "bundle", copyLines(t, log, 1, 290), "-o", ticket)
 	for _, c := range []struct {
 		name, earlier, log, want string
 		code                     int
 	}{
-		{"a line proves the recovery", old, linesOf(t, log, 291, 400), "✔ Resolved: ", exitOK},
-		{"the earlier report is in a ticket", ticket, linesOf(t, log, 291, 400), "✔ Resolved: ", exitOK},
+		{"a line proves the recovery", old, copyLines(t, log, 291, 400), "✔ Resolved: ", exitOK},
+		{"the earlier report is in a ticket", ticket, copyLines(t, log, 291, 400), "✔ Resolved: ", exitOK},
 		{"the log has all from the beginning", old, log, "entering leader state", exitOK},
-		{"its lines go on", old, linesOf(t, log, 291, 300), "✘ Still present: ", exitFound},
-		{"nothing is newer", old, linesOf(t, log, 1, 290), "Export the current logs.", exitTrouble},
-		{"another node's log", old, "../testdata/logs/quorum-loss/ctrl2.log", "Include the log from ctrl1", exitTrouble},
+		{"its lines go on", old, copyLines(t, log, 291, 300), "✘ Still present: ", exitFound},
+		{"nothing is newer", old, copyLines(t, log, 1, 290), "Export the current logs.", exitError},
+		{"another node's log", old, "../testdata/logs/quorum-loss/ctrl2.log", "Include the log from ctrl1", exitError},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			if got := run(c.code, "diagnose", "--after", c.earlier, c.log); !strings.Contains(got, c.want) {
@@ -55,7 +55,7 @@ func TestLaterLogsTellWhatBecameOfAFinding(t *testing.T) {
 			}
 		})
 	}
-	if _, errs, code := zlog(t, "", "diagnose", "--after", log, log); code != exitTrouble || !strings.Contains(errs, "not a zlog JSON report or bundle") {
+	if _, errs, code := zlog(t, "", "diagnose", "--after", log, log); code != exitError || !strings.Contains(errs, "not a zlog JSON report or bundle") {
 		t.Errorf("a log is no report: %d %s", code, errs)
 	}
 }

@@ -26,7 +26,7 @@ type bundleFlags struct {
 }
 
 func bundleCommand(e *env) *cobra.Command {
-	in, x, bf := &input{}, &redaction{}, &bundleFlags{}
+	in, x, bf := &inputFlags{}, &redactionFlags{}, &bundleFlags{}
 	c := &cobra.Command{
 		Use:   "bundle [PATH…] -o ticket.tar.gz",
 		Short: "Create a redacted archive of reports and related log lines",
@@ -43,8 +43,8 @@ redacted by default; see --level. If excerpts would not reproduce the diagnosis,
 		},
 		RunE: func(cc *cobra.Command, args []string) error { return e.writeBundle(cc, in, x, bf, args) },
 	}
-	in.flags(e, c)
-	x.flags(c)
+	in.register(e, c)
+	x.register(c)
 	f := c.Flags()
 	f.StringVarP(&bf.file, "output", "o", "", "`FILE` archive to write (.tar.gz or .zip), or - for standard output")
 	f.BoolVar(&bf.full, "full", false, "include the whole logs instead of excerpts")
@@ -56,7 +56,7 @@ redacted by default; see --level. If excerpts would not reproduce the diagnosis,
 	return c
 }
 
-func (e *env) writeBundle(c *cobra.Command, in *input, x *redaction, bf *bundleFlags, paths []string) error {
+func (e *env) writeBundle(c *cobra.Command, in *inputFlags, x *redactionFlags, bf *bundleFlags, paths []string) error {
 	switch {
 	case bf.file == "":
 		return errors.New("bundle: -o FILE is required, such as -o ticket.tar.gz")
@@ -65,16 +65,16 @@ func (e *env) writeBundle(c *cobra.Command, in *input, x *redaction, bf *bundleF
 	case bf.file == "-" && isTTY(e.out):
 		return errors.New("bundle: cannot write an archive to a terminal; redirect the output or use -o ticket.tar.gz")
 	}
-	e.writes("-o", bf.file)
+	e.registerOutput("-o", bf.file)
 	if bf.issue {
-		e.writes("--issue", bundle.IssueFile(bf.file))
+		e.registerOutput("--issue", bundle.IssueFile(bf.file))
 	}
-	e.writes("--map", x.mapFile)
+	e.registerOutput("--map", x.mapFile)
 	opts, err := e.bundleOptions(in, bf)
 	if err != nil {
 		return err
 	}
-	rep, err := e.replayable(c, in, paths)
+	rep, err := e.newReplayableInput(c, in, paths)
 	if err != nil {
 		return err
 	}
@@ -113,7 +113,7 @@ func (e *env) writeBundle(c *cobra.Command, in *input, x *redaction, bf *bundleF
 }
 
 // bundleOptions translates the flags and loads the rules that the bundle is checked with.
-func (e *env) bundleOptions(in *input, bf *bundleFlags) (opts bundle.Options, err error) {
+func (e *env) bundleOptions(in *inputFlags, bf *bundleFlags) (opts bundle.Options, err error) {
 	opts = bundle.Options{Zip: strings.EqualFold(filepath.Ext(bf.file), ".zip"), Temp: &e.temp}
 	if bf.issue {
 		opts.MaxSize = bf.maxSize
@@ -121,11 +121,11 @@ func (e *env) bundleOptions(in *input, bf *bundleFlags) (opts bundle.Options, er
 	if opts.Time, err = analysis.ParseTime(bf.timestamp); err != nil {
 		return opts, fmt.Errorf("--time %w", err)
 	}
-	names, err := ruleFiles(in.rules, true)
+	names, err := findRuleFiles(in.rules, true)
 	if err != nil {
 		return opts, err
 	}
-	custom, err := readRules(names)
+	custom, err := readRuleFiles(names)
 	if err != nil {
 		return opts, err
 	}
@@ -200,7 +200,7 @@ against the logs. The bundle may be an archive, a repacked archive or an extract
 			}
 			for _, problem := range v.Problems {
 				fmt.Fprintf(e.err, "zlog: %s: %s\n", name, textutil.Escape(problem))
-				e.code = exitFound
+				e.exitCode = exitFound
 			}
 			if len(v.Problems) == 0 {
 				fmt.Fprintf(e.out, "%s: verified %s and %s\n", name,

@@ -10,7 +10,7 @@ import (
 )
 
 // findingSummary returns the ID, severity, role and confidence of each finding, sorted and without node names.
-func told(r *diagnosis.Result) string {
+func findingSummary(r *diagnosis.Result) string {
 	var out []string
 	for _, d := range r.Diagnoses {
 		out = append(out, strings.Join([]string{d.ID, string(d.Severity), string(d.Role), string(d.Confidence)}, " "))
@@ -20,35 +20,35 @@ func told(r *diagnosis.Result) string {
 }
 
 // All fixtures are analyzed at once, although many of their controllers share names and addresses.
-func TestEachClusterIsJudgedAsIfItWereAlone(t *testing.T) {
+func TestClusters_DiagnosedIndependently(t *testing.T) {
 	cases, err := os.ReadDir("../testdata/logs")
 	if err != nil || len(cases) == 0 {
 		t.Fatal("no cases", err)
 	}
 	var files []string
 	for _, c := range cases {
-		files = append(files, logs(t, c.Name())...)
+		files = append(files, fixtureLogs(t, c.Name())...)
 	}
-	all := analyseFiles(t, files).Result
+	all := analyzeFiles(t, files).Result
 	verdicts := map[string]diagnosis.Verdict{}
 	for _, c := range all.Clusters {
 		verdicts[c.Name] = c.Verdict
 	}
 	for _, c := range cases {
-		alone := analyseFiles(t, logs(t, c.Name())).Result
+		alone := analyzeFiles(t, fixtureLogs(t, c.Name())).Result
 		if alone.Clusters != nil {
 			t.Errorf("%s alone is taken for %d clusters", c.Name(), len(alone.Clusters))
 		}
 		row := *all
 		row.Diagnoses = slices.DeleteFunc(slices.Clone(all.Diagnoses), func(d diagnosis.Diagnosis) bool { return d.Cluster != c.Name() })
-		if got, want := told(&row), told(alone); got != want || verdicts[c.Name()] != alone.Verdict {
+		if got, want := findingSummary(&row), findingSummary(alone); got != want || verdicts[c.Name()] != alone.Verdict {
 			t.Errorf("%s is %s among all, and %s alone:\n%s\nwant\n%s", c.Name(), verdicts[c.Name()], alone.Verdict, got, want)
 		}
 	}
 }
 
-func TestTwoHealthyClustersAreTwo(t *testing.T) {
-	r := analyseFiles(t, append(logs(t, "healthy-join"), logs(t, "leadership-transfer")...)).Result
+func TestClusters_TwoHealthyClustersStaySeparate(t *testing.T) {
+	r := analyzeFiles(t, append(fixtureLogs(t, "healthy-join"), fixtureLogs(t, "leadership-transfer")...)).Result
 	if r.Verdict != diagnosis.Healthy || len(r.Clusters) != 2 {
 		t.Fatalf("%s, %d clusters", r.Verdict, len(r.Clusters))
 	}
@@ -68,11 +68,11 @@ func TestTwoHealthyClustersAreTwo(t *testing.T) {
 }
 
 // Each log mentions a controller with the other's name, so only the Raft logs show that the clusters differ.
-func TestOneLogOfEachOfTwoClusters(t *testing.T) {
+func TestClusters_OneLogFromEach(t *testing.T) {
 	for _, x := range [][2]int{{0, 1}, {0, 0}, {1, 2}, {1, 0}} {
-		r := analyseFiles(t, []string{logs(t, "healthy-join")[x[0]], logs(t, "leadership-transfer")[x[1]]}).Result
+		r := analyzeFiles(t, []string{fixtureLogs(t, "healthy-join")[x[0]], fixtureLogs(t, "leadership-transfer")[x[1]]}).Result
 		if r.Verdict == diagnosis.Problem || len(r.Clusters) != 2 {
-			t.Errorf("%v: %s, %d clusters: %s", x, r.Verdict, len(r.Clusters), told(r))
+			t.Errorf("%v: %s, %d clusters: %s", x, r.Verdict, len(r.Clusters), findingSummary(r))
 		}
 	}
 }

@@ -64,12 +64,12 @@ func collectCommand(e *env) *cobra.Command {
 		if err := e.writeCollection(c, opt, archive); err != nil {
 			return err
 		}
-		o, err := e.diagnose(c, &input{limits: parser.DefaultLimits()}, []string{archive})
+		o, err := e.diagnose(c, &inputFlags{limits: parser.DefaultLimits()}, []string{archive})
 		if err != nil {
 			return err
 		}
-		e.code = exitCode(o, diagnosis.Warning)
-		return e.writeReports([]output{{kind: "text"}}, o.Result, report.TextOptions{})
+		e.exitCode = exitCode(o, diagnosis.Warning)
+		return e.writeReports([]output{{format: "text"}}, o.Result, report.TextOptions{})
 	}
 	return c
 }

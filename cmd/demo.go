@@ -40,8 +40,8 @@ func demoCommand(e *env) *cobra.Command {
 		if dir != "" {
 			return e.saveDemo(names, dir)
 		}
-		in := &input{limits: parser.DefaultLimits(), noIgnore: true}
-		a, err := e.prepare(in)
+		in := &inputFlags{limits: parser.DefaultLimits(), noIgnore: true}
+		a, err := e.newAnalyzer(in)
 		if err != nil {
 			return err
 		}
@@ -57,7 +57,7 @@ func demoCommand(e *env) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		if err := e.writeReports([]output{{kind: "text"}}, o.Result, report.TextOptions{Verbose: verbose}); err != nil {
+		if err := e.writeReports([]output{{format: "text"}}, o.Result, report.TextOptions{Verbose: verbose}); err != nil {
 			return err
 		}
 		fmt.Fprintln(e.err, "This is a real incident. Its logs: zlog demo --save DIR. Yours: zlog LOG…")

@@ -15,7 +15,7 @@ import (
 
 // dialCommand returns the command that traces the dials of a service through the logs.
 func dialCommand(e *env) *cobra.Command {
-	in := &input{}
+	in := &inputFlags{}
 	service := ""
 	c := &cobra.Command{
 		Use:   "dial [SERVICE] PATH...",
@@ -30,30 +30,30 @@ func dialCommand(e *env) *cobra.Command {
   zlog dial billing events.json terminators.json
   zlog dial *.log`,
 	}
-	in.flags(e, c)
-	kind := outputFlag(c, "text", "text", "json")
+	in.register(e, c)
+	kind := addOutputFlags(c, "text", "text", "json")
 	f := c.Flags()
 	f.StringVar(&service, "service", "", "`NAME` name or ID of the service")
-	heading(f, forShowing, "service")
-	hide(f, "node", "only", "skip", "baseline")
+	groupFlags(f, outputGroup, "service")
+	hideFlags(f, "node", "only", "skip", "baseline")
 	c.RunE = func(cc *cobra.Command, args []string) error {
-		outs, err := e.outputs(kind)
+		outs, err := e.parseOutputs(kind)
 		if err != nil {
 			return err
 		}
-		if service == "" && len(args) > 0 && !exists(args[0]) {
+		if service == "" && len(args) > 0 && !pathExists(args[0]) {
 			service, args = args[0], args[1:]
 		}
-		missing := func(path string) bool { return !exists(path) && !strings.ContainsAny(path, "*?[") }
+		missing := func(path string) bool { return !pathExists(path) && !strings.ContainsAny(path, "*?[") }
 		if i := slices.IndexFunc(args, missing); i >= 0 {
 			return fmt.Errorf("%s: no such file or directory; usage: zlog dial [SERVICE] PATH...", args[i])
 		}
-		a, sources, bad, err := e.open(cc, in, args)
+		a, sources, bad, err := e.openSources(cc, in, args)
 		if err != nil {
 			return err
 		}
 		a.Service = service
-		o, err := e.watch(cc.Context(), a, sources, bad)
+		o, err := e.analyzeWithProgress(cc.Context(), a, sources, bad)
 		if err != nil {
 			return err
 		}
@@ -65,7 +65,7 @@ func dialCommand(e *env) *cobra.Command {
 	return c
 }
 
-func exists(path string) bool {
+func pathExists(path string) bool {
 	_, err := os.Stat(path)
 	return err == nil || path == "-"
 }
@@ -75,12 +75,12 @@ func (e *env) listDials(outs []output, o *analysis.Outcome) error {
 	services := o.Network.List()
 	switch {
 	case o.Failed || len(services) == 0:
-		e.code = exitTrouble
+		e.exitCode = exitError
 	case slices.ContainsFunc(services, func(s diagnosis.Dialled) bool { return s.Trouble > 0 }):
-		e.code = exitFound
+		e.exitCode = exitFound
 	}
 	doc := map[string]any{"schema": diagnosis.DialSchema, "services": services}
-	return e.either(outs, doc, func() error { return report.DialedServices(e.out, services, e.textOptions()) })
+	return e.writeJSONOrText(outs, doc, func() error { return report.DialedServices(e.out, services, e.textOptions()) })
 }
 
 // reportDial reports on the dials of one service.
@@ -97,13 +97,13 @@ func (e *env) reportDial(outs []output, a *analysis.Run, o *analysis.Outcome) er
 	}
 	switch {
 	case o.Failed || d.Unknown || d.Step == "" && d.Diagnosis == nil:
-		e.code = exitTrouble
+		e.exitCode = exitError
 	case d.Step != diagnosis.StepNone:
-		e.code = exitFound
+		e.exitCode = exitFound
 	}
-	return e.either(outs, d, func() error { return report.Dial(e.out, d, o.Result, e.textOptions()) })
+	return e.writeJSONOrText(outs, d, func() error { return report.Dial(e.out, d, o.Result, e.textOptions()) })
 }
 
 func (e *env) textOptions() report.TextOptions {
-	return report.TextOptions{Width: columns(e.out), Color: e.colored(e.out), ASCII: plainSigns()}
+	return report.TextOptions{Width: terminalWidth(e.out), Color: e.enableColor(e.out), ASCII: asciiLocale()}
 }

@@ -35,8 +35,8 @@ problem together, its diagnosis follows. Without arguments, or with -, lines are
   zlog explain INVALID_AUTH
   journalctl -u ziti-router -n 5 -o cat | zlog explain`,
 	}
-	kind := outputFlag(c, "text", "text", "json")
-	return e.onRules(c, func(cc *cobra.Command, set *rules.Set, args []string) error {
+	kind := addOutputFlags(c, "text", "text", "json")
+	return e.withRules(c, func(cc *cobra.Command, set *rules.Set, args []string) error {
 		if len(args) > 1 && !slices.ContainsFunc(args, func(a string) bool { return strings.Contains(a, " ") }) {
 			args = []string{strings.Join(args, " ")} // one line without quotes
 		}
@@ -47,7 +47,7 @@ problem together, its diagnosis follows. Without arguments, or with -, lines are
 			}
 			in = e.in
 		}
-		outs, err := e.outputs(kind)
+		outs, err := e.parseOutputs(kind)
 		if err != nil {
 			return err
 		}
@@ -55,9 +55,9 @@ problem together, its diagnosis follows. Without arguments, or with -, lines are
 			return errors.New("explain accepts only one -o, because it reads its input once")
 		}
 		if outs[0].file == "" && len(args) == 0 { // explain each line as it arrives
-			return e.explainLines(cc.Context(), set, in, outs[0].kind)
+			return e.explainLines(cc.Context(), set, in, outs[0].format)
 		}
-		return e.deliver(outs, func(kind string) error { return e.explainLines(cc.Context(), set, in, kind) })
+		return e.writeOutputs(outs, func(kind string) error { return e.explainLines(cc.Context(), set, in, kind) })
 	})
 }
 
@@ -74,7 +74,7 @@ func (e *env) explainLines(ctx context.Context, set *rules.Set, in io.Reader, fo
 		if text == "" && format == "text" {
 			continue
 		}
-		x := explanation(n, set.Interpret(text, read))
+		x := newExplanation(n, set.Interpret(text, read))
 		if combined = nil; len(lines) < maxCombinedLines {
 			lines, ids = append(lines, scanner.Text()), append(ids, x.ID)
 			combined = diagnoseTogether(ctx, set, lines, ids)
@@ -131,8 +131,8 @@ func diagnoseTogether(ctx context.Context, set *rules.Set, lines, explained []st
 	return o.Result
 }
 
-// explanation converts an interpretation for output.
-func explanation(line int, in rules.Interpretation) *report.Explanation {
+// newExplanation converts an interpretation for output.
+func newExplanation(line int, in rules.Interpretation) *report.Explanation {
 	x := &report.Explanation{
 		Line: line, Severity: diagnosis.Info, Causes: []report.Cause{}, Steps: []diagnosis.Step{}, References: []string{},
 		Approximate: in.Approx, Error: in.Failure.Error, Component: in.Component, StackFrame: in.StackFrame,

@@ -13,8 +13,8 @@ import (
 )
 
 // Pasted lines are often quoted, prefixed with another timestamp, or truncated.
-func TestWhatWasPastedBadlyIsExplained(t *testing.T) {
-	set, read := packSet(t), ruletest.Reader(t.Context(), nil)
+func TestExplain_MangledLines(t *testing.T) {
+	set, read := loadBuiltinRules(t), ruletest.Reader(t.Context(), nil)
 	for text, want := range map[string]string{
 		`"[  12.004]   ERROR ziti-edge-tunnel:ziti-edge-tunnel.c:2228 enroll_cb() enrollment failed: CONTROLLER_UNAVAILABLE(-7)"`: "enroll-controller-unreachable",
 		`2026-11-22 19:00:01 gw3 WARN: failed to chown /srv/ziti to ziti-controller:ziti-controller`:                              "package-data-owner-not-changed",
@@ -58,7 +58,7 @@ func TestExplain_UnknownLine(t *testing.T) {
 }
 
 // A known bug replaces the generic panic finding, but the trace must still show that the generic rule matched.
-func TestAWayThatHoldsIsTracedBesideTheFindingThatTookItsPlace(t *testing.T) {
+func TestRulesTrace_ShowsSupersededMatch(t *testing.T) {
 	log := filepath.Join(t.TempDir(), "app.log")
 	text := "fatal error: concurrent map iteration and map write\n\ngoroutine 7 [running]:\ngithub.com/openziti/sdk-golang/ziti.(*ContextImpl).getEdgeRouterConn(0xc0)\n\t/src/ziti.go:9 +0x1d\n"
 	if err := os.WriteFile(log, []byte(text), 0o600); err != nil {

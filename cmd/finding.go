@@ -11,7 +11,7 @@ import (
 
 // selectFinding reduces r to its nth finding, counted from 1 in report order, and that finding's consequences. If n is
 // 0, r is unchanged.
-func pickFinding(r *diagnosis.Result, n int) error {
+func selectFinding(r *diagnosis.Result, n int) error {
 	if n == 0 {
 		return nil
 	}
@@ -19,10 +19,10 @@ func pickFinding(r *diagnosis.Result, n int) error {
 	if n < 0 || n > len(found) {
 		return fmt.Errorf("--finding %d: the report has %s", n, textutil.Count(len(found), "finding", "findings"))
 	}
-	one := found[n-1].ID
+	id := found[n-1].ID
 	nodes := found[n-1].Nodes
 	r.Diagnoses = slices.DeleteFunc(r.Diagnoses, func(d diagnosis.Diagnosis) bool {
-		return (d.ID != one || !slices.Equal(d.Nodes, nodes)) && d.ExplainedBy != one
+		return (d.ID != id || !slices.Equal(d.Nodes, nodes)) && d.ExplainedBy != id
 	})
 	return nil
 }

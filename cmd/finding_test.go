@@ -6,7 +6,7 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-func TestOneFindingIsPickedWithWhatFollowsFromIt(t *testing.T) {
+func TestSelectFinding_KeepsConsequences(t *testing.T) {
 	made := func() *diagnosis.Result {
 		d := func(id string, role diagnosis.Role, by string) diagnosis.Diagnosis {
 			return diagnosis.Diagnosis{ID: id, Role: role, Severity: diagnosis.Error, ExplainedBy: by}
@@ -16,7 +16,7 @@ func TestOneFindingIsPickedWithWhatFollowsFromIt(t *testing.T) {
 	}
 	for n, want := range []string{"a b a1 b1 ", "a a1 ", "b b1 "} {
 		r, got := made(), ""
-		if err := pickFinding(r, n); err != nil {
+		if err := selectFinding(r, n); err != nil {
 			t.Fatal(err)
 		}
 		for _, d := range r.Diagnoses {
@@ -26,7 +26,7 @@ func TestOneFindingIsPickedWithWhatFollowsFromIt(t *testing.T) {
 			t.Errorf("finding %d: %s, want %s", n, got, want)
 		}
 	}
-	if err := pickFinding(made(), 3); err == nil || err.Error() != "--finding 3: the report has 2 findings" {
+	if err := selectFinding(made(), 3); err == nil || err.Error() != "--finding 3: the report has 2 findings" {
 		t.Error(err)
 	}
 }

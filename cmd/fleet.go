@@ -13,8 +13,8 @@ import (
 )
 
 type fleetFlags struct {
-	input                             input
-	output                            *outputs
+	input                             inputFlags
+	output                            *outputFlags
 	clusterLabel, shard, resume, fail string
 }
 
@@ -40,26 +40,26 @@ could not be assessed. With --resume, only clusters with new results count.`,
 		Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error { return e.runFleet(c.Context(), ff) },
 	}
-	ff.input.flags(e, c)
+	ff.input.register(e, c)
 	f := c.Flags()
 	f.StringVar(&ff.clusterLabel, "cluster-label", "cluster", "`LABEL` label or field that identifies the cluster")
 	f.StringVar(&ff.shard, "shard", "", "`I/N` diagnose only the clusters of worker I of N")
 	f.StringVar(&ff.resume, "resume", "", "`FILE` report only what is new since the run that wrote FILE")
-	ff.output = outputFlag(c, "text", "text", "json", "prometheus")
+	ff.output = addOutputFlags(c, "text", "text", "json", "prometheus")
 	f.StringVar(&ff.fail, "fail-on", "warning", "`LEVEL` lowest level that exits with 1: "+textutil.Or(failLevels))
-	complete(c, "fail-on", failLevels)
+	completeValues(c, "fail-on", failLevels)
 	return c
 }
 
 func (e *env) runFleet(ctx context.Context, ff *fleetFlags) error {
-	if e.usualStore(&ff.input.store, nil); ff.input.store.from == "" {
+	if e.applyStoreEnv(&ff.input.store, nil); ff.input.store.from == "" {
 		return errors.New("fleet requires a log store; specify --from URL")
 	}
-	outs, err := e.outputs(ff.output)
+	outs, err := e.parseOutputs(ff.output)
 	if err != nil {
 		return err
 	}
-	limit, err := failLimit(ff.fail)
+	limit, err := parseFailOn(ff.fail)
 	if err != nil {
 		return err
 	}
@@ -81,11 +81,11 @@ func (e *env) runFleet(ctx context.Context, ff *fleetFlags) error {
 	if ff.resume == "" {
 		shown = clusters
 	}
-	e.code = fleetExitCode(shown, limit)
-	err = e.deliver(outs, func(kind string) error {
+	e.exitCode = fleetExitCode(shown, limit)
+	err = e.writeOutputs(outs, func(kind string) error {
 		switch {
 		case kind == "json":
-			return e.json(map[string]any{"schema": fleet.Schema, "clusters": clusters})
+			return e.writeJSON(map[string]any{"schema": fleet.Schema, "clusters": clusters})
 		case kind == "prometheus":
 			return fleet.WritePrometheus(e.out, clusters)
 		case ff.resume != "" && len(shown) == 0:
@@ -107,7 +107,7 @@ func (e *env) fleetOptions(ctx context.Context, ff *fleetFlags) (*fleet.Options,
 	if err != nil {
 		return nil, fmt.Errorf("--shard %w", err)
 	}
-	a, err := e.prepare(&ff.input)
+	a, err := e.newAnalyzer(&ff.input)
 	if err != nil {
 		return nil, err
 	}
@@ -135,7 +135,7 @@ func fleetExitCode(clusters []fleet.Cluster, limit diagnosis.Severity) int {
 		found := limit != "" && c.Worst != "" && c.Worst.Rank() >= limit.Rank()
 		switch {
 		case c.Error != "" || !found && c.Verdict == diagnosis.NotAssessable:
-			return exitTrouble
+			return exitError
 		case found:
 			code = exitFound
 		}

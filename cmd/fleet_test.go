@@ -20,8 +20,8 @@ func TestFleetExitCode(t *testing.T) {
 		{[]fleet.Cluster{healthy}, diagnosis.Info, exitOK},
 		{[]fleet.Cluster{broken}, diagnosis.Warning, exitFound},
 		{[]fleet.Cluster{broken}, "", exitOK},
-		{[]fleet.Cluster{broken, unreadable}, diagnosis.Warning, exitTrouble},
-		{[]fleet.Cluster{unreadable}, "", exitTrouble},
+		{[]fleet.Cluster{broken, unreadable}, diagnosis.Warning, exitError},
+		{[]fleet.Cluster{unreadable}, "", exitError},
 	} {
 		if got := fleetExitCode(c.clusters, c.limit); got != c.want {
 			t.Errorf("fleetExitCode(%v, %q) = %d, want %d", c.clusters, c.limit, got, c.want)

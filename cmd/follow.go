@@ -22,30 +22,30 @@ import (
 
 // followFlags are the flags of diagnose --follow.
 type followFlags struct {
-	on        bool
-	state     string
+	enabled   bool
+	stateFile string
 	onFinding string
 	timeout   time.Duration
 	settle    time.Duration
 }
 
-func (ff *followFlags) flags(c *cobra.Command) {
+func (ff *followFlags) register(c *cobra.Command) {
 	f := c.Flags()
-	f.BoolVarP(&ff.on, "follow", "f", false, "keep reading; Ctrl-C prints the report")
+	f.BoolVarP(&ff.enabled, "follow", "f", false, "keep reading; Ctrl-C prints the report")
 	f.StringVar(&ff.onFinding, "on-finding", "", "`CMD` with -f: run CMD for each event, with JSON on stdin")
-	f.StringVar(&ff.state, "resume", "", "`FILE` with -f: save progress in FILE and resume from it")
+	f.StringVar(&ff.stateFile, "resume", "", "`FILE` with -f: save progress in FILE and resume from it")
 	f.DurationVar(&ff.timeout, "on-finding-timeout", 30*time.Second, "timeout for the --on-finding command")
 	f.DurationVar(&ff.settle, "settle", time.Millisecond, "with -f: how long to wait for related lines in other logs")
-	oldName(f, "resume", "state")
-	hide(f, "on-finding-timeout", "settle")
-	heading(f, forReading, "follow")
-	heading(f, forScripts, "on-finding", "resume")
+	addFlagAlias(f, "resume", "state")
+	hideFlags(f, "on-finding-timeout", "settle")
+	groupFlags(f, inputGroup, "follow")
+	groupFlags(f, scriptingGroup, "on-finding", "resume")
 }
 
 // validate rejects flags that have no effect without --follow.
-func (ff *followFlags) check(c *cobra.Command) error {
+func (ff *followFlags) validate(c *cobra.Command) error {
 	for _, name := range []string{"resume", "state", "on-finding", "on-finding-timeout", "settle"} {
-		if !ff.on && c.Flags().Changed(name) {
+		if !ff.enabled && c.Flags().Changed(name) {
 			return fmt.Errorf("--%s requires --follow", name)
 		}
 	}
@@ -53,11 +53,11 @@ func (ff *followFlags) check(c *cobra.Command) error {
 }
 
 // runFollow runs diagnose --follow.
-func (e *env) followDiagnose(
-	c *cobra.Command, in *input, ff *followFlags, paths []string,
+func (e *env) runFollow(
+	c *cobra.Command, in *inputFlags, ff *followFlags, paths []string,
 	outs []output, text report.TextOptions, limit diagnosis.Severity,
 ) error {
-	paths, err := e.toRead(c, in, paths)
+	paths, err := e.inputPaths(c, in, paths)
 	if err != nil {
 		return err
 	}
@@ -72,11 +72,11 @@ func (e *env) followDiagnose(
 		return err
 	}
 	defer session.Close(ctx) // after the report, so that a slow hook does not delay it
-	e.running.patient.Store(true)
+	e.state.slowShutdown.Store(true)
 	e.noPager = true
 
 	outcome, printErr := session.Run(ctx)
-	e.code = exitCode(outcome, limit)
+	e.exitCode = exitCode(outcome, limit)
 	if ctx.Err() != nil && isTTY(e.out) {
 		fmt.Fprintln(e.out) // end the line on which the terminal echoed ^C
 	}
@@ -87,7 +87,7 @@ func (e *env) followDiagnose(
 	for _, out := range outs {
 		switch {
 		case out.file == "" && printErr != nil:
-		case out == output{kind: "json"}:
+		case out == output{format: "json"}:
 			errs = append(errs, report.Encode(e.out, map[string]any{"event": "end", "report": outcome.Result}, ""))
 		default:
 			errs = append(errs, e.writeReports([]output{out}, outcome.Result, text))
@@ -97,28 +97,28 @@ func (e *env) followDiagnose(
 }
 
 // followConfig validates the flags and returns the input side of a session's configuration.
-func (e *env) followConfig(ctx context.Context, in *input, ff *followFlags, paths []string) (*follow.Config, error) {
+func (e *env) followConfig(ctx context.Context, in *inputFlags, ff *followFlags, paths []string) (*follow.Config, error) {
 	switch {
 	case in.store.from != "" && in.until != "":
 		return nil, errors.New("--until cannot be used when following a log store")
 	case in.limits.Log > 0:
 		return nil, errors.New("--max-log cannot be used with --follow")
 	}
-	e.writes("--resume", ff.state)
+	e.registerOutput("--resume", ff.stateFile)
 	sources, _ := parser.Expand(paths, e.in, in.limits)
-	if _, err := e.apart(sources); err != nil {
-		if logsMayAppear := errors.As(err, new(noLog)) && slices.ContainsFunc(paths, isFolder); !logsMayAppear {
+	if _, err := e.guardLogs(sources); err != nil {
+		if logsMayAppear := errors.As(err, new(noLogsError)) && slices.ContainsFunc(paths, isDir); !logsMayAppear {
 			return nil, err
 		}
 	}
-	a, err := e.prepare(in)
+	a, err := e.newAnalyzer(in)
 	if err != nil {
 		return nil, err
 	}
 	if !a.Until.Known() {
 		return nil, errors.New("--until must include a date when used with --follow")
 	}
-	cfg := &follow.Config{Analysis: a, Paths: paths, Stdin: e.in, StateFile: ff.state, Settle: ff.settle, Warn: e.warn}
+	cfg := &follow.Config{Analysis: a, Paths: paths, Stdin: e.in, StateFile: ff.stateFile, Settle: ff.settle, Warn: e.warn}
 	if ff.onFinding != "" {
 		if cfg.Hook, err = follow.NewHook(ff.onFinding, ff.timeout); err != nil {
 			return nil, fmt.Errorf("--on-finding: %w", err)
@@ -138,25 +138,25 @@ func (e *env) followConfig(ctx context.Context, in *input, ff *followFlags, path
 // setFollowOutputs connects a session to standard output and to the metrics files.
 func (e *env) setFollowOutputs(cfg *follow.Config, outs []output) {
 	cfg.Print = func(ev follow.Event) error {
-		if slices.Contains(outs, output{kind: "json"}) {
+		if slices.Contains(outs, output{format: "json"}) {
 			return report.Encode(e.out, ev, "")
 		}
-		return report.Event(e.out, ev.Event, ev.Why, &ev.Diagnosis, e.colored(e.out))
+		return report.Event(e.out, ev.Event, ev.Why, &ev.Diagnosis, e.enableColor(e.out))
 	}
 	announced := map[string]bool{}
-	cfg.Observe = func(r *diagnosis.Result) { e.tellHidden(r, announced) }
+	cfg.Observe = func(r *diagnosis.Result) { e.warnHiddenFindings(r, announced) }
 
 	var metricsFiles []string
 	for _, out := range outs {
-		if out.kind == "prometheus" && out.file != "" {
+		if out.format == "prometheus" && out.file != "" {
 			metricsFiles = append(metricsFiles, out.file)
 			cfg.Refresh = func(r *diagnosis.Result) error { return writeMetrics(metricsFiles, r) }
 		}
 	}
-	streams := e.streams()
+	streams := e.redirectedStreams()
 	cfg.IsOutput = func(name string) bool {
 		info, err := os.Stat(name)
-		return err == nil && slices.ContainsFunc(streams, func(t target) bool { return os.SameFile(t.info, info) }) ||
+		return err == nil && slices.ContainsFunc(streams, func(t outputFile) bool { return os.SameFile(t.info, info) }) ||
 			slices.ContainsFunc(metricsFiles, func(file string) bool { return samePath(file, name) })
 	}
 }

@@ -12,7 +12,7 @@ import (
 func diskFullLog(t *testing.T) (log, state string) {
 	t.Helper()
 	log = filepath.Join(t.TempDir(), "ctrl1.log")
-	must(t, os.WriteFile(log, []byte(full), 0o600))
+	must(t, os.WriteFile(log, []byte(diskFullLine), 0o600))
 	return log, filepath.Join(t.TempDir(), "state")
 }
 
@@ -21,12 +21,12 @@ func TestFollow_FailedHookIsRetriedAfterRestart(t *testing.T) {
 	sent := filepath.Join(t.TempDir(), "sent")
 	run := startFollow(t, nil, "--resume", state, "--on-finding", "false", log)
 	run.err.wait(t, "exit status 1")
-	run.end(t)
+	run.stop(t)
 
-	startFollow(t, nil, "--resume", state, log).end(t) // a run without a hook must keep the event
+	startFollow(t, nil, "--resume", state, log).stop(t) // a run without a hook must keep the event
 	for range 2 {
 		run = startFollow(t, nil, "--resume", state, "--on-finding", "tee -a '"+sent+"'", log)
-		run.end(t)
+		run.stop(t)
 		data, _ := os.ReadFile(sent)
 		if n := strings.Count(string(data), `{"event":"open","diagnosis":{"id":"disk-full"`); n != 1 {
 			t.Errorf("the hook has received the event %d times, want 1; stderr: %s", n, run.err)
@@ -45,12 +45,12 @@ func TestFollow_FailedOutputIsRetriedAfterRestart(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	log, state := diskFullLog(t)
 	args := []string{"diagnose", "--follow", "--resume", state, log}
-	if code := newEnv(nil, fullDevice{}, newSaid(), os.DirFS("..")).run(t.Context(), args); code != exitTrouble {
-		t.Errorf("exit code %d, want %d", code, exitTrouble)
+	if code := newEnv(nil, fullDevice{}, newSyncBuffer(), os.DirFS("..")).run(t.Context(), args); code != exitError {
+		t.Errorf("exit code %d, want %d", code, exitError)
 	}
 	for _, want := range []int{1, 0} {
 		run := startFollow(t, nil, "--resume", state, log)
-		run.end(t)
+		run.stop(t)
 		if got := strings.Count(run.out.String(), " OPEN "); got != want {
 			t.Errorf("printed %d OPEN lines, want %d:\n%s", got, want, run.out)
 		}
@@ -70,6 +70,6 @@ func TestFollow_RefreshesMetricsWhileRunning(t *testing.T) {
 				t.Errorf("%s: missing %q in\n%s", when, want, data)
 			}
 		}
-		run.end(t)
+		run.stop(t)
 	}
 }

@@ -27,7 +27,7 @@ func lineCounts(r *diagnosis.Result) string {
 	return strings.Join(out, " ")
 }
 
-func TestRotationLosesNoLineAndReadsNoneTwice(t *testing.T) {
+func TestFollow_RotationReadsEachLineOnce(t *testing.T) {
 	for name, c := range map[string]struct {
 		rotate func(t *testing.T, log string)
 		want   string
@@ -35,36 +35,36 @@ func TestRotationLosesNoLineAndReadsNoneTwice(t *testing.T) {
 		"by rename": {func(t *testing.T, log string) {
 			must(t, os.Rename(log, log+".1"))
 			appendTo(t, log+".1", plainLine(3)) // the writer has not reopened the log yet
-			appendTo(t, log, plainLine(4), full)
+			appendTo(t, log, plainLine(4), diskFullLine)
 		}, "ctrl.log.1=3 ctrl.log=2"},
 		"by copy and truncation": {func(t *testing.T, log string) {
 			data, err := os.ReadFile(log)
 			must(t, err)
 			must(t, os.WriteFile(log+".1", data, 0o600))
 			must(t, os.Truncate(log, 0))
-			appendTo(t, log, full)
+			appendTo(t, log, diskFullLine)
 		}, "ctrl.log.1=2 ctrl.log=1"},
 		"by copy and truncation, and a longer log after it": {func(t *testing.T, log string) {
 			data, err := os.ReadFile(log)
 			must(t, err)
 			// written between the last poll and the copy
 			must(t, os.WriteFile(log+".1", append(data, plainLine(3)...), 0o600))
-			must(t, os.WriteFile(log, []byte(plainLine(7)+plainLine(8)+plainLine(9)+full), 0o600))
+			must(t, os.WriteFile(log, []byte(plainLine(7)+plainLine(8)+plainLine(9)+diskFullLine), 0o600))
 		}, "ctrl.log.1=3 ctrl.log=4"},
 		"by removal": {func(t *testing.T, log string) {
 			must(t, os.Remove(log))
-			appendTo(t, log, full)
+			appendTo(t, log, diskFullLine)
 		}, "ctrl.log.1=2 ctrl.log=1"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
 			log := filepath.Join(dir, "ctrl.log")
 			appendTo(t, log, plainLine(1), plainLine(2))
-			appendTo(t, filepath.Join(dir, "ready.log"), full)
+			appendTo(t, filepath.Join(dir, "ready.log"), diskFullLine)
 			f := startFollow(t, nil, "-o", "json", dir)
 			f.out.wait(t, "disk-full") // everything has been read once
 			c.rotate(t, log)
-			f.end(t)
+			f.stop(t)
 			_, r := f.events(t)
 			if got := strings.TrimSuffix(lineCounts(r), " ready.log=1"); got != c.want {
 				t.Errorf("%s, want %s; said %s", got, c.want, f.err)
@@ -73,19 +73,19 @@ func TestRotationLosesNoLineAndReadsNoneTwice(t *testing.T) {
 	}
 }
 
-func TestRotatedLogsKeepTheNamesThatTheyHave(t *testing.T) {
+func TestFollow_RotatedLogsUseCurrentNames(t *testing.T) {
 	dir := t.TempDir()
 	log := filepath.Join(dir, "ctrl.log")
-	appendTo(t, log, plainLine(1), full)
+	appendTo(t, log, plainLine(1), diskFullLine)
 	f := startFollow(t, nil, "-o", "json", log)
 	f.out.wait(t, "disk-full")
 	must(t, os.Rename(log, log+".1"))
-	appendTo(t, log, plainLine(2), plainLine(3), strings.ReplaceAll(full, "/x:", "/y:"), taken)
+	appendTo(t, log, plainLine(2), plainLine(3), strings.ReplaceAll(diskFullLine, "/x:", "/y:"), portInUseLine)
 	f.out.wait(t, `"port-in-use"`)
 	must(t, os.Rename(log+".1", log+".2"))
 	must(t, os.Rename(log, log+".1"))
 	appendTo(t, log, plainLine(4))
-	f.end(t)
+	f.stop(t)
 	_, r := f.events(t)
 	if got, want := lineCounts(r), "ctrl.log.1=4 ctrl.log.2=2 ctrl.log=1"; got != want {
 		t.Errorf("%s, want %s", got, want)
@@ -96,7 +96,7 @@ func TestRotatedLogsKeepTheNamesThatTheyHave(t *testing.T) {
 }
 
 // portInUseLine is what a controller logs when its port is already in use.
-const taken = `{"error":"listen tcp 0.0.0.0:1280: bind: address already in use","file":"x.go:1","func":"x","level":"fatal","msg":"unable to start","time":"2026-11-22T19:35:12.401Z"}` + "\n"
+const portInUseLine = `{"error":"listen tcp 0.0.0.0:1280: bind: address already in use","file":"x.go:1","func":"x","level":"fatal","msg":"unable to start","time":"2026-11-22T19:35:12.401Z"}` + "\n"
 
 func must(t testing.TB, err error) {
 	t.Helper()
@@ -105,7 +105,7 @@ func must(t testing.TB, err error) {
 	}
 }
 
-func TestFilesThatAppearLaterAreFollowed(t *testing.T) {
+func TestFollow_PicksUpNewFiles(t *testing.T) {
 	for what, c := range map[string]struct{ arg, file string }{
 		"a named file":           {"named.txt", "named.txt"},
 		"a pattern":              {"c*.log", "ctrl9.log"},
@@ -115,18 +115,18 @@ func TestFilesThatAppearLaterAreFollowed(t *testing.T) {
 	} {
 		t.Run(what, func(t *testing.T) {
 			dir, first := t.TempDir(), filepath.Join(t.TempDir(), "first.log")
-			appendTo(t, first, taken)
+			appendTo(t, first, portInUseLine)
 			f := startFollow(t, nil, "-o", "json", filepath.Join(dir, c.arg), first)
 			f.out.wait(t, "port-in-use")
 			file := filepath.Join(dir, c.file)
 			must(t, os.MkdirAll(filepath.Dir(file), 0o700))
-			appendTo(t, file, full)
+			appendTo(t, file, diskFullLine)
 			f.out.wait(t, "disk-full")
 		})
 	}
 }
 
-func TestTheStateResumesWithoutSayingAnythingTwice(t *testing.T) {
+func TestFollow_ResumeRepeatsNoEvents(t *testing.T) {
 	dir := t.TempDir()
 	log, state := filepath.Join(dir, "ctrl.log"), filepath.Join(dir, "zlog.state")
 	run := func(waitFor string) (string, *diagnosis.Result) {
@@ -134,14 +134,14 @@ func TestTheStateResumesWithoutSayingAnythingTwice(t *testing.T) {
 		if waitFor != "" {
 			f.out.wait(t, waitFor)
 		}
-		f.end(t)
+		f.stop(t)
 		if f.err.String() != "" {
 			t.Errorf("said %s", f.err)
 		}
 		events, r := f.events(t)
-		return short(events), r
+		return formatEvents(events), r
 	}
-	appendTo(t, log, plainLine(1), full, `{"level":"info","ms`)
+	appendTo(t, log, plainLine(1), diskFullLine, `{"level":"info","ms`)
 	if got, _ := run("disk-full"); got != "open disk-full" {
 		t.Errorf("first: %s", got)
 	}
@@ -155,7 +155,7 @@ func TestTheStateResumesWithoutSayingAnythingTwice(t *testing.T) {
 	appendTo(t, log, `g":"x","time":"2026-11-22T19:36:10.401Z"}`+"\n")
 	must(t, os.Rename(log, log+".1"))
 	appendTo(t, log+".1", plainLine(2))
-	appendTo(t, log, plainLine(3), full)
+	appendTo(t, log, plainLine(3), diskFullLine)
 	got, r = run("")
 	if got != "" || lineCounts(r) != "ctrl.log.1=4 ctrl.log=2" {
 		t.Errorf("rotated: %q, %s", got, lineCounts(r))
@@ -165,7 +165,7 @@ func TestTheStateResumesWithoutSayingAnythingTwice(t *testing.T) {
 	}
 }
 
-func TestRotationWhileNobodyFollowsLosesNoLineAndReadsNoneTwice(t *testing.T) {
+func TestFollow_RotationBetweenRunsReadsEachLineOnce(t *testing.T) {
 	copied := func(t *testing.T, log, more string) { // as logrotate's copytruncate does
 		data, err := os.ReadFile(log)
 		must(t, err)
@@ -211,17 +211,17 @@ func TestRotationWhileNobodyFollowsLosesNoLineAndReadsNoneTwice(t *testing.T) {
 				if how == "the log" {
 					path = log
 				}
-				appendTo(t, log, plainLine(1), full, plainLine(2))
+				appendTo(t, log, plainLine(1), diskFullLine, plainLine(2))
 				f := startFollow(t, nil, "-o", "json", "--state", state, path)
 				f.out.wait(t, "disk-full")
-				f.end(t)
+				f.stop(t)
 				c.rotate(t, log)
 				for again := range 2 { // the second run finds nothing new
 					f = startFollow(t, nil, "-o", "json", "--state", state, path)
-					f.end(t)
+					f.stop(t)
 					events, r := f.events(t)
-					if got := lineCounts(r); got != want || short(events) != "" || len(r.Nodes) != 1 {
-						t.Errorf("%s, want %s; %q, %d nodes (time %d)", got, want, short(events), len(r.Nodes), again)
+					if got := lineCounts(r); got != want || formatEvents(events) != "" || len(r.Nodes) != 1 {
+						t.Errorf("%s, want %s; %q, %d nodes (time %d)", got, want, formatEvents(events), len(r.Nodes), again)
 					}
 				}
 			})
@@ -229,7 +229,7 @@ func TestRotationWhileNobodyFollowsLosesNoLineAndReadsNoneTwice(t *testing.T) {
 	}
 }
 
-func TestAStateOfAnotherKindIsRefused(t *testing.T) {
+func TestFollow_RejectsInvalidStateFile(t *testing.T) {
 	state := filepath.Join(t.TempDir(), "x")
 	for text, want := range map[string]string{
 		"{":              "not a zlog state file",
@@ -240,27 +240,27 @@ func TestAStateOfAnotherKindIsRefused(t *testing.T) {
 		`{"schema":"zlog.state/v1","sources":[null],"ledger":{"incidents":{"x":null}},"story":{"streams":[{"matches":[null]}]}}`: "",
 	} {
 		must(t, os.WriteFile(state, []byte(text), 0o600))
-		f := startFollow(t, strings.NewReader(full), "--state", state)
-		code := f.ended(t)
-		if got := f.err.String(); want != "" && (code != exitTrouble || !strings.Contains(got, want)) || want == "" && got != "" {
+		f := startFollow(t, strings.NewReader(diskFullLine), "--state", state)
+		code := f.waitForExit(t)
+		if got := f.err.String(); want != "" && (code != exitError || !strings.Contains(got, want)) || want == "" && got != "" {
 			t.Errorf("%s: exit code %d, said %s", text, code, got)
 		}
 	}
 }
 
-func TestAStateThatCannotBeWrittenIsSaidOnce(t *testing.T) {
-	f := startFollow(t, strings.NewReader(full), "--state", filepath.Join(t.TempDir(), "none", "x"))
-	f.ended(t)
+func TestFollow_UnwritableStateWarnsOnce(t *testing.T) {
+	f := startFollow(t, strings.NewReader(diskFullLine), "--state", filepath.Join(t.TempDir(), "none", "x"))
+	f.waitForExit(t)
 	if got := f.err.String(); strings.Count(got, "--resume: write ") != 1 || !strings.Contains(f.out.String(), "OPEN") {
 		t.Errorf("said %q and\n%s", got, f.out)
 	}
 }
 
-func TestACommandGetsEachFinding(t *testing.T) {
+func TestFollow_HookReceivesFinding(t *testing.T) {
 	dir := t.TempDir()
 	out := filepath.Join(dir, "a file.json")
-	f := startFollow(t, strings.NewReader(full), "--on-finding", "tee '"+out+"'")
-	f.ended(t)
+	f := startFollow(t, strings.NewReader(diskFullLine), "--on-finding", "tee '"+out+"'")
+	f.waitForExit(t)
 	var e struct {
 		Event     string
 		Diagnosis diagnosis.Diagnosis
@@ -273,22 +273,22 @@ func TestACommandGetsEachFinding(t *testing.T) {
 	}
 }
 
-func TestACommandThatFailsOrHangsIsReported(t *testing.T) {
+func TestFollow_ReportsHookFailureAndTimeout(t *testing.T) {
 	for _, c := range []struct{ command, timeout, want string }{
 		{"false", "1m", "--on-finding failed for the open event of disk-full: exit status 1"},
 		{"sh -c 'echo no>&2; exit 3'", "1m", "exit status 3: no"},
 		{"sleep 1000", "50ms", "timed out after 50ms"},
 		{"sh -c 'head -c 5000000 /dev/zero >&2; exit 3'", "1m", "exit status 3: "},
 	} {
-		f := startFollow(t, strings.NewReader(full), "--on-finding", c.command, "--on-finding-timeout", c.timeout)
-		f.ended(t)
+		f := startFollow(t, strings.NewReader(diskFullLine), "--on-finding", c.command, "--on-finding-timeout", c.timeout)
+		f.waitForExit(t)
 		if said := f.err.String(); !strings.Contains(said, c.want) || len(said) > 10<<10 {
 			t.Errorf("%s: said %.5000q, want %q", c.command, said, c.want)
 		}
 	}
 	for command, want := range map[string]string{" ": "no command", "'x": "not closed", `x\`: "backslash", "no-such-command-here": "not found"} {
-		f := startFollow(t, strings.NewReader(full), "--on-finding", command)
-		if code := f.ended(t); code != exitTrouble || !strings.Contains(f.err.String(), want) {
+		f := startFollow(t, strings.NewReader(diskFullLine), "--on-finding", command)
+		if code := f.waitForExit(t); code != exitError || !strings.Contains(f.err.String(), want) {
 			t.Errorf("%q: exit code %d, said %q", command, code, f.err)
 		}
 	}

@@ -14,14 +14,14 @@ import (
 )
 
 // fakeVictoriaLogs serves one node's lines, and supports the few queries that follow mode sends.
-type shelf struct {
+type fakeVictoriaLogs struct {
 	mu    sync.Mutex
 	lines []string
 }
 
-var askedSpan = regexp.MustCompile(`_time:\[([^,]+), ([^)]+)\)`)
+var queryTimeRange = regexp.MustCompile(`_time:\[([^,]+), ([^)]+)\)`)
 
-func (s *shelf) put(lines ...string) {
+func (s *fakeVictoriaLogs) put(lines ...string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, l := range lines {
@@ -29,11 +29,11 @@ func (s *shelf) put(lines ...string) {
 	}
 }
 
-func (s *shelf) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+func (s *fakeVictoriaLogs) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	q := r.FormValue("query")
-	span := askedSpan.FindStringSubmatch(q)
+	span := queryTimeRange.FindStringSubmatch(q)
 	if span == nil {
 		http.Error(w, "no span in "+q, http.StatusBadRequest)
 		return
@@ -66,39 +66,39 @@ func (s *shelf) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 }
 
 // A resumed run downloads the lines again, but reports only the events that occurred while it was stopped.
-func TestAFollowedStoreIsGoneOnWith(t *testing.T) {
+func TestFollow_ResumesLogStore(t *testing.T) {
 	log, lost, back := quorumLoss(t)
-	s := &shelf{}
+	s := &fakeVictoriaLogs{}
 	server := httptest.NewServer(s)
 	defer server.Close()
 	state := filepath.Join(t.TempDir(), "state")
-	start := func() *following {
+	start := func() *followRun {
 		return startFollow(t, nil, "-o", "json", "--from", "victorialogs+"+server.URL, "--since", "2026-11-22T00:00:00Z", "--state", state)
 	}
 	s.put(log[:lost]...)
 	run := start()
 	run.out.wait(t, `"event":"open","diagnosis":{"id":"quorum-loss"`)
-	run.end(t)
+	run.stop(t)
 	first, report := run.events(t)
-	if report == nil || !strings.Contains(short(first), "open quorum-loss") || strings.Contains(short(first), "resolved quorum-loss") {
-		t.Fatalf("said %s, and %v", short(first), report)
+	if report == nil || !strings.Contains(formatEvents(first), "open quorum-loss") || strings.Contains(formatEvents(first), "resolved quorum-loss") {
+		t.Fatalf("said %s, and %v", formatEvents(first), report)
 	}
 
 	s.put(log[lost:back]...)
 	run = start()
 	run.out.wait(t, `"event":"resolved"`)
-	run.end(t)
+	run.stop(t)
 	second, _ := run.events(t)
-	if got := short(second); strings.Contains(got, "open quorum-loss") || !strings.Contains(got, "resolved quorum-loss") {
+	if got := formatEvents(second); strings.Contains(got, "open quorum-loss") || !strings.Contains(got, "resolved quorum-loss") {
 		t.Errorf("what was told already was told again: %s", got)
 	}
 
 	s.put(`{"error":"failed to create snapshot: write /data/snapshots/2-286.tmp/meta.json: no space left on device","level":"error","msg":"failed to install snapshot","peer":"ctrl3","time":"2026-11-22T19:59:00.000Z"}`)
 	run = start()
 	run.out.wait(t, `"event":"open"`)
-	run.end(t)
+	run.stop(t)
 	third, _ := run.events(t)
-	if len(third) == 0 || strings.Contains(short(third), "quorum") {
-		t.Errorf("only the disk is new: %s", short(third))
+	if len(third) == 0 || strings.Contains(formatEvents(third), "quorum") {
+		t.Errorf("only the disk is new: %s", formatEvents(third))
 	}
 }

@@ -18,41 +18,41 @@ import (
 )
 
 // waitTimeout bounds how long a test waits for an expected event. It guards against hangs and does not measure speed.
-const safetyNet = 30 * time.Second
+const waitTimeout = 30 * time.Second
 
 // syncBuffer collects the output of a concurrent run and lets a test wait for it.
-type said struct {
-	mu   sync.Mutex
-	text bytes.Buffer
-	news chan struct{}
+type syncBuffer struct {
+	mu      sync.Mutex
+	text    bytes.Buffer
+	written chan struct{}
 }
 
-func newSaid() *said { return &said{news: make(chan struct{}, 1)} }
+func newSyncBuffer() *syncBuffer { return &syncBuffer{written: make(chan struct{}, 1)} }
 
-func (s *said) Write(p []byte) (int, error) {
+func (s *syncBuffer) Write(p []byte) (int, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.text.Write(p)
 	select {
-	case s.news <- struct{}{}:
+	case s.written <- struct{}{}:
 	default:
 	}
 	return len(p), nil
 }
 
-func (s *said) String() string {
+func (s *syncBuffer) String() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.text.String()
 }
 
 // wait blocks until text has been written.
-func (s *said) wait(t testing.TB, text string) {
+func (s *syncBuffer) wait(t testing.TB, text string) {
 	t.Helper()
-	net := time.After(safetyNet)
+	net := time.After(waitTimeout)
 	for !strings.Contains(s.String(), text) {
 		select {
-		case <-s.news:
+		case <-s.written:
 		case <-net:
 			t.Fatalf("%q was never said, but:\n%s", text, s)
 		}
@@ -60,45 +60,45 @@ func (s *said) wait(t testing.TB, text string) {
 }
 
 // followRun is diagnose --follow running in a goroutine.
-type following struct {
-	out, err *said
+type followRun struct {
+	out, err *syncBuffer
 	cancel   context.CancelFunc
 	done     chan int
 }
 
-func startFollow(t testing.TB, in io.Reader, args ...string) *following {
+func startFollow(t testing.TB, in io.Reader, args ...string) *followRun {
 	t.Helper()
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	ctx, cancel := context.WithCancel(context.Background())
-	f := &following{out: newSaid(), err: newSaid(), cancel: cancel, done: make(chan int, 1)}
+	f := &followRun{out: newSyncBuffer(), err: newSyncBuffer(), cancel: cancel, done: make(chan int, 1)}
 	go func() {
 		f.done <- newEnv(in, f.out, f.err, os.DirFS("..")).run(ctx, append([]string{"diagnose", "--follow", "--no-ignore"}, args...))
 	}()
-	t.Cleanup(func() { f.end(t) })
+	t.Cleanup(func() { f.stop(t) })
 	return f
 }
 
 // stop cancels the run as Ctrl-C does, and returns the exit code that it would have had without the signal.
-func (f *following) end(t testing.TB) int {
+func (f *followRun) stop(t testing.TB) int {
 	t.Helper()
 	f.cancel()
-	return f.ended(t)
+	return f.waitForExit(t)
 }
 
-func (f *following) ended(t testing.TB) int {
+func (f *followRun) waitForExit(t testing.TB) int {
 	t.Helper()
 	select {
 	case code := <-f.done:
 		f.done <- code
 		return code
-	case <-time.After(safetyNet):
+	case <-time.After(waitTimeout):
 		t.Fatalf("the run does not end; it said:\n%s%s", f.out, f.err)
 		return 0
 	}
 }
 
 // events parses the JSON output into the events and the final report.
-func (f *following) events(t testing.TB) (events []follow.Event, report *diagnosis.Result) {
+func (f *followRun) events(t testing.TB) (events []follow.Event, report *diagnosis.Result) {
 	t.Helper()
 	for line := range strings.Lines(f.out.String()) {
 		var e struct {
@@ -117,7 +117,7 @@ func (f *following) events(t testing.TB) (events []follow.Event, report *diagnos
 	return events, report
 }
 
-func short(events []follow.Event) string {
+func formatEvents(events []follow.Event) string {
 	var out []string
 	for _, e := range events {
 		out = append(out, e.Event+" "+e.Diagnosis.ID)
@@ -126,7 +126,7 @@ func short(events []follow.Event) string {
 }
 
 // fixtureLines returns the lines of one log in a fixture.
-func lines(t testing.TB, name, file string) []string {
+func fixtureLines(t testing.TB, name, file string) []string {
 	t.Helper()
 	data, err := os.ReadFile(filepath.Join("..", "testdata", "logs", name, file))
 	if err != nil {
@@ -151,7 +151,7 @@ func appendTo(t testing.TB, name string, text ...string) {
 // quorumLoss returns ctrl1's log from the quorum-loss fixture. The loss of quorum is certain after log[:lost], and the
 // recovery after log[:back].
 func quorumLoss(t testing.TB) (log []string, lost, back int) {
-	log = lines(t, "quorum-loss", "ctrl1.log")
+	log = fixtureLines(t, "quorum-loss", "ctrl1.log")
 	for i, l := range log {
 		switch {
 		case lost == 0 && strings.Contains(l, `"time":"2026-11-22T19:35:0`):
@@ -166,11 +166,11 @@ func quorumLoss(t testing.TB) (log []string, lost, back int) {
 	return log, lost, back
 }
 
-func TestAnIncidentOpensOnceAndIsResolvedWhenTheStoryShowsIt(t *testing.T) {
+func TestFollow_IncidentOpensAndResolvesOnce(t *testing.T) {
 	log, lost, back := quorumLoss(t)
 	dir := t.TempDir()
 	for _, n := range []string{"ctrl2.log", "ctrl3.log"} {
-		all := lines(t, "quorum-loss", n)
+		all := fixtureLines(t, "quorum-loss", n)
 		appendTo(t, filepath.Join(dir, n), all[:len(all)/2]...)
 	}
 	name := filepath.Join(dir, "ctrl1.log")
@@ -183,11 +183,11 @@ func TestAnIncidentOpensOnceAndIsResolvedWhenTheStoryShowsIt(t *testing.T) {
 	appendTo(t, name, log[lost:back]...)
 	f.out.wait(t, `{"event":"resolved"`)
 	appendTo(t, name, log[back:]...)
-	if code := f.end(t); code != exitFound {
+	if code := f.stop(t); code != exitFound {
 		t.Errorf("exit code %d, want %d; said %s", code, exitFound, f.err)
 	}
 	events, report := f.events(t)
-	if got := short(events); strings.Count(got, "open quorum-loss") != 1 || strings.Count(got, "resolved quorum-loss") != 1 {
+	if got := formatEvents(events); strings.Count(got, "open quorum-loss") != 1 || strings.Count(got, "resolved quorum-loss") != 1 {
 		t.Error(got)
 	}
 	if report == nil || len(report.Diagnoses) == 0 || report.Diagnoses[0].ID != "quorum-loss" {
@@ -195,7 +195,7 @@ func TestAnIncidentOpensOnceAndIsResolvedWhenTheStoryShowsIt(t *testing.T) {
 	}
 }
 
-func TestAPipeIsFollowedToItsEnd(t *testing.T) {
+func TestFollow_PipeEndsWithReport(t *testing.T) {
 	log, lost, _ := quorumLoss(t)
 	in, w := io.Pipe()
 	f := startFollow(t, in)
@@ -206,29 +206,29 @@ func TestAPipeIsFollowedToItsEnd(t *testing.T) {
 	}
 	f.out.wait(t, "OPEN     critical  ")
 	w.Close()
-	f.ended(t)
+	f.waitForExit(t)
 	if !strings.Contains(f.out.String(), "✘ ") {
 		t.Errorf("no closing report:\n%s", f.out)
 	}
 }
 
 // Following files as they grow must produce the same final report as reading them at once.
-func TestFollowingGivesTheReportThatReadingGives(t *testing.T) {
+func TestFollow_FinalReportMatchesDiagnose(t *testing.T) {
 	for _, name := range []string{"quorum-loss", "two-bootstrapped-join", "healthy-text", "disk-full", "config-malformed"} {
 		t.Run(name, func(t *testing.T) {
-			files := logs(t, name)
+			files := fixtureLogs(t, name)
 			dir := t.TempDir()
-			want := asJSON(t, analyseFiles(t, files).Result, filepath.Join("..", "testdata", "logs", name))
+			want := asJSON(t, analyzeFiles(t, files).Result, filepath.Join("..", "testdata", "logs", name))
 			for _, file := range files {
-				all := lines(t, name, filepath.Base(file))
+				all := fixtureLines(t, name, filepath.Base(file))
 				appendTo(t, filepath.Join(dir, filepath.Base(file)), all[:len(all)/2]...)
 			}
 			whole := startFollow(t, nil, "-o", "json", dir)
 			for _, file := range files {
-				all := lines(t, name, filepath.Base(file))
+				all := fixtureLines(t, name, filepath.Base(file))
 				appendTo(t, filepath.Join(dir, filepath.Base(file)), all[len(all)/2:]...)
 			}
-			whole.end(t) // stopping reads everything that was written before
+			whole.stop(t) // stopping reads everything that was written before
 			_, report := whole.events(t)
 			if got := asJSON(t, report, dir); got != want {
 				t.Errorf("followed:\n%s\nread:\n%s", got, want)
@@ -238,20 +238,20 @@ func TestFollowingGivesTheReportThatReadingGives(t *testing.T) {
 }
 
 // The order of nodes must not depend on the order in which their lines arrive.
-func TestTheOrderOfNodesIsThatOfTheCommandLine(t *testing.T) {
+func TestFollow_NodesInCommandLineOrder(t *testing.T) {
 	dir := t.TempDir()
 	var args []string
 	for _, n := range []string{"ctrl3.log", "ctrl1.log", "ctrl2.log"} {
 		args = append(args, filepath.Join(dir, n))
 	}
-	appendTo(t, args[1], lines(t, "quorum-loss", "ctrl1.log")...)
+	appendTo(t, args[1], fixtureLines(t, "quorum-loss", "ctrl1.log")...)
 	f := startFollow(t, nil, append([]string{"-o", "json"}, args...)...)
 	f.err.wait(t, "ctrl2.log")
-	appendTo(t, args[2], lines(t, "quorum-loss", "ctrl2.log")...)
-	appendTo(t, args[0], lines(t, "quorum-loss", "ctrl3.log")...)
-	f.end(t)
+	appendTo(t, args[2], fixtureLines(t, "quorum-loss", "ctrl2.log")...)
+	appendTo(t, args[0], fixtureLines(t, "quorum-loss", "ctrl3.log")...)
+	f.stop(t)
 	_, report := f.events(t)
-	if got, want := asJSON(t, report, dir), asJSON(t, analyseFiles(t, args).Result, dir); got != want {
+	if got, want := asJSON(t, report, dir), asJSON(t, analyzeFiles(t, args).Result, dir); got != want {
 		t.Errorf("followed:\n%s\nread:\n%s", got, want)
 	}
 }
@@ -277,7 +277,7 @@ func BenchmarkFollow(b *testing.B) {
 	for range b.N {
 		dir := b.TempDir()
 		for _, n := range []string{"ctrl2.log", "ctrl3.log"} {
-			all := lines(b, "quorum-loss", n)
+			all := fixtureLines(b, "quorum-loss", n)
 			appendTo(b, filepath.Join(dir, n), all[:len(all)/2]...)
 		}
 		name := filepath.Join(dir, "ctrl1.log")
@@ -285,10 +285,10 @@ func BenchmarkFollow(b *testing.B) {
 		f := startFollow(b, nil, dir)
 		f.out.wait(b, "lost its quorum")
 		began := time.Now()
-		appendTo(b, name, full)
+		appendTo(b, name, diskFullLine)
 		f.out.wait(b, "is full")
 		took = append(took, time.Since(began))
-		f.end(b)
+		f.stop(b)
 	}
 	slices.Sort(took)
 	b.ReportMetric(float64(took[len(took)/2].Microseconds())/1000, "ms/median")
@@ -296,4 +296,4 @@ func BenchmarkFollow(b *testing.B) {
 }
 
 // diskFullLine is a log line that produces a finding on its own.
-const full = `{"level":"error","msg":"x","error":"write /x: no space left on device","func":"x","time":"2026-11-22T19:35:10.401Z"}` + "\n"
+const diskFullLine = `{"level":"error","msg":"x","error":"write /x: no space left on device","func":"x","time":"2026-11-22T19:35:10.401Z"}` + "\n"

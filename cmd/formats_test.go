@@ -21,7 +21,7 @@ func unusualInputs(t *testing.T) []string {
 		return strings.Split(strings.TrimSuffix(string(data), "\n"), "\n")
 	}
 	outage := read("quorum-loss/ctrl1.log")
-	mapLines := func(f func(string) string) []string { return each(outage, f) }
+	mapLines := func(f func(string) string) []string { return mapSlice(outage, f) }
 	reversed := slices.Clone(outage)
 	slices.Reverse(reversed)
 	inputs := map[string]map[string][]string{
@@ -64,7 +64,7 @@ func unusualInputs(t *testing.T) []string {
 func TestReport_EveryInputRendersInEveryFormat(t *testing.T) {
 	dirs := unusualInputs(t)
 	if !testing.Short() {
-		dirs = append(dirs, logCases(t)...)
+		dirs = append(dirs, fixtureDirs(t)...)
 	}
 	for _, dir := range dirs {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
@@ -118,8 +118,8 @@ func TestOutput_EscapeSequencesNeverPass(t *testing.T) {
 
 func TestTUI_SavedReportIsRedacted(t *testing.T) {
 	dir, secrets := secretLog(t)
-	_, l, last := load(t, false, nil, dir)
-	for _, format := range kindNames() {
+	_, l, last := loadTUI(t, false, nil, dir)
+	for _, format := range formatNames() {
 		var b strings.Builder
 		logs := bundle.Input{Limits: parser.DefaultLimits(), Open: l.Sources}
 		must(t, testEnv(nil).writeRedacted(t.Context(), logs, format, &b, last.Result))

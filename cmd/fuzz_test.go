@@ -20,11 +20,11 @@ import (
 // and that the text output contains no terminal control characters.
 func FuzzDiagnose(f *testing.F) {
 	for _, name := range []string{"quorum-loss", "two-bootstrapped-join", "healthy-text", "config-malformed", "never-initialized", "disk-full"} {
-		all := lines(f, name, "ctrl1.log")
+		all := fixtureLines(f, name, "ctrl1.log")
 		fuzzseed.Add(f, []byte(strings.Join(all[:min(len(all), 40)], "")))
 		fuzzseed.Add(f, []byte(strings.Join(all[len(all)*2/3:min(len(all), len(all)*2/3+40)], "")))
 	}
-	fuzzseed.Add(f, []byte(full+taken+"\x1b[2J\x00\xff\xfe"+strings.Repeat("[", 10_000)))
+	fuzzseed.Add(f, []byte(diskFullLine+portInUseLine+"\x1b[2J\x00\xff\xfe"+strings.Repeat("[", 10_000)))
 	set, err := builtin.Load(os.DirFS(".."), nil)
 	if err != nil {
 		f.Fatal(err)
@@ -38,14 +38,14 @@ func FuzzDiagnose(f *testing.F) {
 		if err := os.WriteFile(name, text, 0o600); err != nil {
 			t.Fatal(err)
 		}
-		file := diagnosedAs(t, a, []string{name}, nil)
-		want := reportOf(t, file, name)
-		piped := diagnosedAs(t, a, []string{"-"}, text)
-		if got := reportOf(t, piped, name); got != want {
+		file := analyzeWith(t, a, []string{name}, nil)
+		want := normalizedJSON(t, file, name)
+		piped := analyzeWith(t, a, []string{"-"}, text)
+		if got := normalizedJSON(t, piped, name); got != want {
 			t.Errorf("piped:\n%s\nread:\n%s", got, want)
 		}
 		a.Slow = true
-		if got := reportOf(t, diagnosedAs(t, a, []string{name}, nil), name); got != want {
+		if got := normalizedJSON(t, analyzeWith(t, a, []string{name}, nil), name); got != want {
 			t.Errorf("without the prefilter:\n%s\nwith it:\n%s", got, want)
 		}
 		var out bytes.Buffer
@@ -61,7 +61,7 @@ func FuzzDiagnose(f *testing.F) {
 	})
 }
 
-func diagnosedAs(t *testing.T, a *analysis.Run, paths []string, stdin []byte) *analysis.Outcome {
+func analyzeWith(t *testing.T, a *analysis.Run, paths []string, stdin []byte) *analysis.Outcome {
 	sources, errs := parser.Expand(paths, bytes.NewReader(stdin), a.Limits)
 	if len(errs) > 0 {
 		t.Fatal(errs)
@@ -75,7 +75,7 @@ func diagnosedAs(t *testing.T, a *analysis.Run, paths []string, stdin []byte) *a
 
 // normalizedJSON returns the JSON report with the file name replaced by "-", so that it can be compared with a report
 // on standard input.
-func reportOf(t *testing.T, o *analysis.Outcome, name string) string {
+func normalizedJSON(t *testing.T, o *analysis.Outcome, name string) string {
 	var out bytes.Buffer
 	if err := report.JSON(&out, o.Result); err != nil {
 		t.Fatal(err)

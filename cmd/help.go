@@ -16,37 +16,37 @@ const helpWidth = 80
 
 // Headings for the groups of flags in help. -h omits the last two groups, which are rarely needed.
 const (
-	forReading = "Input (PATH is a file, directory, glob or archive; - is standard input)"
-	forShowing = "Output"
-	forRedact  = "Redaction"
-	forScripts = "Scripting"
-	forStores  = "Log stores (zlog help stores)"
-	forRules   = "Rules and limits"
+	inputGroup     = "Input (PATH is a file, directory, glob or archive; - is standard input)"
+	outputGroup    = "Output"
+	redactionGroup = "Redaction"
+	scriptingGroup = "Scripting"
+	storeGroup     = "Log stores (zlog help stores)"
+	rulesGroup     = "Rules and limits"
 )
 
-var headings = []string{"", forReading, forShowing, forRedact, forScripts, forStores, forRules}
+var flagGroups = []string{"", inputGroup, outputGroup, redactionGroup, scriptingGroup, storeGroup, rulesGroup}
 
 // groupFlags lists the named flags under a heading in help.
-func heading(f *pflag.FlagSet, title string, names ...string) {
+func groupFlags(f *pflag.FlagSet, title string, names ...string) {
 	for _, name := range names {
 		_ = f.SetAnnotation(name, "heading", []string{title})
 	}
 }
 
-func headingOf(f *pflag.Flag) string { return strings.Join(f.Annotations["heading"], "") }
+func flagGroupOf(f *pflag.Flag) string { return strings.Join(f.Annotations["heading"], "") }
 
 // hideFlags omits the named flags from help. They keep working.
-func hide(f *pflag.FlagSet, names ...string) {
+func hideFlags(f *pflag.FlagSet, names ...string) {
 	for _, name := range names {
 		_ = f.MarkHidden(name)
 	}
 }
 
 // addFlagAlias adds a hidden flag, old, that sets the same value as the flag name.
-func oldName(f *pflag.FlagSet, name, old string) {
-	twin := *f.Lookup(name)
-	twin.Name, twin.Shorthand, twin.Hidden = old, "", true
-	f.AddFlag(&twin)
+func addFlagAlias(f *pflag.FlagSet, name, old string) {
+	alias := *f.Lookup(name)
+	alias.Name, alias.Shorthand, alias.Hidden = old, "", true
+	f.AddFlag(&alias)
 }
 
 // commandGroups lists the commands of "zlog" and "zlog rules" in the order in which help shows them.
@@ -62,26 +62,26 @@ var commandGroups = []struct {
 }
 
 // printHelp prints a command's description, examples and flags. If args contain -h, rarely used flags are omitted.
-func (e *env) help(c *cobra.Command, args []string) {
-	h := &helpText{all: !slices.Contains(args, "-h"), width: min(helpWidth, columns(e.out))}
+func (e *env) printHelp(c *cobra.Command, args []string) {
+	h := &helpWriter{allFlags: !slices.Contains(args, "-h"), width: min(helpWidth, terminalWidth(e.out))}
 	if c.HasParent() {
-		h.command(c)
+		h.commandHelp(c)
 	} else {
-		h.root(c)
+		h.rootHelp(c)
 	}
-	_ = e.show(h.Bytes()) // finalExitCode reports write errors
+	_ = e.showText(h.Bytes()) // finalExitCode reports write errors
 }
 
-type helpText struct {
+type helpWriter struct {
 	bytes.Buffer
-	all   bool
-	width int
+	allFlags bool
+	width    int
 }
 
-func (h *helpText) line(format string, args ...any) { fmt.Fprintf(h, format+"\n", args...) }
+func (h *helpWriter) line(format string, args ...any) { fmt.Fprintf(h, format+"\n", args...) }
 
 // paragraphs writes text wrapped to the help width. Indented paragraphs are written unchanged.
-func (h *helpText) para(text string) {
+func (h *helpWriter) paragraphs(text string) {
 	for i, p := range strings.Split(strings.TrimSpace(text), "\n\n") {
 		if i > 0 {
 			h.line("")
@@ -90,28 +90,28 @@ func (h *helpText) para(text string) {
 			h.line("%s", p)
 			continue
 		}
-		for _, l := range fold("", "", p, h.width) {
+		for _, l := range wrapWords("", "", p, h.width) {
 			h.line("%s", l)
 		}
 	}
 }
 
-const exitStatus = "0 no problems found, 1 problems found, 2 error or unusable input."
+const exitStatusHelp = "0 no problems found, 1 problems found, 2 error or unusable input."
 
-func (h *helpText) root(c *cobra.Command) {
-	h.para(c.Long)
+func (h *helpWriter) rootHelp(c *cobra.Command) {
+	h.paragraphs(c.Long)
 	h.line("\nUsage:")
 	h.line("  zlog [flags] [PATH...]   Diagnose files, directories, archives or stdin")
 	h.line("  zlog COMMAND [flags]")
 	h.line("\nExamples:\n%s", c.Example)
-	h.commands(c)
+	h.commandList(c)
 	h.line("")
-	h.para("Exit status: " + exitStatus)
-	h.para(`Run "zlog COMMAND -h" for common flags or "zlog COMMAND --help" for all flags.`)
+	h.paragraphs("Exit status: " + exitStatusHelp)
+	h.paragraphs(`Run "zlog COMMAND -h" for common flags or "zlog COMMAND --help" for all flags.`)
 }
 
 // commandList writes the subcommands of c by group.
-func (h *helpText) commands(c *cobra.Command) {
+func (h *helpWriter) commandList(c *cobra.Command) {
 	listed := map[*cobra.Command]bool{}
 	group := func(title string, subs []*cobra.Command) {
 		for _, sub := range subs {
@@ -122,7 +122,7 @@ func (h *helpText) commands(c *cobra.Command) {
 				h.line("\n%s:", title)
 			}
 			title, listed[sub] = "", true
-			for _, l := range fold(fmt.Sprintf("  %-11s ", sub.Name()), strings.Repeat(" ", 14), sub.Short, h.width) {
+			for _, l := range wrapWords(fmt.Sprintf("  %-11s ", sub.Name()), strings.Repeat(" ", 14), sub.Short, h.width) {
 				h.line("%s", l)
 			}
 		}
@@ -130,7 +130,7 @@ func (h *helpText) commands(c *cobra.Command) {
 	for _, g := range commandGroups {
 		var subs []*cobra.Command
 		for _, name := range g.commands {
-			subs = append(subs, find(c, name))
+			subs = append(subs, findCommand(c, name))
 		}
 		group(g.title, subs)
 	}
@@ -140,12 +140,12 @@ func (h *helpText) commands(c *cobra.Command) {
 	group("Other", c.Commands())
 }
 
-func (h *helpText) command(c *cobra.Command) {
+func (h *helpWriter) commandHelp(c *cobra.Command) {
 	text := c.Long
 	if text == "" {
 		text = strings.ToUpper(c.Short[:1]) + c.Short[1:] + "."
 	}
-	h.para(text)
+	h.paragraphs(text)
 	if c.Runnable() {
 		h.line("\nUsage: %s", strings.Replace(c.UseLine(), "zlog diagnose", "zlog [diagnose]", 1))
 	}
@@ -153,43 +153,43 @@ func (h *helpText) command(c *cobra.Command) {
 		h.line("\nExamples:\n%s", c.Example)
 	}
 	if c.HasAvailableSubCommands() {
-		h.commands(c)
+		h.commandList(c)
 	}
-	h.flags(c)
+	h.flagList(c)
 }
 
 // flagList writes the flags of c by group.
-func (h *helpText) flags(c *cobra.Command) {
-	left := false
-	for _, title := range headings {
+func (h *helpWriter) flagList(c *cobra.Command) {
+	omitted := false
+	for _, title := range flagGroups {
 		var list []*pflag.Flag
 		c.Flags().VisitAll(func(f *pflag.Flag) {
-			if !f.Hidden && f.Name != "help" && headingOf(f) == title {
+			if !f.Hidden && f.Name != "help" && flagGroupOf(f) == title {
 				list = append(list, f)
 			}
 		})
 		if len(list) == 0 {
 			continue
 		}
-		if !h.all && (title == forStores || title == forRules) {
-			left = true
+		if !h.allFlags && (title == storeGroup || title == rulesGroup) {
+			omitted = true
 			continue
 		}
 		h.line("")
-		h.para(cmp.Or(title, "Flags") + ":")
+		h.paragraphs(cmp.Or(title, "Flags") + ":")
 		for _, f := range list {
 			h.flag(f)
 		}
 	}
-	if left {
+	if omitted {
 		h.line("\nUse --help to list all flags.")
 	}
 }
 
 // flag writes a flag's name and its wrapped description in two columns.
-func (h *helpText) flag(f *pflag.Flag) {
+func (h *helpWriter) flag(f *pflag.Flag) {
 	const column = 25
-	value, usage := flagTexts(f)
+	value, usage := splitFlagUsage(f)
 	name := "      --" + f.Name
 	if f.Shorthand != "" {
 		name = "  -" + f.Shorthand + ", --" + f.Name
@@ -197,7 +197,7 @@ func (h *helpText) flag(f *pflag.Flag) {
 	if value != "" {
 		name += " " + value
 	}
-	for i, l := range fold("", "", usage, h.width-column) {
+	for i, l := range wrapWords("", "", usage, h.width-column) {
 		switch {
 		case i > 0:
 			name = ""
@@ -211,7 +211,7 @@ func (h *helpText) flag(f *pflag.Flag) {
 
 // splitFlagUsage returns the name of a flag's value and the flag's description. Unlike pflag.UnquoteUsage, it removes a
 // leading backquoted name from the description, so "`FILE` the output" yields "FILE" and "the output".
-func flagTexts(f *pflag.Flag) (value, usage string) {
+func splitFlagUsage(f *pflag.Flag) (value, usage string) {
 	value, usage = pflag.UnquoteUsage(f)
 	if strings.HasPrefix(f.Usage, "`"+value+"` ") {
 		usage = f.Usage[len(value)+3:]
@@ -240,7 +240,7 @@ func (e *env) helpCommand(root *cobra.Command) *cobra.Command {
 		RunE: func(_ *cobra.Command, args []string) error {
 			c, rest, err := root.Find(args)
 			if err != nil || len(rest) > 0 {
-				return unknownCommand(c, rest[0], "", rest)
+				return unknownCommandError(c, rest[0], "", rest)
 			}
 			return c.Help()
 		},
@@ -248,7 +248,7 @@ func (e *env) helpCommand(root *cobra.Command) *cobra.Command {
 }
 
 // printMissingInput prints a command's usage line and first examples, and returns errNoInput.
-func (e *env) noInput(c *cobra.Command) error {
+func (e *env) printMissingInput(c *cobra.Command) error {
 	examples := strings.Split(c.Example, "\n")
 	fmt.Fprintf(e.out, "Usage: %s\n\n%s\n", c.UseLine(), strings.Join(examples[:min(2, len(examples))], "\n"))
 	return errNoInput
@@ -268,9 +268,9 @@ func flagError(c *cobra.Command, err error) error {
 			return fmt.Errorf("%w; did you mean --%s?", err, near[0])
 		}
 	}
-	if wrong, ok := err.(*pflag.InvalidValueError); ok { //nolint:errorlint // as above
-		if want := map[string]string{"int": "a number", "int64": "a number", "duration": "a duration such as 90s or 10m"}[wrong.GetFlag().Value.Type()]; want != "" {
-			return fmt.Errorf("--%s %s: want %s", wrong.GetFlag().Name, wrong.GetValue(), want)
+	if invalid, ok := err.(*pflag.InvalidValueError); ok { //nolint:errorlint // as above
+		if want := map[string]string{"int": "a number", "int64": "a number", "duration": "a duration such as 90s or 10m"}[invalid.GetFlag().Value.Type()]; want != "" {
+			return fmt.Errorf("--%s %s: want %s", invalid.GetFlag().Name, invalid.GetValue(), want)
 		}
 	}
 	return fmt.Errorf("%w; see %s --help", err, c.CommandPath())

@@ -19,7 +19,7 @@ import (
 )
 
 // fixtureLogs returns the log files of a fixture.
-func logs(t *testing.T, name string) []string {
+func fixtureLogs(t *testing.T, name string) []string {
 	t.Helper()
 	files, err := filepath.Glob(filepath.Join("..", "testdata", "logs", name, "*.log"))
 	if err != nil || len(files) == 0 {
@@ -29,7 +29,7 @@ func logs(t *testing.T, name string) []string {
 }
 
 // analyzeFiles analyzes files with the built-in rules.
-func analyseFiles(t *testing.T, files []string) *analysis.Outcome {
+func analyzeFiles(t *testing.T, files []string) *analysis.Outcome {
 	t.Helper()
 	set, err := builtin.Load(os.DirFS(".."), nil)
 	if err != nil {
@@ -48,7 +48,7 @@ func analyseFiles(t *testing.T, files []string) *analysis.Outcome {
 }
 
 // formatHistory lists the process lifetimes, the leaders and the final voter status of each node, one per line.
-func history(s *cluster.Story) string {
+func formatHistory(s *cluster.Story) string {
 	var b strings.Builder
 	for _, n := range s.Nodes {
 		for _, r := range n.Runs {
@@ -67,7 +67,7 @@ func history(s *cluster.Story) string {
 }
 
 // The expected histories come from each fixture's description and its logs, not from zlog's output.
-func TestHistoryIsWhatWasDone(t *testing.T) {
+func TestHistory_MatchesFixtureScenarios(t *testing.T) {
 	for name, want := range map[string]string{
 		"quorum-loss": `run ctrl1 19:34:25-19:35:55 clean
 run ctrl2 19:34:25-19:34:41 none
@@ -127,7 +127,7 @@ end ctrl1 voter=unknown
 `,
 	} {
 		t.Run(name, func(t *testing.T) {
-			if got := history(analyseFiles(t, logs(t, name)).Story); got != want {
+			if got := formatHistory(analyzeFiles(t, fixtureLogs(t, name)).Story); got != want {
 				t.Errorf("got\n%swant\n%s", got, want)
 			}
 		})
@@ -136,7 +136,7 @@ end ctrl1 voter=unknown
 
 // faultIDs returns the IDs of the findings that require action, except clock-skew, which a shifted clock rightly
 // causes.
-func faults(r *diagnosis.Result) string {
+func faultIDs(r *diagnosis.Result) string {
 	var ids []string
 	for _, d := range r.Diagnoses {
 		if d.Severity.Rank() >= diagnosis.Warning.Rank() && d.ID != "clock-skew" {
@@ -146,17 +146,17 @@ func faults(r *diagnosis.Result) string {
 	return strings.Join(ids, " ")
 }
 
-var stamp = regexp.MustCompile(`"time":"(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3})Z"`)
+var timeField = regexp.MustCompile(`"time":"(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3})Z"`)
 
 // shiftTimestamps copies a log to dir with every timestamp shifted, and returns the new path.
-func shifted(t *testing.T, file string, by time.Duration, dir string) string {
+func shiftTimestamps(t *testing.T, file string, by time.Duration, dir string) string {
 	t.Helper()
 	data, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
 	}
 	const layout = "2006-01-02T15:04:05.000"
-	data = stamp.ReplaceAllFunc(data, func(b []byte) []byte {
+	data = timeField.ReplaceAllFunc(data, func(b []byte) []byte {
 		at, err := time.Parse(layout, string(b[8:31]))
 		if err != nil {
 			t.Fatal(err)
@@ -170,13 +170,13 @@ func shifted(t *testing.T, file string, by time.Duration, dir string) string {
 	return out
 }
 
-var clusters = []string{"quorum-loss", "failover", "leadership-transfer", "two-bootstrapped-join", "cluster-id-mismatch", "disk-full",
+var clusterFixtures = []string{"quorum-loss", "failover", "leadership-transfer", "two-bootstrapped-join", "cluster-id-mismatch", "disk-full",
 	"certificate-expired", "healthy-join"}
 
-func TestAMovedClockLeavesTheDiagnosesAndIsEstimated(t *testing.T) {
-	for _, name := range clusters {
-		files := logs(t, name)
-		want := analyseFiles(t, files)
+func TestHistory_ClockShiftIsEstimatedAndKeepsFindings(t *testing.T) {
+	for _, name := range clusterFixtures {
+		files := fixtureLogs(t, name)
+		want := analyzeFiles(t, files)
 		for i := range files {
 			for _, by := range []time.Duration{-3 * time.Hour, 37 * time.Second, 3 * time.Hour} {
 				t.Run(fmt.Sprintf("%s/%s/%s", name, filepath.Base(files[i]), by), func(t *testing.T) {
@@ -184,14 +184,14 @@ func TestAMovedClockLeavesTheDiagnosesAndIsEstimated(t *testing.T) {
 					moved := append([]string{}, files...)
 					for j := range moved {
 						if j == i {
-							moved[j] = shifted(t, files[j], by, dir)
+							moved[j] = shiftTimestamps(t, files[j], by, dir)
 						}
 					}
-					got := analyseFiles(t, moved)
-					if faults(got.Result) != faults(want.Result) {
-						t.Errorf("got %q, want %q", faults(got.Result), faults(want.Result))
+					got := analyzeFiles(t, moved)
+					if faultIDs(got.Result) != faultIDs(want.Result) {
+						t.Errorf("got %q, want %q", faultIDs(got.Result), faultIDs(want.Result))
 					}
-					estimates(t, got.Story, i, by)
+					checkClockOffsets(t, got.Story, i, by)
 				})
 			}
 		}
@@ -200,7 +200,7 @@ func TestAMovedClockLeavesTheDiagnosesAndIsEstimated(t *testing.T) {
 
 // checkClockOffsets checks that the shift of one node's clock was estimated to within a second, for nodes that have at
 // least three pairs of matching events.
-func estimates(t *testing.T, s *cluster.Story, moved int, by time.Duration) {
+func checkClockOffsets(t *testing.T, s *cluster.Story, moved int, by time.Duration) {
 	t.Helper()
 	for i, n := range s.Nodes {
 		if i == moved || n.Pairs < 3 || s.Nodes[moved].Pairs < 3 {
@@ -212,7 +212,7 @@ func estimates(t *testing.T, s *cluster.Story, moved int, by time.Duration) {
 	}
 }
 
-func TestTheStoryIsBounded(t *testing.T) {
+func TestHistory_MatchCountIsBounded(t *testing.T) {
 	b := cluster.NewBuilder()
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	for i := range 300_000 {
@@ -234,7 +234,7 @@ func TestTheStoryIsBounded(t *testing.T) {
 }
 
 // Evidence from a quiet node must be kept, however much a busy node logs.
-func TestALogTakesNoRoomOfTheOthers(t *testing.T) {
+func TestHistory_BusyLogDoesNotEvictQuietLog(t *testing.T) {
 	b := cluster.NewBuilder()
 	at := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 	add := func(source string, n int) {

@@ -22,32 +22,32 @@ import (
 
 // The exit codes. After a signal, zlog follows the shell convention of 128 plus the signal number: 130 for Ctrl-C.
 const (
-	exitOK      = 0 // no findings at or above --fail-on
-	exitFound   = 1 // problems found
-	exitTrouble = 2 // usage error, unusable input or invalid rules
+	exitOK    = 0 // no findings at or above --fail-on
+	exitFound = 1 // problems found
+	exitError = 2 // usage error, unusable input or invalid rules
 )
 
 // env holds the streams, built-in rules and mutable state of one run of zlog.
 type env struct {
-	in       io.Reader
-	out, err io.Writer
-	pack     fs.FS
-	color    string // the value of --color
-	code     int
-	targets  []target         // files that the command will write
-	temp     fileio.TempFiles // removed when the command ends
-	running  *running
-	noPager  bool
-	noColor  bool
-	onScreen bool     // the text report and errors go to the same terminal
-	typed    []string // the command-line arguments as given
+	in               io.Reader
+	out, err         io.Writer
+	pack             fs.FS
+	color            string // the value of --color
+	exitCode         int
+	outputFiles      []outputFile     // files that the command will write
+	temp             fileio.TempFiles // removed when the command ends
+	state            *runState
+	noPager          bool
+	noColor          bool
+	reportOnTerminal bool     // the text report and errors go to the same terminal
+	args             []string // the command-line arguments as given
 
 	// versionIfEmpty is set for a lone -v, which means --verbose if logs are piped in and --version otherwise.
 	versionIfEmpty bool
 }
 
 // errAlreadyReported ends a command with exit code 2 after it has printed its own error message.
-var errTrouble = errors.New("trouble")
+var errAlreadyReported = errors.New("trouble")
 
 // Main runs zlog with the given arguments and streams, and returns the exit code. pack holds rules.yaml and
 // pack/*/*.yaml.
@@ -57,7 +57,7 @@ func Main(args []string, in io.Reader, out, errOut io.Writer, pack fs.FS) int {
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
-	ignoreFileSize()
+	ignoreFileSizeSignal()
 	signals := make(chan os.Signal, 2)
 	signal.Notify(signals, os.Interrupt, syscall.SIGTERM)
 	defer signal.Stop(signals)
@@ -69,8 +69,8 @@ func Main(args []string, in io.Reader, out, errOut io.Writer, pack fs.FS) int {
 		case code := <-done:
 			return code
 		case sig := <-signals:
-			if sig != os.Interrupt || !e.running.paging.Load() {
-				return e.interrupt(sig, signals, done, cancel)
+			if sig != os.Interrupt || !e.state.paging.Load() {
+				return e.handleInterrupt(sig, signals, done, cancel)
 			}
 		}
 	}
@@ -79,23 +79,23 @@ func Main(args []string, in io.Reader, out, errOut io.Writer, pack fs.FS) int {
 // newEnv returns an env whose output streams escape terminal control characters; see unescaped for exceptions.
 func newEnv(in io.Reader, out, errOut io.Writer, pack fs.FS) *env {
 	return &env{
-		in:      in,
-		out:     textutil.NewEscapingWriter(&printed{Writer: out}),
-		err:     textutil.NewEscapingWriter(errOut),
-		pack:    pack,
-		running: &running{},
+		in:    in,
+		out:   textutil.NewEscapingWriter(&errorTrackingWriter{Writer: out}),
+		err:   textutil.NewEscapingWriter(errOut),
+		pack:  pack,
+		state: &runState{},
 	}
 }
 
 // run executes a command line and returns the exit code. Unlike Main, it does not handle signals.
 func (e *env) run(ctx context.Context, args []string) int {
 	root := rootCommand(e)
-	e.typed = args
-	defer e.tidy()
-	args, err := e.route(root, args)
+	e.args = args
+	defer e.cleanup()
+	args, err := e.routeArgs(root, args)
 	if err != nil {
 		fmt.Fprintf(e.err, "zlog: %v\n", err)
-		return exitTrouble
+		return exitError
 	}
 	root.SetArgs(args)
 	root.SetIn(e.in)
@@ -103,23 +103,23 @@ func (e *env) run(ctx context.Context, args []string) int {
 	root.SetErr(e.err)
 	switch err := root.ExecuteContext(ctx); {
 	case err == nil:
-		return e.arrived(e.code)
+		return e.finalExitCode(e.exitCode)
 	case ctx.Err() != nil:
 		fmt.Fprintln(e.err, "zlog: interrupted")
 	case errors.Is(err, errExplained):
-		return e.arrived(exitOK)
-	case errors.Is(err, errTrouble):
+		return e.finalExitCode(exitOK)
+	case errors.Is(err, errAlreadyReported):
 	default:
 		fmt.Fprintf(e.err, "zlog: %v\n", err)
 	}
-	return exitTrouble
+	return exitError
 }
 
 // cleanup removes the command's temporary files and releases its input pipe.
-func (e *env) tidy() {
+func (e *env) cleanup() {
 	e.temp.RemoveAll()
-	if e.running != nil {
-		e.running.pipe.Load().Release()
+	if e.state != nil {
+		e.state.pipe.Load().Release()
 	}
 }
 
@@ -134,23 +134,23 @@ func rootCommand(e *env) *cobra.Command {
 		SilenceUsage:      true,
 		SilenceErrors:     true,
 		Version:           version(),
-		PersistentPreRunE: func(*cobra.Command, []string) error { return e.checkColor() },
+		PersistentPreRunE: func(*cobra.Command, []string) error { return e.validateColor() },
 		ValidArgsFunction: func(_ *cobra.Command, _ []string, typed string) ([]cobra.Completion, cobra.ShellCompDirective) {
 			return completePaths("", typed) // in addition to commands: "zlog c" may complete to ctrl1.log
 		},
 	}
 	c.SetVersionTemplate("zlog {{.Version}}\n")
 	c.SetFlagErrorFunc(flagError)
-	c.SetHelpFunc(e.help)
+	c.SetHelpFunc(e.printHelp)
 	c.SetHelpCommand(e.helpCommand(c))
 	f := c.PersistentFlags()
 	f.StringVar(&e.color, "color", "auto", "`WHEN` use color: auto, always or never")
 	f.BoolVar(&e.noPager, "no-pager", false, "do not use a pager")
 	f.BoolVar(&e.noColor, "no-color", false, "same as --color never")
 	f.StringVar(&e.color, "colour", "auto", "same as --color")
-	hide(f, "no-color", "colour")
-	heading(f, forShowing, "color", "no-pager")
-	complete(c, "color", colorModes)
+	hideFlags(f, "no-color", "colour")
+	groupFlags(f, outputGroup, "color", "no-pager")
+	completeValues(c, "color", colorModes)
 	c.AddCommand(
 		diagnoseCommand(e),
 		tuiCommand(e),
@@ -172,13 +172,13 @@ func rootCommand(e *env) *cobra.Command {
 		manCommand(e),
 	)
 	c.InitDefaultCompletionCmd()
-	find(c, "completion").Short = "Generate a shell completion script"
-	tellUsage(c)
+	findCommand(c, "completion").Short = "Generate a shell completion script"
+	addUsageErrors(c)
 	return c
 }
 
 // completeValues registers a fixed list of shell completions for a flag.
-func complete(c *cobra.Command, flag string, values []string) {
+func completeValues(c *cobra.Command, flag string, values []string) {
 	_ = c.RegisterFlagCompletionFunc(flag, cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp))
 }
 
@@ -194,7 +194,7 @@ func completePaths(prefix, typed string) ([]cobra.Completion, cobra.ShellCompDir
 	more := cobra.ShellCompDirectiveNoFileComp
 	for i, f := range found {
 		found[i] = prefix + dir + filepath.Base(f) // keep a leading ./ as typed
-		if isFolder(f) {
+		if isDir(f) {
 			found[i] += string(filepath.Separator)
 			more |= cobra.ShellCompDirectiveNoSpace
 		}
@@ -211,7 +211,7 @@ func list(names []string) string {
 }
 
 // mapSlice returns the result of applying to to each element of list.
-func each[T, U any](list []T, to func(T) U) []U {
+func mapSlice[T, U any](list []T, to func(T) U) []U {
 	out := make([]U, len(list))
 	for i, x := range list {
 		out[i] = to(x)

@@ -26,24 +26,24 @@ func manCommand(*env) *cobra.Command {
 			if err := os.MkdirAll(args[0], 0o755); err != nil { //nolint:gosec // a manual is for everybody
 				return err
 			}
-			return eachCommand(c.Root(), func(c *cobra.Command) error {
-				return os.WriteFile(filepath.Join(args[0], pageName(c)+".1"), manPage(c), 0o644)
+			return walkCommands(c.Root(), func(c *cobra.Command) error {
+				return os.WriteFile(filepath.Join(args[0], manPageName(c)+".1"), manPage(c), 0o644)
 			})
 		},
 	}
 }
 
 // walkCommands calls visit for c and for every command below it that has a man page.
-func eachCommand(c *cobra.Command, visit func(*cobra.Command) error) error {
+func walkCommands(c *cobra.Command, visit func(*cobra.Command) error) error {
 	c.InitDefaultHelpFlag()
 	if err := visit(c); err != nil {
 		return err
 	}
 	for _, sub := range c.Commands() {
-		if !hasPage(sub) {
+		if !hasManPage(sub) {
 			continue
 		}
-		if err := eachCommand(sub, visit); err != nil {
+		if err := walkCommands(sub, visit); err != nil {
 			return err
 		}
 	}
@@ -51,28 +51,28 @@ func eachCommand(c *cobra.Command, visit func(*cobra.Command) error) error {
 }
 
 // hasManPage reports whether c is a visible command or a help topic.
-func hasPage(c *cobra.Command) bool {
+func hasManPage(c *cobra.Command) bool {
 	return c.IsAvailableCommand() || c.IsAdditionalHelpTopicCommand()
 }
 
-func pageName(c *cobra.Command) string { return strings.ReplaceAll(c.CommandPath(), " ", "-") }
+func manPageName(c *cobra.Command) string { return strings.ReplaceAll(c.CommandPath(), " ", "-") }
 
 // manPage returns the man page for c as troff source.
 func manPage(c *cobra.Command) []byte {
 	var b bytes.Buffer
-	fmt.Fprintf(&b, ".TH %s 1 \"%s\" \"zlog %s\"\n", troff(strings.ToUpper(pageName(c))), manDate(), troff(version()))
-	fmt.Fprintf(&b, ".SH NAME\n%s \\- %s\n", troff(pageName(c)), troff(c.Short))
+	fmt.Fprintf(&b, ".TH %s 1 \"%s\" \"zlog %s\"\n", escapeTroff(strings.ToUpper(manPageName(c))), manDate(), escapeTroff(version()))
+	fmt.Fprintf(&b, ".SH NAME\n%s \\- %s\n", escapeTroff(manPageName(c)), escapeTroff(c.Short))
 	b.WriteString(".SH SYNOPSIS\n.nf\n")
 	switch {
 	case !c.HasParent():
-		b.WriteString(troff(c.CommandPath()) + " [PATH…] [flags]\n")
+		b.WriteString(escapeTroff(c.CommandPath()) + " [PATH…] [flags]\n")
 	case c.Runnable():
-		b.WriteString(troff(c.UseLine()) + "\n")
+		b.WriteString(escapeTroff(c.UseLine()) + "\n")
 	case !c.HasAvailableSubCommands():
-		fmt.Fprintf(&b, "%s help %s\n", troff(c.Parent().CommandPath()), troff(c.Name()))
+		fmt.Fprintf(&b, "%s help %s\n", escapeTroff(c.Parent().CommandPath()), escapeTroff(c.Name()))
 	}
 	if c.HasAvailableSubCommands() {
-		b.WriteString(troff(c.CommandPath()) + " COMMAND\n")
+		b.WriteString(escapeTroff(c.CommandPath()) + " COMMAND\n")
 	}
 	b.WriteString(".fi\n")
 	if c.Long != "" {
@@ -82,9 +82,9 @@ func manPage(c *cobra.Command) []byte {
 				b.WriteString(".PP\n")
 			}
 			if strings.HasPrefix(paragraph, " ") {
-				fmt.Fprintf(&b, ".nf\n%s\n.fi\n", troff(paragraph)) // a table or example
+				fmt.Fprintf(&b, ".nf\n%s\n.fi\n", escapeTroff(paragraph)) // a table or example
 			} else {
-				b.WriteString(troff(paragraph) + "\n")
+				b.WriteString(escapeTroff(paragraph) + "\n")
 			}
 		}
 	}
@@ -92,27 +92,27 @@ func manPage(c *cobra.Command) []byte {
 		b.WriteString(".SH COMMANDS\n")
 		for _, sub := range c.Commands() {
 			if sub.IsAvailableCommand() {
-				fmt.Fprintf(&b, ".TP\n\\fB%s\\fR\n%s\n", troff(sub.Name()), troff(sub.Short))
+				fmt.Fprintf(&b, ".TP\n\\fB%s\\fR\n%s\n", escapeTroff(sub.Name()), escapeTroff(sub.Short))
 			}
 		}
 	}
-	options(&b, "OPTIONS", c.NonInheritedFlags())
-	options(&b, "OPTIONS OF EVERY COMMAND", c.InheritedFlags())
+	writeManOptions(&b, "OPTIONS", c.NonInheritedFlags())
+	writeManOptions(&b, "OPTIONS OF EVERY COMMAND", c.InheritedFlags())
 	if !c.HasParent() {
-		b.WriteString(".SH EXIT STATUS\n" + exitStatus + " 130 interrupted.\n")
-		entries(&b, "FILES", files)
-		entries(&b, "ENVIRONMENT", environment)
+		b.WriteString(".SH EXIT STATUS\n" + exitStatusHelp + " 130 interrupted.\n")
+		writeManEntries(&b, "FILES", manFiles)
+		writeManEntries(&b, "ENVIRONMENT", manEnvironment)
 	}
 	if c.Example != "" {
-		fmt.Fprintf(&b, ".SH EXAMPLES\n.nf\n%s\n.fi\n", troff(c.Example))
+		fmt.Fprintf(&b, ".SH EXAMPLES\n.nf\n%s\n.fi\n", escapeTroff(c.Example))
 	}
 	var also []string
-	see := func(c *cobra.Command) { also = append(also, ".BR "+troff(pageName(c))+" (1)") }
+	see := func(c *cobra.Command) { also = append(also, ".BR "+escapeTroff(manPageName(c))+" (1)") }
 	if c.HasParent() {
 		see(c.Parent())
 	}
 	for _, sub := range c.Commands() {
-		if hasPage(sub) {
+		if hasManPage(sub) {
 			see(sub)
 		}
 	}
@@ -123,7 +123,7 @@ func manPage(c *cobra.Command) []byte {
 }
 
 // writeManOptions writes a man page section that lists the visible flags.
-func options(b *bytes.Buffer, title string, flags *pflag.FlagSet) {
+func writeManOptions(b *bytes.Buffer, title string, flags *pflag.FlagSet) {
 	if !flags.HasAvailableFlags() {
 		return
 	}
@@ -136,27 +136,27 @@ func options(b *bytes.Buffer, title string, flags *pflag.FlagSet) {
 		if f.Shorthand != "" {
 			short = "-" + f.Shorthand + ", "
 		}
-		value, usage := flagTexts(f)
+		value, usage := splitFlagUsage(f)
 		if !slices.Contains([]string{"", "false", "0", "0s", "[]"}, f.DefValue) {
 			usage += " (default " + f.DefValue + ")"
 		}
-		fmt.Fprintf(b, ".TP\n\\fB%s\\fR", troff(short+"--"+f.Name))
+		fmt.Fprintf(b, ".TP\n\\fB%s\\fR", escapeTroff(short+"--"+f.Name))
 		if value != "" {
-			fmt.Fprintf(b, " \\fI%s\\fR", troff(value))
+			fmt.Fprintf(b, " \\fI%s\\fR", escapeTroff(value))
 		}
-		fmt.Fprintf(b, "\n%s\n", troff(usage))
+		fmt.Fprintf(b, "\n%s\n", escapeTroff(usage))
 	})
 }
 
 // manFiles and manEnvironment are the FILES and ENVIRONMENT sections of zlog(1).
 var (
-	files = [][2]string{
+	manFiles = [][2]string{
 		{"/etc/zlog/rules.d/*.yaml", "rules of everybody on the machine"},
 		{"$XDG_CONFIG_HOME/zlog/rules.d/*.yaml", "your own rules; without that variable they are in ~/.config"},
 		{"./zlog.rules.yaml", "rules of the current folder; what they hide is named"},
 		{"./.zlogignore", "ids of what is accepted, one a line"},
 	}
-	environment = [][2]string{
+	manEnvironment = [][2]string{
 		{"ZLOG_PAGER, PAGER", "what shows long texts on a terminal; less if neither is set, none if it is set to nothing or to cat"},
 		{"LESS", "options of less; FRX if it is not set"},
 		{"NO_COLOR, CLICOLOR, CLICOLOR_FORCE, TERM", "whether there are colours, if --color does not say"},
@@ -170,10 +170,10 @@ var (
 	}
 )
 
-func entries(b *bytes.Buffer, title string, list [][2]string) {
+func writeManEntries(b *bytes.Buffer, title string, list [][2]string) {
 	b.WriteString(".SH " + title + "\n")
 	for _, e := range list {
-		fmt.Fprintf(b, ".TP\n\\fB%s\\fR\n%s\n", troff(e[0]), troff(e[1]))
+		fmt.Fprintf(b, ".TP\n\\fB%s\\fR\n%s\n", escapeTroff(e[0]), escapeTroff(e[1]))
 	}
 }
 
@@ -188,7 +188,7 @@ func manDate() string {
 }
 
 // escapeTroff escapes s so that troff does not interpret any of it as a request or escape sequence.
-func troff(s string) string {
+func escapeTroff(s string) string {
 	s = strings.NewReplacer("\t", "        ", `\`, `\e`, "-", `\-`, "'", `\(aq`, "`", `\(ga`, "^", `\(ha`, "~", `\(ti`).Replace(s)
 	lines := strings.Split(s, "\n")
 	for i, l := range lines {

@@ -13,7 +13,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-func TestEveryCommandHasAManualPage(t *testing.T) {
+func TestMan_EveryCommandHasAPage(t *testing.T) {
 	t.Setenv("SOURCE_DATE_EPOCH", "1767225600") // test binaries have no commit date
 	dir := filepath.Join(t.TempDir(), "man")
 	var errs bytes.Buffer
@@ -21,14 +21,14 @@ func TestEveryCommandHasAManualPage(t *testing.T) {
 		t.Fatalf("exit %d: %s", code, &errs)
 	}
 	pages := 0
-	err := eachCommand(rootCommand(&env{}), func(c *cobra.Command) error {
+	err := walkCommands(rootCommand(&env{}), func(c *cobra.Command) error {
 		pages++
-		name := filepath.Join(dir, pageName(c)+".1")
+		name := filepath.Join(dir, manPageName(c)+".1")
 		page, err := os.ReadFile(name)
 		if err != nil {
 			return err
 		}
-		for _, part := range []string{".TH ", ".SH NAME\n" + troff(pageName(c)) + " \\- ", ".SH SYNOPSIS\n"} {
+		for _, part := range []string{".TH ", ".SH NAME\n" + escapeTroff(manPageName(c)) + " \\- ", ".SH SYNOPSIS\n"} {
 			if !bytes.Contains(page, []byte(part)) {
 				t.Errorf("%s: no %q", name, part)
 			}
@@ -45,16 +45,16 @@ func TestEveryCommandHasAManualPage(t *testing.T) {
 	}
 }
 
-func TestTroffTakesNoTextForACommand(t *testing.T) {
-	if got, want := troff(".so /etc/passwd\n'x \\fB -v"), "\\&.so /etc/passwd\n\\(aqx \\efB \\-v"; got != want {
+func TestEscapeTroff(t *testing.T) {
+	if got, want := escapeTroff(".so /etc/passwd\n'x \\fB -v"), "\\&.so /etc/passwd\n\\(aqx \\efB \\-v"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
 }
 
 // Every environment variable that the code reads must be documented in zlog(1).
-func TestTheManualNamesEveryVariable(t *testing.T) {
+func TestMan_ListsEveryEnvironmentVariable(t *testing.T) {
 	told := ""
-	for _, e := range environment {
+	for _, e := range manEnvironment {
 		told += e[0] + ", "
 	}
 	asked := regexp.MustCompile(`(?:os\.Getenv|os\.LookupEnv|\benv)\("([A-Z_]+)"\)`)

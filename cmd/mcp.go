@@ -15,7 +15,7 @@ import (
 )
 
 func mcpCommand(e *env) *cobra.Command {
-	in, x := &input{limits: parser.DefaultLimits()}, &redaction{}
+	in, x := &inputFlags{limits: parser.DefaultLimits()}, &redactionFlags{}
 	c := &cobra.Command{
 		Use:   "mcp PATH…",
 		Short: "Serve the logs to an AI assistant, redacted",
@@ -24,15 +24,15 @@ redacted snapshot of the given logs, taken at startup. zlog opens no port and co
 may send the results to its provider.`,
 		Example: `  zlog mcp /var/log/ziti/ --map aliases.json`,
 	}
-	x.flags(c)
+	x.register(c)
 	c.Flags().StringSliceVar(&in.rules, "rules", nil, "`FILE` additional rule file or directory")
-	heading(c.Flags(), forRules, "rules")
+	groupFlags(c.Flags(), rulesGroup, "rules")
 	c.RunE = func(cc *cobra.Command, paths []string) error {
 		if len(paths) == 0 || slices.Contains(paths, "-") {
 			return errors.New("mcp: name the log files or directories to serve; standard input carries the protocol")
 		}
-		e.writes("--map", x.mapFile)
-		rep, err := e.replayable(cc, in, paths)
+		e.registerOutput("--map", x.mapFile)
+		rep, err := e.newReplayableInput(cc, in, paths)
 		if err != nil {
 			return err
 		}
@@ -40,16 +40,16 @@ may send the results to its provider.`,
 		if len(unopened) > 0 {
 			return errors.Join(unopened...)
 		}
-		r, err := x.redactor(e.pack, sources)
+		r, err := x.newRedactor(e.pack, sources)
 		if err != nil {
 			return err
 		}
-		analyzer, err := e.prepare(in)
+		analyzer, err := e.newAnalyzer(in)
 		if err != nil {
 			return err
 		}
 		analyzer.Copy = nil // the snapshot replaces the originals, so it is not a duplicate
-		e.running.patient.Store(true)
+		e.state.slowShutdown.Store(true)
 		return mcpserver.Serve(cc.Context(), e.in, unescaped(e.out), mcpserver.Options{
 			Version:  version(),
 			Analyzer: analyzer,
@@ -64,7 +64,7 @@ may send the results to its provider.`,
 				}
 				return copies.Errors, bundle.WriteMap(x.mapFile, r)
 			},
-			Query: func(ctx context.Context, args ...string) ([]byte, error) { return e.query(ctx, in.rules, args) },
+			Query: func(ctx context.Context, args ...string) ([]byte, error) { return e.runInProcess(ctx, in.rules, args) },
 		})
 	}
 	return c
@@ -72,7 +72,7 @@ may send the results to its provider.`,
 
 // runInProcess runs one of zlog's commands within this process and returns its output. Going through the command line
 // keeps the results identical to those in a terminal.
-func (e *env) query(ctx context.Context, ruleFiles, args []string) ([]byte, error) {
+func (e *env) runInProcess(ctx context.Context, ruleFiles, args []string) ([]byte, error) {
 	flags := []string{"--color=never"}
 	for _, name := range ruleFiles {
 		flags = append(flags, "--rules="+name)
@@ -83,7 +83,7 @@ func (e *env) query(ctx context.Context, ruleFiles, args []string) ([]byte, erro
 	}
 	var out, errOut bytes.Buffer
 	code := newEnv(strings.NewReader(""), &out, &errOut, e.pack).run(ctx, slices.Concat(args[:at], flags, args[at:]))
-	if code == exitTrouble && out.Len() == 0 {
+	if code == exitError && out.Len() == 0 {
 		return nil, errors.New(strings.TrimPrefix(strings.TrimSpace(errOut.String()), "zlog: "))
 	}
 	return out.Bytes(), nil

@@ -37,7 +37,7 @@ func TestParseOutputs(t *testing.T) {
 		{"an ending that tells nothing", []string{"report.pdf"}, nil, "want one such as report.html"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			got, err := (&outputs{kinds: kindNames(), usual: "text", values: c.values}).parse()
+			got, err := (&outputFlags{formats: formatNames(), defaultFormat: "text", values: c.values}).parse()
 			if c.err == "" && err != nil || c.err != "" && (err == nil || !strings.Contains(err.Error(), c.err)) {
 				t.Fatalf("error %v, want %q", err, c.err)
 			}
@@ -49,23 +49,23 @@ func TestParseOutputs(t *testing.T) {
 }
 
 // failingWriter fails every write with err.
-type closed struct{ err error }
+type failingWriter struct{ err error }
 
-func (c closed) Write([]byte) (int, error) { return 0, &os.PathError{Op: "write", Err: c.err} }
+func (c failingWriter) Write([]byte) (int, error) { return 0, &os.PathError{Op: "write", Err: c.err} }
 
-func TestReaderThatHadEnoughIsNoTrouble(t *testing.T) {
-	outs := []output{{kind: "text"}}
-	e := &env{out: closed{syscall.EPIPE}}
+func TestWriteReports_IgnoresBrokenPipe(t *testing.T) {
+	outs := []output{{format: "text"}}
+	e := &env{out: failingWriter{syscall.EPIPE}}
 	if err := e.writeReports(outs, &diagnosis.Result{}, report.TextOptions{}); err != nil {
 		t.Errorf("EPIPE: %v", err)
 	}
-	e.out = closed{syscall.ENOSPC}
+	e.out = failingWriter{syscall.ENOSPC}
 	if err := e.writeReports(outs, &diagnosis.Result{}, report.TextOptions{}); !errors.Is(err, syscall.ENOSPC) {
 		t.Errorf("ENOSPC: %v", err)
 	}
 }
 
-func TestColored(t *testing.T) {
+func TestEnableColor(t *testing.T) {
 	for _, c := range []struct {
 		name, flag, noColor, force, term string
 		want                             bool
@@ -81,50 +81,50 @@ func TestColored(t *testing.T) {
 			t.Setenv("NO_COLOR", c.noColor)
 			t.Setenv("CLICOLOR_FORCE", c.force)
 			t.Setenv("TERM", c.term)
-			if got := (&env{color: c.flag}).colored(io.Discard); got != c.want {
+			if got := (&env{color: c.flag}).enableColor(io.Discard); got != c.want {
 				t.Errorf("got %v, want %v", got, c.want)
 			}
 		})
 	}
 }
 
-func TestMeter(t *testing.T) {
+func TestProgressMeter(t *testing.T) {
 	var b bytes.Buffer
 	start := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
-	m := &meter{w: &b, size: 3_000_000_000, wide: 60, start: start}
-	m.at(start.Add(900*time.Millisecond), "ctrl1.log", 900_000_000)
+	m := &progressMeter{w: &b, size: 3_000_000_000, width: 60, start: start}
+	m.updateAt(start.Add(900*time.Millisecond), "ctrl1.log", 900_000_000)
 	if b.Len() > 0 {
 		t.Errorf("it shows within a second: %q", b.String())
 	}
-	m.done()
+	m.stop()
 	if b.Len() > 0 {
 		t.Errorf("it clears what it has not drawn: %q", b.String())
 	}
-	m.at(start.Add(2*time.Second), "ctrl1.log", 1_000_000_000)
+	m.updateAt(start.Add(2*time.Second), "ctrl1.log", 1_000_000_000)
 	if want := "\rreading 1.0 GB of 3.0 GB  500.0 MB/s  ctrl1.log\x1b[K"; b.String() != want {
 		t.Errorf("got %q, want %q", b.String(), want)
 	}
 	b.Reset()
-	m.at(start.Add(2100*time.Millisecond), "ctrl1.log", 1_100_000_000)
+	m.updateAt(start.Add(2100*time.Millisecond), "ctrl1.log", 1_100_000_000)
 	if b.Len() > 0 {
 		t.Errorf("it shows again after 100 ms: %q", b.String())
 	}
-	m.at(start.Add(4*time.Second), "logs/\x1b[2J/a-name-that-is-much-too-long-for-a-line", 900_000_000)
+	m.updateAt(start.Add(4*time.Second), "logs/\x1b[2J/a-name-that-is-much-too-long-for-a-line", 900_000_000)
 	if want := "\rreading 2.0 GB of 3.0 GB  500.0 MB/s  logs/\\x1b[2J/a-name-…\x1b[K"; b.String() != want {
 		t.Errorf("got %q, want %q", b.String(), want)
 	}
 	b.Reset()
-	m.done()
+	m.stop()
 	if b.String() != "\r\x1b[K" {
 		t.Errorf("done writes %q", b.String())
 	}
-	if newMeter(&b, nil, nil) != nil {
+	if newProgressMeter(&b, nil, nil) != nil {
 		t.Error("a meter for what is no terminal")
 	}
-	(*meter)(nil).done()
+	(*progressMeter)(nil).stop()
 }
 
-func TestInterruptedRunSaysSo(t *testing.T) {
+func TestRun_ReportsInterruption(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()

@@ -16,20 +16,20 @@ import (
 
 // showText prints text, through a pager if it is taller than the terminal. If there is no pager, the first line is
 // repeated at the end, so that the headline stays visible.
-func (e *env) show(text []byte) error {
-	high := e.rows()
-	if high == 0 || bytes.Count(text, []byte("\n")) < high {
-		return e.print(text)
+func (e *env) showText(text []byte) error {
+	height := e.terminalHeight()
+	if height == 0 || bytes.Count(text, []byte("\n")) < height {
+		return e.writeStdout(text)
 	}
-	if !e.noPager && os.Getenv("TERM") != "dumb" && e.throughPager(text) {
+	if !e.noPager && os.Getenv("TERM") != "dumb" && e.runPager(text) {
 		return nil
 	}
 	headline, _, _ := bytes.Cut(text, []byte("\n"))
-	return e.print(append(append(bytes.Clone(text), '\n'), append(headline, '\n')...))
+	return e.writeStdout(append(append(bytes.Clone(text), '\n'), append(headline, '\n')...))
 }
 
 // writeStdout writes to standard output. A broken pipe, as with "zlog | head", is not an error.
-func (e *env) print(text []byte) error {
+func (e *env) writeStdout(text []byte) error {
 	if _, err := e.out.Write(text); err != nil && !errors.Is(err, syscall.EPIPE) {
 		return err
 	}
@@ -37,22 +37,22 @@ func (e *env) print(text []byte) error {
 }
 
 // terminalHeight returns the number of rows of the terminal on standard output, or 0 if it is not a terminal.
-func (e *env) rows() int {
+func (e *env) terminalHeight() int {
 	f, ok := fileOf(e.out)
 	if !ok || !term.IsTerminal(int(f.Fd())) {
 		return 0
 	}
-	_, high, err := term.GetSize(int(f.Fd()))
+	_, height, err := term.GetSize(int(f.Fd()))
 	if err != nil {
 		return 0
 	}
-	return high
+	return height
 }
 
 // runPager shows text in $ZLOG_PAGER, $PAGER or less, and reports whether the pager could be started. While it runs,
 // zlog ignores Ctrl-C.
-func (e *env) throughPager(text []byte) bool {
-	argv := pager()
+func (e *env) runPager(text []byte) bool {
+	argv := pagerCommand()
 	if len(argv) == 0 {
 		return false
 	}
@@ -68,8 +68,8 @@ func (e *env) throughPager(text []byte) bool {
 	if err != nil {
 		return false
 	}
-	e.running.paging.Store(true)
-	defer e.running.paging.Store(false)
+	e.state.paging.Store(true)
+	defer e.state.paging.Store(false)
 	if c.Start() != nil {
 		return false
 	}
@@ -80,7 +80,7 @@ func (e *env) throughPager(text []byte) bool {
 }
 
 // pagerCommand returns the pager's command line, or nil if the user has disabled paging with "cat" or an empty value.
-func pager() []string {
+func pagerCommand() []string {
 	for _, name := range []string{"ZLOG_PAGER", "PAGER"} {
 		value, set := os.LookupEnv(name)
 		if !set {

@@ -10,7 +10,7 @@ import (
 )
 
 func preflightCommand(e *env) *cobra.Command {
-	in, c := &input{}, &cobra.Command{
+	in, c := &inputFlags{}, &cobra.Command{
 		Use:   "preflight [PATH…]",
 		Short: "Check whether a controller can safely join a cluster",
 		Long: "Checks whether a controller can safely join a cluster. Provide the configurations and certificates of " +
@@ -20,20 +20,20 @@ func preflightCommand(e *env) *cobra.Command {
 		Example: `  zlog preflight ctrl1.yml ctrl2.yml pki/ ctrl1-members.txt
   zlog preflight --joiner ctrl3 ctrl1.log ctrl2.log ctrl3.log`,
 	}
-	in.flags(e, c)
+	in.register(e, c)
 	joiner := c.Flags().String("joiner", "", "`NAME` of the controller that is to join")
-	hide(c.Flags(), "node")
-	return e.looking(c, in, []string{"text", "json"}, func(o *analysis.Outcome, outs []output) error {
+	hideFlags(c.Flags(), "node")
+	return e.withAnalysis(c, in, []string{"text", "json"}, func(o *analysis.Outcome, outs []output) error {
 		result, err := preflight.Run(o, *joiner)
 		if err != nil {
 			return err
 		}
 		if result.Count(diagnosis.CheckProblem) > 0 {
-			e.code = max(e.code, exitFound)
+			e.exitCode = max(e.exitCode, exitFound)
 		} else if result.Joiner == "" {
-			e.code = exitTrouble
+			e.exitCode = exitError
 		}
-		return e.either(outs, result, func() error {
+		return e.writeJSONOrText(outs, result, func() error {
 			return report.Preflight(e.out, result, e.textOptions())
 		})
 	})

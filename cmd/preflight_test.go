@@ -25,7 +25,7 @@ func TestPreflight_NeverAdvisesResettingTheOnlyCopy(t *testing.T) {
 		if len(files) == 0 {
 			continue
 		}
-		outcome := analyseFiles(t, files)
+		outcome := analyzeFiles(t, files)
 		names := []string{""}
 		for _, n := range outcome.Result.Nodes {
 			names = append(names, n.Name)

@@ -15,35 +15,35 @@ import (
 )
 
 // progressMeter shows reading progress on a terminal, once reading has taken more than a second.
-type meter struct {
-	mu    sync.Mutex  // the pipe timer and the readers draw concurrently
-	open  *time.Timer // redraws the meter if an open pipe delivers nothing
-	over  bool
-	w     io.Writer
-	size  int64 // total size of the sources, or 0 if unknown
-	wide  int   // terminal width in columns
-	start time.Time
-	drawn time.Time
-	name  string
-	read  map[string]int64 // bytes read so far, by source
-	total int64
+type progressMeter struct {
+	mu        sync.Mutex  // the pipe timer and the readers draw concurrently
+	pipeTimer *time.Timer // redraws the meter if an open pipe delivers nothing
+	stopped   bool
+	w         io.Writer
+	size      int64 // total size of the sources, or 0 if unknown
+	width     int   // terminal width in columns
+	start     time.Time
+	lastDraw  time.Time
+	name      string
+	read      map[string]int64 // bytes read so far, by source
+	total     int64
 }
 
 // Timing of the progress meter: the delay before it first appears, the interval between updates, and the delay before
 // it notes that a pipe is still open.
 const (
-	meterWait  = time.Second
-	meterEvery = 150 * time.Millisecond
-	openWait   = 2 * time.Second
+	meterDelay    = time.Second
+	meterInterval = 150 * time.Millisecond
+	openPipeDelay = 2 * time.Second
 )
 
 // newProgressMeter returns a meter that draws on w, or nil if w is not a terminal. pipe is the input pipe, if there is
 // one.
-func newMeter(w io.Writer, sources []*parser.Source, pipe *fileio.Pipe) *meter {
+func newProgressMeter(w io.Writer, sources []*parser.Source, pipe *fileio.Pipe) *progressMeter {
 	if !isTTY(w) || os.Getenv("TERM") == "dumb" {
 		return nil
 	}
-	m := &meter{w: unescaped(w), wide: columns(w), start: time.Now()}
+	m := &progressMeter{w: unescaped(w), width: terminalWidth(w), start: time.Now()}
 	for _, s := range sources {
 		if s.Size() <= 0 {
 			m.size = 0
@@ -53,16 +53,16 @@ func newMeter(w io.Writer, sources []*parser.Source, pipe *fileio.Pipe) *meter {
 	}
 	if pipe != nil {
 		m.mu.Lock()
-		m.open = time.AfterFunc(openWait, m.still)
+		m.pipeTimer = time.AfterFunc(openPipeDelay, m.showOpenPipe)
 		m.mu.Unlock()
 	}
 	return m
 }
 
 // update records that bytes of the named source have been read in total.
-func (m *meter) report(name string, bytes int64) { m.at(time.Now(), name, bytes) }
+func (m *progressMeter) update(name string, bytes int64) { m.updateAt(time.Now(), name, bytes) }
 
-func (m *meter) at(now time.Time, name string, bytes int64) {
+func (m *progressMeter) updateAt(now time.Time, name string, bytes int64) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.read == nil {
@@ -70,38 +70,38 @@ func (m *meter) at(now time.Time, name string, bytes int64) {
 	}
 	m.total += bytes - m.read[name]
 	m.name, m.read[name] = name, bytes
-	if now.Sub(m.start) >= meterWait && now.Sub(m.drawn) >= meterEvery {
+	if now.Sub(m.start) >= meterDelay && now.Sub(m.lastDraw) >= meterInterval {
 		m.draw(now)
 	}
 }
 
 // showOpenPipe tells the user that zlog is still waiting for the input pipe to close.
-func (m *meter) still() {
+func (m *progressMeter) showOpenPipe() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.name = cmp.Or(m.name, "-"); !m.over {
+	if m.name = cmp.Or(m.name, "-"); !m.stopped {
 		m.draw(time.Now())
 	}
 }
 
-func (m *meter) draw(now time.Time) { m.show(now, m.line(now.Sub(m.start))) }
+func (m *progressMeter) draw(now time.Time) { m.show(now, m.statusLine(now.Sub(m.start))) }
 
-func (m *meter) show(now time.Time, text string) {
-	m.drawn = now
-	fmt.Fprintf(m.w, "\r%s\x1b[K", textutil.Clip(text, m.wide-1))
+func (m *progressMeter) show(now time.Time, text string) {
+	m.lastDraw = now
+	fmt.Fprintf(m.w, "\r%s\x1b[K", textutil.Clip(text, m.width-1))
 }
 
 // updateDownload shows how many lines and bytes have been downloaded from a log store.
-func (m *meter) fetched(done, all, wire int64) {
-	if took := time.Since(m.start); took >= meterWait {
+func (m *progressMeter) updateDownload(done, all, wire int64) {
+	if took := time.Since(m.start); took >= meterDelay {
 		m.show(time.Now(), fmt.Sprintf("fetching: %d of %d stored lines  %s, %s/s", done, all, report.Bytes(wire), report.Bytes(int64(float64(wire)/took.Seconds()))))
 	}
 }
 
 // statusLine returns the meter's text, such as "reading 1.2 GB of 3.0 GB 410.0 MB/s ctrl1.log".
-func (m *meter) line(took time.Duration) string {
+func (m *progressMeter) statusLine(took time.Duration) string {
 	done := m.total
-	if m.open != nil && m.name == "-" && took >= openWait {
+	if m.pipeTimer != nil && m.name == "-" && took >= openPipeDelay {
 		return fmt.Sprintf("still reading, %s so far; Ctrl-C shows the answer up to here", report.Bytes(done))
 	}
 	s := "reading " + report.Bytes(done)
@@ -117,16 +117,16 @@ func (m *meter) line(took time.Duration) string {
 }
 
 // stop stops the meter and clears its line. It does nothing if m is nil.
-func (m *meter) done() {
+func (m *progressMeter) stop() {
 	if m == nil {
 		return
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.over = true; m.open != nil {
-		m.open.Stop()
+	if m.stopped = true; m.pipeTimer != nil {
+		m.pipeTimer.Stop()
 	}
-	if !m.drawn.IsZero() {
+	if !m.lastDraw.IsZero() {
 		fmt.Fprint(m.w, "\r\x1b[K")
 	}
 }

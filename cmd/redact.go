@@ -18,7 +18,7 @@ import (
 )
 
 func redactCommand(e *env) *cobra.Command {
-	in, x := &input{limits: parser.DefaultLimits()}, &redaction{}
+	in, x := &inputFlags{limits: parser.DefaultLimits()}, &redactionFlags{}
 	dir := ""
 	c := &cobra.Command{
 		Use:   "redact [PATH…] -o DIR",
@@ -30,7 +30,7 @@ the same diagnosis. Lines longer than 1 MiB are replaced with a notice.`,
   journalctl -u ziti-controller | zlog redact -o redacted/ --level strict`,
 	}
 	c.Flags().StringVarP(&dir, "output", "o", "", "`DIR` directory to write to, or - for standard output")
-	x.flags(c)
+	x.register(c)
 	_ = c.MarkFlagDirname("output")
 	c.Flags().IntVar(&in.limits.Line, "max-line", in.limits.Line, "longest line to redact, in bytes")
 	_ = c.Flags().MarkHidden("max-line")
@@ -38,8 +38,8 @@ the same diagnosis. Lines longer than 1 MiB are replaced with a notice.`,
 		if dir == "" {
 			return errors.New("redact: -o DIR is required, such as -o redacted/")
 		}
-		e.writes("--map", x.mapFile)
-		rep, err := e.replayable(cc, in, args)
+		e.registerOutput("--map", x.mapFile)
+		rep, err := e.newReplayableInput(cc, in, args)
 		if err != nil {
 			return err
 		}
@@ -49,9 +49,9 @@ the same diagnosis. Lines longer than 1 MiB are replaced with a notice.`,
 }
 
 // redactLogs writes the redacted copies and prints a summary.
-func (e *env) redactLogs(ctx context.Context, rep *replay, x *redaction, dir string) error {
+func (e *env) redactLogs(ctx context.Context, rep *replayableInput, x *redactionFlags, dir string) error {
 	sources, unopened := rep.open()
-	r, err := x.redactor(e.pack, sources)
+	r, err := x.newRedactor(e.pack, sources)
 	if err != nil {
 		return err
 	}
@@ -59,7 +59,7 @@ func (e *env) redactLogs(ctx context.Context, rep *replay, x *redaction, dir str
 	if err != nil {
 		return err
 	}
-	if err := bundle.AssignRoles(ctx, rep.logs(), set, r); err != nil {
+	if err := bundle.AssignRoles(ctx, rep.bundleInput(), set, r); err != nil {
 		return err
 	}
 	opts := bundle.CopyOptions{Dir: dir}
@@ -68,17 +68,17 @@ func (e *env) redactLogs(ctx context.Context, rep *replay, x *redaction, dir str
 			opts.Stream = unescaped(e.out)
 		}
 	}
-	copies, err := bundle.CopyLogs(ctx, rep.logs(), r, opts)
+	copies, err := bundle.CopyLogs(ctx, rep.bundleInput(), r, opts)
 	if err != nil {
 		return fmt.Errorf("redact: %w", err)
 	}
-	failures := append(each(unopened, error.Error), copies.Errors...)
+	failures := append(mapSlice(unopened, error.Error), copies.Errors...)
 	for _, message := range slices.Concat(failures, copies.Warnings) {
 		fmt.Fprintf(e.err, "zlog: %s\n", textutil.Escape(message))
 	}
 	if len(failures) > 0 {
-		if e.code = exitTrouble; copies.Files == 0 {
-			return errTrouble
+		if e.exitCode = exitError; copies.Files == 0 {
+			return errAlreadyReported
 		}
 	}
 	if err := bundle.WriteMap(x.mapFile, r); err != nil {

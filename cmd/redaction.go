@@ -20,27 +20,27 @@ import (
 )
 
 // redactionFlags holds the flags of commands that redact their output.
-type redaction struct {
+type redactionFlags struct {
 	level   string
 	configs []string
 	mapFile string
 }
 
-func (x *redaction) flags(c *cobra.Command) {
+func (x *redactionFlags) register(c *cobra.Command) {
 	f := c.Flags()
 	f.StringVar(&x.level, "level", "standard",
 		"`LEVEL` what to redact: off, secrets, standard (also addresses and names) or strict (also IDs and paths)")
 	f.StringArrayVar(&x.configs, "redact-config", nil, "`FILE` additional patterns, keys and exceptions, in YAML")
 	f.StringVar(&x.mapFile, "map", "", "`FILE` save the real value of each alias, and reuse the aliases already there")
-	oldName(f, "level", "redact")
-	heading(f, forRedact, "level", "redact-config", "map")
+	addFlagAlias(f, "level", "redact")
+	groupFlags(f, redactionGroup, "level", "redact-config", "map")
 	for _, name := range []string{"level", "redact"} {
-		complete(c, name, []string{"off", "secrets", "standard", "strict"})
+		completeValues(c, name, []string{"off", "secrets", "standard", "strict"})
 	}
 }
 
 // newRedactor returns the redactor that the flags describe.
-func (x *redaction) redactor(pack fs.FS, sources []*parser.Source) (*redact.Redactor, error) {
+func (x *redactionFlags) newRedactor(pack fs.FS, sources []*parser.Source) (*redact.Redactor, error) {
 	level, err := redact.ParseMode(x.level)
 	if err != nil {
 		return nil, fmt.Errorf("--level %w", err)
@@ -49,12 +49,12 @@ func (x *redaction) redactor(pack fs.FS, sources []*parser.Source) (*redact.Reda
 }
 
 // redactedReport diagnoses the input and redacts the result.
-func (e *env) redactedReport(c *cobra.Command, x *redaction, rep *replay, scope bundle.Scope) (*bundle.Report, error) {
+func (e *env) redactedReport(c *cobra.Command, x *redactionFlags, rep *replayableInput, scope bundle.Scope) (*bundle.Report, error) {
 	o, r, err := e.analyzeForSharing(c, x, rep)
 	if err != nil {
 		return nil, err
 	}
-	shared, err := bundle.Redact(c.Context(), rep.logs(), o, r, scope)
+	shared, err := bundle.Redact(c.Context(), rep.bundleInput(), o, r, scope)
 	if err != nil {
 		return nil, err
 	}
@@ -74,19 +74,19 @@ func (e *env) reportUnreadable(r *diagnosis.Result) {
 // analyzeForSharing diagnoses the input and returns the outcome with a redactor for it. Unreadable logs set
 // the exit status.
 func (e *env) analyzeForSharing(
-	c *cobra.Command, x *redaction, rep *replay,
+	c *cobra.Command, x *redactionFlags, rep *replayableInput,
 ) (*analysis.Outcome, *redact.Redactor, error) {
 	stdin := e.in
 	e.in = rep.stdinReader()
-	o, _, err := e.analyse(c, rep.in, rep.paths)
+	o, _, err := e.analyze(c, rep.in, rep.paths)
 	e.in = stdin
 	if err != nil {
 		return nil, nil, err
 	}
 	if o.Failed {
-		e.code = exitTrouble
+		e.exitCode = exitError
 	}
-	r, err := x.redactor(e.pack, rep.logs().Open())
+	r, err := x.newRedactor(e.pack, rep.bundleInput().Open())
 	return o, r, err
 }
 
@@ -114,22 +114,22 @@ func (e *env) printRedactionSummary(r *redact.Redactor) {
 }
 
 // replayableInput is command-line input that can be read more than once.
-type replay struct {
-	in       *input
+type replayableInput struct {
+	in       *inputFlags
 	paths    []string
 	stdin    *io.SectionReader // nil if standard input is not read
 	excluded map[string]bool   // files that zlog wrote itself
 }
 
 // newReplayableInput checks the input paths and buffers standard input.
-func (e *env) replayable(c *cobra.Command, in *input, paths []string) (*replay, error) {
-	paths, err := e.toRead(c, in, paths)
+func (e *env) newReplayableInput(c *cobra.Command, in *inputFlags, paths []string) (*replayableInput, error) {
+	paths, err := e.inputPaths(c, in, paths)
 	if err != nil {
 		return nil, err
 	}
-	r := &replay{in: in, paths: paths, excluded: map[string]bool{}}
+	r := &replayableInput{in: in, paths: paths, excluded: map[string]bool{}}
 	sources, _ := parser.Expand(paths, e.in, in.limits)
-	logs, err := e.apart(sources)
+	logs, err := e.guardLogs(sources)
 	if err != nil {
 		return nil, err
 	}
@@ -152,7 +152,7 @@ func (e *env) replayable(c *cobra.Command, in *input, paths []string) (*replay, 
 }
 
 // stdinReader returns the buffered standard input from its start.
-func (r *replay) stdinReader() io.Reader {
+func (r *replayableInput) stdinReader() io.Reader {
 	if r.stdin == nil {
 		return strings.NewReader("")
 	}
@@ -160,7 +160,7 @@ func (r *replay) stdinReader() io.Reader {
 }
 
 // open opens the input again. It returns an error for each path that cannot be opened.
-func (r *replay) open() ([]*parser.Source, []error) {
+func (r *replayableInput) open() ([]*parser.Source, []error) {
 	if r.in.fetched != nil {
 		return r.in.fetched.Sources, nil
 	}
@@ -169,7 +169,7 @@ func (r *replay) open() ([]*parser.Source, []error) {
 }
 
 // bundleInput returns the input in the form that package bundle takes.
-func (r *replay) logs() bundle.Input {
+func (r *replayableInput) bundleInput() bundle.Input {
 	return bundle.Input{Limits: r.in.limits, Open: func() []*parser.Source {
 		sources, _ := r.open()
 		return sources

@@ -59,7 +59,7 @@ func TestReleased_Reports(t *testing.T) {
 // The first release blamed the node that rejected the certificate rather than its owner.
 func TestReleased_BaselineWithAnotherNode(t *testing.T) {
 	args := []string{"--baseline", releasedDir + "6ede854/certificate-expired.json"}
-	expectExit(t, exitOK, append(args, logs(t, "certificate-expired")...)...)
+	expectExit(t, exitOK, append(args, fixtureLogs(t, "certificate-expired")...)...)
 }
 
 func TestReleased_RuleFiles(t *testing.T) {
@@ -75,7 +75,7 @@ func TestReleased_RuleFiles(t *testing.T) {
 
 func TestReleased_SignatureIDs(t *testing.T) {
 	var r diagnosis.Result
-	out := expectExit(t, exitFound, append([]string{"-o", "json"}, logs(t, "two-bootstrapped-join")...)...)
+	out := expectExit(t, exitFound, append([]string{"-o", "json"}, fixtureLogs(t, "two-bootstrapped-join")...)...)
 	must(t, json.Unmarshal([]byte(out), &r))
 	row := func(id string) diagnosis.Signature {
 		i := slices.IndexFunc(r.Signatures, func(s diagnosis.Signature) bool { return s.ID == id })
@@ -124,10 +124,10 @@ func TestReleased_Bundles(t *testing.T) {
 func TestReleased_FollowState(t *testing.T) {
 	forEachRelease(t, func(t *testing.T, dir string) {
 		run := startFollow(t, strings.NewReader(""), "-o", "json", "--resume", dir+"state.json")
-		code := run.ended(t)
+		code := run.waitForExit(t)
 		events, report := run.events(t)
-		if code != exitFound || strings.Contains(short(events), "open") || !strings.Contains(run.out.String(), "disk-full") {
-			t.Errorf("exit code %d, events %q, report %+v\n%s", code, short(events), report, run.err)
+		if code != exitFound || strings.Contains(formatEvents(events), "open") || !strings.Contains(run.out.String(), "disk-full") {
+			t.Errorf("exit code %d, events %q, report %+v\n%s", code, formatEvents(events), report, run.err)
 		}
 	})
 }

@@ -8,7 +8,7 @@ import (
 
 // Every released command and flag must still exist, even if hidden, with the same shorthand and the same need for a
 // value. Entries are never removed from the list.
-func TestReleasedFlagsGoOnWorking(t *testing.T) {
+func TestReleased_Flags(t *testing.T) {
 	list, err := os.ReadFile("testdata/released-flags.txt")
 	if err != nil {
 		t.Fatal(err)
@@ -44,12 +44,12 @@ func TestReleasedFlagsGoOnWorking(t *testing.T) {
 
 // Every released rule ID must still resolve to a rule, because rule files, baselines and .zlogignore files use them.
 // Entries are never removed from the list.
-func TestReleasedRulesGoOnWorking(t *testing.T) {
+func TestReleased_RuleIDs(t *testing.T) {
 	list, err := os.ReadFile("testdata/released-ids.txt")
 	if err != nil {
 		t.Fatal(err)
 	}
-	set, seen := packSet(t), 0
+	set, seen := loadBuiltinRules(t), 0
 	for id := range strings.FieldsSeq(string(list)) {
 		if seen++; set.Signature(id) == nil && set.Diagnosis(id) == nil {
 			t.Errorf("%s is gone: the rule that took its place needs it in was:", id)

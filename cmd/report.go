@@ -19,10 +19,10 @@ import (
 // briefFormat is the output format that only the report command supports, because it needs another pass over the logs.
 const briefFormat = "brief"
 
-func reportFormats() []string { return append(kindNames(), briefFormat) }
+func reportFormats() []string { return append(formatNames(), briefFormat) }
 
 func reportCommand(e *env) *cobra.Command {
-	in, x := &input{}, &redaction{}
+	in, x := &inputFlags{}, &redactionFlags{}
 	timestamp, briefSize := "", 0
 	c := &cobra.Command{
 		Use:   "report [PATH…] -o FILE…",
@@ -37,13 +37,13 @@ by default; see --level. The same logs always produce the same report.
   zlog report logs/ -o brief
   zlog report logs/ -o sarif=results.json --level strict`,
 	}
-	in.flags(e, c)
-	x.flags(c)
-	formats := outputFlag(c, "", reportFormats()...)
+	in.register(e, c)
+	x.register(c)
+	formats := addOutputFlags(c, "", reportFormats()...)
 	c.Flags().IntVar(&briefSize, "brief-size", report.DefaultBriefSize, "`BYTES` size limit for -o brief")
 	c.Flags().StringVar(&timestamp, "time", "", "`TIME` timestamp of the report (default: the last time in the logs)")
 	c.RunE = func(cc *cobra.Command, args []string) error {
-		outs, err := e.outputs(formats)
+		outs, err := e.parseOutputs(formats)
 		if err != nil {
 			return err
 		}
@@ -57,8 +57,8 @@ by default; see --level. The same logs always produce the same report.
 		if err != nil {
 			return fmt.Errorf("--time %w", err)
 		}
-		e.writes("--map", x.mapFile)
-		rep, err := e.replayable(cc, in, args)
+		e.registerOutput("--map", x.mapFile)
+		rep, err := e.newReplayableInput(cc, in, args)
 		if err != nil {
 			return err
 		}
@@ -68,22 +68,22 @@ by default; see --level. The same logs always produce the same report.
 		}
 		render := map[string]func(io.Writer) error{}
 		var result *diagnosis.Result
-		if slices.ContainsFunc(outs, func(o output) bool { return o.kind != briefFormat }) {
-			shared, err := bundle.Redact(cc.Context(), rep.logs(), o, r, bundle.CitedLines)
+		if slices.ContainsFunc(outs, func(o output) bool { return o.format != briefFormat }) {
+			shared, err := bundle.Redact(cc.Context(), rep.bundleInput(), o, r, bundle.CitedLines)
 			if err != nil {
 				return err
 			}
 			shared.Page.Made, result = at, shared.Page.Result
-			for name, write := range kinds {
-				render[name] = func(w io.Writer) error { return write(w, shared.Page, sharedText) }
+			for name, write := range reportWriters {
+				render[name] = func(w io.Writer) error { return write(w, shared.Page, sharedTextOptions) }
 			}
 		}
-		if slices.ContainsFunc(outs, func(o output) bool { return o.kind == briefFormat }) {
+		if slices.ContainsFunc(outs, func(o output) bool { return o.format == briefFormat }) {
 			set, err := e.ruleSet(in.rules)
 			if err != nil {
 				return err
 			}
-			brief, err := bundle.Brief(cc.Context(), rep.logs(), o, set, r)
+			brief, err := bundle.Brief(cc.Context(), rep.bundleInput(), o, set, r)
 			if err != nil {
 				return err
 			}
@@ -105,20 +105,20 @@ by default; see --level. The same logs always produce the same report.
 
 // writeSharedReports renders a redacted report to each output.
 func (e *env) writeSharedReports(outs []output, r *diagnosis.Result, render map[string]func(io.Writer) error) error {
-	if err := e.headline(outs, r); err != nil {
+	if err := e.printHeadline(outs, r); err != nil {
 		return err
 	}
 	for _, o := range outs {
 		var b bytes.Buffer
-		err := render[o.kind](&b)
+		err := render[o.format](&b)
 		switch {
 		case err != nil:
-			err = fmt.Errorf("report %s: %w", o.kind, err)
+			err = fmt.Errorf("report %s: %w", o.format, err)
 		case o.file == "":
-			err = e.print(b.Bytes())
+			err = e.writeStdout(b.Bytes())
 		default:
 			note := " (redaction: " + r.Redaction.Mode + ")"
-			err = e.written(o.file, note, fileio.WritePrivate(o.file, &b))
+			err = e.confirmWritten(o.file, note, fileio.WritePrivate(o.file, &b))
 		}
 		if err != nil {
 			return err

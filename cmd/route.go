@@ -13,19 +13,19 @@ import (
 // routeArgs returns args with the command name first, inferring the command if it was omitted: "zlog ctrl1.log" runs
 // diagnose, and "zlog 'a line'" runs explain. A command name takes precedence over a file of the same name, which can
 // be given as ./state.
-func (e *env) route(root *cobra.Command, args []string) ([]string, error) {
+func (e *env) routeArgs(root *cobra.Command, args []string) ([]string, error) {
 	if len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd) { // the last word is incomplete
-		plainUsages(root)
+		stripValueNames(root)
 		return e.routeCompletion(root, args), nil
 	}
-	word, at := "", firstWord(args, func(name string) *pflag.Flag {
+	word, at := "", firstPositional(args, func(name string) *pflag.Flag {
 		for _, c := range root.Commands() {
 			if f := c.Flag(name); f != nil {
 				return f
 			}
 		}
 		return nil
-	}, find(root, "diagnose").Flags().ShorthandLookup)
+	}, findCommand(root, "diagnose").Flags().ShorthandLookup)
 	if at < len(args) {
 		word = args[at]
 	}
@@ -37,12 +37,12 @@ func (e *env) route(root *cobra.Command, args []string) ([]string, error) {
 		return append([]string{"diagnose"}, args...), nil
 	case isCommand(root, word): // move it first, so cobra need not guess which flags take values
 		return slices.Concat(args[at:at+1], args[:at], args[at+1:]), nil
-	case isPath(word):
+	case looksLikePath(word):
 		return append([]string{"diagnose"}, args...), nil
-	case strings.ContainsAny(word, " \t\n") && find(root, "explain") != nil:
+	case strings.ContainsAny(word, " \t\n") && findCommand(root, "explain") != nil:
 		return append([]string{"explain"}, args...), nil
 	}
-	return nil, unknownCommand(root, word, ", and no such file", args)
+	return nil, unknownCommandError(root, word, ", and no such file", args)
 }
 
 // routeCompletion is like routeArgs for a shell completion request, whose last argument is incomplete.
@@ -50,7 +50,7 @@ func (e *env) routeCompletion(root *cobra.Command, args []string) []string {
 	if len(args) < 3 {
 		return args
 	}
-	typed, err := e.route(root, args[1:len(args)-1])
+	typed, err := e.routeArgs(root, args[1:len(args)-1])
 	if err != nil || len(typed) != len(args)-1 {
 		return args
 	}
@@ -58,11 +58,11 @@ func (e *env) routeCompletion(root *cobra.Command, args []string) []string {
 }
 
 // stripValueNames removes the backquoted value names from flag descriptions, which cobra passes to the shell verbatim.
-func plainUsages(c *cobra.Command) {
+func stripValueNames(c *cobra.Command) {
 	for _, sub := range c.Commands() {
-		plainUsages(sub)
+		stripValueNames(sub)
 	}
-	c.LocalFlags().VisitAll(func(f *pflag.Flag) { _, f.Usage = flagTexts(f) })
+	c.LocalFlags().VisitAll(func(f *pflag.Flag) { _, f.Usage = splitFlagUsage(f) })
 }
 
 // wantsHelp reports whether arguments without a command or path ask for the help or the version.
@@ -75,7 +75,7 @@ func (e *env) wantsHelp(args []string) bool {
 
 // firstPositional returns the index of the first argument that is neither a flag nor a flag's value. An unknown long
 // flag is assumed to take a value, so that the error names the flag rather than the word after it.
-func firstWord(args []string, long, short func(string) *pflag.Flag) int {
+func firstPositional(args []string, long, short func(string) *pflag.Flag) int {
 	for i := 0; i < len(args); i++ {
 		a := args[i]
 		var f *pflag.Flag
@@ -103,7 +103,7 @@ func firstWord(args []string, long, short func(string) *pflag.Flag) int {
 	return len(args)
 }
 
-func find(root *cobra.Command, name string) *cobra.Command {
+func findCommand(root *cobra.Command, name string) *cobra.Command {
 	if i := slices.IndexFunc(root.Commands(), func(c *cobra.Command) bool { return c.Name() == name }); i >= 0 {
 		return root.Commands()[i]
 	}
@@ -117,42 +117,42 @@ func isCommand(root *cobra.Command, word string) bool {
 }
 
 // looksLikePath reports whether word names an existing file, or appears to be meant as a path.
-func isPath(word string) bool {
+func looksLikePath(word string) bool {
 	_, err := os.Lstat(word)
 	return err == nil || word == "-" || !strings.ContainsAny(word, " \t\n") && strings.ContainsAny(word, "./*\\")
 }
 
 // commandSynonyms maps command names from other tools to the zlog command to suggest.
-var otherWords = map[string]string{"tail": "zlog -f", "follow": "zlog -f", "watch": "zlog -f", "monitor": "zlog -f", "browse": "zlog tui", "view": "zlog tui", "open": "zlog tui", "ui": "zlog tui",
+var commandSynonyms = map[string]string{"tail": "zlog -f", "follow": "zlog -f", "watch": "zlog -f", "monitor": "zlog -f", "browse": "zlog tui", "view": "zlog tui", "open": "zlog tui", "ui": "zlog tui",
 	"less": "zlog tui", "cat": "zlog", "read": "zlog", "run": "zlog", "scan": "zlog", "parse": "zlog", "grep": "zlog rules search", "search": "zlog rules search", "find": "zlog rules search",
 	"list": "zlog rules list", "export": "zlog report", "html": "zlog report", "ticket": "zlog bundle", "anonymize": "zlog redact", "anonymise": "zlog redact", "sanitize": "zlog redact"}
 
 // unknownCommandError returns an error that suggests a similar command. If there is none, detail is appended to the
 // message.
-func unknownCommand(parent *cobra.Command, word, either string, args []string) error {
-	meant := otherWords[word]
-	if parent.HasParent() || meant == "" {
-		meant = ""
+func unknownCommandError(parent *cobra.Command, word, detail string, args []string) error {
+	suggestion := commandSynonyms[word]
+	if parent.HasParent() || suggestion == "" {
+		suggestion = ""
 		parent.SuggestionsMinimumDistance = 2
 		if near := parent.SuggestionsFor(word); len(near) > 0 {
-			meant = parent.CommandPath() + " " + near[0]
+			suggestion = parent.CommandPath() + " " + near[0]
 		}
 	}
-	if meant == "" {
-		return fmt.Errorf("unknown command %q%s; see %s --help", word, either, parent.CommandPath())
+	if suggestion == "" {
+		return fmt.Errorf("unknown command %q%s; see %s --help", word, detail, parent.CommandPath())
 	}
 	for _, a := range args[slices.Index(args, word)+1:] {
-		if isPath(a) {
-			meant += " " + a
+		if looksLikePath(a) {
+			suggestion += " " + a
 		}
 	}
-	return fmt.Errorf("unknown command %q; did you mean %q?", word, meant)
+	return fmt.Errorf("unknown command %q; did you mean %q?", word, suggestion)
 }
 
 // addUsageErrors makes the subcommands of parent print their usage line when given the wrong number of arguments.
-func tellUsage(of *cobra.Command) {
-	for _, c := range of.Commands() {
-		tellUsage(c)
+func addUsageErrors(parent *cobra.Command) {
+	for _, c := range parent.Commands() {
+		addUsageErrors(c)
 		check := c.Args
 		if check == nil {
 			continue
@@ -162,7 +162,7 @@ func tellUsage(of *cobra.Command) {
 			case check(c, args) == nil:
 				return nil
 			case c.HasSubCommands():
-				return unknownCommand(c, args[0], "", args)
+				return unknownCommandError(c, args[0], "", args)
 			}
 			return fmt.Errorf("usage: %s", strings.TrimSuffix(c.UseLine(), " [flags]"))
 		}

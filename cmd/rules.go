@@ -30,7 +30,7 @@ recipe is a procedure that their steps can share. To write your own, see docs/fi
 }
 
 // withRules adds the --rules flag to c, and makes c call run with the built-in and the user's rules.
-func (e *env) onRules(c *cobra.Command, run func(*cobra.Command, *rules.Set, []string) error) *cobra.Command {
+func (e *env) withRules(c *cobra.Command, run func(*cobra.Command, *rules.Set, []string) error) *cobra.Command {
 	extra := c.Flags().StringSlice("rules", nil, "`FILE` load additional rules from a file or directory")
 	c.RunE = func(cc *cobra.Command, args []string) error {
 		set, err := e.ruleSet(*extra)
@@ -45,11 +45,11 @@ func (e *env) onRules(c *cobra.Command, run func(*cobra.Command, *rules.Set, []s
 // loadNamedRules loads the built-in pack and the given files or directories, but not the user's other rule files.
 // It also returns the names of the files that it read.
 func (e *env) loadNamedRules(paths []string) (*rules.Set, []string, error) {
-	names, err := namedRules(paths)
+	names, err := expandRulePaths(paths)
 	if err != nil {
 		return nil, nil, err
 	}
-	own, err := readRules(names)
+	own, err := readRuleFiles(names)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -58,7 +58,7 @@ func (e *env) loadNamedRules(paths []string) (*rules.Set, []string, error) {
 }
 
 // printTable prints rows in aligned columns. On a terminal, long lines are clipped.
-func (e *env) table(rows [][]string) error {
+func (e *env) printTable(rows [][]string) error {
 	var b bytes.Buffer
 	w := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
 	for _, r := range rows {
@@ -67,9 +67,9 @@ func (e *env) table(rows [][]string) error {
 	if err := w.Flush(); err != nil {
 		return err
 	}
-	width := columns(e.out)
+	width := terminalWidth(e.out)
 	if !isTTY(e.out) {
-		width = unbroken
+		width = unlimitedWidth
 	}
 	for line := range strings.Lines(b.String()) {
 		line = strings.TrimRight(line, " \n")
@@ -81,7 +81,7 @@ func (e *env) table(rows [][]string) error {
 }
 
 // wrapWords wraps text to width without breaking words. The first line has the prefix first, and the others rest.
-func fold(first, rest, text string, width int) []string {
+func wrapWords(first, rest, text string, width int) []string {
 	var out []string
 	line, empty := first, true
 	for _, word := range strings.Fields(text) {
@@ -98,4 +98,4 @@ func fold(first, rest, text string, width int) []string {
 }
 
 // countNoun returns n with a regular noun, such as "1 file" or "2 files".
-func count(n int, noun string) string { return textutil.Count(n, noun, noun+"s") }
+func countNoun(n int, noun string) string { return textutil.Count(n, noun, noun+"s") }

@@ -21,15 +21,15 @@ func rulesCoverageCommand(e *env) *cobra.Command {
 diagnosis. A case is a directory with logs and an expect.json file.`,
 		Args: cobra.NoArgs,
 	}
-	kind := outputFlag(c, "text", "text", "json")
+	kind := addOutputFlags(c, "text", "text", "json")
 	dir := c.Flags().String("cases", filepath.Join("testdata", "logs"), "`DIR` the directory that holds the cases")
-	return e.onRules(c, func(_ *cobra.Command, set *rules.Set, _ []string) error {
+	return e.withRules(c, func(_ *cobra.Command, set *rules.Set, _ []string) error {
 		cases, err := ruletest.ReadCases(*dir)
 		if err != nil {
 			return err
 		}
 		coverage := set.Cover(cases)
-		return e.printEither(kind, coverage, func() error { return e.printCoverage(coverage, *dir, len(cases)) })
+		return e.writeAsSelected(kind, coverage, func() error { return e.printCoverage(coverage, *dir, len(cases)) })
 	})
 }
 
@@ -51,17 +51,17 @@ func (e *env) printCoverage(c rules.Coverage, dir string, cases int) error {
 		})
 		incrementIf(&tested, len(d.Cases) > 0)
 	}
-	if err := e.table(rows); err != nil {
+	if err := e.printTable(rows); err != nil {
 		return err
 	}
 	fmt.Fprintf(e.out, "\n%s: %d with a sample, %d used by a diagnosis.\n",
-		count(len(c.Signatures), "signature"), sampled, used)
+		countNoun(len(c.Signatures), "signature"), sampled, used)
 	fmt.Fprintf(e.out, "%s: %d expected by a case or test.\n",
 		textutil.Count(len(c.Diagnoses), "diagnosis", "diagnoses"), tested)
 	if cases == 0 {
 		fmt.Fprintf(e.out, "No cases found in %s; choose a directory with --cases.\n", dir)
 	} else {
-		fmt.Fprintf(e.out, "Read %s from %s.\n", count(cases, "case"), dir)
+		fmt.Fprintf(e.out, "Read %s from %s.\n", countNoun(cases, "case"), dir)
 	}
 	return nil
 }

@@ -22,16 +22,16 @@ func rulesDriftCommand(e *env) *cobra.Command {
 		Example: "  zlog rules drift --source ~/src/ziti --source ~/src/raft",
 		Args:    cobra.NoArgs,
 	}
-	kind := outputFlag(c, "text", "text", "json")
+	kind := addOutputFlags(c, "text", "text", "json")
 	roots := c.Flags().StringSlice("source", nil, "`DIR` a directory of Go source; can be repeated")
 	all := c.Flags().Bool("all", false, "list every text, not only those that are gone")
 	_ = c.MarkFlagRequired("source")
-	return e.onRules(c, func(_ *cobra.Command, set *rules.Set, _ []string) error {
+	return e.withRules(c, func(_ *cobra.Command, set *rules.Set, _ []string) error {
 		r, err := ruletest.Drift(set, *roots, func(err error) { fmt.Fprintf(e.err, "zlog: %v\n", err) })
 		if err != nil {
 			return err
 		}
-		return e.printEither(kind, r, func() error { return e.printDrift(r, *all) })
+		return e.writeAsSelected(kind, r, func() error { return e.printDrift(r, *all) })
 	})
 }
 
@@ -48,7 +48,7 @@ func (e *env) printDrift(r *ruletest.DriftReport, all bool) error {
 		}
 	}
 	_, err := fmt.Fprintf(e.out, "Searched for %s in %s: %d found, %d form, %d outside, %d gone.\n",
-		count(len(r.Texts), "text"), count(r.Files, "file"),
+		countNoun(len(r.Texts), "text"), countNoun(r.Files, "file"),
 		totals[rules.TraceFound], totals[rules.TraceForm], totals[rules.TraceOutside], totals[rules.TraceGone])
 	return err
 }

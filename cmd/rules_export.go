@@ -18,7 +18,7 @@ import (
 
 func rulesExportCommand(e *env) *cobra.Command {
 	var x export.Options
-	var pick ruleFilter
+	var filter ruleFilter
 	var file string
 	c := &cobra.Command{
 		Use:   "export --to LANGUAGE [ID…]",
@@ -47,11 +47,11 @@ matches, or --skip to omit such rules.`,
 	c.Flags().StringVar(&x.Keyword, "keyword", "", "`SUFFIX` suffix of Elasticsearch keyword fields, such as .keyword")
 	c.Flags().BoolVar(&x.Weaken, "weaken", false, "omit conditions that the language cannot express")
 	c.Flags().BoolVar(&x.Skip, "skip", false, "omit rules that the language cannot express")
-	pick.flags(c)
-	complete(c, "to", export.Languages)
-	return e.onRules(c, func(_ *cobra.Command, set *rules.Set, ids []string) error {
-		pick.waking = export.Wakes(x.To) && len(ids) == 0 && pick.severity == ""
-		choose, err := pick.choose(set, ids)
+	filter.register(c)
+	completeValues(c, "to", export.Languages)
+	return e.withRules(c, func(_ *cobra.Command, set *rules.Set, ids []string) error {
+		filter.alertsOnly = export.Wakes(x.To) && len(ids) == 0 && filter.severity == ""
+		choose, err := filter.predicate(set, ids)
 		if err != nil {
 			return err
 		}
@@ -77,12 +77,12 @@ matches, or --skip to omit such rules.`,
 				e.warn(id + " has been replaced by " + textutil.And(current) + "; update any references to the old name")
 			}
 		}
-		if pick.waking {
+		if filter.alertsOnly {
 			fmt.Fprintln(e.err, "zlog: omitted rules that do not justify an alert; select them by ID or --severity")
 		}
 		if file != "" {
-			e.writes("-o", file)
-			if _, err := e.apart(nil); err != nil {
+			e.registerOutput("-o", file)
+			if _, err := e.guardLogs(nil); err != nil {
 				return err
 			}
 			return fileio.WriteFile(file, data)
@@ -94,8 +94,8 @@ matches, or --skip to omit such rules.`,
 
 // warnLosses reports the rules that were weakened or skipped. Rules with the same reason share a line.
 func (e *env) warnLosses(losses export.Losses) {
-	var said []string
-	ruled := map[string][]string{}
+	var messages []string
+	ruleIDs := map[string][]string{}
 	for i := 0; i < len(losses); {
 		n := 1
 		for i+n < len(losses) && losses[i+n].Rule == losses[i].Rule {
@@ -110,15 +110,15 @@ func (e *env) warnLosses(losses export.Losses) {
 		} else {
 			what = "weakened %s: " + what
 		}
-		if ruled[what] == nil {
-			said = append(said, what)
+		if ruleIDs[what] == nil {
+			messages = append(messages, what)
 		}
-		ruled[what] = append(ruled[what], losses[i].Rule)
+		ruleIDs[what] = append(ruleIDs[what], losses[i].Rule)
 		i += n
 	}
-	for _, what := range said {
-		who := ruled[what][0]
-		if n := len(ruled[what]); n > 1 {
+	for _, what := range messages {
+		who := ruleIDs[what][0]
+		if n := len(ruleIDs[what]); n > 1 {
 			who += fmt.Sprintf(" and %d more", n-1)
 		}
 		fmt.Fprintf(e.err, "zlog: %s\n", strings.Replace(what, "%s", who, 1))
@@ -128,34 +128,34 @@ func (e *env) warnLosses(losses export.Losses) {
 // ruleFilter holds the flags that select rules by kind, category and severity.
 type ruleFilter struct {
 	kind, category, severity string
-	waking                   bool // select only rules that justify an alert on their own
+	alertsOnly               bool // select only rules that justify an alert on their own
 }
 
-func (f *ruleFilter) flags(c *cobra.Command) {
+func (f *ruleFilter) register(c *cobra.Command) {
 	c.Flags().StringVar(&f.kind, "kind", "", "`KIND` signature or diagnosis")
 	c.Flags().StringVar(&f.category, "category", "", "`CATEGORY` such as raft or mesh; for diagnoses, fault, transient or client")
 	c.Flags().StringVar(&f.severity, "severity", "", "`LEVEL` info, warning, error or critical")
-	complete(c, "kind", []string{"signature", "diagnosis"})
-	complete(c, "severity", []string{"info", "warning", "error", "critical"})
+	completeValues(c, "kind", []string{"signature", "diagnosis"})
+	completeValues(c, "severity", []string{"info", "warning", "error", "critical"})
 }
 
 // entries returns the rules that pass the filter.
-func (f *ruleFilter) rows(set *rules.Set) ([]catalog.Entry, error) {
+func (f *ruleFilter) entries(set *rules.Set) ([]catalog.Entry, error) {
 	if f.severity != "" {
 		if _, err := diagnosis.ParseSeverity(f.severity); err != nil {
 			return nil, fmt.Errorf("--severity: %w", err)
 		}
 	}
 	all := catalog.Rules(set)
-	if err := knownValue("--kind", f.kind, all, func(r catalog.Entry) string { return r.Kind }); err != nil {
+	if err := validateFilterValue("--kind", f.kind, all, func(r catalog.Entry) string { return r.Kind }); err != nil {
 		return nil, err
 	}
-	if err := knownValue("--category", f.category, all, func(r catalog.Entry) string { return r.Category }); err != nil {
+	if err := validateFilterValue("--category", f.category, all, func(r catalog.Entry) string { return r.Category }); err != nil {
 		return nil, err
 	}
 	rows := []catalog.Entry{}
 	for _, r := range all {
-		if f.waking && !wakes(set, r) {
+		if f.alertsOnly && !justifiesAlert(set, r) {
 			continue
 		}
 		if (f.kind == "" || r.Kind == f.kind) && (f.category == "" || r.Category == f.category) && (f.severity == "" || string(r.Severity) == f.severity) {
@@ -167,7 +167,7 @@ func (f *ruleFilter) rows(set *rules.Set) ([]catalog.Entry, error) {
 
 // justifiesAlert reports whether a rule is worth an alert on its own: a diagnosis above info, or a signature for an
 // error that healthy clusters never log. Warnings need context, since a successful join logs a dozen kinds of them.
-func wakes(set *rules.Set, r catalog.Entry) bool {
+func justifiesAlert(set *rules.Set, r catalog.Entry) bool {
 	if sig := set.Signature(r.ID); r.Kind == "signature" {
 		return r.Severity.Rank() >= diagnosis.Error.Rank() && sig.Normal == "" && len(sig.When) > 0
 	}
@@ -176,8 +176,8 @@ func wakes(set *rules.Set, r catalog.Entry) bool {
 
 // predicate returns a function that selects the rules that pass the filter and, if ids is not empty, have one of those
 // IDs.
-func (f *ruleFilter) choose(set *rules.Set, ids []string) (func(kind, id string) bool, error) {
-	rows, err := f.rows(set)
+func (f *ruleFilter) predicate(set *rules.Set, ids []string) (func(kind, id string) bool, error) {
+	rows, err := f.entries(set)
 	if err != nil {
 		return nil, err
 	}
@@ -190,7 +190,7 @@ func (f *ruleFilter) choose(set *rules.Set, ids []string) (func(kind, id string)
 	for _, id := range ids {
 		switch {
 		case set.Signature(id) == nil && set.Diagnosis(id) == nil:
-			return nil, unknownRule(set, id)
+			return nil, unknownRuleError(set, id)
 		case !picked["signature "+set.Now(id)[0]] && !picked["diagnosis "+id]:
 			return nil, fmt.Errorf("%s is disabled, or excluded by --kind, --category or --severity", id)
 		}

@@ -21,14 +21,14 @@ func rulesListCommand(e *env) *cobra.Command {
 		Args:    cobra.NoArgs,
 	}
 	var filter ruleFilter
-	filter.flags(c)
+	filter.register(c)
 	c.Flags().Lookup("kind").Usage = "`KIND` signature, diagnosis or recipe"
 	text := c.Flags().String("text", "", "`TEXT` list only rules whose ID, title or matched text contains TEXT")
-	kind := outputFlag(c, "text", "text", "json")
-	return e.onRules(c, func(_ *cobra.Command, set *rules.Set, _ []string) (err error) {
+	kind := addOutputFlags(c, "text", "text", "json")
+	return e.withRules(c, func(_ *cobra.Command, set *rules.Set, _ []string) (err error) {
 		entries := catalog.Recipes(set)
 		if filter.kind != "recipe" {
-			if entries, err = filter.rows(set); err != nil {
+			if entries, err = filter.entries(set); err != nil {
 				return err
 			}
 		}
@@ -45,15 +45,15 @@ func rulesSearchCommand(e *env) *cobra.Command {
 		Args:    cobra.MinimumNArgs(1),
 	}
 	limit := c.Flags().Int("most", 20, "`N` the maximum number of results")
-	kind := outputFlag(c, "text", "text", "json")
-	return e.onRules(c, func(cc *cobra.Command, set *rules.Set, words []string) error {
+	kind := addOutputFlags(c, "text", "text", "json")
+	return e.withRules(c, func(cc *cobra.Command, set *rules.Set, words []string) error {
 		found := catalog.Search(set, strings.Join(words, " "), ruletest.Reader(cc.Context(), nil), *limit)
 		return e.printRules(found, kind)
 	})
 }
 
 // validateFilterValue returns an error that lists the valid values if no entry has the given value of a filter.
-func knownValue(flag, value string, entries []catalog.Entry, field func(catalog.Entry) string) error {
+func validateFilterValue(flag, value string, entries []catalog.Entry, field func(catalog.Entry) string) error {
 	seen := map[string]bool{}
 	for _, entry := range entries {
 		seen[field(entry)] = true
@@ -64,8 +64,8 @@ func knownValue(flag, value string, entries []catalog.Entry, field func(catalog.
 	return fmt.Errorf("invalid %s %q; use %s", flag, value, list(slices.Sorted(maps.Keys(seen))))
 }
 
-func (e *env) printRules(entries []catalog.Entry, kind *outputs) error {
-	return e.printEither(kind, entries, func() error {
+func (e *env) printRules(entries []catalog.Entry, kind *outputFlags) error {
+	return e.writeAsSelected(kind, entries, func() error {
 		if len(entries) == 0 {
 			_, err := fmt.Fprintln(e.out, "No rules match.")
 			return err
@@ -76,6 +76,6 @@ func (e *env) printRules(entries []catalog.Entry, kind *outputs) error {
 				rows = append(rows, []string{r.Kind, string(r.Severity), r.Category, r.ID, r.Title})
 			}
 		}
-		return e.table(rows)
+		return e.printTable(rows)
 	})
 }

@@ -44,7 +44,7 @@ fields and uses the line as its sample. Replace each TODO in the draft, then run
 		},
 	}
 	c.Flags().StringVar(&location, "from", "", "the log file and line number")
-	hide(c.Flags(), "from")
+	hideFlags(c.Flags(), "from")
 	return c
 }
 
@@ -57,7 +57,7 @@ func (e *env) printDraft(ctx context.Context, file string, line int) error {
 	if len(errs) > 0 {
 		return errors.Join(errs...)
 	}
-	if sources, err = e.apart(sources); err != nil {
+	if sources, err = e.guardLogs(sources); err != nil {
 		return err
 	}
 	draft, known, err := ruletest.Draft(ctx, set, sources, line)
@@ -78,15 +78,15 @@ func (e *env) trimDraftHeader(draft []byte) []byte {
 	found, _ := filepath.Glob("*.yaml")
 	for _, name := range found {
 		info, err := os.Stat(name)
-		isOutput := func(t target) bool { return os.SameFile(t.info, info) }
-		if err != nil || info.Size() == 0 || !slices.ContainsFunc(e.streams(), isOutput) {
+		isOutput := func(t outputFile) bool { return os.SameFile(t.info, info) }
+		if err != nil || info.Size() == 0 || !slices.ContainsFunc(e.redirectedStreams(), isOutput) {
 			continue
 		}
-		text, err := fileio.ReadText(name, mostRules)
+		text, err := fileio.ReadText(name, maxRuleFileBytes)
 		if err != nil {
 			return draft
 		}
-		keys := topKey.FindAllSubmatch(text, -1)
+		keys := topLevelKey.FindAllSubmatch(text, -1)
 		_, signatures, ok := bytes.Cut(draft, []byte("signatures:\n"))
 		if ok && len(keys) > 0 && string(keys[len(keys)-1][1]) == "signatures" {
 			return signatures
@@ -96,4 +96,4 @@ func (e *env) trimDraftHeader(draft []byte) []byte {
 }
 
 // topLevelKey matches a top-level YAML key whose value is on the following lines.
-var topKey = regexp.MustCompile(`(?m)^([a-z-]+): *$`)
+var topLevelKey = regexp.MustCompile(`(?m)^([a-z-]+): *$`)

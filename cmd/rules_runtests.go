@@ -17,7 +17,7 @@ func rulesTestCommand(e *env) *cobra.Command {
 status is 1 if any of them fails, and 2 if a rule file is invalid.`,
 		Example: "  zlog rules test\n  zlog rules test zlog.rules.yaml",
 	}
-	kind := outputFlag(c, "text", "text", "json")
+	kind := addOutputFlags(c, "text", "text", "json")
 	c.RunE = func(cc *cobra.Command, paths []string) error {
 		set, files, err := e.loadNamedRules(paths)
 		if err != nil {
@@ -34,9 +34,9 @@ status is 1 if any of them fails, and 2 if a rule file is invalid.`,
 			return err
 		}
 		if len(r.Failed)+r.FailedTests() > 0 {
-			e.code = exitFound
+			e.exitCode = exitFound
 		}
-		return e.printEither(kind, r, func() error { return e.printTests(r) })
+		return e.writeAsSelected(kind, r, func() error { return e.printTests(r) })
 	}
 	return c
 }
@@ -52,6 +52,6 @@ func (e *env) printTests(r *ruletest.Report) error {
 		}
 	}
 	_, err := fmt.Fprintf(e.out, "%s, %d failed; %s, %d failed\n",
-		count(r.Samples, "sample"), len(r.Failed), count(len(r.Tests), "test"), r.FailedTests())
+		countNoun(r.Samples, "sample"), len(r.Failed), countNoun(len(r.Tests), "test"), r.FailedTests())
 	return err
 }

@@ -14,7 +14,7 @@ import (
 )
 
 func rulesTraceCommand(e *env) *cobra.Command {
-	in := &input{}
+	in := &inputFlags{}
 	c := &cobra.Command{
 		Use:     "trace ID PATH…",
 		Aliases: []string{"explain"},
@@ -26,19 +26,19 @@ and why it was rejected. For a signature, show the matching lines and the condit
 
 		ValidArgsFunction: e.completeIDs(""),
 		RunE: func(cc *cobra.Command, args []string) error {
-			a, sources, unreadable, err := e.open(cc, in, args[1:])
+			a, sources, unreadable, err := e.openSources(cc, in, args[1:])
 			if err != nil {
 				return err
 			}
 			a.Only, a.Skip, a.Node = nil, nil, ""
 			if len(unreadable) > 0 {
-				e.code = exitTrouble
+				e.exitCode = exitError
 			}
 			id := args[0]
 			if a.Rules.Diagnosis(id) == nil && a.Rules.Signature(id) == nil {
-				return unknownRule(a.Rules, id)
+				return unknownRuleError(a.Rules, id)
 			}
-			return e.text(func() error {
+			return e.writeText(func() error {
 				if a.Rules.Diagnosis(id) != nil {
 					if err := e.traceDiagnosis(cc.Context(), a, id, sources, unreadable); err != nil {
 						return err
@@ -51,7 +51,7 @@ and why it was rejected. For a signature, show the matching lines and the condit
 			})
 		},
 	}
-	in.flags(e, c)
+	in.register(e, c)
 	return c
 }
 
@@ -63,7 +63,7 @@ func (e *env) traceDiagnosis(
 		return err
 	}
 	if o.Failed {
-		e.code = exitTrouble
+		e.exitCode = exitError
 	}
 	v := o.Story.Case()
 	x := a.Rules.Explain(&rules.Case{Matches: v.Matches, Facts: v.Facts, Nodes: v.Nodes, Missing: o.Story.Missing}, id)
@@ -76,7 +76,7 @@ func (e *env) traceSignature(ctx context.Context, a *analysis.Run, id string, so
 		for _, result := range s.Read(ctx, parser.Options{Limits: a.Limits}, inspection.Add) {
 			if result.Error != "" {
 				fmt.Fprintf(e.err, "zlog: %s\n", result.Error)
-				e.code = exitTrouble
+				e.exitCode = exitError
 			}
 		}
 		if err := ctx.Err(); err != nil {

@@ -2,4 +2,4 @@
 
 package cmd
 
-func ignoreFileSize() {}
+func ignoreFileSizeSignal() {}

@@ -8,4 +8,4 @@ import (
 )
 
 // ignoreFileSizeSignal ignores SIGXFSZ, so that a write beyond "ulimit -f" returns an error instead of killing zlog.
-func ignoreFileSize() { signal.Ignore(syscall.SIGXFSZ) }
+func ignoreFileSizeSignal() { signal.Ignore(syscall.SIGXFSZ) }

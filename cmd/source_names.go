@@ -11,14 +11,14 @@ import (
 
 // descriptorPath matches the paths that a shell's process substitution creates, as in zlog <(ssh ctrl1 …) <(ssh ctrl2
 // …).
-var descriptor = regexp.MustCompile(`^/(?:dev|proc/self)/fd/\d+$`)
+var descriptorPath = regexp.MustCompile(`^/(?:dev|proc/self)/fd/\d+$`)
 
 // renameDescriptorSources renames sources such as /dev/fd/63 after the nodes that wrote them.
-func nameDescriptors(r *diagnosis.Result) {
+func renameDescriptorSources(r *diagnosis.Result) {
 	names := map[string]string{}
 	var taken []string
 	for _, s := range r.Sources {
-		if descriptor.MatchString(s.Name) && s.Node != "" && !strings.HasSuffix(s.Name, "/"+s.Node) && !slices.Contains(taken, s.Node) {
+		if descriptorPath.MatchString(s.Name) && s.Node != "" && !strings.HasSuffix(s.Name, "/"+s.Node) && !slices.Contains(taken, s.Node) {
 			names[s.Name] = s.Node
 			taken = append(taken, s.Node)
 		}

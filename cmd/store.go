@@ -23,10 +23,10 @@ import (
 // storeFlags select a log store to read instead of files.
 type storeFlags struct {
 	from, query, label            string
-	tenant, index, keep           string
+	tenant, index, cacheDir       string
 	ca, cert, key, netrc, command string
 	rate                          float64
-	patience                      time.Duration
+	retryTimeout                  time.Duration
 	explain                       bool
 }
 
@@ -41,7 +41,7 @@ var errExplained = errors.New("query explained")
 
 const credentialCommandTimeout = 30 * time.Second
 
-func (sf *storeFlags) flags(c *cobra.Command) {
+func (sf *storeFlags) register(c *cobra.Command) {
 	f := c.Flags()
 	f.StringVar(&sf.from, "from", "", "`URL` read from a log store, such as loki+https://HOST")
 	f.StringVar(&sf.query, "query", "", "`QUERY` filter for one cluster, in the store's query language")
@@ -50,19 +50,19 @@ func (sf *storeFlags) flags(c *cobra.Command) {
 	f.StringVar(&sf.tenant, "tenant", "", "`ID` Loki tenant, or AccountID:ProjectID for VictoriaLogs")
 	f.StringVar(&sf.index, "index", "", "`PATTERN` Elasticsearch or OpenSearch indices, such as logs-*")
 	f.Float64Var(&sf.rate, "store-rate", 0, "`N` maximum requests per second")
-	f.DurationVar(&sf.patience, "store-patience", 2*time.Minute, "`TIME` how long to retry a failed request")
-	f.StringVar(&sf.keep, "store-keep", "", "`DIR` cache downloads so that an interrupted run can resume")
+	f.DurationVar(&sf.retryTimeout, "store-patience", 2*time.Minute, "`TIME` how long to retry a failed request")
+	f.StringVar(&sf.cacheDir, "store-keep", "", "`DIR` cache downloads so that an interrupted run can resume")
 	f.StringVar(&sf.ca, "store-ca", "", "`FILE` additional CA certificates to trust")
 	f.StringVar(&sf.cert, "store-cert", "", "`FILE` client certificate")
 	f.StringVar(&sf.key, "store-key", "", "`FILE` private key of the client certificate")
 	f.StringVar(&sf.netrc, "store-netrc", "", "`FILE` credentials in .netrc format")
 	f.StringVar(&sf.command, "store-command", "", "`CMD` command that prints a token, USER:PASSWORD or ApiKey KEY")
-	hide(f, rareStoreFlags...)
-	heading(f, forStores, append([]string{"from", "query", "node-label", "explain-query"}, rareStoreFlags...)...)
+	hideFlags(f, rareStoreFlags...)
+	groupFlags(f, storeGroup, append([]string{"from", "query", "node-label", "explain-query"}, rareStoreFlags...)...)
 }
 
 // validate rejects store flags without --from, and paths with it.
-func (sf *storeFlags) check(c *cobra.Command, paths []string) error {
+func (sf *storeFlags) validate(c *cobra.Command, paths []string) error {
 	if sf.from != "" {
 		if len(paths) > 0 {
 			return errors.New("--from cannot be combined with paths")
@@ -78,7 +78,7 @@ func (sf *storeFlags) check(c *cobra.Command, paths []string) error {
 }
 
 // applyStoreEnv applies ZLOG_FROM and ZLOG_QUERY if there is no other input.
-func (e *env) usualStore(sf *storeFlags, paths []string) {
+func (e *env) applyStoreEnv(sf *storeFlags, paths []string) {
 	if sf.from == "" && len(paths) == 0 && isTerminal(e.in) {
 		if sf.from = os.Getenv("ZLOG_FROM"); sf.from != "" && sf.query == "" {
 			sf.query = os.Getenv("ZLOG_QUERY")
@@ -104,7 +104,7 @@ func (e *env) storeQuery(
 	}
 	store, err := logstore.Open(sf.from, logstore.Options{
 		Agent: "zlog/" + version(), Credential: credential, Tenant: sf.tenant, Index: sf.index,
-		CA: sf.ca, Cert: sf.cert, Key: sf.key, Rate: sf.rate, Patience: sf.patience, Read: onRead,
+		CA: sf.ca, Cert: sf.cert, Key: sf.key, Rate: sf.rate, Patience: sf.retryTimeout, Read: onRead,
 	})
 	if err != nil {
 		return nil, fmt.Errorf("--from: %w", err)
@@ -114,14 +114,14 @@ func (e *env) storeQuery(
 }
 
 // loadOptions returns the options for downloading logs from the store.
-func (in *input) loadOptions() logstore.LoadOptions {
+func (in *inputFlags) loadOptions() logstore.LoadOptions {
 	sf := &in.store
 	key := strings.Join([]string{sf.from, sf.tenant, sf.index}, " ")
-	return logstore.LoadOptions{Limits: in.limits, CacheDir: sf.keep, CacheKey: key}
+	return logstore.LoadOptions{Limits: in.limits, CacheDir: sf.cacheDir, CacheKey: key}
 }
 
 // fetchLogs downloads the logs that the store flags select, at most once per command.
-func (e *env) fetch(ctx context.Context, in *input, a *analysis.Run) (*logstore.Logs, error) {
+func (e *env) fetchLogs(ctx context.Context, in *inputFlags, a *analysis.Run) (*logstore.Logs, error) {
 	if in.fetched != nil {
 		return in.fetched, nil
 	}
@@ -135,9 +135,9 @@ func (e *env) fetch(ctx context.Context, in *input, a *analysis.Run) (*logstore.
 	}
 	opt := in.loadOptions()
 	opt.Temp, opt.UpToNow = &e.temp, a.Until == analysis.When{}
-	if m := newMeter(e.err, nil, nil); m != nil {
-		opt.Progress = func(done, total int64) { m.fetched(done, total, received.Load()) }
-		opt.Finished = m.done
+	if m := newProgressMeter(e.err, nil, nil); m != nil {
+		opt.Progress = func(done, total int64) { m.updateDownload(done, total, received.Load()) }
+		opt.Finished = m.stop
 	}
 	in.fetched, err = logstore.Load(ctx, q, opt)
 	return in.fetched, err
@@ -223,7 +223,7 @@ ZLOG_STORE_PASSWORD.`,
 		Example: `  zlog --from loki+https://logs.example --query '{app="ziti"}' --since 2h
   zlog --from loki+https://logs.example --explain-query`,
 	}
-	(&storeFlags{}).flags(c)
+	(&storeFlags{}).register(c)
 	c.Flags().VisitAll(func(f *pflag.Flag) { f.Hidden = false })
 	return c
 }

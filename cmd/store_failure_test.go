@@ -13,25 +13,25 @@ import (
 )
 
 // timeoutStore is a log store that times out on queries for lines after from.
-type failing struct {
-	*heap
+type timeoutStore struct {
+	*memoryStore
 	from time.Time
 }
 
 // Lines implements logstore.Store.
-func (f *failing) Lines(ctx context.Context, sel logstore.Selection) ([]logstore.Line, error) {
+func (f *timeoutStore) Lines(ctx context.Context, sel logstore.Selection) ([]logstore.Line, error) {
 	if sel.Span.To.After(f.from) {
 		return nil, fmt.Errorf("logs.example: %w", context.DeadlineExceeded)
 	}
-	return f.heap.Lines(ctx, sel)
+	return f.memoryStore.Lines(ctx, sel)
 }
 
 // The available lines are still read, the missing ones become a gap with a reason, and the verdict is not-assessable.
-func TestAStoreThatDoesNotAnswerIsNeverHealthy(t *testing.T) {
-	h := heapOf(t, logs(t, "healthy-join"))
+func TestStore_TimeoutIsNeverHealthy(t *testing.T) {
+	h := newMemoryStore(t, fixtureLogs(t, "healthy-join"))
 	first, last := time.Unix(0, h.lines[0].Time), time.Unix(0, h.lines[len(h.lines)-1].Time)
 	for from, some := range map[time.Time]bool{first: false, first.Add(last.Sub(first) * 3 / 4): true} {
-		a, f := loadStore(t, &failing{h, from})
+		a, f := loadStore(t, &timeoutStore{h, from})
 		o, err := a.Read(t.Context(), f.Sources, nil)
 		if err != nil {
 			t.Fatal(err)
@@ -53,8 +53,8 @@ func TestAStoreThatDoesNotAnswerIsNeverHealthy(t *testing.T) {
 }
 
 // Possibly rejected lines add a gap to each source and a limitation to the result, but do not change the findings.
-func TestAStoreThatMayHaveRefusedLinesSaysSo(t *testing.T) {
-	a, f := loadStore(t, heapOf(t, logs(t, "quorum-loss")))
+func TestStore_ReportsPossiblyRejectedLines(t *testing.T) {
+	a, f := loadStore(t, newMemoryStore(t, fixtureLogs(t, "quorum-loss")))
 	want, err := a.Read(t.Context(), f.Sources, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -64,7 +64,7 @@ func TestAStoreThatMayHaveRefusedLinesSaysSo(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if x, y := fmt.Sprint(loud(want.Result)), fmt.Sprint(loud(got.Result)); x != y || x == "[]" {
+	if x, y := fmt.Sprint(problemIDs(want.Result)), fmt.Sprint(problemIDs(got.Result)); x != y || x == "[]" {
 		t.Errorf("said %s, and of a store that takes all lines %s", y, x)
 	}
 	for _, s := range got.Result.Sources {

@@ -21,15 +21,15 @@ import (
 )
 
 // memoryStore is an in-memory logstore.Store.
-type heap struct {
+type memoryStore struct {
 	lines []logstore.Line
 	label string // the label that identifies the node; "" accepts any
 }
 
 // newMemoryStore loads logs as a log shipper would: a line without a timestamp is placed just after the previous line.
-func heapOf(t *testing.T, files []string) *heap {
+func newMemoryStore(t *testing.T, files []string) *memoryStore {
 	t.Helper()
-	h := &heap{}
+	h := &memoryStore{}
 	for _, f := range files {
 		data, err := os.ReadFile(f)
 		if err != nil {
@@ -58,7 +58,7 @@ func heapOf(t *testing.T, files []string) *heap {
 
 var recordTime = regexp.MustCompile(`^\{".*"time":"([^"]+)"`)
 
-func (h *heap) of(sel logstore.Selection) (out []logstore.Line) {
+func (h *memoryStore) selectLines(sel logstore.Selection) (out []logstore.Line) {
 	if h.label != "" && sel.Label != h.label {
 		return nil
 	}
@@ -71,10 +71,10 @@ func (h *heap) of(sel logstore.Selection) (out []logstore.Line) {
 }
 
 // Presence implements logstore.Store.
-func (h *heap) Presence(_ context.Context, sel logstore.Selection, width time.Duration) ([]logstore.Bucket, error) {
+func (h *memoryStore) Presence(_ context.Context, sel logstore.Selection, width time.Duration) ([]logstore.Bucket, error) {
 	var out []logstore.Bucket
 	open := map[string]int{}
-	for _, l := range h.of(sel) {
+	for _, l := range h.selectLines(sel) {
 		at := time.Unix(0, l.Time)
 		if i := open[l.Node]; i == 0 || !at.Truncate(width).Equal(out[i-1].First.Truncate(width)) {
 			out = append(out, logstore.Bucket{Node: l.Node, First: at})
@@ -87,14 +87,14 @@ func (h *heap) Presence(_ context.Context, sel logstore.Selection, width time.Du
 }
 
 // Lines implements logstore.Store.
-func (h *heap) Lines(_ context.Context, sel logstore.Selection) ([]logstore.Line, error) {
-	return h.of(sel), nil
+func (h *memoryStore) Lines(_ context.Context, sel logstore.Selection) ([]logstore.Line, error) {
+	return h.selectLines(sel), nil
 }
 
 // Values implements logstore.Store.
-func (h *heap) Values(_ context.Context, sel logstore.Selection, label string) ([]string, error) {
+func (h *memoryStore) Values(_ context.Context, sel logstore.Selection, label string) ([]string, error) {
 	nodes := map[string]bool{}
-	for _, l := range h.of(sel) {
+	for _, l := range h.selectLines(sel) {
 		nodes[l.Node] = true
 	}
 	if label != h.label {
@@ -104,10 +104,10 @@ func (h *heap) Values(_ context.Context, sel logstore.Selection, label string) (
 }
 
 // Within implements logstore.Store.
-func (h *heap) Within(query, _, _ string) string { return query }
+func (h *memoryStore) Within(query, _, _ string) string { return query }
 
 // Explain implements logstore.Store.
-func (h *heap) Explain(logstore.Selection) string { return "" }
+func (h *memoryStore) Explain(logstore.Selection) string { return "" }
 
 // storeQueryOf returns a query for everything in a store.
 func storeQueryOf(s logstore.Store, label string) *logstore.Query {
@@ -121,7 +121,7 @@ func loadStore(t *testing.T, s logstore.Store) (*analysis.Run, *logstore.Logs) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	e := &env{pack: os.DirFS(".."), out: io.Discard, err: io.Discard}
 	t.Cleanup(e.temp.RemoveAll)
-	a, err := e.prepare(&input{})
+	a, err := e.newAnalyzer(&inputFlags{})
 	must(t, err)
 	loaded, err := logstore.Load(t.Context(), storeQueryOf(s, "node"), logstore.LoadOptions{Temp: &e.temp})
 	must(t, err)
@@ -130,11 +130,11 @@ func loadStore(t *testing.T, s logstore.Store) (*analysis.Run, *logstore.Logs) {
 }
 
 func TestStore_FallsBackToCollectorLabel(t *testing.T) {
-	h := heapOf(t, logs(t, "two-bootstrapped-join"))
+	h := newMemoryStore(t, fixtureLogs(t, "two-bootstrapped-join"))
 	for _, h.label = range []string{"_HOSTNAME", "kubernetes.pod.name"} {
-		result, loaded := fromHeap(t, h)
+		result, loaded := analyzeStore(t, h)
 		if d := result.Diagnoses; len(loaded.Sources) != 2 || len(d) == 0 || d[0].ID != "two-bootstrapped-clusters-joined" {
-			t.Errorf("label %s: %d sources, diagnoses %v", h.label, len(loaded.Sources), loud(result))
+			t.Errorf("label %s: %d sources, diagnoses %v", h.label, len(loaded.Sources), problemIDs(result))
 		}
 		_, err := logstore.Load(t.Context(), storeQueryOf(h, "site"), logstore.LoadOptions{})
 		if err == nil || !strings.Contains(err.Error(), `no logs with the label "site"`) {
@@ -144,7 +144,7 @@ func TestStore_FallsBackToCollectorLabel(t *testing.T) {
 }
 
 func TestStore_RetriesOnlyEmptyDefaultLabel(t *testing.T) {
-	h := heapOf(t, []string{"../testdata/logs/two-bootstrapped-join/ctrl1.log"})
+	h := newMemoryStore(t, []string{"../testdata/logs/two-bootstrapped-join/ctrl1.log"})
 	h.label = "host"
 	for _, c := range []struct {
 		label string
@@ -172,12 +172,12 @@ func TestStore_RetriesOnlyEmptyDefaultLabel(t *testing.T) {
 
 // A log that starts late, ends early, has a gap or is missing must produce the same limitations from a store as from a
 // file.
-func TestWhatALogLacksIsNamedFromAStoreToo(t *testing.T) {
+func TestStore_LimitationsMatchFiles(t *testing.T) {
 	limited := 0
 	for _, name := range []string{"quorum-loss", "failover"} {
-		files := logs(t, name)
+		files := fixtureLogs(t, name)
 		for i, f := range files {
-			parts := cuts(t, f)
+			parts := cutVariants(t, f)
 			parts["all of it"] = nil
 			for what, text := range parts {
 				use := slices.Clone(files)
@@ -191,13 +191,13 @@ func TestWhatALogLacksIsNamedFromAStoreToo(t *testing.T) {
 						t.Fatal(err)
 					}
 				}
-				want := analyseFiles(t, use).Result
-				a, got := loadStore(t, heapOf(t, use))
+				want := analyzeFiles(t, use).Result
+				a, got := loadStore(t, newMemoryStore(t, use))
 				o, err := a.Read(t.Context(), got.Sources, nil)
 				if err != nil {
 					t.Fatal(err)
 				}
-				x, y := fmt.Sprintf("%s %v %+v", want.Verdict, loud(want), want.NotAssessable), fmt.Sprintf("%s %v %+v", o.Result.Verdict, loud(o.Result), o.Result.NotAssessable)
+				x, y := fmt.Sprintf("%s %v %+v", want.Verdict, problemIDs(want), want.NotAssessable), fmt.Sprintf("%s %v %+v", o.Result.Verdict, problemIDs(o.Result), o.Result.NotAssessable)
 				for _, f := range use {
 					x = strings.ReplaceAll(x, f, filepath.Base(f))
 				}
@@ -215,7 +215,7 @@ func TestWhatALogLacksIsNamedFromAStoreToo(t *testing.T) {
 
 // Lines with relative timestamps, from another process, appear among dated records. They must not be taken for pauses
 // in the log: only the one real pause is reported, as it is for a file.
-func TestALineOfAnotherProcessMakesNoSilenceFromAStore(t *testing.T) {
+func TestStore_RelativeTimestampsCreateNoPause(t *testing.T) {
 	var b strings.Builder
 	at := time.Date(2026, 11, 22, 10, 46, 0, 0, time.UTC)
 	for i := range 2000 {
@@ -236,8 +236,8 @@ func TestALineOfAnotherProcessMakesNoSilenceFromAStore(t *testing.T) {
 	if err := os.WriteFile(file, []byte(b.String()), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	want := analyseFiles(t, []string{file}).Result
-	a, got := loadStore(t, heapOf(t, []string{file}))
+	want := analyzeFiles(t, []string{file}).Result
+	a, got := loadStore(t, newMemoryStore(t, []string{file}))
 	o, err := a.Read(t.Context(), got.Sources, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -250,16 +250,16 @@ func TestALineOfAnotherProcessMakesNoSilenceFromAStore(t *testing.T) {
 
 // Two shippers, or a resent batch, must not look like a restart or change the findings. The duplicates are reported as
 // a limitation, unless the process itself logged a line twice.
-func TestAStoreThatHasEveryLineTwiceMakesNoOtherFault(t *testing.T) {
+func TestStore_DuplicateLinesKeepFindings(t *testing.T) {
 	for _, name := range []string{"healthy-join", "quorum-loss", "failover", "two-bootstrapped-join", "disk-full", "removed-member-runs"} {
-		files := logs(t, name)
-		want, _ := fromHeap(t, heapOf(t, files))
+		files := fixtureLogs(t, name)
+		want, _ := analyzeStore(t, newMemoryStore(t, files))
 		for what, twice := range map[string]func(i, all int) bool{
 			"every line": func(int, int) bool { return true },
 			"a batch":    func(i, all int) bool { return i > all/4 && i < all/2 },
 			"the start":  func(i, all int) bool { return i < 30 },
 		} {
-			h := heapOf(t, files)
+			h := newMemoryStore(t, files)
 			of, seen := map[string]int{}, map[string]int{}
 			for _, l := range h.lines {
 				of[l.Node]++
@@ -273,8 +273,8 @@ func TestAStoreThatHasEveryLineTwiceMakesNoOtherFault(t *testing.T) {
 				seen[l.Node]++
 			}
 			h.lines = lines
-			got, f := fromHeap(t, h)
-			if x, y := fmt.Sprint(want.Verdict, loud(want)), fmt.Sprint(got.Verdict, loud(got)); x != y {
+			got, f := analyzeStore(t, h)
+			if x, y := fmt.Sprint(want.Verdict, problemIDs(want)), fmt.Sprint(got.Verdict, problemIDs(got)); x != y {
 				t.Errorf("%s, %s twice: said %s, and of each line once %s", name, what, y, x)
 			}
 			copies := int64(0)
@@ -295,7 +295,7 @@ func TestAStoreThatHasEveryLineTwiceMakesNoOtherFault(t *testing.T) {
 }
 
 // analyzeStore diagnoses the logs in an in-memory store.
-func fromHeap(t *testing.T, h *heap) (*diagnosis.Result, *logstore.Logs) {
+func analyzeStore(t *testing.T, h *memoryStore) (*diagnosis.Result, *logstore.Logs) {
 	t.Helper()
 	a, f := loadStore(t, h)
 	o, err := a.Read(t.Context(), f.Sources, nil)

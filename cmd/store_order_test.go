@@ -13,12 +13,12 @@ import (
 
 // Some collectors take the build date in a startup line for its timestamp. The line must still be read in its real
 // position.
-func TestALineOfAWrongTimeIsReadInItsPlace(t *testing.T) {
+func TestStore_MisdatedLineKeepsItsPosition(t *testing.T) {
 	built, moved := time.Date(2020, 1, 1, 1, 1, 1, 0, time.UTC).UnixNano(), 0
 	for _, name := range []string{"healthy-join", "disk-full", "removed-member-runs", "upgrade-1.6-to-2.0"} {
-		files := logs(t, name)
-		want, _ := fromHeap(t, heapOf(t, files))
-		h := heapOf(t, files)
+		files := fixtureLogs(t, name)
+		want, _ := analyzeStore(t, newMemoryStore(t, files))
+		h := newMemoryStore(t, files)
 		for i := range h.lines {
 			if strings.Contains(h.lines[i].Text, `"build-date"`) {
 				h.lines[i].Time = built + int64(moved)
@@ -26,8 +26,8 @@ func TestALineOfAWrongTimeIsReadInItsPlace(t *testing.T) {
 			}
 		}
 		slices.SortStableFunc(h.lines, func(a, b logstore.Line) int { return cmp.Compare(a.Time, b.Time) })
-		got, _ := fromHeap(t, h)
-		if x, y := fmt.Sprint(want.Verdict, loud(want)), fmt.Sprint(got.Verdict, loud(got)); x != y {
+		got, _ := analyzeStore(t, h)
+		if x, y := fmt.Sprint(want.Verdict, problemIDs(want)), fmt.Sprint(got.Verdict, problemIDs(got)); x != y {
 			t.Errorf("%s: said %s, and with the right times %s", name, y, x)
 		}
 	}

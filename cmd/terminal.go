@@ -19,7 +19,7 @@ import (
 var colorModes = []string{"auto", "always", "never"}
 
 // validateColor applies --no-color and checks the value of --color.
-func (e *env) checkColor() error {
+func (e *env) validateColor() error {
 	if e.noColor {
 		e.color = "never"
 	}
@@ -31,12 +31,12 @@ func (e *env) checkColor() error {
 
 // enableColor reports whether w gets color, and if so lets color sequences pass through it. A caller that adds color
 // must therefore escape untrusted text itself, as the renderers in package report do.
-func (e *env) colored(w io.Writer) bool {
+func (e *env) enableColor(w io.Writer) bool {
 	if !e.wantsColor(w) {
 		return false
 	}
-	if c, ok := w.(*captured); ok {
-		c.color, w = true, c.to
+	if c, ok := w.(*outputBuffer); ok {
+		c.color, w = true, c.dest
 	}
 	if escaping, ok := w.(*textutil.EscapingWriter); ok {
 		escaping.AllowColor()
@@ -47,11 +47,11 @@ func (e *env) colored(w io.Writer) bool {
 // wantsColor applies --color, then NO_COLOR, CLICOLOR_FORCE and TERM=dumb, and otherwise reports whether w is a
 // terminal.
 func (e *env) wantsColor(w io.Writer) bool {
-	c, ok := w.(*captured)
+	c, ok := w.(*outputBuffer)
 	switch force := os.Getenv("CLICOLOR_FORCE"); {
 	case e.color == "always":
 		return true
-	case ok && c.to == nil: // a file
+	case ok && c.dest == nil: // a file
 		return false
 	case e.color == "never", os.Getenv("NO_COLOR") != "":
 		return false
@@ -64,7 +64,7 @@ func (e *env) wantsColor(w io.Writer) bool {
 }
 
 // asciiLocale reports whether the locale rules out UTF-8, as LC_ALL=C does. If no locale is set, UTF-8 is assumed.
-func plainSigns() bool {
+func asciiLocale() bool {
 	for _, name := range []string{"LC_ALL", "LC_CTYPE", "LANG"} {
 		if v := strings.ToLower(os.Getenv(name)); v != "" {
 			return !strings.Contains(v, "utf-8") && !strings.Contains(v, "utf8")
@@ -80,7 +80,7 @@ func isTTY(w io.Writer) bool {
 }
 
 // terminalWidth returns the width of the terminal that w writes to, or 80 if it is not a terminal.
-func columns(w io.Writer) int {
+func terminalWidth(w io.Writer) int {
 	if f, ok := fileOf(w); ok {
 		if n, _, err := term.GetSize(int(f.Fd())); err == nil && n > 0 {
 			return n
@@ -91,28 +91,28 @@ func columns(w io.Writer) int {
 
 // errorTrackingWriter wraps standard output and remembers the first write error, because help, tables and cobra's own
 // output are written without checking for errors.
-type printed struct {
+type errorTrackingWriter struct {
 	io.Writer
-	failed error
+	firstErr error
 }
 
 // Write implements io.Writer.
-func (p *printed) Write(b []byte) (int, error) {
+func (p *errorTrackingWriter) Write(b []byte) (int, error) {
 	n, err := p.Writer.Write(b)
-	if err != nil && p.failed == nil {
-		p.failed = err
+	if err != nil && p.firstErr == nil {
+		p.firstErr = err
 	}
 	return n, err
 }
 
 // finalExitCode returns code, or exitError if writing to standard output failed for a reason other than a broken pipe.
-func (e *env) arrived(code int) int {
-	p, ok := unescaped(e.out).(*printed)
-	if !ok || p.failed == nil || errors.Is(p.failed, syscall.EPIPE) {
+func (e *env) finalExitCode(code int) int {
+	p, ok := unescaped(e.out).(*errorTrackingWriter)
+	if !ok || p.firstErr == nil || errors.Is(p.firstErr, syscall.EPIPE) {
 		return code
 	}
-	fmt.Fprintf(e.err, "zlog: %v\n", p.failed)
-	return exitTrouble
+	fmt.Fprintf(e.err, "zlog: %v\n", p.firstErr)
+	return exitError
 }
 
 // unescaped returns the stream behind w's escaping filter. It is for archives, redacted copies of logs and the progress
@@ -126,9 +126,9 @@ func unescaped(w io.Writer) io.Writer {
 
 // openStdin returns standard input. If it is a pipe that the command reads, a signal closes the pipe instead of
 // canceling the command.
-func (e *env) openInput(paths []string) io.Reader {
+func (e *env) openStdin(paths []string) io.Reader {
 	f, ok := e.in.(*os.File)
-	if !ok || e.running == nil || !slices.Contains(paths, "-") {
+	if !ok || e.state == nil || !slices.Contains(paths, "-") {
 		return e.in
 	}
 	if info, err := f.Stat(); err != nil {
@@ -141,17 +141,17 @@ func (e *env) openInput(paths []string) io.Reader {
 	if err != nil {
 		return e.in
 	}
-	e.running.pipe.Store(p)
+	e.state.pipe.Store(p)
 	return p
 }
 
 // fileOf returns the file behind a stream.
 func fileOf(w io.Writer) (*os.File, bool) {
-	if c, ok := w.(*captured); ok {
-		w = c.to
+	if c, ok := w.(*outputBuffer); ok {
+		w = c.dest
 	}
 	w = unescaped(w)
-	if p, ok := w.(*printed); ok {
+	if p, ok := w.(*errorTrackingWriter); ok {
 		w = p.Writer
 	}
 	f, ok := w.(*os.File)

@@ -12,7 +12,7 @@ import (
 func TestTimelineAndState_Golden(t *testing.T) {
 	for _, name := range []string{"link-down", "quorum-loss"} {
 		t.Run(name, func(t *testing.T) {
-			_, _, u := load(t, false, nil, screenLogs(t, name)...)
+			_, _, u := loadTUI(t, false, nil, screenLogs(t, name)...)
 			var b strings.Builder
 			if err := report.Timeline(&b, u.Result.Nodes, u.Story, 120); err != nil {
 				t.Fatal(err)
@@ -22,7 +22,7 @@ func TestTimelineAndState_Golden(t *testing.T) {
 			if err := report.States(&b, u.States(at), at, begin, end, 120); err != nil {
 				t.Fatal(err)
 			}
-			golden(t, filepath.Join("testdata", "screens", name+"-timeline.txt"), filepath.ToSlash(b.String()))
+			checkGolden(t, filepath.Join("testdata", "screens", name+"-timeline.txt"), filepath.ToSlash(b.String()))
 		})
 	}
 }

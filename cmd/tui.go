@@ -24,13 +24,13 @@ import (
 )
 
 // tuiFlags holds the flags that only the tui command has.
-type screenFlags struct {
+type tuiFlags struct {
 	follow, plain, noMouse, ascii bool
 	at, filter                    string
 }
 
 func tuiCommand(e *env) *cobra.Command {
-	in, sf := &input{}, &screenFlags{}
+	in, sf := &inputFlags{}, &tuiFlags{}
 	c := &cobra.Command{
 		Use:   "tui [PATH…]",
 		Short: "Browse findings and logs interactively",
@@ -40,13 +40,13 @@ Logs can be piped in. Without a terminal, the report is printed instead.`,
   zlog tui --follow /var/log/ziti/
   journalctl -f -u ziti-controller -o cat | zlog tui`,
 	}
-	in.flags(e, c)
-	sf.flags(c)
-	c.RunE = func(cc *cobra.Command, args []string) error { return e.screen(cc, in, sf, args, "") }
+	in.register(e, c)
+	sf.register(c)
+	c.RunE = func(cc *cobra.Command, args []string) error { return e.runTUI(cc, in, sf, args, "") }
 	return c
 }
 
-func (sf *screenFlags) flags(c *cobra.Command) {
+func (sf *tuiFlags) register(c *cobra.Command) {
 	f := c.Flags()
 	f.BoolVarP(&sf.follow, "follow", "f", false, "keep reading as files grow and rotate")
 	f.BoolVar(&sf.plain, "plain", false, "use a line-based interface, for screen readers and dumb terminals")
@@ -55,17 +55,17 @@ func (sf *screenFlags) flags(c *cobra.Command) {
 	f.StringVar(&sf.at, "at", "", "start at `FILE:LINE`")
 	f.StringVar(&sf.filter, "filter", "", "start with a filter of these `TERMS`")
 	f.BoolVar(&sf.ascii, "ascii", false, "use only ASCII characters (the default without a UTF-8 locale)")
-	heading(f, forReading, "follow")
-	heading(f, forShowing, "at", "filter", "plain", "ascii")
+	groupFlags(f, inputGroup, "follow")
+	groupFlags(f, outputGroup, "at", "filter", "plain", "ascii")
 }
 
 // errNoTerminal explains why a report is printed instead of starting the TUI.
 var errNoTerminal = errors.New("no terminal available for zlog tui; printing the report instead")
 
 // runTUI runs the TUI or, if there is no terminal, prints the text report.
-func (e *env) screen(c *cobra.Command, in *input, sf *screenFlags, paths []string, limit diagnosis.Severity) error {
+func (e *env) runTUI(c *cobra.Command, in *inputFlags, sf *tuiFlags, paths []string, limit diagnosis.Severity) error {
 	if len(paths) == 0 && in.store.from == "" && isTerminal(e.in) {
-		return e.noInput(c)
+		return e.printMissingInput(c)
 	}
 	for flag, v := range map[string]string{"since": in.since, "until": in.until} {
 		if _, err := analysis.ParseWhen(v); err != nil {
@@ -75,7 +75,7 @@ func (e *env) screen(c *cobra.Command, in *input, sf *screenFlags, paths []strin
 	if in.store.from != "" && sf.follow {
 		return errors.New("tui --follow supports only files and pipes; to follow a log store, use zlog diagnose --follow")
 	}
-	keys, done, err := e.keyboard()
+	keys, done, err := e.openKeyboard()
 	if err != nil || !isTTY(e.out) {
 		done()
 		fmt.Fprintf(e.err, "zlog: %v\n", errNoTerminal)
@@ -83,10 +83,10 @@ func (e *env) screen(c *cobra.Command, in *input, sf *screenFlags, paths []strin
 		if err != nil {
 			return err
 		}
-		if e.code = troubleOnly(o); c.Name() == "diagnose" {
-			e.code = exitCode(o, limit)
+		if e.exitCode = readExitCode(o); c.Name() == "diagnose" {
+			e.exitCode = exitCode(o, limit)
 		}
-		return e.writeReports([]output{{kind: "text"}}, o.Result, report.TextOptions{})
+		return e.writeReports([]output{{format: "text"}}, o.Result, report.TextOptions{})
 	}
 	defer done()
 	ctx, cancel := context.WithCancel(c.Context())
@@ -96,27 +96,27 @@ func (e *env) screen(c *cobra.Command, in *input, sf *screenFlags, paths []strin
 	// Two extra threads keep key presses from waiting behind the log readers, because the OS preempts sooner than the
 	// Go scheduler. This halves the time from key press to redraw.
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(runtime.GOMAXPROCS(0) + 2))
-	var said bytes.Buffer // warnings are held until the TUI releases the screen
+	var warnings bytes.Buffer // warnings are held until the TUI releases the screen
 	quiet := *e
-	quiet.err, quiet.running = &said, &running{} // a signal stops the TUI, not its input
+	quiet.err, quiet.state = &warnings, &runState{} // a signal stops the TUI, not its input
 	l := loader.Start(ctx, quiet.loaderOptions(c, in, sf.follow, paths))
-	more := ""
+	addedPath := ""
 	opt := tui.Options{
 		Updates: l.Updates(), Log: l.Log(), Meaning: l.Meaning, RuleLines: l.RuleLines,
-		Report: e.reportAs, Kinds: kindsForPeople(),
+		Report: e.writeUnredacted, Kinds: formatsByReadability(),
 		Redacted: func(kind string, w io.Writer, r *diagnosis.Result) error {
 			return e.writeRedacted(ctx, bundle.Input{Limits: in.limits, Open: l.Sources}, kind, w, r)
 		},
-		Load: func(path string) (*tui.Update, error) { return quiet.other(ctx, c, *in, path) },
-		Args: reopening(e.typed), At: sf.at, Filter: sf.filter, Env: os.Getenv, Dir: ".",
-		ASCII: sf.ascii || plainSigns(), Color: e.colored(e.out), Width: columns(e.out),
+		Load: func(path string) (*tui.Update, error) { return quiet.loadComparison(ctx, c, *in, path) },
+		Args: reopenArgs(e.args), At: sf.at, Filter: sf.filter, Env: os.Getenv, Dir: ".",
+		ASCII: sf.ascii || asciiLocale(), Color: e.enableColor(e.out), Width: terminalWidth(e.out),
 	}
 	if !in.noIgnore {
 		opt.Accept = l.Accept
 	}
 	if len(paths) > 0 && !slices.Contains(paths, "-") {
 		opt.Open = func(path string) error {
-			more = path
+			addedPath = path
 			_, err := os.Stat(path)
 			return err
 		}
@@ -129,12 +129,12 @@ func (e *env) screen(c *cobra.Command, in *input, sf *screenFlags, paths []strin
 	}
 	cancel()
 	r, loadErr := l.Close()
-	_, _ = io.Copy(e.err, &said)
+	_, _ = io.Copy(e.err, &warnings)
 	if r != nil && slices.ContainsFunc(r.Sources, func(s diagnosis.Source) bool { return s.Error != "" }) {
-		e.code = exitTrouble
+		e.exitCode = exitError
 	}
-	if more != "" && err == nil {
-		return e.screen(c, in, &screenFlags{follow: sf.follow, plain: sf.plain, ascii: sf.ascii}, append(slices.Clone(paths), more), limit)
+	if addedPath != "" && err == nil {
+		return e.runTUI(c, in, &tuiFlags{follow: sf.follow, plain: sf.plain, ascii: sf.ascii}, append(slices.Clone(paths), addedPath), limit)
 	}
 	if loadErr != nil && c.Context().Err() == nil && !errors.Is(loadErr, context.Canceled) {
 		return loadErr
@@ -143,19 +143,21 @@ func (e *env) screen(c *cobra.Command, in *input, sf *screenFlags, paths []strin
 }
 
 // loaderOptions returns the options for loading paths with the flags of c.
-func (e *env) loaderOptions(c *cobra.Command, in *input, follow bool, paths []string) loader.Options {
+func (e *env) loaderOptions(c *cobra.Command, in *inputFlags, follow bool, paths []string) loader.Options {
 	return loader.Options{
 		Paths: paths, Stdin: e.in, Follow: follow, IgnoreFile: ignoreFile,
-		Open: func() (*analysis.Run, []*parser.Source, []diagnosis.Source, error) { return e.open(c, in, paths) },
+		Open: func() (*analysis.Run, []*parser.Source, []diagnosis.Source, error) {
+			return e.openSources(c, in, paths)
+		},
 	}
 }
 
 // loadComparison analyzes the logs at path, for the TUI to compare with the ones it shows.
-func (e *env) other(ctx context.Context, c *cobra.Command, in input, path string) (*tui.Update, error) {
+func (e *env) loadComparison(ctx context.Context, c *cobra.Command, in inputFlags, path string) (*tui.Update, error) {
 	if _, err := os.Stat(path); err != nil {
 		return nil, err
 	}
-	a, sources, bad, err := e.open(c, &in, []string{path})
+	a, sources, bad, err := e.openSources(c, &in, []string{path})
 	if err != nil {
 		return nil, err
 	}
@@ -167,7 +169,7 @@ func (e *env) other(ctx context.Context, c *cobra.Command, in input, path string
 }
 
 // reopenArgs returns the arguments that open the same logs again, without the command name and the initial view.
-func reopening(typed []string) []string {
+func reopenArgs(typed []string) []string {
 	var out []string
 	for i := 0; i < len(typed); i++ {
 		switch a := typed[i]; {
@@ -183,7 +185,7 @@ func reopening(typed []string) []string {
 
 // openKeyboard returns the source of key presses and a function that closes it: standard input if it is a terminal, and
 // otherwise /dev/tty.
-func (e *env) keyboard() (io.Reader, func(), error) {
+func (e *env) openKeyboard() (io.Reader, func(), error) {
 	if f, ok := e.in.(*os.File); ok && isTTY(f) {
 		return f, func() {}, nil
 	}
@@ -195,17 +197,17 @@ func (e *env) keyboard() (io.Reader, func(), error) {
 }
 
 // writeUnredacted writes r as an unredacted report in the given format.
-func (e *env) reportAs(kind string, w io.Writer, r *diagnosis.Result) error {
-	write := kinds[kind]
+func (e *env) writeUnredacted(kind string, w io.Writer, r *diagnosis.Result) error {
+	write := reportWriters[kind]
 	if write == nil {
-		return fmt.Errorf("unknown report format %q; want %s", kind, list(kindNames()))
+		return fmt.Errorf("unknown report format %q; want %s", kind, list(formatNames()))
 	}
-	return write(w, report.Page{Result: r}, sharedText)
+	return write(w, report.Page{Result: r}, sharedTextOptions)
 }
 
 // formatsByReadability returns the names of the report formats, with those meant for people first.
-func kindsForPeople() []string {
-	names := kindNames()
+func formatsByReadability() []string {
+	names := formatNames()
 	rank := func(name string) int { return strings.Index("text markdown html", name) }
 	slices.SortStableFunc(names, func(a, b string) int { return rank(b) - rank(a) })
 	return names

@@ -14,17 +14,17 @@ import (
 )
 
 // followedLoader wraps a loader in follow mode and remembers its last update.
-type chased struct {
+type followedLoader struct {
 	t    *testing.T
 	l    *loader.Loader
 	last tui.Update
 }
 
 // waitUntil receives updates until condition returns true.
-func (f *chased) until(what string, holds func() bool) {
+func (f *followedLoader) waitUntil(what string, condition func() bool) {
 	f.t.Helper()
 	late := time.After(time.Minute)
-	for !holds() {
+	for !condition() {
 		select {
 		case u, ok := <-f.l.Updates():
 			if !ok {
@@ -38,7 +38,7 @@ func (f *chased) until(what string, holds func() bool) {
 }
 
 // texts returns the text of every record, sorted.
-func (f *chased) texts() []string {
+func (f *followedLoader) texts() []string {
 	var ids []uint32
 	for row := range f.l.Log().Len() {
 		ids = append(ids, f.l.Log().At(row))
@@ -53,7 +53,7 @@ func (f *chased) texts() []string {
 
 // This test rotates a log by renaming and by truncation, and adds a new log. Each line must appear once, the finding
 // must persist, and files that the TUI saves next to the logs must not be read.
-func TestTheScreenFollowsFilesOverRotation(t *testing.T) {
+func TestTUI_FollowsRotatedFiles(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	t.Setenv("TMPDIR", t.TempDir())
 	logs := caseLogs(t, "quorum-loss")
@@ -87,8 +87,8 @@ func TestTheScreenFollowsFilesOverRotation(t *testing.T) {
 
 	l, stop := startTestLoader(t, true, nil, dir)
 	defer stop()
-	f := &chased{t: t, l: l}
-	f.until("the begin", func() bool { return l.Log().Len() == 80 && f.last.Live })
+	f := &followedLoader{t: t, l: l}
+	f.waitUntil("the begin", func() bool { return l.Log().Len() == 80 && f.last.Live })
 
 	if err := os.Rename(name, name+".1"); err != nil {
 		t.Fatal(err)
@@ -96,14 +96,14 @@ func TestTheScreenFollowsFilesOverRotation(t *testing.T) {
 	now := create(name)
 	write(old, 80, 100) // the writer has not reopened the log yet
 	write(now, 100, 250)
-	f.until("rotation by rename", func() bool { return l.Log().Len() == 250 })
+	f.waitUntil("rotation by rename", func() bool { return l.Log().Len() == 250 })
 
 	if err := now.Truncate(0); err != nil {
 		t.Fatal(err)
 	}
 	write(now, 250, 310)
-	f.until("rotation by truncation", func() bool { return l.Log().Len() == 310 })
-	f.until("the answer", func() bool {
+	f.waitUntil("rotation by truncation", func() bool { return l.Log().Len() == 310 })
+	f.waitUntil("the answer", func() bool {
 		return f.last.Result != nil && len(f.last.Result.Diagnoses) > 0 && f.last.Result.Diagnoses[0].ID == "quorum-loss"
 	})
 
@@ -118,8 +118,8 @@ func TestTheScreenFollowsFilesOverRotation(t *testing.T) {
 		t.Fatal(err)
 	}
 	more := bytes.Count(second, []byte("\n"))
-	f.until("a file that appears", func() bool { return l.Log().Len() == 310+more })
-	f.until("both nodes", func() bool { return len(f.last.Result.Nodes) >= 2 && len(f.last.Result.Sources) == 2 })
+	f.waitUntil("a file that appears", func() bool { return l.Log().Len() == 310+more })
+	f.waitUntil("both nodes", func() bool { return len(f.last.Result.Nodes) >= 2 && len(f.last.Result.Sources) == 2 })
 
 	var want []string
 	for _, line := range append(append([][]byte{}, lines[:310]...), bytes.SplitAfter(second, []byte("\n"))...) {

@@ -18,24 +18,24 @@ import (
 	"zlog/tui"
 )
 
-func (s *terminal) text() string { return ansi.Strip(s.m.View()) }
+func (s *tuiDriver) text() string { return ansi.Strip(s.m.View()) }
 
 // For every fixture with a problem, an 80x24 screen must show the headline, the lanes, the selected key evidence and
 // the first step. Enter must show that line with up to four lines of context above it.
-func TestTheFirstScreenSaysItAll(t *testing.T) {
+func TestTUI_FirstScreenShowsFindingEvidenceAndStep(t *testing.T) {
 	dirs, err := filepath.Glob(filepath.Join("..", "testdata", "logs", "*"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	seen := 0
 	for _, dir := range dirs {
-		_, l, last := load(t, false, nil, dir)
+		_, l, last := loadTUI(t, false, nil, dir)
 		if last.Result.Verdict != diagnosis.Problem {
 			continue
 		}
 		seen++
-		s := newTerminal(t, l, last, tui.Options{})
-		s.size(80, 24)
+		s := newTUIDriver(t, l, last, tui.Options{})
+		s.resize(80, 24)
 		got := s.text()
 		for _, want := range []string{`^[✘●] \w`, `(?m)^▌.*\w`, `(?m)^ 1  \w`} {
 			if !regexp.MustCompile(want).MatchString(got) {
@@ -46,7 +46,7 @@ func TestTheFirstScreenSaysItAll(t *testing.T) {
 			!regexp.MustCompile(`(?m)^ \S+ +(\(\S+ +)?[│━≈█╳┅]{20}`).MatchString(got) {
 			t.Errorf("%s: no lane is on the first screen:\n%s", dir, got)
 		}
-		s.keys("enter")
+		s.press("enter")
 		rows := strings.Split(s.text(), "\n")
 		first := slices.IndexFunc(rows, regexp.MustCompile(`^[▌ ]\d\d:\d\d:\d\d|^[▌ ] {12}`).MatchString)
 		at := slices.IndexFunc(rows, func(r string) bool { return strings.HasPrefix(r, "▌") })
@@ -63,14 +63,14 @@ func TestTheFirstScreenSaysItAll(t *testing.T) {
 }
 
 // A killed node logs nothing, so the log view has a row for the downtime. Enter on the evidence must jump there.
-func TestSilenceIsARow(t *testing.T) {
-	_, l, last := load(t, false, nil, caseLogs(t, "failover")...)
-	s := newTerminal(t, l, last, tui.Options{})
-	s.size(80, 24)
+func TestTUI_DowntimeHasALogRow(t *testing.T) {
+	_, l, last := loadTUI(t, false, nil, caseLogs(t, "failover")...)
+	s := newTUIDriver(t, l, last, tui.Options{})
+	s.resize(80, 24)
 	if got := s.text(); !strings.Contains(got, "19:36:13  ctrl1 exited without logging a shutdown") {
 		t.Fatalf("the silence does not decide:\n%s", got)
 	}
-	s.keys("enter")
+	s.press("enter")
 	rows := strings.Split(s.text(), "\n")
 	for i, row := range rows {
 		if strings.Contains(row, "‥ ctrl1 was down for 16 s ‥") {
@@ -84,29 +84,29 @@ func TestSilenceIsARow(t *testing.T) {
 }
 
 // Compared with a healthy join, the first difference in the two-bootstrap fixture is the second bootstrap.
-func TestTwoIncidentsBesideEachOther(t *testing.T) {
-	_, l, last := load(t, false, nil, caseLogs(t, "two-bootstrapped-join")...)
-	s := newTerminal(t, l, last, tui.Options{Load: func(path string) (*tui.Update, error) {
+func TestTUI_CompareShowsFirstDifference(t *testing.T) {
+	_, l, last := loadTUI(t, false, nil, caseLogs(t, "two-bootstrapped-join")...)
+	s := newTUIDriver(t, l, last, tui.Options{Load: func(path string) (*tui.Update, error) {
 		c := &cobra.Command{}
 		c.SetContext(context.Background())
-		return testEnv(nil).other(context.Background(), c, input{}, path)
+		return testEnv(nil).loadComparison(context.Background(), c, inputFlags{}, path)
 	}})
-	s.size(100, 40)
-	s.keys("W", filepath.Join("..", "testdata", "logs", "healthy-join"), "enter")
+	s.resize(100, 40)
+	s.press("W", filepath.Join("..", "testdata", "logs", "healthy-join"), "enter")
 	if got := s.text(); !strings.Contains(got, "”: ctrl2 bootstrapped a Raft cluster.") {
 		t.Errorf("the first difference is another:\n%s", got)
 	}
 }
 
 // Plain output from a script can be the only evidence, so the log view must include it.
-func TestProofThatIsNoRecordIsInTheLog(t *testing.T) {
+func TestTUI_UnparsedEvidenceIsInLogView(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "router.log")
 	if err := os.WriteFile(file, []byte(strings.Repeat("waiting for https://\n", 3)), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	s, _, _ := load(t, false, nil, file)
-	s.size(80, 24)
-	s.keys("enter")
+	s, _, _ := loadTUI(t, false, nil, file)
+	s.resize(80, 24)
+	s.press("enter")
 	if got := s.text(); !strings.Contains(got, "[2 Log]") || !strings.Contains(got, "waiting for https://") {
 		t.Errorf("Enter does not lead to the proof:\n%s", got)
 	}

@@ -17,9 +17,9 @@ import (
 func (e *env) writeRedacted(
 	ctx context.Context, in bundle.Input, kind string, w io.Writer, res *diagnosis.Result,
 ) error {
-	write := kinds[kind]
+	write := reportWriters[kind]
 	if write == nil {
-		return fmt.Errorf("unknown report format %q; want %s", kind, textutil.Or(kindNames()))
+		return fmt.Errorf("unknown report format %q; want %s", kind, textutil.Or(formatNames()))
 	}
 	r, err := bundle.NewRedactor(e.pack, in.Open(), bundle.RedactOptions{Level: redact.Standard})
 	if err != nil {
@@ -29,5 +29,5 @@ func (e *env) writeRedacted(
 	if err != nil {
 		return err
 	}
-	return write(w, shared.Page, sharedText)
+	return write(w, shared.Page, sharedTextOptions)
 }

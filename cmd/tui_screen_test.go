@@ -30,19 +30,19 @@ import (
 var updateScreens = flag.Bool("update", false, "rewrite the golden screens of testdata/screens")
 
 // tuiDriver runs the TUI model without a terminal, by sending it messages and reading its view.
-type terminal struct {
+type tuiDriver struct {
 	t *testing.T
 	m tea.Model
 }
 
 // send passes a message to the model and runs all resulting commands to completion.
-func (s *terminal) send(msg tea.Msg) {
+func (s *tuiDriver) send(msg tea.Msg) {
 	var cmd tea.Cmd
 	s.m, cmd = s.m.Update(msg)
-	s.carryOut(cmd)
+	s.runCmd(cmd)
 }
 
-func (s *terminal) carryOut(cmd tea.Cmd) {
+func (s *tuiDriver) runCmd(cmd tea.Cmd) {
 	if cmd == nil {
 		return
 	}
@@ -50,16 +50,16 @@ func (s *terminal) carryOut(cmd tea.Cmd) {
 	case nil, tea.QuitMsg:
 	case tea.BatchMsg:
 		for _, c := range msg {
-			s.carryOut(c)
+			s.runCmd(c)
 		}
 	default:
 		s.send(msg)
 	}
 }
 
-func (s *terminal) size(w, h int) { s.send(tea.WindowSizeMsg{Width: w, Height: h}) }
+func (s *tuiDriver) resize(w, h int) { s.send(tea.WindowSizeMsg{Width: w, Height: h}) }
 
-func (s *terminal) keys(names ...string) {
+func (s *tuiDriver) press(names ...string) {
 	special := map[string]tea.KeyType{"enter": tea.KeyEnter, "esc": tea.KeyEsc, "tab": tea.KeyTab, "space": tea.KeySpace, "down": tea.KeyDown, "home": tea.KeyHome}
 	for _, n := range names {
 		if k, ok := special[n]; ok {
@@ -77,15 +77,15 @@ func (s *terminal) keys(names ...string) {
 }
 
 func testEnv(stdin io.Reader) *env {
-	return &env{in: stdin, out: io.Discard, err: io.Discard, pack: os.DirFS(".."), running: &running{}}
+	return &env{in: stdin, out: io.Discard, err: io.Discard, pack: os.DirFS(".."), state: &runState{}}
 }
 
 // startTestLoader starts loading paths as zlog tui does. stop cancels and closes the loader.
 func startTestLoader(t *testing.T, follow bool, stdin io.Reader, paths ...string) (l *loader.Loader, stop func()) {
 	t.Helper()
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
-	e, in, c := testEnv(stdin), &input{}, &cobra.Command{}
-	in.flags(e, c)
+	e, in, c := testEnv(stdin), &inputFlags{}, &cobra.Command{}
+	in.register(e, c)
 	ctx, cancel := context.WithCancel(context.Background())
 	c.SetContext(ctx)
 	l = loader.Start(ctx, e.loaderOptions(c, in, follow, paths))
@@ -96,7 +96,7 @@ func startTestLoader(t *testing.T, follow bool, stdin io.Reader, paths ...string
 }
 
 // loadTUI reads logs to the end, and returns a TUI that shows them, their loader and its last update.
-func load(t *testing.T, follow bool, stdin io.Reader, paths ...string) (*terminal, *loader.Loader, tui.Update) {
+func loadTUI(t *testing.T, follow bool, stdin io.Reader, paths ...string) (*tuiDriver, *loader.Loader, tui.Update) {
 	t.Helper()
 	l, stop := startTestLoader(t, follow, stdin, paths...)
 	t.Cleanup(stop)
@@ -106,17 +106,17 @@ func load(t *testing.T, follow bool, stdin io.Reader, paths ...string) (*termina
 			t.Fatal(last.Err)
 		}
 	}
-	return newTerminal(t, l, last, tui.Options{}), l, last
+	return newTUIDriver(t, l, last, tui.Options{}), l, last
 }
 
 // newTUIDriver returns a TUI that shows the logs that l has loaded.
-func newTerminal(t *testing.T, l *loader.Loader, last tui.Update, opt tui.Options) *terminal {
+func newTUIDriver(t *testing.T, l *loader.Loader, last tui.Update, opt tui.Options) *tuiDriver {
 	t.Helper()
 	updates := make(chan tui.Update, 1)
 	updates <- last
 	close(updates)
 	e := testEnv(nil)
-	opt.Updates, opt.Log, opt.Meaning, opt.RuleLines, opt.Report = updates, l.Log(), l.Meaning, l.RuleLines, e.reportAs
+	opt.Updates, opt.Log, opt.Meaning, opt.RuleLines, opt.Report = updates, l.Log(), l.Meaning, l.RuleLines, e.writeUnredacted
 	opt.Redacted = func(kind string, w io.Writer, r *diagnosis.Result) error {
 		return e.writeRedacted(t.Context(), bundle.Input{Limits: parser.DefaultLimits(), Open: l.Sources}, kind, w, r)
 	}
@@ -125,8 +125,8 @@ func newTerminal(t *testing.T, l *loader.Loader, last tui.Update, opt tui.Option
 		opt.Dir = t.TempDir()
 	}
 	m := tui.New(opt)
-	s := &terminal{t, m}
-	s.carryOut(m.Init())
+	s := &tuiDriver{t, m}
+	s.runCmd(m.Init())
 	return s
 }
 
@@ -150,7 +150,7 @@ func screenLogs(t *testing.T, name string) []string {
 
 // TestTUI_GoldenScreens compares every view of four fixtures with testdata/screens: at four sizes, in ASCII, and at a
 // size that is too small. Screens are drawn after loading has finished, so they do not depend on timing.
-func TestScreens(t *testing.T) {
+func TestTUI_GoldenScreens(t *testing.T) {
 	walk := []struct {
 		name string
 		keys []string
@@ -170,7 +170,7 @@ func TestScreens(t *testing.T) {
 		{"help", []string{"esc", "?"}},
 	}
 	for _, name := range []string{"cluster-id-mismatch", "quorum-loss", "healthy-join", "link-down"} {
-		_, l, last := load(t, false, nil, screenLogs(t, name)...)
+		_, l, last := loadTUI(t, false, nil, screenLogs(t, name)...)
 		for _, profile := range []struct {
 			w, h  int
 			ascii bool
@@ -178,11 +178,11 @@ func TestScreens(t *testing.T) {
 			size := [2]int{profile.w, profile.h}
 			title := fmt.Sprintf("%s-%dx%d", name, size[0], size[1]) + map[bool]string{true: "-ascii"}[profile.ascii]
 			t.Run(title, func(t *testing.T) {
-				s := newTerminal(t, l, last, tui.Options{ASCII: profile.ascii})
-				s.size(size[0], size[1])
+				s := newTUIDriver(t, l, last, tui.Options{ASCII: profile.ascii})
+				s.resize(size[0], size[1])
 				var b strings.Builder
 				for _, w := range walk {
-					s.keys(w.keys...)
+					s.press(w.keys...)
 					fmt.Fprintf(&b, "== %s ==\n", w.name)
 					view := ansi.Strip(s.m.View())
 					for i, line := range strings.Split(view, "\n") {
@@ -198,13 +198,13 @@ func TestScreens(t *testing.T) {
 						t.Errorf("%s: %d lines", w.name, n)
 					}
 				}
-				golden(t, filepath.Join("testdata", "screens", title+".txt"), b.String())
+				checkGolden(t, filepath.Join("testdata", "screens", title+".txt"), b.String())
 			})
 		}
 	}
 }
 
-func golden(t *testing.T, file, got string) {
+func checkGolden(t *testing.T, file, got string) {
 	t.Helper()
 	if *updateScreens {
 		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
@@ -223,7 +223,7 @@ func golden(t *testing.T, file, got string) {
 		a, b := strings.Split(got, "\n"), strings.Split(string(want), "\n")
 		for i := range a {
 			if i >= len(b) || a[i] != b[i] {
-				t.Fatalf("%s:%d differs (go test ./cmd -run Screens -update rewrites):\n got %q\nwant %q", file, i+1, a[i], append(b, "")[min(i, len(b))])
+				t.Fatalf("%s:%d differs (go test ./cmd -run TestTUI -update rewrites it):\n got %q\nwant %q", file, i+1, a[i], append(b, "")[min(i, len(b))])
 			}
 		}
 		t.Fatalf("%s is longer than what is drawn", file)
@@ -231,11 +231,11 @@ func golden(t *testing.T, file, got string) {
 }
 
 // The TUI must show the same result as diagnose, for files and for a pipe.
-func TestScreenAnswersAsDiagnoseDoes(t *testing.T) {
+func TestTUI_ResultMatchesDiagnose(t *testing.T) {
 	logs := caseLogs(t, "quorum-loss")
-	_, _, u := load(t, false, nil, logs...)
-	e, in, c := testEnv(nil), &input{}, &cobra.Command{}
-	in.flags(e, c)
+	_, _, u := loadTUI(t, false, nil, logs...)
+	e, in, c := testEnv(nil), &inputFlags{}, &cobra.Command{}
+	in.register(e, c)
 	c.SetContext(t.Context())
 	o, err := e.diagnose(c, in, logs)
 	if err != nil {
@@ -250,8 +250,8 @@ func TestScreenAnswersAsDiagnoseDoes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, _, file := load(t, false, nil, logs[0])
-	_, _, pipe := load(t, false, bytes.NewReader(data), "-")
+	_, _, file := loadTUI(t, false, nil, logs[0])
+	_, _, pipe := loadTUI(t, false, bytes.NewReader(data), "-")
 	if a, b := len(file.Result.Diagnoses), len(pipe.Result.Diagnoses); a == 0 || a != b {
 		t.Errorf("a file gives %d diagnoses, the same in a pipe %d", a, b)
 	}
@@ -264,10 +264,10 @@ func TestScreenAnswersAsDiagnoseDoes(t *testing.T) {
 }
 
 // The index must have one record per event, and return the original text of each cited line.
-func TestLogHoldsEveryEvent(t *testing.T) {
+func TestTUI_IndexHoldsEveryEvent(t *testing.T) {
 	for _, name := range []string{"quorum-loss", "healthy-text", "certificate-expired"} {
 		t.Run(name, func(t *testing.T) {
-			_, l, u := load(t, false, nil, caseLogs(t, name)...)
+			_, l, u := loadTUI(t, false, nil, caseLogs(t, name)...)
 			events := 0
 			for _, s := range u.Result.Sources {
 				events += s.Events
@@ -301,12 +301,12 @@ func TestLogHoldsEveryEvent(t *testing.T) {
 }
 
 // This test copies two commands of the two-bootstrap procedure. Without a terminal they go to a file.
-func TestCopy_RemedyCommands(t *testing.T) {
-	_, l, last := load(t, false, nil, caseLogs(t, "two-bootstrapped-join")...)
-	copied := func(navigate func(*terminal)) string {
+func TestTUI_CopiesStepCommands(t *testing.T) {
+	_, l, last := loadTUI(t, false, nil, caseLogs(t, "two-bootstrapped-join")...)
+	copied := func(navigate func(*tuiDriver)) string {
 		dir := t.TempDir()
-		s := newTerminal(t, l, last, tui.Options{Dir: dir})
-		s.size(80, 24)
+		s := newTUIDriver(t, l, last, tui.Options{Dir: dir})
+		s.resize(80, 24)
 		navigate(s)
 		got, err := os.ReadFile(filepath.Join(dir, "zlog-copy.txt"))
 		if err != nil {
@@ -315,7 +315,7 @@ func TestCopy_RemedyCommands(t *testing.T) {
 		return string(got)
 	}
 
-	got := copied(func(s *terminal) { s.keys("y", "c") })
+	got := copied(func(s *tuiDriver) { s.press("y", "c") })
 	if !strings.HasSuffix(got, "ziti agent controller snapshot-db\n") || strings.Contains(got, "Warning: ") {
 		t.Errorf("the default command is %q, want the backup", got)
 	}
@@ -325,11 +325,11 @@ func TestCopy_RemedyCommands(t *testing.T) {
 	if risky < 0 {
 		t.Fatal("the remedy has no command with a warning")
 	}
-	got = copied(func(s *terminal) {
+	got = copied(func(s *tuiDriver) {
 		for i := 0; i < 20 && !strings.Contains(s.text(), fmt.Sprintf("▌%d  ", risky+1)); i++ {
-			s.keys("j")
+			s.press("j")
 		}
-		s.keys("enter")
+		s.press("enter")
 	})
 	if !strings.HasSuffix(got, steps[risky].Command+"\n") || !strings.Contains(got, "Warning: ") {
 		t.Errorf("copied %q, want the command of step %d with its warning", got, risky+1)
@@ -337,7 +337,7 @@ func TestCopy_RemedyCommands(t *testing.T) {
 }
 
 // The node's own log simply ends, but its peers report that connections to it are refused.
-func TestANodeThatWasFoundDeadIsDownInItsLane(t *testing.T) {
+func TestTUI_UnreachableNodeIsDownInItsLane(t *testing.T) {
 	dir := t.TempDir()
 	for _, name := range caseLogs(t, "quorum-loss") {
 		data, err := os.ReadFile(name)
@@ -354,7 +354,7 @@ func TestANodeThatWasFoundDeadIsDownInItsLane(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	_, _, last := load(t, false, nil, dir)
+	_, _, last := loadTUI(t, false, nil, dir)
 	states := map[string]string{}
 	for _, l := range last.Result.Timeline.Lanes {
 		states[l.Node] = l.Spans[len(l.Spans)-1].State
@@ -365,7 +365,7 @@ func TestANodeThatWasFoundDeadIsDownInItsLane(t *testing.T) {
 }
 
 // No goroutine or spool file may outlive the loader, even if it is stopped while a pipe is still open.
-func TestLoaderLeavesNothingBehind(t *testing.T) {
+func TestTUI_LoaderLeaksNothing(t *testing.T) {
 	t.Setenv("TMPDIR", t.TempDir())
 	before := runtime.NumGoroutine()
 	r, w, err := os.Pipe()

@@ -7,10 +7,10 @@ import (
 	"testing"
 )
 
-func TestAnObjectThatIsCutBeforeItSaysAnythingIsNotHealthy(t *testing.T) {
+func TestVerdict_TruncatedRecordIsNotHealthy(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	for in, want := range map[string]int{
-		`{"a":[[[[`: exitTrouble, `{"level":"info","msg":"A`: exitTrouble, `{"level":"info","msg":"A","time":"2026-11-22T19:32:20.112Z"}`: exitOK,
+		`{"a":[[[[`: exitError, `{"level":"info","msg":"A`: exitError, `{"level":"info","msg":"A","time":"2026-11-22T19:32:20.112Z"}`: exitOK,
 	} {
 		var out, errOut strings.Builder
 		code := newEnv(strings.NewReader(in), &out, &errOut, os.DirFS("..")).run(context.Background(), []string{"diagnose", "--no-ignore", "-q"})

@@ -74,9 +74,9 @@ func versionCommand(e *env) *cobra.Command {
 		Use: "version", Short: "Print the version", Args: cobra.NoArgs,
 		Example: "  zlog version\n  zlog version -o json",
 	}
-	kind := outputFlag(c, "text", "text", "json")
+	kind := addOutputFlags(c, "text", "text", "json")
 	c.RunE = func(*cobra.Command, []string) error {
-		return e.printEither(kind, thisBuild(), func() error {
+		return e.writeAsSelected(kind, thisBuild(), func() error {
 			_, err := fmt.Fprintln(e.out, thisBuild())
 			return err
 		})

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-func TestFilesThatAreReadWholeAreBounded(t *testing.T) {
+func TestConfigFiles_SizeIsLimited(t *testing.T) {
 	big := filepath.Join(t.TempDir(), "a.log")
 	must(t, os.WriteFile(big, nil, 0o600))
 	must(t, os.Truncate(big, 1<<40)) // a sparse file uses no disk space
@@ -17,7 +17,7 @@ func TestFilesThatAreReadWholeAreBounded(t *testing.T) {
 	} {
 		t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 		var out, errOut strings.Builder
-		if code := newEnv(nil, &out, &errOut, os.DirFS("..")).run(context.Background(), args); code != exitTrouble || !strings.Contains(errOut.String(), "exceeds the limit") {
+		if code := newEnv(nil, &out, &errOut, os.DirFS("..")).run(context.Background(), args); code != exitError || !strings.Contains(errOut.String(), "exceeds the limit") {
 			t.Errorf("%v: exit code %d, said %s", args, code, errOut.String())
 		}
 	}

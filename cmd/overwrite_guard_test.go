@@ -11,7 +11,7 @@ import (
 )
 
 // The cases combine every way to name an input with every way to name an output, including links and standard streams.
-func TestNoOutputChangesALog(t *testing.T) {
+func TestOutput_NeverOverwritesALog(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	line := `{"file":"x.go:1","func":"x","level":"error","msg":"x","error":"write /x: no space left on device","time":"2026-11-22T19:32:11.401Z"}` + "\n"
 	root, err := filepath.Abs("..")
@@ -61,7 +61,7 @@ func TestNoOutputChangesALog(t *testing.T) {
 					if after := whole(); after != before {
 						t.Fatalf("%s: a log has changed: exit code %d: %s", args, code, said.String())
 					}
-					if strings.Contains(command, "OUT") && (code != exitTrouble || !strings.Contains(said.String(), "write to a")) {
+					if strings.Contains(command, "OUT") && (code != exitError || !strings.Contains(said.String(), "write to a")) {
 						t.Errorf("%s: exit code %d: %s", args, code, said.String())
 					}
 				}
@@ -93,7 +93,7 @@ func TestNoOutputChangesALog(t *testing.T) {
 					code := Main(args, stdin, f, &said, pack)
 					f.Close()
 					stdin.Close()
-					if after := whole(); after != before || code != exitTrouble || !strings.Contains(said.String(), "write to another file") {
+					if after := whole(); after != before || code != exitError || !strings.Contains(said.String(), "write to another file") {
 						t.Fatalf("%s >>%s: exit code %d, changed %v: %s", args, out, code, after != before, said.String())
 					}
 				}

@@ -8,7 +8,7 @@ import (
 )
 
 // The notice must appear whether or not there are findings.
-func TestLogsOfALaterReleaseAreSaidToBe(t *testing.T) {
+func TestDiagnose_ReportsNewerOpenZitiVersion(t *testing.T) {
 	for name, released := range map[string]string{"healthy-join-v2.0.3": "v2.0.3", "clock-skew-v2.0.3": "v2.0.3"} {
 		dir := t.TempDir()
 		for _, log := range caseLogs(t, name) {

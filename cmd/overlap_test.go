@@ -11,7 +11,7 @@ import (
 )
 
 // timedLog returns one line for each second in [from, to), with milliseconds that depend on node.
-func logAt(node, from, to int, layout string) string {
+func timedLog(node, from, to int, layout string) string {
 	var b strings.Builder
 	for i := from; i < to; i++ {
 		fmt.Fprintf(&b, layout+"\n", i/60, i%60, (i*317+node*131)%1000)
@@ -20,7 +20,7 @@ func logAt(node, from, to int, layout string) string {
 }
 
 // A log that was saved twice or exported again counts once, but two nodes that log the same messages count separately.
-func TestALogThatIsThereTwiceCountsOnce(t *testing.T) {
+func TestOverlap_DuplicateLogCountsOnce(t *testing.T) {
 	const fine, coarse = `{"level":"warning","msg":"nobody knows this","time":"2026-11-22T19:%02d:%02d.%03dZ"}`, `time="2026-11-22T19:%02d:%02dZ" level=warning msg="nobody knows this" n=%[3]d`
 	for _, c := range []struct {
 		name    string
@@ -29,11 +29,11 @@ func TestALogThatIsThereTwiceCountsOnce(t *testing.T) {
 		repeats string
 		unsure  bool
 	}{
-		{"saved again", map[string]string{"a.log": logAt(1, 0, 100, fine), "a (1).log": logAt(1, 0, 100, fine)}, 100, "a (1).log a.log", false},
-		{"exported anew", map[string]string{"10.log": logAt(1, 0, 100, fine), "11.log": logAt(1, 50, 150, fine)}, 150, "11.log 10.log", false},
-		{"whole seconds, but texts of its own", map[string]string{"a.log": logAt(1, 0, 400, coarse), "b.log": logAt(1, 0, 400, coarse)}, 400, "b.log a.log", false},
-		{"two nodes", map[string]string{"a.log": logAt(1, 0, 100, fine), "b.log": logAt(2, 0, 100, fine)}, 200, "", false},
-		{"two nodes, or one log", map[string]string{"a.log": logAt(1, 0, 37, coarse), "b.log": logAt(1, 0, 37, coarse)}, 74, "", true},
+		{"saved again", map[string]string{"a.log": timedLog(1, 0, 100, fine), "a (1).log": timedLog(1, 0, 100, fine)}, 100, "a (1).log a.log", false},
+		{"exported anew", map[string]string{"10.log": timedLog(1, 0, 100, fine), "11.log": timedLog(1, 50, 150, fine)}, 150, "11.log 10.log", false},
+		{"whole seconds, but texts of its own", map[string]string{"a.log": timedLog(1, 0, 400, coarse), "b.log": timedLog(1, 0, 400, coarse)}, 400, "b.log a.log", false},
+		{"two nodes", map[string]string{"a.log": timedLog(1, 0, 100, fine), "b.log": timedLog(2, 0, 100, fine)}, 200, "", false},
+		{"two nodes, or one log", map[string]string{"a.log": timedLog(1, 0, 37, coarse), "b.log": timedLog(1, 0, 37, coarse)}, 74, "", true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			dir := t.TempDir()
@@ -42,7 +42,7 @@ func TestALogThatIsThereTwiceCountsOnce(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			r := analyseFiles(t, []string{dir}).Result
+			r := analyzeFiles(t, []string{dir}).Result
 			count, repeats, unsure := 0, "", false
 			for _, u := range r.Unrecognised {
 				count += u.Count
@@ -63,7 +63,7 @@ func TestALogThatIsThereTwiceCountsOnce(t *testing.T) {
 }
 
 // The timestamps agree to the millisecond, but the lines differ.
-func TestNodesThatWriteAtTheSameMomentsAreNoCopies(t *testing.T) {
+func TestOverlap_SameTimestampsAreNotCopies(t *testing.T) {
 	dir := t.TempDir()
 	for n := range 12 {
 		id := fmt.Sprintf("ctrl%d", n+1)
@@ -80,7 +80,7 @@ func TestNodesThatWriteAtTheSameMomentsAreNoCopies(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r := analyseFiles(t, files).Result
+	r := analyzeFiles(t, files).Result
 	for _, s := range r.Sources {
 		if s.Repeats != "" {
 			t.Errorf("%s is taken for a copy of %s", s.Name, s.Repeats)
@@ -92,7 +92,7 @@ func TestNodesThatWriteAtTheSameMomentsAreNoCopies(t *testing.T) {
 }
 
 // One parsed record says nothing about the lines that were not parsed.
-func TestALogThatIsHardlyReadIsNotHealthy(t *testing.T) {
+func TestVerdict_MostlyUnparsedIsNotHealthy(t *testing.T) {
 	record := `{"level":"info","msg":"m","time":"2026-11-22T19:22:42.208Z"}` + "\n"
 	for text, want := range map[string]diagnosis.Verdict{
 		record + "GET /a 200\nGET /b 200\n":          diagnosis.NotAssessable,
@@ -102,7 +102,7 @@ func TestALogThatIsHardlyReadIsNotHealthy(t *testing.T) {
 		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if r := analyseFiles(t, []string{file}).Result; r.Verdict != want {
+		if r := analyzeFiles(t, []string{file}).Result; r.Verdict != want {
 			t.Errorf("%s, want %s: %q", r.Verdict, want, text)
 		}
 	}

@@ -19,8 +19,8 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// aBundle makes a bundle and gives its files.
-func aBundle(t *testing.T) map[string]string {
+// newBundleFiles makes a bundle and gives its files.
+func newBundleFiles(t *testing.T) map[string]string {
 	t.Helper()
 	dir, _ := secretLog(t)
 	file := filepath.Join(t.TempDir(), "t.tar.gz")
@@ -34,8 +34,8 @@ func aBundle(t *testing.T) map[string]string {
 	return untar(t, data)
 }
 
-// pack writes files into an archive, in order of name.
-func pack(t *testing.T, files map[string]string) string {
+// packBundle writes files into an archive, in order of name.
+func packBundle(t *testing.T, files map[string]string) string {
 	t.Helper()
 	var data bytes.Buffer
 	z := gzip.NewWriter(&data)
@@ -53,8 +53,8 @@ func pack(t *testing.T, files map[string]string) string {
 	return file
 }
 
-// sign makes the manifest's hash of a file right again, as a forger would.
-func sign(t *testing.T, files map[string]string, name string) {
+// updateChecksum makes the manifest's hash of a file right again, as a forger would.
+func updateChecksum(t *testing.T, files map[string]string, name string) {
 	t.Helper()
 	var m diagnosis.Manifest
 	if err := json.Unmarshal([]byte(files["ticket/manifest.json"]), &m); err != nil {
@@ -72,7 +72,7 @@ func sign(t *testing.T, files map[string]string, name string) {
 	files["ticket/manifest.json"] = string(data)
 }
 
-func TestBundleVerifyFindsWhatWasChanged(t *testing.T) {
+func TestBundleVerify_DetectsTampering(t *testing.T) {
 	const log, report = "ticket/logs/ctrl1.log", "ticket/report.json"
 	edit := func(t *testing.T, files map[string]string, name, from, to string) {
 		t.Helper()
@@ -81,8 +81,8 @@ func TestBundleVerifyFindsWhatWasChanged(t *testing.T) {
 		}
 		files[name] = strings.Replace(files[name], from, to, 1)
 	}
-	whole := aBundle(t)
-	if out, errOut, code := zlog(t, "", "bundle", "verify", pack(t, whole)); code != 0 || !strings.Contains(out, "verified") {
+	whole := newBundleFiles(t)
+	if out, errOut, code := zlog(t, "", "bundle", "verify", packBundle(t, whole)); code != 0 || !strings.Contains(out, "verified") {
 		t.Fatalf("an untouched bundle: exit code %d: %s", code, errOut)
 	}
 	var r diagnosis.Result
@@ -101,7 +101,7 @@ func TestBundleVerifyFindsWhatWasChanged(t *testing.T) {
 		{"a file more", func(_ *testing.T, f map[string]string) { f["ticket/map.json"] = "{}" }, "map.json is not in the manifest"},
 		{"a log whose lines moved, its hash made right", func(t *testing.T, f map[string]string) {
 			f[log] = "\n" + f[log]
-			sign(t, f, log)
+			updateChecksum(t, f, log)
 		}, "does not match the report"},
 		{"a claim that points elsewhere, its hash made right", func(t *testing.T, f map[string]string) {
 			var r diagnosis.Result
@@ -114,21 +114,21 @@ func TestBundleVerifyFindsWhatWasChanged(t *testing.T) {
 				t.Fatal(err)
 			}
 			f[report] = string(data)
-			sign(t, f, report)
+			updateChecksum(t, f, report)
 		}, "does not match the report"},
 		{"a claim about a log that is not there", func(t *testing.T, f map[string]string) {
 			edit(t, f, report, `"source": "`+e.Source+`",
           "line": `, `"source": "other.log",
           "line": `)
-			sign(t, f, report)
+			updateChecksum(t, f, report)
 		}, "cites other.log, which is not in the bundle"},
 		{"another verdict", func(t *testing.T, f map[string]string) {
 			edit(t, f, report, `"verdict": "problem"`, `"verdict": "healthy"`)
-			sign(t, f, report)
+			updateChecksum(t, f, report)
 		}, "differ from those in the manifest"},
 		{"a report that is none", func(t *testing.T, f map[string]string) {
 			f[report] = "[]"
-			sign(t, f, report)
+			updateChecksum(t, f, report)
 		}, "report.json is invalid"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -137,7 +137,7 @@ func TestBundleVerifyFindsWhatWasChanged(t *testing.T) {
 				files[k] = v
 			}
 			c.change(t, files)
-			out, errOut, code := zlog(t, "", "bundle", "verify", pack(t, files))
+			out, errOut, code := zlog(t, "", "bundle", "verify", packBundle(t, files))
 			if code != exitFound || !strings.Contains(errOut, c.want) || out != "" {
 				t.Errorf("exit code %d, want %d and %q: %s%s", code, exitFound, c.want, errOut, out)
 			}
@@ -145,9 +145,9 @@ func TestBundleVerifyFindsWhatWasChanged(t *testing.T) {
 	}
 }
 
-// TestABundleVerifiesHoweverItWasPacked: as a folder, a .zip, and packed again by others, who add folders and litter.
-func TestABundleVerifiesHoweverItWasPacked(t *testing.T) {
-	files := aBundle(t)
+// TestBundleVerify_AcceptsRepackedBundles: as a folder, a .zip, and packed again by others, who add folders and litter.
+func TestBundleVerify_AcceptsRepackedBundles(t *testing.T) {
+	files := newBundleFiles(t)
 	root := filepath.Join(t.TempDir(), "a ticket", "ticket")
 	for name, text := range files {
 		path := filepath.Join(filepath.Dir(root), name)
@@ -179,8 +179,8 @@ func TestABundleVerifiesHoweverItWasPacked(t *testing.T) {
 	}
 }
 
-// TestHostileBundlesAreRefused: none is taken for a bundle, nothing is written, and memory stays bounded.
-func TestHostileBundlesAreRefused(t *testing.T) {
+// TestBundleVerify_RejectsMalformedArchives: none is taken for a bundle, nothing is written, and memory stays bounded.
+func TestBundleVerify_RejectsMalformedArchives(t *testing.T) {
 	archive := func(heads ...tar.Header) []byte {
 		var b bytes.Buffer
 		z := gzip.NewWriter(&b)
@@ -231,8 +231,8 @@ func TestHostileBundlesAreRefused(t *testing.T) {
 				t.Fatal(err)
 			}
 			out, errOut, code := zlog(t, "", "bundle", "verify", path)
-			if code != exitTrouble || !strings.Contains(errOut, c.want) || out != "" {
-				t.Errorf("exit code %d, want %d and %q: %s", code, exitTrouble, c.want, errOut)
+			if code != exitError || !strings.Contains(errOut, c.want) || out != "" {
+				t.Errorf("exit code %d, want %d and %q: %s", code, exitError, c.want, errOut)
 			}
 			if left, err := os.ReadDir(dir); err != nil || len(left) != 1 {
 				t.Errorf("%d files are there: %v", len(left), err)

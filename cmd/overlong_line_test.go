@@ -12,7 +12,7 @@ import (
 
 // writeOverlongLine writes logs in which one line of evidence exceeds the redaction limit and contains a secret that
 // can be recognized only from the whole line. It returns the directory and the line's length.
-func longLine(t *testing.T) (dir string, size int) {
+func writeOverlongLine(t *testing.T) (dir string, size int) {
 	t.Helper()
 	dir = t.TempDir()
 	for _, name := range []string{"ctrl1.log", "ctrl2.log"} {
@@ -34,8 +34,8 @@ func longLine(t *testing.T) (dir string, size int) {
 	return dir, size
 }
 
-func TestALineThatIsTooLongToBeRedactedIsNotHandedOver(t *testing.T) {
-	dir, size := longLine(t)
+func TestSharing_OverlongLineIsOmitted(t *testing.T) {
+	dir, size := writeOverlongLine(t)
 	note := redact.Notice(size)
 	t.Run("redact", func(t *testing.T) {
 		to := t.TempDir()

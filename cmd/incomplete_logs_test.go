@@ -18,7 +18,7 @@ import (
 )
 
 // expectation is the content of a fixture's expect.json.
-type rightAnswer struct {
+type expectation struct {
 	Healthy   bool     `json:"healthy"`
 	Root      []string `json:"root"`
 	All       []string `json:"all"`
@@ -27,7 +27,7 @@ type rightAnswer struct {
 }
 
 // cachedRules returns the built-in rules, which are loaded once.
-var packRules = sync.OnceValue(func() *rules.Set {
+var cachedRules = sync.OnceValue(func() *rules.Set {
 	set, err := builtin.Load(os.DirFS(".."), nil)
 	if err != nil {
 		panic(err)
@@ -36,10 +36,10 @@ var packRules = sync.OnceValue(func() *rules.Set {
 })
 
 // problemIDs returns the IDs of the correlated diagnoses that require action, in report order.
-func loud(r *diagnosis.Result) []string {
+func problemIDs(r *diagnosis.Result) []string {
 	var ids []string
 	for _, d := range r.Diagnoses {
-		line := packRules().Diagnosis(d.ID) == nil // a single-line finding, whose recovery may have been cut out
+		line := cachedRules().Diagnosis(d.ID) == nil // a single-line finding, whose recovery may have been cut out
 		if d.Severity.Rank() >= diagnosis.Warning.Rank() && d.Role != diagnosis.Transient && !line {
 			ids = append(ids, d.ID)
 		}
@@ -49,7 +49,7 @@ func loud(r *diagnosis.Result) []string {
 
 // This test removes parts of each fixture's logs, and whole logs. The result must remain correct or name the missing
 // input. It must never report a different fault, or silently report nothing.
-func TestALogThatIsCutOrMissingMakesNoOtherFault(t *testing.T) {
+func TestDiagnose_IncompleteLogsCauseNoFalseFindings(t *testing.T) {
 	cases, err := filepath.Glob(filepath.Join("..", "testdata", "logs", "*", "expect.json"))
 	if err != nil || len(cases) < 20 {
 		t.Fatalf("%d cases (%v)", len(cases), err)
@@ -61,24 +61,24 @@ func TestALogThatIsCutOrMissingMakesNoOtherFault(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			var want rightAnswer
+			var want expectation
 			if err := json.Unmarshal(data, &want); err != nil {
 				t.Fatal(err)
 			}
-			files := logs(t, filepath.Base(filepath.Dir(c)))
-			whole := loud(analyseFiles(t, files).Result)
+			files := fixtureLogs(t, filepath.Base(filepath.Dir(c)))
+			whole := problemIDs(analyzeFiles(t, files).Result)
 			fine := slices.Concat(want.Root, want.All, want.Allowed, want.Transient, whole)
 			for i, f := range files {
-				for name, text := range cuts(t, f) {
+				for name, text := range cutVariants(t, f) {
 					use, dir := slices.Clone(files), t.TempDir()
 					use[i] = filepath.Join(dir, filepath.Base(f))
 					if err := os.WriteFile(use[i], text, 0o600); err != nil {
 						t.Fatal(err)
 					}
-					want.hold(t, fmt.Sprintf("%s without %s", filepath.Base(f), name), fine, whole, analyseFiles(t, use).Result)
+					want.check(t, fmt.Sprintf("%s without %s", filepath.Base(f), name), fine, whole, analyzeFiles(t, use).Result)
 				}
 				if len(files) > 1 {
-					want.hold(t, "without "+filepath.Base(f), fine, whole, analyseFiles(t, slices.Delete(slices.Clone(files), i, i+1)).Result)
+					want.check(t, "without "+filepath.Base(f), fine, whole, analyzeFiles(t, slices.Delete(slices.Clone(files), i, i+1)).Result)
 				}
 			}
 		})
@@ -86,7 +86,7 @@ func TestALogThatIsCutOrMissingMakesNoOtherFault(t *testing.T) {
 }
 
 // undetectableCuts lists the cuts that leave no trace of the fault in any log, with the reason.
-var unseen = map[string]string{
+var undetectableCuts = map[string]string{
 	"database-locked-v2.0.3: without prod3-ctrl-second.log":            "only the log of a second process on one data directory tells of it",
 	"never-joined-v2.0.3: without kyiv.log":                            "nobody else knows of a controller that was never added",
 	"two-of-one-name-v1.1.15: oslo.log without 5.25s from 40% on":      "the joins, which releases up to 1.3 tell of nowhere else",
@@ -100,21 +100,21 @@ var unseen = map[string]string{
 
 // misleadingCuts lists the cuts that are known to produce a wrong diagnosis, with its ID. Versions up to 1.3 log little
 // about joins, and log the certificate's name at startup where later versions log the ID.
-var mistaken = map[string]string{
+var misleadingCuts = map[string]string{
 	"two-of-one-name-v1.1.15: kyiv.log without 5.25s from 10% on": "duplicate-controller-id",
 	"two-of-one-name-v1.1.15: lima.log without 5.25s from 40% on": "not-initialized",
 }
 
 // check compares the result for incomplete logs with the acceptable IDs and with the IDs found in the complete logs.
-func (want *rightAnswer) hold(t *testing.T, what string, fine, whole []string, r *diagnosis.Result) {
+func (want *expectation) check(t *testing.T, what string, acceptable, whole []string, r *diagnosis.Result) {
 	t.Helper()
-	said, key := loud(r), filepath.Base(t.Name())+": "+what
-	wrong := slices.DeleteFunc(slices.Clone(said), func(id string) bool { return slices.Contains(fine, id) })
-	if got := strings.Join(wrong, ", "); got != mistaken[key] {
-		t.Errorf("%s: %q, which is not so; known is %q", what, got, mistaken[key])
+	found, key := problemIDs(r), filepath.Base(t.Name())+": "+what
+	wrong := slices.DeleteFunc(slices.Clone(found), func(id string) bool { return slices.Contains(acceptable, id) })
+	if got := strings.Join(wrong, ", "); got != misleadingCuts[key] {
+		t.Errorf("%s: %q, which is not so; known is %q", what, got, misleadingCuts[key])
 	}
-	silent := len(said) == 0 && len(whole) > 0 && len(r.NotAssessable) == 0 && r.Verdict != diagnosis.NotAssessable
-	switch _, known := unseen[key]; {
+	silent := len(found) == 0 && len(whole) > 0 && len(r.NotAssessable) == 0 && r.Verdict != diagnosis.NotAssessable
+	switch _, known := undetectableCuts[key]; {
 	case silent && !known:
 		t.Errorf("%s: nothing is said, not even what is missing", what)
 	case known && !silent:
@@ -129,7 +129,7 @@ func (want *rightAnswer) hold(t *testing.T, what string, fine, whole []string, r
 
 // cutVariants returns copies of a log with one part removed, keyed by a description of that part: the last third by
 // lines or by time, or ten minutes (at most a quarter of the log) at each of five positions.
-func cuts(t *testing.T, file string) map[string][]byte {
+func cutVariants(t *testing.T, file string) map[string][]byte {
 	t.Helper()
 	data, err := os.ReadFile(file)
 	if err != nil {
@@ -139,7 +139,7 @@ func cuts(t *testing.T, file string) map[string][]byte {
 	at := make([]time.Time, len(lines)) // a line without a timestamp inherits the previous one
 	var first, last time.Time
 	for i, l := range lines {
-		if m := anyStamp.FindString(l); m != "" {
+		if m := anyTimestamp.FindString(l); m != "" {
 			when, err := time.Parse("2006-01-02T15:04:05", m)
 			if err != nil {
 				t.Fatal(err)
@@ -175,4 +175,4 @@ func cuts(t *testing.T, file string) map[string][]byte {
 }
 
 // anyTimestamp matches a timestamp with whole-second precision.
-var anyStamp = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d`)
+var anyTimestamp = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d`)

@@ -9,7 +9,7 @@ import (
 )
 
 // Every command must report a full disk in one line. A broken pipe is not an error.
-func TestWhatDoesNotArriveIsTrouble(t *testing.T) {
+func TestOutput_WriteErrorSetsExitCode(t *testing.T) {
 	const logs = "../testdata/logs/failover"
 	for _, args := range []string{"", "--help", "help diagnose", "--version", "version", "completion bash", "__complete d", "rules", "rules list", "rules show failover",
 		"rules show raft-peer-added", "rules search raft", "rules coverage", "rules export --to logql raft-append-rejected", "rules explain failover " + logs,
@@ -24,7 +24,7 @@ func TestWhatDoesNotArriveIsTrouble(t *testing.T) {
 			}
 			before := errOut.String()
 			errOut.Reset()
-			if got := Main(strings.Fields(args), strings.NewReader(""), closed{syscall.ENOSPC}, &errOut, os.DirFS("..")); got != exitTrouble {
+			if got := Main(strings.Fields(args), strings.NewReader(""), failingWriter{syscall.ENOSPC}, &errOut, os.DirFS("..")); got != exitError {
 				t.Errorf("exit code %d", got)
 			}
 			if more := strings.TrimPrefix(errOut.String(), before); strings.Count(more, "\n") != 1 || !strings.Contains(more, syscall.ENOSPC.Error()) {
@@ -33,7 +33,7 @@ func TestWhatDoesNotArriveIsTrouble(t *testing.T) {
 		})
 	}
 	var errOut bytes.Buffer
-	if code := Main([]string{"--help"}, strings.NewReader(""), closed{syscall.EPIPE}, &errOut, os.DirFS("..")); code != exitOK || errOut.Len() > 0 {
+	if code := Main([]string{"--help"}, strings.NewReader(""), failingWriter{syscall.EPIPE}, &errOut, os.DirFS("..")); code != exitOK || errOut.Len() > 0 {
 		t.Errorf("a reader that had enough: exit code %d: %s", code, errOut.String())
 	}
 }

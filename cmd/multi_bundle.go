@@ -14,7 +14,7 @@ import (
 
 // separateBundles returns the bundles among paths, if there are several and the other paths are only their issue texts.
 // Separate bundles come from separate networks, so they must not be diagnosed together.
-func ticketsOf(paths []string) []string {
+func separateBundles(paths []string) []string {
 	var found, others []string
 	for _, p := range paths {
 		if bundle.Is(p) {
@@ -33,7 +33,7 @@ func ticketsOf(paths []string) []string {
 }
 
 // diagnoseBundles diagnoses each bundle separately and prints one row for each.
-func (e *env) tickets(c *cobra.Command, in *input, paths []string, limit diagnosis.Severity) error {
+func (e *env) diagnoseBundles(c *cobra.Command, in *inputFlags, paths []string, limit diagnosis.Severity) error {
 	var rows []report.Row
 	for _, p := range paths {
 		one := *in
@@ -42,11 +42,11 @@ func (e *env) tickets(c *cobra.Command, in *input, paths []string, limit diagnos
 			return fmt.Errorf("%s: %w", p, err)
 		}
 		rows = append(rows, report.Row{Name: filepath.Base(filepath.Clean(p)), Result: o.Result})
-		if code := exitCode(o, limit); e.code == exitOK || code == exitFound {
-			e.code = code
+		if code := exitCode(o, limit); e.exitCode == exitOK || code == exitFound {
+			e.exitCode = code
 		}
 	}
-	return e.text(func() error {
+	return e.writeText(func() error {
 		return report.Rows(e.out, rows, e.textOptions())
 	})
 }

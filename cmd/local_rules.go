@@ -12,16 +12,16 @@ import (
 )
 
 // loadTrustedRules returns the rules without ./zlog.rules.yaml if that file could hide findings, and nil otherwise.
-func (e *env) trusted(set *rules.Set, extra []string) (*rules.Set, error) {
+func (e *env) loadTrustedRules(set *rules.Set, extra []string) (*rules.Set, error) {
 	if !slices.Contains(set.Files, analysis.FolderRules) || slices.Contains(extra, analysis.FolderRules) {
 		return nil, nil
 	}
-	without, err := e.loadRules(extra, false)
-	var wrong rules.Mistakes
-	if errors.As(err, &wrong) { // files in --rules may depend on the local rule file
-		without, err = e.loadRules(nil, false)
+	without, err := e.loadRuleSet(extra, false)
+	var invalid rules.Mistakes
+	if errors.As(err, &invalid) { // files in --rules may depend on the local rule file
+		without, err = e.loadRuleSet(nil, false)
 	}
-	if err != nil || !mayHide(set, without) {
+	if err != nil || !mayHideFindings(set, without) {
 		return nil, err
 	}
 	return without, nil
@@ -29,7 +29,7 @@ func (e *env) trusted(set *rules.Set, extra []string) (*rules.Set, error) {
 
 // mayHideFindings reports whether the local rule file does more than add findings: whether it changes or disables other
 // rules, affects the cluster history, or hides or explains other diagnoses.
-func mayHide(set, without *rules.Set) bool {
+func mayHideFindings(set, without *rules.Set) bool {
 	changed := func(files []string, enabled *bool) bool {
 		return slices.Contains(files, analysis.FolderRules) || enabled != nil && !*enabled
 	}
@@ -53,12 +53,12 @@ func mayHide(set, without *rules.Set) bool {
 
 // warnHiddenFindings lists on standard error the findings that .zlogignore or the local rule file hides. warned holds
 // the IDs that were already listed, and is updated.
-func (e *env) tellHidden(r *diagnosis.Result, said map[string]bool) {
+func (e *env) warnHiddenFindings(r *diagnosis.Result, warned map[string]bool) {
 	for _, f := range r.Hidden.Findings {
-		if f.File != analysis.FolderRules && f.File != ignoreFile || said[f.ID] {
+		if f.File != analysis.FolderRules && f.File != ignoreFile || warned[f.ID] {
 			continue
 		}
-		said[f.ID] = true
+		warned[f.ID] = true
 		how := "hides"
 		if f.ShownAs != "" {
 			how = "lowers to " + string(f.ShownAs)

@@ -32,7 +32,7 @@ func zlog(t testing.TB, stdin string, args ...string) (out, errOut string, code 
 }
 
 // fixtureDirs returns the fixture directories, and those in the directory that ZLOG_CORPUS names.
-func logCases(t *testing.T) []string {
+func fixtureDirs(t *testing.T) []string {
 	t.Helper()
 	var out []string
 	own, _ := filepath.Glob("../testdata/logs/*")
@@ -52,13 +52,13 @@ func logCases(t *testing.T) []string {
 }
 
 // outlineCache holds the results of diagnosisOutline, since several tests use the same fixtures.
-var answers = map[string][]string{}
+var outlineCache = map[string][]string{}
 
 // diagnosisOutline diagnoses a path and returns the verdict, then a line for each finding and an indented line for each
 // piece of evidence.
-func answerTo(t *testing.T, path string) []string {
+func diagnosisOutline(t *testing.T, path string) []string {
 	t.Helper()
-	if a := answers[path]; a != nil {
+	if a := outlineCache[path]; a != nil {
 		return a
 	}
 	var lines []string
@@ -74,22 +74,22 @@ func answerTo(t *testing.T, path string) []string {
 			lines = append(lines, fmt.Sprintf("  %s:%04d %s", filepath.Base(e.Source), e.Line, e.Signature))
 		}
 	}
-	answers[path] = lines
+	outlineCache[path] = lines
 	return lines
 }
 
 // The verdict, findings, roles and cited lines must match, and so must node and file names once the map is applied.
-func TestRedactedLogsHaveTheSameDiagnoses(t *testing.T) {
+func TestRedact_PreservesDiagnoses(t *testing.T) {
 	field, _ := filepath.Glob("../testdata/logs/quorum-*")
-	for _, dir := range append(logCases(t), field...) {
+	for _, dir := range append(fixtureDirs(t), field...) {
 		for _, mode := range []string{"standard", "strict"} {
 			t.Run(filepath.Base(dir)+"/"+mode, func(t *testing.T) {
 				copies, key := filepath.Join(t.TempDir(), "redacted"), filepath.Join(t.TempDir(), "map.json")
 				if _, errOut, code := zlog(t, "", "redact", dir, "-o", copies, "--redact", mode, "--map", key); code != 0 {
 					t.Fatalf("exit code %d: %s", code, errOut)
 				}
-				want := strings.Join(inOrder(answerTo(t, dir)), "\n")
-				got := strings.Join(putBack(t, answerTo(t, copies), key), "\n")
+				want := strings.Join(sortOutline(diagnosisOutline(t, dir)), "\n")
+				got := strings.Join(restoreAliases(t, diagnosisOutline(t, copies), key), "\n")
 				if want != got {
 					t.Errorf("want\n%s\ngot\n%s", want, got)
 				}
@@ -99,7 +99,7 @@ func TestRedactedLogsHaveTheSameDiagnoses(t *testing.T) {
 }
 
 // restoreAliases replaces the aliases in an outline with their original values from a map file.
-func putBack(t *testing.T, lines []string, key string) []string {
+func restoreAliases(t *testing.T, lines []string, key string) []string {
 	t.Helper()
 	var entries []redact.Entry
 	data, err := os.ReadFile(key)
@@ -123,11 +123,11 @@ func putBack(t *testing.T, lines []string, key string) []string {
 			return s
 		}))
 	}
-	return inOrder(out)
+	return sortOutline(out)
 }
 
 // sortOutline sorts the parts of an outline whose order depends on names: the nodes and the evidence of each finding.
-func inOrder(lines []string) []string {
+func sortOutline(lines []string) []string {
 	var out []string
 	from := 0
 	for _, l := range lines {
@@ -145,8 +145,8 @@ func inOrder(lines []string) []string {
 	return out
 }
 
-func TestBundlesHaveTheSameDiagnoses(t *testing.T) {
-	for _, dir := range logCases(t) {
+func TestBundle_PreservesDiagnoses(t *testing.T) {
+	for _, dir := range fixtureDirs(t) {
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			file := filepath.Join(t.TempDir(), "ticket.tar.gz")
 			if _, errOut, code := zlog(t, "", "bundle", dir, "-o", file); code != 0 {
@@ -161,8 +161,8 @@ func TestBundlesHaveTheSameDiagnoses(t *testing.T) {
 				}
 				return strings.Join(out, "\n")
 			}
-			want := answerTo(t, dir)
-			got := answerTo(t, file)
+			want := diagnosisOutline(t, dir)
+			got := diagnosisOutline(t, file)
 			if short(want) != short(got) {
 				t.Errorf("want\n%s\ngot\n%s", short(want), short(got))
 			}
@@ -209,7 +209,7 @@ func secretLog(t *testing.T) (dir string, secrets []string) {
 
 // This test writes every kind of output and searches it for the secrets: verbatim, JSON-escaped, URL-encoded and in
 // base64.
-func TestNothingSecretLeaves(t *testing.T) {
+func TestSharing_NoSecretInAnyOutput(t *testing.T) {
 	dir, secrets := secretLog(t)
 	out, temp := t.TempDir(), t.TempDir()
 	t.Setenv("TMPDIR", temp)
@@ -234,7 +234,7 @@ func TestNothingSecretLeaves(t *testing.T) {
 	for _, args := range [][]string{{"report", dir, "-o", at("b.html"), "-o", at("b.json")}, {"bundle", dir, "-o", at("b.tar.gz")}, {"redact", dir, "-o", at("b")}} {
 		o, e, code := zlog(t, "", args...)
 		said += o + e
-		if code != exitTrouble || !strings.Contains(e, "unexpected EOF") {
+		if code != exitError || !strings.Contains(e, "unexpected EOF") {
 			t.Errorf("%v: exit code %d: %s", args, code, e)
 		}
 	}
@@ -288,7 +288,7 @@ func TestNothingSecretLeaves(t *testing.T) {
 }
 
 // The map must contain the original values, have mode 0600, and be written only to the file that --map names.
-func TestTheMapIsForItsOwnerAlone(t *testing.T) {
+func TestSharing_MapFileIsPrivate(t *testing.T) {
 	dir, secrets := secretLog(t)
 	for _, command := range []string{"report", "bundle", "redact"} {
 		out := t.TempDir()
@@ -354,7 +354,7 @@ func untar(t *testing.T, data []byte) map[string]string {
 	}
 }
 
-func TestHandedOverFilesAreTheSameTwice(t *testing.T) {
+func TestSharing_OutputIsDeterministic(t *testing.T) {
 	dir, _ := secretLog(t)
 	a, b := t.TempDir(), t.TempDir()
 	for _, d := range []string{a, b} {
@@ -374,7 +374,7 @@ func TestHandedOverFilesAreTheSameTwice(t *testing.T) {
 }
 
 // The names of the built-in rule files are not private, so they are not redacted.
-func TestReportsNameTheRulesThatWereUsed(t *testing.T) {
+func TestReport_KeepsBuiltinRuleFileNames(t *testing.T) {
 	for _, level := range []string{"standard", "strict"} {
 		file := filepath.Join(t.TempDir(), "r.json")
 		zlog(t, "", "report", "../testdata/logs/quorum-loss/ctrl1.log", "-o", file, "--level", level)

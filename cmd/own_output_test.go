@@ -11,11 +11,11 @@ import (
 )
 
 // Reports are often saved next to the logs, so every output format must be recognizable as zlog's own.
-func TestWhatZlogWritesIsNoLog(t *testing.T) {
+func TestOutput_IsNotMistakenForALog(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	words := []string{"timeline -o json", "timeline -o text", "timeline -o svg", "state --format json", "state --format text", "preflight --format json",
 		"preflight --format text", "diagnose -q", "diagnose -v --color always", "diagnose --follow", "diagnose --follow -o json"}
-	for _, kind := range kindNames() {
+	for _, kind := range formatNames() {
 		words = append(words, "diagnose -o "+kind, "report -o "+kind+"=-")
 	}
 	for _, name := range []string{"quorum-loss", "healthy-join", "two-bootstrapped-join", "never-initialized", "leadership-transfer"} {

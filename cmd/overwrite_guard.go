@@ -13,39 +13,39 @@ import (
 )
 
 // outputFile is an existing file that the command will write to.
-type target struct {
+type outputFile struct {
 	flag, file string // such as "-o" and "report.html"; flag is "" for a standard stream
 	info       fs.FileInfo
-	log        bool // the file contains log records
+	isLog      bool // the file contains log records
 }
 
 // noLogsError reports that the input consists only of zlog's own output.
-type noLog string
+type noLogsError string
 
-func (n noLog) Error() string { return string(n) }
+func (n noLogsError) Error() string { return string(n) }
 
-func isFolder(path string) bool {
+func isDir(path string) bool {
 	info, err := os.Stat(path)
 	return err == nil && info.IsDir()
 }
 
 // registerOutput records a file that the command will write, so that guardLogs can check it.
-func (e *env) writes(flag, file string) {
+func (e *env) registerOutput(flag, file string) {
 	if file == "" || file == "-" {
 		return
 	}
 	if info, err := os.Stat(file); err == nil && info.Mode().IsRegular() { // new files and devices are safe
-		e.targets = append(e.targets, target{flag, file, info, parser.HoldsRecords(fileio.Head(file))})
+		e.outputFiles = append(e.outputFiles, outputFile{flag, file, info, parser.HoldsRecords(fileio.Head(file))})
 	}
 }
 
 // redirectedStreams returns standard output and standard error, if they are redirected to regular files.
-func (e *env) streams() []target {
-	var out []target
+func (e *env) redirectedStreams() []outputFile {
+	var out []outputFile
 	for i, w := range []io.Writer{e.out, e.err} {
 		if f, ok := fileOf(w); ok {
 			if info, err := f.Stat(); err == nil && info.Mode().IsRegular() {
-				out = append(out, target{"", []string{"standard output", "standard error"}[i], info, false})
+				out = append(out, outputFile{"", []string{"standard output", "standard error"}[i], info, false})
 			}
 		}
 	}
@@ -57,41 +57,41 @@ func (e *env) streams() []target {
 //
 // It returns the sources without zlog's own output: earlier reports, and the empty file that the shell creates for
 // "zlog . >report.txt".
-func (e *env) apart(sources []*parser.Source) ([]*parser.Source, error) {
-	streams := e.streams()
+func (e *env) guardLogs(sources []*parser.Source) ([]*parser.Source, error) {
+	streams := e.redirectedStreams()
 	var kept []*parser.Source
-	var left error
+	var skipErr error
 	for _, s := range sources {
 		name, info := e.sourceInfo(s)
 		if info == nil || !info.Mode().IsRegular() {
 			kept = append(kept, s)
 			continue
 		}
-		if i := slices.IndexFunc(streams, func(t target) bool { return os.SameFile(t.info, info) }); i >= 0 {
-			if info.Size() > 0 && !ours(s) {
+		if i := slices.IndexFunc(streams, func(t outputFile) bool { return os.SameFile(t.info, info) }); i >= 0 {
+			if info.Size() > 0 && !isOwnReport(s) {
 				return nil, fmt.Errorf("%s goes into %s, which is read: write to another file", streams[i].file, name)
 			}
-			left = noLog(fmt.Sprintf("%s is empty: %s goes there; write to another file", name, streams[i].file))
+			skipErr = noLogsError(fmt.Sprintf("%s is empty: %s goes there; write to another file", name, streams[i].file))
 			continue
 		}
-		if ours(s) {
-			left = noLog(name + " is no log: zlog wrote it")
+		if isOwnReport(s) {
+			skipErr = noLogsError(name + " is no log: zlog wrote it")
 			continue
 		}
-		for _, t := range e.targets {
+		for _, t := range e.outputFiles {
 			if os.SameFile(t.info, info) {
 				return nil, fmt.Errorf("%s %s would replace the log %s: write to another file", t.flag, textutil.Escape(t.file), name)
 			}
 		}
 		kept = append(kept, s)
 	}
-	for _, t := range e.targets {
-		if t.log {
+	for _, t := range e.outputFiles {
+		if t.isLog {
 			return nil, fmt.Errorf("%s %s would replace a log: write to another file", t.flag, textutil.Escape(t.file))
 		}
 	}
-	if len(kept) == 0 && left != nil {
-		return nil, left
+	if len(kept) == 0 && skipErr != nil {
+		return nil, skipErr
 	}
 	return kept, nil
 }
@@ -109,6 +109,6 @@ func (e *env) sourceInfo(s *parser.Source) (string, fs.FileInfo) {
 }
 
 // isOwnReport reports whether a source is a report that zlog wrote. Redacted copies of logs are not reports.
-func ours(s *parser.Source) bool {
+func isOwnReport(s *parser.Source) bool {
 	return s.Name != "-" && !s.Found() && parser.Ours(fileio.Head(s.Name))
 }

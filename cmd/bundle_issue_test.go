@@ -9,7 +9,7 @@ import (
 )
 
 // bundle --issue must write the issue text, and an archive that fits the size limit and still verifies.
-func TestAnIssueTakesOneCommand(t *testing.T) {
+func TestBundle_IssueFitsSizeLimit(t *testing.T) {
 	limit := int64(25_000_000) // each case allows one byte less than the previous one needed
 	for _, c := range []struct{ name, says string }{
 		{"whole logs", "all 681"},
@@ -33,14 +33,14 @@ func TestAnIssueTakesOneCommand(t *testing.T) {
 			}
 		})
 	}
-	if _, errs, code := zlog(t, "", "bundle", "../testdata/logs/quorum-loss", "-o", filepath.Join(t.TempDir(), "t.zip"), "--issue", "--max-size", "900"); code != exitTrouble || !strings.Contains(errs, "narrow it down") {
+	if _, errs, code := zlog(t, "", "bundle", "../testdata/logs/quorum-loss", "-o", filepath.Join(t.TempDir(), "t.zip"), "--issue", "--max-size", "900"); code != exitError || !strings.Contains(errs, "narrow it down") {
 		t.Errorf("nothing fits: %d %s", code, errs)
 	}
 }
 
 // "-o -" writes to standard output rather than to a file named "-", and is rejected with --issue, which writes two
 // files.
-func TestABundleGoesToStandardOutput(t *testing.T) {
+func TestBundle_ToStandardOutput(t *testing.T) {
 	data, errs, code := zlog(t, "", "bundle", "../testdata/logs/disk-full", "-o", "-")
 	ticket := filepath.Join(t.TempDir(), "ticket.tar.gz")
 	if err := os.WriteFile(ticket, []byte(data), 0o600); err != nil || code != exitOK {
@@ -49,7 +49,7 @@ func TestABundleGoesToStandardOutput(t *testing.T) {
 	if out, errs, code := zlog(t, "", "bundle", "verify", ticket); code != exitOK {
 		t.Errorf("it does not verify: %s%s", out, errs)
 	}
-	if _, errs, code := zlog(t, "", "bundle", "../testdata/logs/disk-full", "-o", "-", "--issue"); code != exitTrouble || !strings.Contains(errs, "two files") {
+	if _, errs, code := zlog(t, "", "bundle", "../testdata/logs/disk-full", "-o", "-", "--issue"); code != exitError || !strings.Contains(errs, "two files") {
 		t.Errorf("with --issue: %d %s", code, errs)
 	}
 	if _, err := os.Stat("-"); err == nil {

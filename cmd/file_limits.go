@@ -7,16 +7,16 @@ import (
 
 // Size limits for files that are read into memory.
 const (
-	mostRules    = rules.MaxFile
-	mostConfig   = 8 << 20
-	mostBaseline = 256 << 20
+	maxRuleFileBytes   = rules.MaxFile
+	maxIgnoreFileBytes = 8 << 20
+	maxReportBytes     = 256 << 20
 )
 
 // readRuleFiles returns the contents of the named rule files.
-func readRules(names []string) ([]rules.File, error) {
+func readRuleFiles(names []string) ([]rules.File, error) {
 	var files []rules.File
 	for _, n := range names {
-		data, err := fileio.ReadText(n, mostRules)
+		data, err := fileio.ReadText(n, maxRuleFileBytes)
 		if err != nil {
 			return nil, err
 		}

@@ -11,7 +11,7 @@ import (
 )
 
 // Interleaved lines from several nodes look like processes that restart without logging a shutdown.
-func TestMixedLinesOfSeveralNodesAreSaidToBe(t *testing.T) {
+func TestDiagnose_ReportsInterleavedNodes(t *testing.T) {
 	files, err := filepath.Glob("../testdata/logs/healthy-join/*.log")
 	if err != nil || len(files) < 2 {
 		t.Fatal(files, err)
@@ -40,7 +40,7 @@ func TestMixedLinesOfSeveralNodesAreSaidToBe(t *testing.T) {
 	if err := os.WriteFile(file, []byte(merged.String()), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	r := analyseFiles(t, []string{file}).Result
+	r := analyzeFiles(t, []string{file}).Result
 	said := slices.ContainsFunc(r.NotAssessable, func(u diagnosis.Unassessed) bool { return u.ID == diagnosis.LinesMixed })
 	if r.Verdict != diagnosis.NotAssessable || !said || len(r.Diagnoses) > 0 {
 		t.Errorf("%s, %v %+v", r.Verdict, r.Diagnoses, r.NotAssessable)

@@ -15,17 +15,17 @@ import (
 
 // Each record's text is overwritten as soon as it has been processed. The report changes only if something kept a
 // reference to the parser's buffer instead of a copy.
-func TestNothingLentIsKept(t *testing.T) {
+func TestAnalysis_RetainsNoParserBuffers(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
 	cases, err := filepath.Glob(filepath.Join("..", "testdata", "logs", "*"))
 	if err != nil || len(cases) < 5 {
 		t.Fatalf("%d cases, %v", len(cases), err)
 	}
-	set := packSet(t)
+	set := loadBuiltinRules(t)
 	for _, dir := range cases {
 		for _, slow := range []bool{false, true} {
 			a := &analysis.Run{Rules: set, Limits: parser.DefaultLimits(), Slow: slow}
-			want := reportOf(t, diagnosedAs(t, a, []string{dir}, nil), dir)
+			want := normalizedJSON(t, analyzeWith(t, a, []string{dir}, nil), dir)
 			r, poisoned := a.Begin(), 0
 			sources, errs := parser.Expand([]string{dir}, os.Stdin, a.Limits)
 			if !r.Options.Lend || len(errs) > 0 {
@@ -49,7 +49,7 @@ func TestNothingLentIsKept(t *testing.T) {
 			if poisoned == 0 {
 				t.Errorf("%s: nothing was poisoned", dir)
 			}
-			if got := reportOf(t, r.Answer(all, false), dir); got != want {
+			if got := normalizedJSON(t, r.Answer(all, false), dir); got != want {
 				t.Errorf("%s, slow %t, poisoned:\n%s\nas it should be:\n%s", dir, slow, got, want)
 			}
 		}
