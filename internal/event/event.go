@@ -1,6 +1,6 @@
-// Package event holds zlog's first noun: one record that a controller or router wrote, with its position.
+// Package event defines the parsed log record, which parsers produce and rules match.
 //
-// An event knows nothing of files on disk, rules or colours. Parsers make events, rules look at them.
+// It does not depend on files, rules or presentation.
 package event
 
 import (
@@ -11,77 +11,82 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// Clock says how far an event's time can be trusted.
+// Clock describes what kind of timestamp an event has, and therefore how reliable it is.
 type Clock uint8
 
-// The clocks, from worst to best.
+// The kinds of timestamp, from least to most reliable.
 const (
-	ClockNone  Clock = iota // no time in the record or its wrapper
-	ClockStart              // time since the process started (pfxlog on a terminal); Time counts from 1970-01-01
-	ClockDay                // time since local midnight (pfxlog's flag form); Time counts from 1970-01-01
-	ClockLocal              // a date and a time without a zone, such as the literal Z of pfxlog's JSON
-	ClockZoned              // a time with a zone: logrus text, event stream, most wrappers
+	ClockNone  Clock = iota // neither the record nor its wrapper has a timestamp
+	ClockStart              // elapsed since process start (pfxlog on a terminal); Time counts from 1970-01-01
+	ClockDay                // elapsed since local midnight (pfxlog's flag form); Time counts from 1970-01-01
+	ClockLocal              // a date and time without a zone, such as the literal Z in pfxlog's JSON
+	ClockZoned              // a date and time with a zone: logrus text, the event stream, most wrappers
 )
 
-// Event is one parsed record: a log line, or a panic or goroutine dump of many lines.
+// Event is one parsed record: a log line, or a multi-line panic or goroutine dump.
 //
-// An Event handed to a callback is valid only during the call, but the strings in it may be kept, unless the reader was
-// asked to lend them (see parser.Options).
+// An Event passed to a callback is valid only during the call. Its strings may be retained unless the parser was
+// configured to reuse its buffers (see parser.Options).
 type Event struct {
 	Source string    // the input's display name, e.g. "ctrl1.log" or "bundle.tgz/ctrl1.log"
-	Line   int       // physical line in Source, from 1; of a record of many lines the first
-	Lines  int       // physical lines it spans, at least 1
-	Stream string    // the wrapper's host, container, pod or service, or the event stream's event_src_id; "" for none
-	Time   time.Time // event time, the zero Time if there is none; see Clock
+	Line   int       // number of the record's first line in Source, starting at 1
+	Lines  int       // number of lines in the record, at least 1
+	Stream string    // host, container, pod or service named by the wrapper, or event_src_id; may be empty
+	Time   time.Time // zero if the record has no timestamp; see Clock
 	Clock  Clock
 	Level  Level
 	Msg    string
-	Func   string // the writing function as printed, "" if not
-	File   string // the writing file as printed, "" if not
+	Func   string // the function that logged the record, if printed
+	File   string // the source file that logged the record, if printed
 	Fields []Field
-	Text   string // the record as written, without its wrapper, at most 1 MiB; of a dump its head
-	// Silence is the time since the record before it in the same source and stream, if that is long enough to tell
-	// of (see parser.Options); else 0.
+	Text   string // the raw record without its wrapper, truncated to 1 MiB
+	// Silence is the time since the previous record of the same source and stream. It is zero unless the pause is long
+	// enough to report (see parser.Options).
 	Silence time.Duration
-	Torn    bool // the record is cut: invalid at the first or last line of its source
-	// Marks are the numbers that a prefilter gave what it found in the record's raw line, in no order. Without Marked
-	// nothing is known of what the filter found, or there was none.
+	Torn    bool // the record is incomplete: it is malformed and on the first or last line of its source
+	// Marks holds the ID of each Mark that the prefilter found in the raw line, in any order. It is meaningful only if
+	// Marked is set.
 	Marks  []int
 	Marked bool
-	Cut    int // bytes beyond the limit that were counted but not kept
+	Cut    int // number of bytes dropped because they exceeded the size limit
 
-	// Loose is text that is no log record: what a shell, a package, systemd or a terminal wrote between them, or instead. It is a line, or
-	// several that belong together, in Text and Msg; it has no level, and a time only if its wrapper has one.
+	// Loose reports that the event is unstructured text rather than a log record, such as output from a shell, a
+	// package script or systemd. Text and Msg hold its lines. It has no level, and it has a time only if its wrapper
+	// does.
 	Loose bool
 
-	Program string // the part of OpenZiti that wrote it: controller, router, tunnel, …; "" if nothing tells. See parser/programs.yaml
+	// Program is the OpenZiti component that wrote the record, such as controller, router or tunnel. It is empty if
+	// unknown. See parser/programs.yaml.
+	Program string
 }
 
-// Mark is what a prefilter found in a block of raw lines.
+// Mark is an occurrence of a literal that the prefilter found in a block of raw lines.
 type Mark struct {
-	At   int  // offset of any byte of it
-	Of   int  // a number of the filter's own, for Event.Marks
-	Weak bool // it means something only in a record that is looked at for another reason
+	At   int  // offset in the block of any byte of the literal
+	Of   int  // assigned by the prefilter; reported in Event.Marks
+	Weak bool // this mark alone is no reason to parse the record
 
-	// What else holds where the line is a JSON object and the record itself, so that most that are marked in vain need not be parsed.
-	Begins  bool   // a value begins at At
-	Besides string // this text stands in the line, too
+	// The remaining fields are cheap checks that reject false positives without parsing. They apply only to lines that
+	// are unwrapped JSON records.
+	Begins  bool   // a JSON string must start at At
+	Besides string // the line must also contain this text
 }
 
-// Fits says whether a line that is such a record, in which the mark is at a place, may mean something.
+// Confirms reports whether an unwrapped JSON line, in which the mark is at offset at, passes the mark's additional
+// checks.
 func (m *Mark) Fits(line []byte, at int) bool {
 	return (!m.Begins || at > 0 && line[at-1] == '"') && (m.Besides == "" || bytes.Contains(line, []byte(m.Besides)))
 }
 
-// AlarmMark is the Of of a mark that says only that the record may be of level warning or above.
+// AlarmMark is the ID of a Mark that indicates only that the record's level may be warning or higher.
 const AlarmMark = -1
 
-// Field is one data key of an event. Strings are unquoted; numbers, objects and arrays keep their JSON text.
+// Field is a key and value of an event. Strings are unquoted; numbers, objects and arrays keep their JSON text.
 type Field struct{ Key, Value string }
 
-// Field gives the value of a data key and whether the event has it. The names msg, level, func, file, program and text
-// stand for the event's own parts. A key may itself hold dots ("fields.time"); if no such key exists, the part
-// after the first dot names a member of a JSON object or array ("peer.ID", "peers.0.id").
+// Field returns the value of the named field and reports whether the event has it. The names msg, level, func, file,
+// program and text refer to the corresponding members of Event. A key may contain dots ("fields.time"). If no such key
+// exists, the part after the first dot selects a member of a JSON object or array ("peer.ID", "peers.0.id").
 func (e *Event) Field(name string) (string, bool) {
 	switch name {
 	case "msg":
@@ -116,9 +121,9 @@ func (e *Event) Field(name string) (string, bool) {
 	return "", false
 }
 
-// Add appends a data key. The first of two equal keys wins, and an error that is nil is none. A key that clashes with
-// a part of the record is called what logrus calls it, fields.time, whatever the format: raft's "failed to contact"
-// has such a key, and pfxlog, slog and hclog print it as time.
+// Add appends a field, ignoring duplicate keys and nil errors. In every format, the keys time, level and msg get the
+// prefix "fields.", as they do in logrus. For example, Raft's "failed to contact" has a key that pfxlog, slog and hclog
+// print as time.
 func (e *Event) Add(key, value string) {
 	switch key {
 	case "time", "level", "msg":
@@ -127,7 +132,7 @@ func (e *Event) Add(key, value string) {
 	if key == "error" && (value == "null" || value == "<nil>") {
 		return
 	}
-	if len(e.Fields) < 64 { // beyond, looking for the first would make a hostile line slow
+	if len(e.Fields) < 64 { // limits the quadratic duplicate check on lines with very many keys
 		for i := range e.Fields {
 			if e.Fields[i].Key == key {
 				return

@@ -2,22 +2,22 @@ package event
 
 import "strings"
 
-// Keeper copies matches so that they share no text with the events that were matched. It takes room for some at a time, which is let go
-// of with the last of them: a few, so that little is kept for the sake of one.
+// MatchCloner copies matches so that they share no memory with the parser's buffers. It allocates in batches. A batch
+// is freed only when all of its matches are unreachable, so batches are small.
 type Keeper struct {
 	matches  []Match
 	captures []Field
 	text     strings.Builder
 }
 
-// What a Keeper takes room for at a time.
+// The sizes of a MatchCloner's batches.
 const (
 	keptMatches  = 16      // 4.5 KB
 	keptCaptures = 64      // 2 KB
-	keptText     = 4 << 10 // some ten lines
+	keptText     = 4 << 10 // about ten lines
 )
 
-// Keep gives a copy.
+// Clone returns a deep copy of m's text and captures in a new Match.
 func (k *Keeper) Keep(m *Match) *Match {
 	if len(k.matches) == 0 {
 		k.matches = make([]Match, keptMatches)

@@ -6,8 +6,7 @@ import (
 	"testing"
 )
 
-// TestWhatIsKeptStays: of matches of all sizes, whose texts and captures are overwritten afterwards, in a row longer than a Keeper takes
-// room for at a time.
+// The matches vary in size and span several batches. Each original is overwritten after it is copied.
 func TestWhatIsKeptStays(t *testing.T) {
 	var k Keeper
 	var kept, want []*Match

@@ -2,10 +2,10 @@ package event
 
 import "strings"
 
-// Level is a record's severity in the words of logrus, which OpenZiti 1.x and 2.0 log with.
+// Level is the severity of a record, named as in logrus, which OpenZiti 1.x and 2.0 use.
 type Level uint8
 
-// The levels, in rising severity.
+// The levels, in order of increasing severity.
 const (
 	LevelUnknown Level = iota
 	LevelTrace
@@ -19,7 +19,7 @@ const (
 
 var levelNames = [...]string{"", "trace", "debug", "info", "warning", "error", "fatal", "panic"}
 
-// String gives logrus's name of the level ("warning", not "warn"), "" for LevelUnknown.
+// String returns logrus's name for the level ("warning", not "warn"), or "" for LevelUnknown.
 func (l Level) String() string {
 	if int(l) < len(levelNames) {
 		return levelNames[l]
@@ -27,10 +27,10 @@ func (l Level) String() string {
 	return ""
 }
 
-// ParseLevel reads a level as logrus, slog, hclog or Go's programs print it: in lower or upper case, or with a capital. slog may add an
-// offset: WARN+2, DEBUG-4. LevelUnknown is anything else.
+// ParseLevel parses a level name from logrus, slog, hclog or a similar logger. The name may be lower case, upper case
+// or capitalized, and may have a slog offset, as in WARN+2 or DEBUG-4. Anything else yields LevelUnknown.
 func ParseLevel(s string) Level {
-	switch s { // as logrus writes them
+	switch s { // fast path for logrus
 	case "debug":
 		return LevelDebug
 	case "info":

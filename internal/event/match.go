@@ -6,30 +6,30 @@ import (
 	"zlog/internal/event/effect"
 )
 
-// Match is one event that a signature matched, or a fact of the cluster's story. It is what outlives the event:
-// small, with the captured values by name and a copy of the line for evidence.
+// Match is an event that a signature matched, or a fact derived from the cluster's history. It outlives the Event, and
+// keeps only the captured values and a copy of the line for use as evidence.
 type Match struct {
-	Signature string        // the signature's id, or "fact:" and the fact's name
-	Effect    effect.Effect // what it means for the cluster's story, "" for nothing
+	Signature string        // a signature ID, or "fact:" followed by the name of a fact
+	Effect    effect.Effect // the change in cluster state, if any
 	Captures  []Field
 	Source    string
 	Line      int
 	Stream    string
-	Node      string    // the node's name; set when the story is told, "" before
-	Time      time.Time // as the node's clock said; of a folded run the first
-	At        time.Time // Time with the node's estimated clock offset taken out; set when the story is told
+	Node      string    // the node's name; empty until the cluster's history is built
+	Time      time.Time // by the node's clock; the first occurrence if Count > 1
+	At        time.Time // Time corrected for the node's estimated clock offset; set with Node
 	Clock     Clock
 	Level     Level
 	Text      string
 	Silence   time.Duration
-	Count     int       // how often it was seen in a row, at least 1
-	Last      time.Time // of a folded run the last time, else Time
-	LastAt    time.Time // like At, for Last
-	Because   []*Match  // what a fact rests on
-	Seq       int       // order of arrival within the run
+	Count     int       // number of consecutive occurrences, at least 1
+	Last      time.Time // time of the last occurrence; equal to Time if Count is 1
+	LastAt    time.Time // Last corrected for the node's estimated clock offset
+	Because   []*Match  // for a fact, the matches that it was derived from
+	Seq       int       // order of arrival within the analysis
 }
 
-// Capture gives a captured value, "" if there is none.
+// Capture returns the captured value with the given name, or "" if there is none.
 func (m *Match) Capture(name string) string {
 	for i := range m.Captures {
 		if m.Captures[i].Key == name {
@@ -39,10 +39,10 @@ func (m *Match) Capture(name string) string {
 	return ""
 }
 
-// Fact gives the fact's name and true for a fact of the story.
+// Fact returns the name of the fact and reports whether m is a fact rather than a signature match.
 func (m *Match) Fact() (string, bool) { return strings.CutPrefix(m.Signature, "fact:") }
 
-// Known gives the captures as a map for templates. The caller owns it.
+// CaptureMap returns the captured values in a new map, for use in templates.
 func (m *Match) Known() map[string]string {
 	k := make(map[string]string, len(m.Captures))
 	for _, c := range m.Captures {

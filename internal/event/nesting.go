@@ -2,17 +2,17 @@ package event
 
 import "github.com/tidwall/gjson"
 
-// deepest bounds how deep objects and lists may stand in each other. gjson calls itself for each level and takes some 100 to 250
-// bytes for it: a line of a megabyte took 250 MB, and one of six ended the process, for Go bounds a stack at 1 GB.
+// maxJSONDepth limits the nesting of objects and arrays. gjson recurses with 100 to 250 bytes of stack per level, so 1
+// MB of brackets would take 250 MB, and 6 MB would exceed Go's stack limit of 1 GB.
 const deepest = 10_000
 
-// IsJSON says whether a text is one JSON value, nested no deeper than anybody writes it.
+// IsJSON reports whether s is a single valid JSON value that is not nested excessively.
 func IsJSON(s string) bool { return !tooDeep(s) && gjson.Valid(s) }
 
-// IsJSONBytes is IsJSON for bytes.
+// IsJSONBytes is like IsJSON but takes a byte slice.
 func IsJSONBytes(p []byte) bool { return !tooDeep(p) && gjson.ValidBytes(p) }
 
-// tooDeep says whether brackets outside of strings are nested beyond deepest.
+// nestsTooDeeply reports whether the brackets in s, excluding those in strings, nest deeper than maxJSONDepth.
 func tooDeep[T string | []byte](s T) bool {
 	if len(s) <= deepest {
 		return false

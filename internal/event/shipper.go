@@ -1,12 +1,13 @@
 package event
 
-// ShipperPods is how many of ShipperNode name a pod; the others name a machine, on which several programs may write.
+// ShipperPodFields is the number of leading entries in ShipperNodeFields that name a pod. The rest name a host, on
+// which several programs may be logging.
 const ShipperPods = 7
 
-// What shippers, log stores and their tools call the parts of what they hand on, in the order in which they are looked for.
-// A name with dots is the way to a field inside objects; each may stand inside further ones.
+// Field names used by log shippers, log stores and their tools, in order of preference. A dotted name is a path into
+// nested objects. Each field may itself be nested in other objects.
 var (
-	// ShipperNode are the fields and labels that name the pod or the machine; where there are pods, a machine may have
+	// ShipperNodeFields lists the fields and labels that name a pod or host. Pods come first, because a host may run
 	// several.
 	ShipperNode = []string{
 		"kubernetes.pod.name", // Filebeat
@@ -14,29 +15,29 @@ var (
 		"pod_name",            // Google Cloud
 		"podName",             // stern
 		"pod",                 // Alloy, Promtail
-		"k8s.pod.name",        // Open Telemetry
-		"k8s_pod_name",        // Open Telemetry in Loki
+		"k8s.pod.name",        // OpenTelemetry
+		"k8s_pod_name",        // OpenTelemetry in Loki
 		"node",
 		"_HOSTNAME", // journald
-		"host.name", // Filebeat, Open Telemetry
+		"host.name", // Filebeat, OpenTelemetry
 		"hostname",
 		"host",          // Vector, Logstash, Datadog
 		"logStreamName", // CloudWatch
-		"@logStream",    // its Insights
+		"@logStream",    // CloudWatch Logs Insights
 		"source_name",   // Papertrail
-		"host_name",     // Open Telemetry in Loki
+		"host_name",     // OpenTelemetry in Loki
 		"instance",
 	}
-	// ShipperLine are the fields that hold a line that is not taken apart.
+	// ShipperLineFields lists the fields that hold the original, unparsed log line.
 	ShipperLine = []string{
 		"_msg",           // VictoriaLogs
-		"message",        // Filebeat, Logstash, Vector, Elastic's own agents, stern, CloudWatch
+		"message",        // Filebeat, Logstash, Vector, Elastic Agent, stern, CloudWatch
 		"log",            // Fluent Bit, Docker
 		"MESSAGE",        // journald
-		"event.original", // Elastic's ingest pipelines, which keep the line there
+		"event.original", // Elastic ingest pipelines
 		"textPayload",    // Google Cloud
 		"line",           // logcli
-		"body", "Body",   // Open Telemetry
+		"body", "Body",   // OpenTelemetry
 		"short_message", // GELF
 		"LogMessage",    // Azure
 		"_raw",          // Splunk

@@ -1,14 +1,14 @@
-// Package effect names what a line means for the cluster's story, as signatures say it under `effect`.
+// Package effect lists the cluster state changes that a signature can declare with its `effect` key.
 package effect
 
-// Effect is what a match means for the story; "" for nothing.
+// Effect is the change in cluster state that a matching log line indicates. It is empty if there is none.
 type Effect string
 
-// The effects that the story knows.
+// The effects that are used to reconstruct a cluster's history.
 const (
 	Aborted          Effect = "aborted"
 	AppendRejected   Effect = "append-rejected"
-	Applied          Effect = "applied" // there is one of every write to the model
+	Applied          Effect = "applied" // logged for every write to the data model
 	ApplyFailed      Effect = "apply-failed"
 	BecameCandidate  Effect = "became-candidate"
 	BecameFollower   Effect = "became-follower"
