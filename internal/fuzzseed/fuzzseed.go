@@ -1,5 +1,5 @@
-// Package fuzzseed gives fuzz targets changed copies of their seeds, the same ones at every run: so a plain `go test` tries more than the
-// seeds and never finds in one run what it did not find in the last. Only tests import it.
+// Package fuzzseed adds deterministic mutations of a seed to a fuzz target, so that a plain `go test` covers more than
+// the seeds and remains reproducible. Only tests import it.
 package fuzzseed
 
 import (
@@ -11,10 +11,11 @@ import (
 
 const copies = 8
 
-// pieces are what parsers of logs trip over.
+// trickyFragments are strings that commonly break log parsers.
 var pieces = []string{"\n", "\r\n", "\x00", "\xff", "\\", `\u00`, `"`, "{", "}", "[", "]", ":", "=", " ", "\t", "\x1b[31m", "\ufeff", "é", "0", "-1", "99999999999999999999"}
 
-// Add gives the target the seed and changed copies of it. A seed's own bytes say how they are changed, not its place among others.
+// Add adds seed and several mutations of it to f's corpus. The mutations depend only on the seed's content, not on the
+// order of calls.
 func Add(f *testing.F, seed ...any) {
 	f.Helper()
 	f.Add(seed...)
@@ -41,7 +42,7 @@ func Add(f *testing.F, seed ...any) {
 	}
 }
 
-// text changes one to four places: a piece is put in, some bytes are left out, said twice or become others.
+// mutate applies one to four random edits to b. Each inserts a fragment, or deletes, repeats or replaces some bytes.
 func text(r *rand.Rand, b []byte) []byte {
 	for range 1 + r.IntN(4) {
 		from := r.IntN(len(b) + 1)
