@@ -1,4 +1,4 @@
-// Package multimatch tells in little time that a text holds none of some others.
+// Package multimatch quickly finds the positions at which any of a set of literals may occur in a text.
 package multimatch
 
 import (
@@ -7,26 +7,28 @@ import (
 	"math/bits"
 )
 
-// Sieve looks at four bytes of a text here and there: of each of the others, wherever it stands, four of its bytes are among those
-// looked at. It is immutable and safe for concurrent use. A nil Sieve lets everything through.
+// Filter is a prefilter for a set of literals. It samples four bytes (a 4-gram) of the text every stride bytes. The
+// stride is short enough that every occurrence of a literal contains a sample. A Filter is immutable and safe for
+// concurrent use.
 //
-//	text     dial tcp 10.0.0.1: i/o timeout      looked at: every stride bytes
+//	text     dial tcp 10.0.0.1: i/o timeout      sampled every stride bytes
 //	         ····  ····  ····  ····  ····
-//	other    broken pipe                         known: all that begin in its first stride bytes
+//	literal  broken pipe                         indexed: each 4-gram that starts in its first stride bytes
 type Sieve struct {
 	stride int
 	shift  int
-	maybe  []uint64           // a bit each, by their hash: little memory, which is enough for most others
-	known  map[uint32][]place // and for certain: the texts that have them there
+	maybe  []uint64           // one bit per hash of a 4-gram; rejects most samples without a map lookup
+	known  map[uint32][]place // the positions of each 4-gram in the literals
 }
 
-// place is where four bytes stand: in which of the texts, and behind how many of its bytes.
+// gramPosition is the location of a 4-gram: the index of a literal and the offset in that literal.
 type place struct{ text, behind int }
 
-// room is how many bits there are for each four bytes that are known.
+// bitsPerGram is the size of Filter.bitmap per indexed 4-gram.
 const room = 32
 
-// New gives a sieve of some texts, nil if there is none or one of them is shorter than four bytes.
+// New returns a Filter for literals. It returns nil if there are none or if one is shorter than four bytes, in which
+// case the caller must search without a filter.
 func New(texts []string) *Sieve {
 	s := &Sieve{stride: math.MaxInt, known: map[uint32][]place{}}
 	for _, t := range texts {
@@ -50,14 +52,14 @@ func New(texts []string) *Sieve {
 
 func hash(x uint32, shift int) uint32 { return x * 0x9E3779B1 >> (shift & 31) }
 
-// four reads the four bytes before end; the compiler makes one load of it.
+// gramBefore returns the four bytes of text before end as an integer. It compiles to a single load.
 func four[T string | []byte](text T, end int) uint32 {
 	b := text[end-4 : end]
 	return uint32(b[0]) | uint32(b[1])<<8 | uint32(b[2])<<16 | uint32(b[3])<<24
 }
 
-// Through gives the numbers of those of the others that a text may hold, and where each would begin: all that it holds are among them.
-// The sieve is not nil.
+// Candidates yields the index and start offset of each literal that may occur in text. There are false positives but no
+// false negatives. s must not be nil.
 func Through[T string | []byte](s *Sieve, text T) iter.Seq2[int, int] {
 	return func(yield func(int, int) bool) {
 		maybe, shift, stride := s.maybe, s.shift, s.stride

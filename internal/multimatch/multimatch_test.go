@@ -6,7 +6,7 @@ import (
 	"zlog/internal/fuzzseed"
 )
 
-// FuzzSieveLetsThroughWhatContains: a text that holds one of the others goes through, wherever that stands.
+// A literal that occurs in the text must be a candidate, at any offset.
 func FuzzSieveLetsThroughWhatContains(f *testing.F) {
 	fuzzseed.Add(f, "broken pipe\n with id ", "write tcp 10.0.0.1: broken pipe")
 	fuzzseed.Add(f, "aaaa\naaaaaaaaaaaaaaaaaaaaa", strings.Repeat("a", 4))
@@ -24,7 +24,7 @@ func FuzzSieveLetsThroughWhatContains(f *testing.F) {
 	})
 }
 
-// through says whether the i-th goes through at a place.
+// isCandidate reports whether s yields literal i at offset at of text.
 func through(s *Sieve, i, at int, text string) bool {
 	for k, from := range Through(s, text) {
 		if k == i && from == at {
@@ -34,7 +34,7 @@ func through(s *Sieve, i, at int, text string) bool {
 	return false
 }
 
-// TestSieveHoldsBackMost: it would be right, and of no use, if it let everything through.
+// A filter that yields everything would be correct but useless.
 func TestSieveHoldsBackMost(t *testing.T) {
 	s := New([]string{"broken pipe", " with id ", " with name "})
 	for _, text := range []string{"", "dial tcp 10.0.0.1:6262: i/o timeout", "channel closed", "timeout waiting for message reply", "log not found"} {
