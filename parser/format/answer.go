@@ -8,12 +8,12 @@ import (
 	"zlog/internal/event"
 )
 
-// Answer is what the controller's API answers to a request that failed, as curl shows it. Elsewhere it stands in what a client says.
+// APIError is the error response of the controller's REST API, as curl prints it:
 //
-//	{"error":{"code":"UNAUTHORIZED","message":"The request could not be completed. …","requestId":"ZKbeZ8mnE"},"meta":{…}}
+//	{"error":{"code":"UNAUTHORIZED","message":"The request could not be completed. …","requestId":"ZKbeZ8mnE"},"meta":…}
 var Answer = Format{Name: "api-answer", Begins: "{", Cut: cutAnswer, Loud: []string{`{"error":{`, `{"error": {`},
 	Read: func(ev *event.Event, line, more string) string {
-		ev.Level, ev.File = event.LevelError, "cmd" // who asked is told what to do
+		ev.Level, ev.File = event.LevelError, "cmd" // attribute it to the CLI, so that advice addresses the caller
 		gjson.Get(line, "error").ForEach(func(key, value gjson.Result) bool {
 			cause := value.Get("message")
 			switch {
@@ -33,6 +33,6 @@ var Answer = Format{Name: "api-answer", Begins: "{", Cut: cutAnswer, Loud: []str
 
 func cutAnswer(line string) (h Head, ok bool) {
 	rest, ok := strings.CutPrefix(line, `{"error":`)
-	return h, ok && strings.HasPrefix(strings.TrimLeft(rest, " "), "{") && // scripts print it with blanks
+	return h, ok && strings.HasPrefix(strings.TrimLeft(rest, " "), "{") && // scripts may add spaces
 		strings.Contains(line, `"code":`) && strings.Contains(line, `"message":`) && strings.Contains(line, `"requestId":`)
 }

@@ -6,13 +6,13 @@ import (
 	"zlog/internal/event"
 )
 
-// Client is how the C SDK, the tunnelers and the desktop and mobile clients write: as pfxlog does, with some differences.
+// Client is the format of the C SDK, the tunnelers, and the desktop and mobile clients. It resembles Pfxlog.
 //
-//	(7181)[       10.220]   ERROR ziti-sdk:ziti_ctrl.c:215 ctrl_resp_cb() text       the C SDK, since the program's start
-//	[2026-11-22T19:32:09.476Z]    WARN ziti-sdk:ziti.c:1712 version_cb() text        on Windows
-//	[2026-11-22T19:32:09:476Z]    INFO tunnel:Provider.swift:12 start() text         on macOS, a colon before the milliseconds
-//	[2026-11-22T19:32:09.476Z]  WARN<TAB>Service.Update<TAB>text<TAB>exception       the Windows client's monitor and its window
-//	[       10.220] E ziti-sdk:ziti.c:17: text                                       Android
+//	(7181)[       10.220]   ERROR ziti-sdk:ziti_ctrl.c:215 ctrl_resp_cb() text   C SDK, seconds since startup
+//	[2026-11-22T19:32:09.476Z]    WARN ziti-sdk:ziti.c:1712 version_cb() text    Windows
+//	[2026-11-22T19:32:09:476Z]    INFO tunnel:Provider.swift:12 start() text     macOS, colon before milliseconds
+//	[2026-11-22T19:32:09.476Z]  WARN<TAB>Service.Update<TAB>text<TAB>exception   Windows monitor service and UI
+//	[       10.220] E ziti-sdk:ziti.c:17: text                                   Android
 var Client = Format{Name: "ziti-client", Begins: "[(" + untimedBegins, Cut: cutClient, Read: readClient,
 	Loud: []string{" WARN", " ERROR", " FATAL", "  WTF", " W", " E"}}
 
@@ -24,8 +24,8 @@ func cutClient(line string) (Head, bool) {
 	return h, ok
 }
 
-// isClient tells the clients' lines from pfxlog's: by the word for the level, by how wide the seconds are printed, by a T in the
-// time, or by a file with its line where pfxlog has a function.
+// isClientLine distinguishes Client lines from Pfxlog lines by the name of the level, the width of the timestamp, a T
+// in the timestamp, or a file and line number where pfxlog prints a function.
 func isClient(word, stamp, after string) bool {
 	switch word {
 	case "INFO", "ERROR", "DEBUG", "TRACE", "FATAL":
@@ -38,7 +38,7 @@ func isClient(word, stamp, after string) bool {
 	return after != "" && after[0] == '\t' || len(stamp) == len("        0.000") || len(stamp) > 10 && stamp[10] == 'T' || IsPlace(place)
 }
 
-// withoutPID takes "(7181)" off.
+// trimPID removes a leading process ID such as "(7181)".
 func withoutPID(s string) string {
 	if s != "" && s[0] == '(' {
 		if i := strings.IndexByte(s[:min(len(s), 12)], ')'); i > 0 && numbers(s[1:i], "") {
@@ -48,19 +48,21 @@ func withoutPID(s string) string {
 	return s
 }
 
-// isClass says whether a text is the name of a class: ZitiUpdateService.UpdateService.
+// isDotNetClass reports whether s is the name of a Windows client class, such as ZitiUpdateService.UpdateService.
 func isClass(s string) bool {
 	return strings.HasPrefix(s, "Ziti") && strings.Contains(s, ".") && !strings.ContainsAny(s, " :/")
 }
 
-// readClient reads what follows the time: LEVEL module:file.c:123 func() text. The module becomes the field @module, as raft's is.
+// parseClient parses a line of the form "[time] LEVEL module:file.c:123 func() text". The module is stored in the field
+// @module, as it is for Raft.
 func readClient(ev *event.Event, s, more string) string {
 	h, _ := cutClient(s)
 	ev.Level, s = h.Level, strings.TrimLeft(s[h.End:], " \t")
-	if len(s) > len("SDKe: ") && strings.HasPrefix(s, "SDK") && s[4:6] == ": " { // how the Windows client of 2021 passed on the C SDK's lines
+	// In 2021, the Windows client added this prefix to lines from the C SDK.
+	if len(s) > len("SDKe: ") && strings.HasPrefix(s, "SDK") && s[4:6] == ": " {
 		s = s[6:]
 	}
-	if class, _, ok := strings.Cut(s, "    "); ok && isClass(class) { // pasted, with blanks for tabs
+	if class, _, ok := strings.Cut(s, "    "); ok && isClass(class) { // tabs became spaces when pasted
 		s = strings.ReplaceAll(s, "    ", "\t")
 	}
 	if class, text, ok := strings.Cut(s, "\t"); ok { // NLog's layout
@@ -86,13 +88,13 @@ func readClient(ev *event.Event, s, more string) string {
 	return more
 }
 
-// IsPlace says whether a text is a file with a line: ziti-sdk:utils.c:169.
+// IsLocation reports whether s is a source file with a line number, such as ziti-sdk:utils.c:169.
 func IsPlace(s string) bool {
 	i := strings.LastIndexByte(s, ':')
 	return i > 0 && numbers(s[i+1:], "")
 }
 
-// readPlace reads ziti-sdk:utils.c:169.
+// setLocation sets the file and module of ev from a location such as ziti-sdk:utils.c:169.
 func readPlace(ev *event.Event, place string) {
 	if module, file, ok := strings.Cut(place, ":"); ok && strings.Contains(file, ":") {
 		ev.Add("@module", module)

@@ -1,5 +1,5 @@
-// Package format knows how log records are written as lines of text: a file each way. Who reads lines, shows them or takes names out of
-// them asks its table.
+// Package format recognizes and parses the text formats of log records, with one file per format. The parser, the
+// viewers and the redactor share its table of formats.
 package format
 
 import (
@@ -9,41 +9,44 @@ import (
 	"zlog/internal/event"
 )
 
-// Format is one way to write records.
+// Format describes one text format of log records.
 type Format struct {
-	Name   string // as reports give it
-	Begins string // the bytes one of which a line begins with
+	Name   string // as shown in reports
+	Begins string // the bytes that a line can start with
 
-	// Cut takes the head off a line, and says whether it has one. It is asked of each line that may be such, so it only looks.
+	// CutHeader parses the header of line and reports whether line is in this format. It is called for every candidate
+	// line, so it must be cheap.
 	Cut func(line string) (Head, bool)
 
-	// Read fills in what a line says that Cut knows. more are the record's further lines; Read gives back those that go on with the message.
+	// ParseLine fills in ev from a line that CutHeader accepted. more holds the record's continuation lines. It returns
+	// those that belong to the message.
 	Read func(ev *event.Event, line, more string) string
 
-	// Loud are texts, one of which is in each line of level warning or above, and in few others. Before a whole word for the level stands
-	// a blank, and none behind it.
+	// WarningMarkers are strings of which one appears in every line of level warning or higher, and in few other lines.
+	// A marker that is a whole level name has a leading space and no trailing space.
 	Loud []string
 
-	Vague    bool                   // without a level, a line may be any text behind a time
-	Midnight bool                   // seconds without a date count from midnight, and not from the program's start
-	Open     func(text string) bool // says whether a record goes on, whatever the next line is
+	Vague    bool                   // a line without a level may be arbitrary text after a timestamp
+	Midnight bool                   // a time in seconds counts from midnight, not from process start
+	Open     func(text string) bool // reports whether the next line must belong to the record
 }
 
-// Head is what stands before a message.
+// Header is the part of a line that precedes the message.
 type Head struct {
-	Time  string // as it is written: with a date or without, or in seconds
+	Time  string // as written: a date and time, a time of day, or seconds
 	Level event.Level
-	End   int // behind the level: a place in the source, fields and the message follow
+	End   int // offset after the level, where the source location, fields and message start
 
-	// Of a log that all programs of a device write to, in which each line of a message has a head:
+	// Process and Tag are set for device-wide logs such as logcat, in which every line of a message has a header.
 	Process string
 	Tag     string
 }
 
-// All are the formats. A line is of the first that knows it; of two that a source has equally often, the first is told.
+// All lists the formats in order of precedence. A line belongs to the first format that accepts it. If a source has
+// equally many lines of two formats, the earlier one is reported.
 var All = []*Format{&SlogText, &Logrus, &Terminal, &Pfxlog, &Client, &Hclog, &Golog, &Logcat, &Winston, &WinstonEnd, &Answer}
 
-// First gives the formats whose lines begin with a byte.
+// StartingWith returns the formats whose lines can start with b.
 func First(b byte) []*Format { return byFirst[b] }
 
 var byFirst = func() (of [256][]*Format) {
@@ -60,7 +63,7 @@ const (
 	capitals = "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 )
 
-// Of gives the format of a line, nil for none, and its head.
+// Detect returns the format and header of line. The format is nil if line is not recognized.
 func Of(line string) (*Format, Head) {
 	if line != "" {
 		for _, f := range byFirst[line[0]] {
@@ -72,7 +75,8 @@ func Of(line string) (*Format, Head) {
 	return nil, Head{}
 }
 
-// In finds a record that stands behind what a collector put before it, and gives where it begins; -1 if there is none.
+// FindRecord returns the offset and header of a record that follows a prefix added by a log collector. The offset is -1
+// if line contains no record.
 func In(line string) (int, Head) {
 	for i := range len(line) {
 		if i > 0 && IsWord(line[i-1:i]) {
@@ -85,13 +89,13 @@ func In(line string) (int, Head) {
 	return -1, Head{}
 }
 
-// Sure says whether a line with such a head is a record that nothing else looks like.
+// IsUnambiguous reports whether a line with header h is certainly a record in format f. f may be nil.
 func (f *Format) Sure(h *Head) bool { return f != nil && (!f.Vague || h.Level != event.LevelUnknown) }
 
-// timed says whether a time looks like one, if there is any.
+// hasValidTime reports whether h.Time is empty or looks like a timestamp.
 func (h *Head) timed() bool { return h.Time == "" || numbers(h.Time, " -:./,TZ+") }
 
-// Parse fills in what a record says.
+// Parse fills in ev from the text of a record, which may span several lines.
 func (f *Format) Parse(ev *event.Event, text string) {
 	line, more, _ := strings.Cut(text, "\n")
 	if more = f.Read(ev, strings.TrimRight(line, "\r"), more); more != "" {
@@ -102,7 +106,7 @@ func (f *Format) Parse(ev *event.Event, text string) {
 	}
 }
 
-// numbers says whether a text is of digits, and some other signs.
+// isNumeric reports whether s is not empty and consists only of digits and the bytes in extra.
 func numbers(s, signs string) bool {
 	for i := range len(s) {
 		if (s[i] < '0' || s[i] > '9') && strings.IndexByte(signs, s[i]) < 0 {

@@ -2,10 +2,11 @@ package format
 
 import "strings"
 
-// IsFrame recognises the two lines of a frame as pkg/errors prints it with %+v, which controllers before 2.0 do when a start fails:
+// IsStackFrame reports whether s is either line of a stack frame as pkg/errors prints it with %+v. Controllers before
+// 2.0 print these when they fail to start:
 //
 //	github.com/openziti/ziti/controller/db.(*Migrations).migrate
-//		github.com/openziti/ziti/controller/db/migrations.go:52
+//	\tgithub.com/openziti/ziti/controller/db/migrations.go:52
 func IsFrame(s string) bool {
 	if len(s) > 1 && s[0] == '\t' {
 		file, line, _ := strings.Cut(s[1:], ":")

@@ -6,7 +6,7 @@ import (
 	"zlog/internal/event"
 )
 
-// Golog is Go's standard logger, and slog where nobody set it up, also with a name that a program gave it:
+// Golog is the format of Go's log package and of slog's default handler, with an optional logger prefix:
 //
 //	2026/11/22 19:47:19 ERROR text k="v"
 //	RESTY 2026/11/22 19:47:19 ERROR text
@@ -29,7 +29,8 @@ func cutGolog(line string) (h Head, ok bool) {
 	return h, true
 }
 
-// loggerName says how long the name is, in capitals, that stands before all lines of one of Go's loggers. Pods and hosts have small letters.
+// loggerPrefixLen returns the length of an upper-case logger prefix such as "RESTY ", or 0 if s has none. Pod and host
+// names are not mistaken for one, because they are lower case.
 func loggerName(s string) int {
 	for i := range min(len(s), 16) {
 		if s[i] == ' ' && i > 1 {
@@ -42,10 +43,11 @@ func loggerName(s string) int {
 	return 0
 }
 
-// goLevel reads the level that slog's default handler writes behind the time, WARN or WARN+2, and gives what follows; false if there is none.
+// cutSlogLevel parses a leading level as slog's default handler writes it, such as WARN or WARN+2. It returns the level
+// and the rest of s, and reports whether a level was found.
 func goLevel(s string) (event.Level, string, bool) {
 	word, rest, _ := strings.Cut(s, " ")
-	switch word { // as the commands of zrok cut them
+	switch word { // abbreviations used by the zrok CLI
 	case "DEBU":
 		return event.LevelDebug, rest, true
 	case "ERRO":
@@ -60,8 +62,8 @@ func goLevel(s string) (event.Level, string, bool) {
 	return l, rest, l != event.LevelUnknown
 }
 
-// readGolog reads the line; the level and the pairs at its end are what slog's default handler adds. The flags of Go's logger may put the
-// file, or a name that all its lines have, before them.
+// parseGolog parses a Golog line. slog's default handler adds a level and trailing key=value pairs. The logger's flags
+// may put a source file or a prefix before the level.
 func readGolog(ev *event.Event, s, more string) string {
 	s = s[loggerName(s):]
 	_, s, _ = strings.Cut(s, " ")

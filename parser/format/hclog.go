@@ -7,7 +7,7 @@ import (
 	"zlog/internal/event"
 )
 
-// Hclog is how raft writes its own lines:
+// Hclog is the format of HashiCorp's hclog, which the Raft library uses:
 //
 //	2026-11-22T19:22:42.208Z [INFO]  raft: election won: term=2 tally=1
 var Hclog = Format{Name: "hclog", Begins: digits + "[", Cut: cutHclog, Read: readHclog, Loud: []string{"[WARN] ", "[ERROR] "}}
@@ -37,8 +37,8 @@ func cutHclog(line string) (h Head, ok bool) {
 	return h, false
 }
 
-// readHclog reads "stamp [LEVEL]  module: msg: k=v k2="v 2"". The module is optional and becomes the field
-// @module, its name in hclog's JSON.
+// parseHclog parses a line of the form `time [LEVEL] module: msg: k=v k2="v 2"`. The module is optional. It is stored
+// in the field @module, its name in hclog's JSON format.
 func readHclog(ev *event.Event, s, more string) string {
 	h, _ := cutHclog(s)
 	ev.Level, s = h.Level, strings.TrimLeft(s[h.End:], " ")
@@ -48,7 +48,7 @@ func readHclog(ev *event.Event, s, more string) string {
 	}
 	ev.Msg = strings.TrimSuffix(s, ":")
 	from := 0
-	for range 64 { // each try may read to the end of the line
+	for range 64 { // bounded, because each attempt may scan the whole line
 		i := strings.Index(s[from:], ": ")
 		if i < 0 {
 			break
@@ -63,8 +63,8 @@ func readHclog(ev *event.Event, s, more string) string {
 	return belowValues(ev, more)
 }
 
-// belowValues reads the values of several lines that hclog, and the log of zrok's commands, print below a record, and gives what else is
-// there:
+// parseMultilineValues adds the multi-line values that hclog and the zrok CLI print below a record to ev, and returns
+// the remaining lines:
 //
 //	error=
 //	| not found

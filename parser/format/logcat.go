@@ -6,14 +6,15 @@ import (
 	"zlog/internal/event"
 )
 
-// Logcat is Android's log, as adb logcat prints it with -v threadtime and with -v time:
+// Logcat is the Android log format, as adb logcat prints it with -v threadtime and -v time:
 //
 //	11-22 19:32:09.476  7181  7205 E ziti-sdk:ziti.c:17 version_cb(): text
 //	11-22 19:32:09.476 E/ziti-sdk:ziti.c:17 version_cb()( 7181): text
 //
-// -v year and -v zone add to the time, and -v uid puts the user before the process. Each line of a message has the same head.
+// -v year and -v zone extend the timestamp, and -v uid adds the user before the process ID. Every line of a message
+// repeats the header.
 //
-// The C SDK gives the place in its source as the tag. What a program writes to its standard output has a whole line of its own as text:
+// The C SDK uses its source location as the tag. A line written to standard output is embedded with its own header:
 //
 //	11-22 19:32:09.476  7181  7205 I stdout  : [       10.220]   ERROR ziti-sdk:ziti.c:17 version_cb() text
 var Logcat = Format{Name: "logcat", Begins: digits, Cut: cutLogcat, Read: readLogcat, Loud: []string{" W", " E", " F", " W/", " E/", " F/"}}
@@ -46,7 +47,7 @@ func cutLogcat(line string) (h Head, ok bool) {
 		h.Process = strings.TrimLeft(h.Process[strings.IndexByte(h.Process, ':')+1:], " ")
 	} else {
 		var thread, word string
-		for range 4 { // a user, the process, its thread, the level
+		for range 4 { // optional user, process ID, thread ID, level
 			h.Process, thread = thread, word
 			word, rest, _ = strings.Cut(strings.TrimLeft(rest, " "), " ")
 			h.Level, ok = letter(word)
@@ -57,15 +58,15 @@ func cutLogcat(line string) (h Head, ok bool) {
 		if !ok {
 			return h, false
 		}
-		if h.Tag, text, ok = strings.Cut(rest, ": "); !ok { // a message without a text
+		if h.Tag, text, ok = strings.Cut(rest, ": "); !ok { // empty message
 			h.Tag, ok = strings.CutSuffix(rest, ":")
 		}
 	}
 	h.Tag, h.End = strings.TrimRight(h.Tag, " "), len(line)-len(text)
-	return h, ok && !strings.HasPrefix(text, `{"`) // which is a record of its own
+	return h, ok && !strings.HasPrefix(text, `{"`) // embedded JSON is parsed as a separate record
 }
 
-// letter reads a level as logcat has it.
+// parseLogcatLevel parses one of logcat's single-letter levels.
 func letter(s string) (event.Level, bool) {
 	if len(s) != 1 || strings.IndexByte("VDIWEF", s[0]) < 0 {
 		return event.LevelUnknown, false
@@ -76,7 +77,7 @@ func letter(s string) (event.Level, bool) {
 	return levelOf(s)
 }
 
-// readLogcat reads the lines of a message.
+// parseLogcat parses a Logcat record and strips the repeated header from its continuation lines.
 func readLogcat(ev *event.Event, s, more string) string {
 	h, _ := cutLogcat(s)
 	ev.Level, ev.Msg = h.Level, s[h.End:]

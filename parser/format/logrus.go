@@ -7,7 +7,7 @@ import (
 	"zlog/internal/event"
 )
 
-// Logrus is logrus's text:
+// Logrus is the text format of logrus:
 //
 //	time="2026-11-22T19:54:49Z" level=warning msg="…"
 var Logrus = Format{Name: "logrus-text", Begins: "tl", Read: readAssigned, Loud: loudAssigned, Cut: cutLogrus}
@@ -23,7 +23,7 @@ func cutLogrus(line string) (Head, bool) {
 	return h, h.Level != event.LevelUnknown && strings.HasPrefix(rest, "msg=")
 }
 
-// SlogText is what slog writes, with which OpenZiti 2.1 does --log-formatter text:
+// SlogText is the text format of slog, which OpenZiti 2.1 uses with --log-formatter text:
 //
 //	time=2026-11-22T19:54:49.203Z level=warn msg="…"
 var SlogText = Format{Name: "slog-text", Begins: "t", Read: readAssigned, Loud: loudAssigned,
@@ -32,7 +32,7 @@ var SlogText = Format{Name: "slog-text", Begins: "t", Read: readAssigned, Loud: 
 var loudAssigned = []string{"level=warn", "level=err", "level=fatal", "level=panic", "level=WARN", "level=ERR", "level=FATAL", "level=PANIC",
 	"level=Warn", "level=Err", "level=Fatal", "level=Panic"}
 
-// cutAssigned reads a time between two texts, and the level behind it.
+// cutLogfmt parses the header of a key=value line: a timestamp between before and after, followed by the level.
 func cutAssigned(line, before, after string) (h Head, ok bool) {
 	rest, ok := strings.CutPrefix(line, before)
 	if !ok || rest == "" {
@@ -49,8 +49,8 @@ func cutAssigned(line, before, after string) (h Head, ok bool) {
 	return h, true
 }
 
-// readAssigned reads key=value pairs. Values that are not plain words are quoted as Go quotes them. logrus does not
-// quote keys, which may hold blanks (backoff time=10ms); slog does ("backoff time"=10ms).
+// parseLogfmt parses a line of key=value pairs. Values that are not plain words use Go's quoting. Keys may contain
+// spaces: logrus leaves them unquoted (backoff time=10ms), and slog quotes them ("backoff time"=10ms).
 func readAssigned(ev *event.Event, s, more string) string {
 	var stamp, msg bool
 	for s != "" {
@@ -76,11 +76,15 @@ func readAssigned(ev *event.Event, s, more string) string {
 	return more
 }
 
-// unstacked gives what an error says where slog's text has it as %+v prints it, which pkg/errors does with the cause first and a
-// stack after each part:
+// stripErrorStacks converts a pkg/errors error that slog printed with %+v to its usual one-line form. The input has the
+// innermost cause first and a stack trace after each part:
 //
-//	dial tcp 10.99.2.3:6262: i/o timeout\nerror dialing peer tls:10.99.2.3:6262\n…mesh.(*impl).DialPeer\n\t…/mesh.go:656
-//	error dialing peer tls:10.99.2.3:6262: dial tcp 10.99.2.3:6262: i/o timeout
+//	i/o timeout
+//	error dialing peer tls:10.99.2.3:6262
+//	github.com/openziti/ziti/controller/raft/mesh.(*impl).DialPeer
+//	\tgithub.com/openziti/ziti/controller/raft/mesh/mesh.go:656
+//
+// This becomes "error dialing peer tls:10.99.2.3:6262: i/o timeout".
 func unstacked(value string) string {
 	if !strings.Contains(value, "\n\t") {
 		return value

@@ -8,7 +8,7 @@ import (
 	"zlog/internal/event"
 )
 
-// pairs tells whether s is nothing but k=v pairs, and if so and keep is set, adds them.
+// parsePairs reports whether s consists entirely of key=value pairs. If it does and keep is set, it adds them to ev.
 func pairs(ev *event.Event, s string, keep bool) bool {
 	before := len(ev.Fields)
 	for s != "" {
@@ -25,7 +25,7 @@ func pairs(ev *event.Event, s string, keep bool) bool {
 	return keep == (len(ev.Fields) > before) || !keep
 }
 
-// pair cuts the next key=value off s.
+// cutPair parses the first key=value pair of s and returns the rest.
 func pair(s string) (key, value, rest string, ok bool) {
 	s = strings.TrimLeft(s, " ")
 	if q, err := strconv.QuotedPrefix(s); err == nil && strings.HasPrefix(s[len(q):], "=") && q[0] == '"' {
@@ -49,7 +49,7 @@ func pair(s string) (key, value, rest string, ok bool) {
 	return key, value, rest, true
 }
 
-// unquote is strconv.Unquote for a text that strconv.QuotedPrefix gave: few have escapes.
+// unquote is strconv.Unquote for a result of strconv.QuotedPrefix, with a fast path for strings without escapes.
 func unquote(q string) string {
 	if text := q[1 : len(q)-1]; strings.IndexByte(text, '\\') < 0 && utf8.ValidString(text) {
 		return text
@@ -58,7 +58,7 @@ func unquote(q string) string {
 	return text
 }
 
-// isKey: up to three words, such as last-index and "backoff time".
+// isKey reports whether s can be a field name: up to three words, such as last-index or "backoff time".
 func isKey(s string) bool {
 	words := 0
 	for w := range strings.SplitSeq(s, " ") {
@@ -69,7 +69,7 @@ func isKey(s string) bool {
 	return true
 }
 
-// IsWord says whether a text is of letters, digits and - _ . @ / alone.
+// IsWord reports whether s is not empty and consists only of ASCII letters, digits and the characters - _ . @ /.
 func IsWord(s string) bool {
 	for i := range len(s) {
 		c := s[i]

@@ -7,10 +7,10 @@ import (
 	"zlog/internal/event"
 )
 
-// Pfxlog is pfxlog's pretty form (formatter.go of pfxlog v0.6):
+// Pfxlog is pfxlog's pretty format (formatter.go in pfxlog v0.6):
 //
 //	[71611.203] WARNING ziti/controller/config.(*EdgeConfig).loadApiSection: [edge.api…] defaulted to 30m0s
-//	[   0.001]    INFO …            since the start of the process
+//	[   0.001]    INFO …            seconds since process start
 //	[2024-07-01 17:58:45.816]   ERROR …
 var Pfxlog = Format{Name: "pfxlog-text", Begins: "[" + untimedBegins, Read: readPfxlog, Midnight: true, Open: isOpen, Loud: loudWords,
 	Cut: func(line string) (Head, bool) {
@@ -20,7 +20,7 @@ var Pfxlog = Format{Name: "pfxlog-text", Begins: "[" + untimedBegins, Read: read
 
 var loudWords = []string{" WARNING", " ERROR", " FATAL", " PANIC"}
 
-// untimedBegins are the first bytes of a line whose timestamp was removed: padding or a level.
+// untimedFirstBytes are the bytes that a line can start with if its timestamp was removed: padding or a level.
 const untimedBegins = " DEFIPTVW"
 
 // cutUntimed reads the level of a line without a timestamp. Any text can begin with a level, so a source location must
@@ -58,7 +58,7 @@ func beginsWithLocation(s string) bool {
 	return isClass(name) || IsFrame(name) && (colon || strings.HasPrefix(rest, " [") || strings.HasPrefix(rest, " |"))
 }
 
-// isSourceFile tells file.c:12 from host.example:443.
+// isSourceFile reports whether name has a source file extension. This distinguishes file.c:12 from host.example:443.
 func isSourceFile(name string) bool {
 	switch path.Ext(name) {
 	case ".c", ".h", ".cpp", ".m", ".swift", ".kt", ".java":
@@ -92,7 +92,7 @@ func cutBracketed(line string) (h Head, word string, ok bool) {
 	return h, word, ok && (strings.IndexByte(h.Time, '.') > 0 || strings.IndexByte(h.Time, ':') > 0)
 }
 
-// levelOf gives the level that a word stands for as pfxlog prints it, or as the clients do, and whether it is one.
+// parseLevelWord parses a level name used by pfxlog or the clients, and reports whether word is one.
 func levelOf(word string) (event.Level, bool) {
 	switch word {
 	case "INFO", "I":
@@ -115,10 +115,11 @@ func levelOf(word string) (event.Level, bool) {
 	return event.LevelUnknown, false
 }
 
-// readPfxlog reads [stamp] LEVEL func |channels| [context]: {k=[v] k2=[v2]} msg, all but stamp and level optional.
+// parsePfxlog parses a record of the form "[time] LEVEL func |channels| [context]: {k=[v] k2=[v2]} msg". Everything
+// after the level is optional.
 func readPfxlog(ev *event.Event, s, more string) string {
 	readPretty(ev, s)
-	if more != "" && strings.HasPrefix(ev.Msg, "{") { // a value holds a line feed
+	if more != "" && strings.HasPrefix(ev.Msg, "{") { // a field value contains a newline
 		ev.Func, ev.Fields = "", ev.Fields[:0]
 		readPretty(ev, s+"\n"+more)
 		return ""
@@ -153,7 +154,8 @@ func readPretty(ev *event.Event, s string) {
 	ev.Msg = bracketed(ev, strings.TrimPrefix(msg, " "))
 }
 
-// isOpen says whether the fields go on in the next line, because a value holds a line feed.
+// hasUnclosedFields reports whether the fields of a Pfxlog record continue on the next line, because a value contains a
+// newline.
 func isOpen(text string) bool {
 	_, fields, ok := strings.Cut(text, ": {")
 	if !ok || strings.IndexByte(fields, '=') < 0 {
@@ -164,8 +166,9 @@ func isOpen(text string) bool {
 	return bracketed(&ev, fields) == fields && len(ev.Fields) == 0
 }
 
-// bracketed reads {k=[v] k2=[v2]} and gives what follows. Values may hold brackets (servers=[[[]]]); if they do not
-// balance, a value ends where the next key or the end of the fields looks like it.
+// parseBracketedFields adds the leading fields "{k=[v] k2=[v2]}" of s to ev and returns the rest. Values may contain
+// brackets, as in servers=[[[]]]. If those are unbalanced, a value ends at what looks like the next key or the closing
+// brace.
 func bracketed(ev *event.Event, s string) string {
 	if !strings.HasPrefix(s, "{") {
 		return s
@@ -194,7 +197,8 @@ func bracketed(ev *event.Event, s string) string {
 	return s
 }
 
-// valueEnd finds the bracket that ends a value: the one before "}" or before " key=[".
+// valueEnd returns the index of the bracket that closes a field value, which precedes "}" or " key=[". It returns -1 if
+// there is none.
 func valueEnd(s string, balanced bool) int {
 	depth := 0
 	for i := 0; i < len(s); i++ {
@@ -218,7 +222,7 @@ func valueEnd(s string, balanced bool) int {
 	return -1
 }
 
-// nextKey: s goes on with " key=[".
+// startsWithKey reports whether s starts with " key=[".
 func nextKey(s string) bool {
 	if !strings.HasPrefix(s, " ") {
 		return false

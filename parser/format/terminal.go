@@ -6,7 +6,8 @@ import (
 	"zlog/internal/event"
 )
 
-// Terminal is what logrus writes as text on a terminal. The seconds count from the program's start; there may be a whole time.
+// Terminal is the text format that logrus uses on a terminal. The brackets hold either the seconds since process start
+// or a full timestamp.
 //
 //	INFO[0012]raft.go:12 raft.Run() entering leader state                        term=2
 var Terminal = Format{Name: Logrus.Name, Begins: "TDIWEFP", Cut: cutTerminal, Read: readTerminal,
@@ -30,7 +31,8 @@ func cutTerminal(line string) (h Head, ok bool) {
 	return h, true
 }
 
-// readTerminal reads the line: the caller comes at once behind the time, and the fields behind at least two blanks.
+// parseTerminal parses a Terminal line. The caller, if any, directly follows the timestamp, and at least two spaces
+// separate the fields from the message.
 func readTerminal(ev *event.Event, s, more string) string {
 	h, _ := cutTerminal(s)
 	ev.Level, s = h.Level, s[h.End:]

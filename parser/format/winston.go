@@ -8,12 +8,13 @@ import (
 	"zlog/internal/event"
 )
 
-// Winston is what BrowZer writes, by way of winston. Many programs use that; the version behind the time is BrowZer's.
+// Winston is the JSON format that BrowZer writes with the winston library. The version after the timestamp
+// distinguishes BrowZer from other users of winston.
 //
 //	{"level":"info","message":"attached controller version","timestamp":"2026-11-22T19:32:09.976Z","version":"0.80.0"}
 var Winston = Format{Name: "winston", Begins: "{", Cut: cutWinston, Read: readWinston}
 
-// WinstonEnd is how it writes what ends the program:
+// WinstonCrash is the format in which winston logs an uncaught exception:
 //
 //	2026-11-22T19:32:13.976Z error: uncaughtException: read ECONNRESET
 var WinstonEnd = Format{Name: Winston.Name, Begins: digits, Cut: cutWinstonEnd, Loud: []string{"Z error: "},
@@ -22,7 +23,7 @@ var WinstonEnd = Format{Name: Winston.Name, Begins: digits, Cut: cutWinstonEnd, 
 		ev.Level, ev.Msg = h.Level, line[h.End+len(": "):]
 		return more
 	},
-	Open: func(text string) bool { // an exception is said twice
+	Open: func(text string) bool { // the next line repeats the exception
 		return !strings.Contains(text, "\n")
 	},
 }
@@ -41,7 +42,7 @@ func winstonLevel(s string) (event.Level, bool) {
 	return event.LevelUnknown, false
 }
 
-// cutWinston looks for the keys, which are sorted.
+// cutWinston parses the header of a Winston line. It relies on winston writing the keys in sorted order.
 func cutWinston(line string) (h Head, ok bool) {
 	before, rest, _ := strings.Cut(line, `"level":"`)
 	level, _, _ := strings.Cut(rest[:min(len(rest), 16)], `"`)
