@@ -10,29 +10,28 @@ import (
 	"zlog/internal/event"
 )
 
-// markEvery: the place of every 32nd line is kept, some 8 KB of log.
+// checkpointInterval is the number of lines, about 8 KB of log, between the offsets that a File records.
 const markEvery = 32
 
-// File is one file of lines that the index reads back from: a log as it is, or a spool.
+// File is an indexed file from which records are read on demand: either an original log or a spool.
 type File struct {
 	x      *Index
 	number int
 	source string
 	f      *os.File
-	owned  bool    // close it
-	marks  []int64 // where lines 0, 32, 64 … begin
-	lines  int     // line feeds seen
-	end    int64   // bytes seen
-	count  int     // records
+	owned  bool    // Index.Close closes f
+	marks  []int64 // offsets of lines 0, 32, 64 and so on
+	lines  int     // number of newlines read
+	end    int64   // offset after the last byte read
+	count  int     // number of records
 	chunks []uint32
-	rising bool // lines of the records rise
+	rising bool // the records were added in line order
 	lineOf []uint32
-	turned bool  // lineOf falls; see Turn
-	last   int64 // time of the last record
+	turned bool  // sourceLines is descending; see MarkReversed
+	last   int64 // timestamp of the last record
 }
 
-// Open adds a log that is read back from path; its lines are the source's lines. The bytes that the parser is given
-// must come from Reader, which notes where lines begin.
+// Open adds the log file at path to the index. The parser must read it through Reader, which records line offsets.
 func (x *Index) Open(source, path string) (*File, error) {
 	f, err := os.Open(path)
 	if err != nil {
@@ -41,13 +40,13 @@ func (x *Index) Open(source, path string) (*File, error) {
 	return x.add(&File{source: source, f: f, owned: true, marks: []int64{0}}), nil
 }
 
-// Grown adds a log that grows in a file of the caller's, who closes it after the index.
+// AddGrowing adds a log that is being appended to f. The caller must close f after closing the index.
 func (x *Index) Grown(source string, f *os.File) *File {
 	return x.add(&File{source: source, f: f, marks: []int64{0}})
 }
 
-// Spooled adds a source whose records are kept as text in a spool, as those of archives are. The spool is the
-// caller's; it is written behind start only through this file until the next is added.
+// AddSpooled adds a source, such as an archive member, whose records are copied to spool starting at offset start. The
+// caller owns spool. Only the returned File may write to it until the next source is added.
 func (x *Index) Spooled(source string, spool *os.File, start int64) *File {
 	return x.add(&File{source: source, f: spool, marks: []int64{start}, end: start, lineOf: []uint32{}})
 }
@@ -67,21 +66,22 @@ func (f *File) close() error {
 	return f.f.Close()
 }
 
-// End gives the bytes seen so far, which is where a spool goes on.
+// End returns the offset after the last byte read or written, where the next spooled source starts.
 func (f *File) End() int64 {
 	f.x.mu.RLock()
 	defer f.x.mu.RUnlock()
 	return f.end
 }
 
-// Lines gives the line feeds seen so far.
+// Lines returns the number of newlines read so far.
 func (f *File) Lines() int {
 	f.x.mu.RLock()
 	defer f.x.mu.RUnlock()
 	return f.lines
 }
 
-// Reader gives the file's bytes from where the last Reader stopped up to to, and notes where lines begin.
+// Reader returns a reader for the bytes from where the previous Reader stopped up to offset to. It records line offsets
+// as it reads.
 func (f *File) Reader(to int64) io.Reader { return &noting{f, to} }
 
 type noting struct {
@@ -105,7 +105,7 @@ func (n *noting) Read(p []byte) (int, error) {
 	return got, err
 }
 
-// note looks for the beginnings of lines in the next bytes.
+// trackLines advances f past p, counting lines and recording checkpoints.
 func (f *File) note(p []byte) {
 	f.x.mu.Lock()
 	defer f.x.mu.Unlock()
@@ -124,7 +124,7 @@ func (f *File) note(p []byte) {
 	}
 }
 
-// Keep writes a record's text to the spool and adds it.
+// Spool writes the text of e to the spool file and adds e to the index.
 func (f *File) Keep(e *event.Event) error {
 	text := append(bytes.ReplaceAll([]byte(e.Text), []byte("\r"), nil), '\n')
 	if _, err := f.f.WriteAt(text, f.end); err != nil {
@@ -140,7 +140,7 @@ func (f *File) Keep(e *event.Event) error {
 	return nil
 }
 
-// Add adds a record; before is how many lines of the file came before the reading that e.Line counts in.
+// Add adds e to the index. before is the number of lines in the file that precede the block in which e.Line is counted.
 func (f *File) Add(e *event.Event, before int) {
 	x := f.x
 	x.mu.Lock()
@@ -170,7 +170,7 @@ func (f *File) Add(e *event.Event, before int) {
 	x.count++
 }
 
-// Extend gives the last record n more lines: what followed it came with a later reading.
+// Extend adds n lines to the last record, for continuation lines that arrived in a later read.
 func (f *File) Extend(n int) {
 	f.x.mu.Lock()
 	defer f.x.mu.Unlock()
@@ -181,7 +181,7 @@ func (f *File) Extend(n int) {
 	r.lines = uint8(min(int(r.lines)+n, 255))
 }
 
-// find gives the ordinal of the record that holds a line of the file (from 0), -1 for none.
+// findLine returns the ordinal of the record that contains the given zero-based line of f, or -1 if there is none.
 func (f *File) find(line uint32) int {
 	at := func(i int) *record { _, r := f.x.record(f.id(i)); return r }
 	if !f.rising {
@@ -202,7 +202,8 @@ func (f *File) find(line uint32) int {
 	return i
 }
 
-// Turn says that a spooled source was read from its end: its lines, so many in all, get the numbers that they have in the file.
+// MarkReversed renumbers the lines of a spooled source that was read from its end, so that they match the original
+// file. lines is the file's total number of lines.
 func (x *Index) Turn(source string, lines int) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -216,7 +217,7 @@ func (x *Index) Turn(source string, lines int) {
 	}
 }
 
-// Find gives the record that holds a line of a source, and whether there is one.
+// Find returns the ID of the record that contains the given line of source, and reports whether there is one.
 func (x *Index) Find(source string, line int) (uint32, bool) {
 	x.mu.RLock()
 	defer x.mu.RUnlock()

@@ -1,11 +1,11 @@
-// Package index finds log records again by position, so that a log far larger than memory can be walked, filtered
-// and searched: 16 bytes a record are kept, the lines stay on disk and are read back when they are shown.
+// Package index locates log records by position, so that logs much larger than memory can be browsed, filtered and
+// searched. It keeps 16 bytes per record and rereads the text from disk on demand.
 //
-//	parser ─► File.Add ─► records (16 B each, in chunks) ─► Order: one order over all files
-//	bytes  ─► File marks: where every 32nd line begins  ─► Events: read back and parsed again
+//	parser ─► File.Add ─► records (16 B each, in chunks) ─► Merge: one order across all files
+//	bytes  ─► checkpoints: the offset of every 32nd line ─► Events: reread and parsed again
 //
-// An Index is safe for one writer a file and any number of readers. Records are named by ids that stay the same
-// while more are added; rows are places in the order and may move.
+// An Index is safe for one writer per file and any number of readers. A record's ID never changes. Its row, which is
+// its position in the merged order, may change as records are added.
 package index
 
 import (
@@ -16,21 +16,21 @@ import (
 	"zlog/internal/event"
 )
 
-// Parse parses the bytes of whole lines into events whose Line counts from 1 in chunk. An Index is given it, because
-// it knows no formats.
+// Parse parses a chunk of complete lines and emits events whose Line counts from 1 within the chunk. The caller
+// supplies it, so that this package does not depend on log formats.
 type Parse func(chunk io.Reader, emit func(*event.Event))
 
-// record is what is kept of one event.
+// record is the in-memory summary of one event.
 type record struct {
-	at     int64  // event time in ms since 1970, that of the record before it if it has none
-	line   uint32 // first line in the file that is read back, from 0
+	at     int64  // Unix time in milliseconds; that of the previous record if the event has none
+	line   uint32 // zero-based first line in the indexed file
 	writer uint16
 	level  event.Level
-	lines  uint8 // lines it spans, 255 for more
+	lines  uint8 // number of lines, capped at 255
 }
 
-// chunkBits: records come in chunks of 4096 (64 KB), so that growing never copies them. An id is the chunk's number
-// and the place in it.
+// Records are stored in chunks of 4096 (64 KB), so that growth never copies more than one chunk. A record ID consists
+// of the chunk's index and the position within the chunk.
 const (
 	chunkBits = 12
 	chunkSize = 1 << chunkBits
@@ -38,28 +38,28 @@ const (
 
 type chunk struct {
 	file    *File
-	first   int // ordinal in the file of its first record
+	first   int // ordinal of the chunk's first record within its file
 	records []record
-	latest  int64 // the latest moment in all chunks of the file before this one, for the order
+	latest  int64 // latest corrected time in the file's earlier chunks; see sortKey
 }
 
-// writer is who wrote: a stream of a source.
+// writer identifies one stream of a source, which has its own clock.
 type writer struct {
 	source, stream string
-	offset         int64 // its clock less the common clock, in ms
+	offset         int64 // milliseconds by which its clock is ahead of the common clock
 }
 
 // Index holds the records of many files.
 type Index struct {
 	mu      sync.RWMutex
-	orders  sync.Mutex // one at a time, else an older one could take a newer one's place
+	orders  sync.Mutex // serializes Merge, so that an older result cannot replace a newer one
 	parse   Parse
 	files   []*File
 	chunks  []*chunk
 	writers []writer
 	known   map[writerKey]uint16
 	count   int
-	order   []uint32 // nil for a single file: its own order
+	order   []uint32 // record IDs by row; nil if there is only one file
 	single  *File
 	length  int
 	version uint64
@@ -69,12 +69,12 @@ type Index struct {
 
 type writerKey struct{ source, stream string }
 
-// New gives an empty index that reads records back with parse.
+// New returns an empty index that uses parse to reread records.
 func New(parse Parse) *Index {
 	return &Index{parse: parse, known: map[writerKey]uint16{}, cache: newCache(2048)}
 }
 
-// Close closes what the index reads from.
+// Close closes the files that the index opened.
 func (x *Index) Close() error {
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -87,7 +87,7 @@ func (x *Index) Close() error {
 	return first
 }
 
-// SetClock gives the index each writer's clock offset; the next Order uses it.
+// SetClock sets the function that returns the clock offset of each stream. The order changes at the next Merge.
 func (x *Index) SetClock(offset func(source, stream string) time.Duration) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -114,13 +114,13 @@ func (x *Index) writer(source, stream string) uint16 {
 	return x.known[k]
 }
 
-// record gives a record by id. The caller holds the lock.
+// record returns the record with the given ID and its file. The caller must hold x.mu.
 func (x *Index) record(id uint32) (*File, *record) {
 	c := x.chunks[id>>chunkBits]
 	return c.file, &c.records[id&(chunkSize-1)]
 }
 
-// Head gives what is known of a record without reading it back: source, line, lines, stream, time and level.
+// Head returns the parts of a record that are kept in memory: source, line, line count, stream, time and level.
 func (x *Index) Head(id uint32) event.Event {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
@@ -140,7 +140,7 @@ func (x *Index) head(id uint32) event.Event {
 	return e
 }
 
-// Moment gives a record's time on the common clock, the zero time if it has none.
+// CorrectedTime returns a record's time on the common clock, or the zero time if it has none.
 func (x *Index) Moment(id uint32) time.Time {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
@@ -153,7 +153,7 @@ func (x *Index) Moment(id uint32) time.Time {
 
 func (x *Index) ordinal(id uint32) int { return x.chunks[id>>chunkBits].first + int(id&(chunkSize-1)) }
 
-// id is the inverse of ordinal. The caller holds the lock.
+// id returns the ID of the record with the given ordinal in f. The caller must hold the index's lock.
 func (f *File) id(ordinal int) uint32 {
 	return f.chunks[ordinal>>chunkBits]<<chunkBits | uint32(ordinal&(chunkSize-1))
 }

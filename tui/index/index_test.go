@@ -17,7 +17,7 @@ import (
 	"zlog/internal/event"
 )
 
-// parse reads lines "ms level text"; a line that begins with a space goes on with the one before.
+// parse parses lines of the form "ms level text". A line that starts with a space continues the previous record.
 func parse(chunk io.Reader, emit func(*event.Event)) {
 	data, _ := io.ReadAll(chunk)
 	var e *event.Event
@@ -43,7 +43,8 @@ func parse(chunk io.Reader, emit func(*event.Event)) {
 	}
 }
 
-// filled gives an index of files made by make, each line of which is numbered.
+// newTestIndex returns an index of generated files whose messages contain their line numbers, and the names of the
+// files.
 func filled(t testing.TB, files, lines int) (*Index, []string) {
 	t.Helper()
 	x := New(parse)
@@ -142,7 +143,7 @@ func TestRecordsAreReadBackAsTheyWere(t *testing.T) {
 	}
 }
 
-// slow is the scan's twin: it reads every record back.
+// naiveScan is the reference implementation of Scan. It rereads every record.
 func slow(x *Index, keep func(*event.Event) bool, word string) []uint32 {
 	var out []uint32
 	var ids []uint32
@@ -221,7 +222,7 @@ func TestSpooledRecordsKeepTheirLines(t *testing.T) {
 	if e := x.Events([]uint32{id})[0]; e.Msg != "a.tgz/2-60" || e.Line != 187 || e.Source != "a.tgz/2" || e.Lines != 2 {
 		t.Errorf("reads back as %s:%d+%d %q", e.Source, e.Line, e.Lines, e.Msg)
 	}
-	x.Turn("a.tgz/1", 400) // read from its end
+	x.Turn("a.tgz/1", 400) // as if read in reverse
 	id, ok = x.Find("a.tgz/1", 401-187)
 	if !ok {
 		t.Fatal("not found from the end")
@@ -244,8 +245,7 @@ func BenchmarkScan(b *testing.B) {
 	}
 }
 
-// TestAnOlderOrderTakesNoNewerOnesPlace: who adds records and orders them has them all in the order, though another began to order
-// before they were there and is slower.
+// After Add and Merge, every record must be in the order, even if a slower Merge started before the Add.
 func TestAnOlderOrderTakesNoNewerOnesPlace(t *testing.T) {
 	x, _ := filled(t, 3, 20_000)
 	for round := range 40 {
@@ -253,7 +253,7 @@ func TestAnOlderOrderTakesNoNewerOnesPlace(t *testing.T) {
 		for range 3 {
 			others.Go(x.Order)
 		}
-		for range 100 * round { // while the others are at it
+		for range 100 * round { // let the other merges get partway
 			runtime.Gosched()
 		}
 		x.files[round%3].Add(&event.Event{Line: 20_001 + round, Lines: 1, Time: time.Unix(int64(1e9+round), 0)}, 0)

@@ -8,8 +8,9 @@ import (
 	"zlog/internal/event"
 )
 
-// Order puts all records into one order: by time on the common clock, and within a file as written, so that a line
-// that is late by its own clock does not move ahead. It costs 4 bytes a record, nothing for a single file.
+// Merge orders the records of all files by time on the common clock. The records of each file stay in the order in
+// which they were written, even if their timestamps do not. The order takes 4 bytes per record, or nothing for a single
+// file.
 func (x *Index) Order() {
 	x.orders.Lock()
 	defer x.orders.Unlock()
@@ -45,7 +46,7 @@ func (x *Index) Order() {
 	for len(m) > 0 {
 		c := m[0]
 		order = append(order, c.f.id(c.next-1))
-		if len(order)%chunkSize == 0 { // let writers and the screen in
+		if len(order)%chunkSize == 0 { // let waiting writers and the UI take the lock
 			x.mu.RUnlock()
 			x.mu.RLock()
 		}
@@ -67,13 +68,13 @@ func (x *Index) Order() {
 	x.mu.Unlock()
 }
 
-// cursor walks a file's records; key is the latest moment so far.
+// cursor iterates over the records of a file during Merge. Its key is the latest corrected time so far.
 type cursor struct {
 	f    *File
 	next int
 	stop int
 	key  int64
-	// latest is the key before each chunk; the chunks get it when the order is done
+	// latest holds the key at the start of each chunk. It is copied to the chunks when the merge completes.
 	latest []int64
 }
 
@@ -109,7 +110,7 @@ func (m merge) Less(i, j int) bool {
 }
 func (m merge) Swap(i, j int) { m[i], m[j] = m[j], m[i] }
 
-// Push implements heap.Interface; the merge only shrinks.
+// Push implements heap.Interface. It is never called, because cursors are only removed.
 func (m *merge) Push(any) {}
 
 // Pop implements heap.Interface.
@@ -119,28 +120,28 @@ func (m *merge) Pop() any {
 	return last
 }
 
-// Version rises whenever the order changed.
+// Version returns a counter that increases whenever the order changes.
 func (x *Index) Version() uint64 {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	return x.version
 }
 
-// Len gives the records in the order.
+// Len returns the number of rows, which is the number of records at the last Merge.
 func (x *Index) Len() int {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	return x.length
 }
 
-// Added gives the records added so far, of which Len are in the order.
+// Added returns the number of records, including those added since the last Merge.
 func (x *Index) Added() int {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	return x.count
 }
 
-// At gives the record at a row; row must be from 0 to Len-1, and is brought there.
+// At returns the ID of the record in the given row, which is clamped to the range from 0 to Len-1.
 func (x *Index) At(row int) uint32 {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
@@ -154,7 +155,7 @@ func (x *Index) at(row int) uint32 {
 	return x.single.id(row)
 }
 
-// Row gives the place of a record in the order; for one that is not in it yet, where it would stand.
+// Row returns the row of a record. For a record that has not been merged yet, it returns the row it would have.
 func (x *Index) Row(id uint32) int {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
@@ -174,8 +175,8 @@ func (x *Index) Row(id uint32) int {
 	})
 }
 
-// Next gives the first row beyond row, in the direction of step (1 or -1), whose record keep accepts by what Head
-// gives; -1 for none.
+// Next returns the first row after row, in the direction of step (1 or -1), whose Head satisfies keep. It returns -1 if
+// there is none.
 func (x *Index) Next(row, step int, keep func(*event.Event) bool) int {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
@@ -188,8 +189,8 @@ func (x *Index) Next(row, step int, keep func(*event.Event) bool) int {
 	return -1
 }
 
-// Arrange gives the ids that are in the order, each once, as they stand in it. A walk over five million records takes
-// some 30 ms.
+// SortByRow returns ids in row order, without duplicates or unmerged records. It takes about 30 ms for an index of five
+// million records.
 func (x *Index) Arrange(ids []uint32) []uint32 {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
@@ -211,7 +212,7 @@ func (x *Index) Arrange(ids []uint32) []uint32 {
 	return out
 }
 
-// key gives a record's place in time within the order: the latest moment in its file up to it.
+// sortKey returns the time by which Merge sorts a record: the latest corrected time in its file up to that record.
 func (x *Index) key(id uint32) int64 {
 	c := x.chunks[id>>chunkBits]
 	k := c.latest
@@ -221,7 +222,7 @@ func (x *Index) key(id uint32) int64 {
 	return k
 }
 
-// Near gives the first row at or after a moment on the common clock, the last row if there is none.
+// RowAtTime returns the first row at or after the given time on the common clock, or the last row if there is none.
 func (x *Index) Near(at time.Time) int {
 	x.mu.RLock()
 	defer x.mu.RUnlock()

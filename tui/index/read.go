@@ -8,7 +8,7 @@ import (
 	"zlog/internal/event"
 )
 
-// Events reads records back, parsed. A record that cannot be read has the error as its message.
+// Events rereads and parses the records with the given IDs. If a record cannot be read, its message is the error.
 func (x *Index) Events(ids []uint32) []event.Event {
 	out := make([]event.Event, len(ids))
 	missing := map[*File][]int{}
@@ -24,7 +24,7 @@ func (x *Index) Events(ids []uint32) []event.Event {
 	x.mu.Unlock()
 	for f, places := range missing {
 		sort.Slice(places, func(a, b int) bool { return f.lineAt(ids[places[a]]) < f.lineAt(ids[places[b]]) })
-		for len(places) > 0 { // records that stand close together are read and parsed in one go
+		for len(places) > 0 { // read and parse nearby records together
 			n := 1
 			for n < len(places) && f.lineAt(ids[places[n]])-f.lineAt(ids[places[n-1]]) < 2*markEvery {
 				n++
@@ -43,7 +43,7 @@ func (f *File) lineAt(id uint32) int {
 	return int(r.line)
 }
 
-// fetch reads the records at places, whose lines rise, and fills out.
+// loadEvents sets out[p] to the record ids[p] for each p in positions, which must be sorted by line.
 func (f *File) fetch(ids []uint32, places []int, out []event.Event) {
 	x := f.x
 	x.mu.RLock()
@@ -105,10 +105,10 @@ func nthLines(raw []byte, skip, n int) []byte {
 	return bytes.TrimSuffix(raw[:end], []byte("\n"))
 }
 
-// mostRead bounds what is read back at once: a record may be 1 MiB long, and 255 lines of it.
+// maxReadBytes limits the size of a single read, because each record can be 1 MiB long.
 const mostRead = 8 << 20
 
-// read gives the bytes of lines from to to-1.
+// readLines returns the text of the zero-based lines from through to-1.
 func (f *File) read(from, to int) ([]byte, error) {
 	f.x.mu.RLock()
 	mark := min(from/markEvery, len(f.marks)-1)
@@ -125,7 +125,7 @@ func (f *File) read(from, to int) ([]byte, error) {
 	return nthLines(buf, from-mark*markEvery, to-from), nil
 }
 
-// cache keeps the records read last.
+// eventCache is an LRU cache of parsed records.
 type cache struct {
 	size int
 	ll   *list.List
@@ -149,7 +149,7 @@ func (c *cache) get(id uint32) (event.Event, bool) {
 }
 
 func (c *cache) put(id uint32, e event.Event) {
-	if len(e.Text) > 64<<10 { // a dump or a giant: not worth its room
+	if len(e.Text) > 64<<10 { // too large to be worth caching
 		return
 	}
 	if _, ok := c.by[id]; ok {

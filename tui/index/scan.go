@@ -9,19 +9,19 @@ import (
 	"zlog/internal/event"
 )
 
-// Query says which records a scan is to find: those that Keep accepts by what Head gives, and of which one raw line
-// holds Need (in lower case, found in any case) and is accepted by Match. What is nil asks for nothing; a line is
-// valid only during the call.
+// Query selects records for Scan. A record matches if Keep accepts its Head, and one of its raw lines both contains
+// Need and satisfies Match. Need must be lower case and is matched case-insensitively. Nil fields are ignored. The line
+// passed to Match is valid only during the call.
 type Query = struct {
 	Keep  func(*event.Event) bool
 	Need  []byte
 	Match func(line []byte) bool
 }
 
-// Scan walks all records in the order of the files and hands those that q asks for to found, in batches, together
-// with the bytes walked and the bytes in all. Without Need and Match nothing is read.
+// Scan searches each file in turn and passes the IDs of matching records to found in batches, along with its progress
+// in bytes. It reads from disk only if q has Need or Match.
 //
-// It reads at the speed of the disk cache and holds one block; the index may grow meanwhile.
+// Scan holds one block in memory at a time. The index may grow during a scan.
 func (x *Index) Scan(ctx context.Context, q Query, found func(ids []uint32, done, total int64)) error {
 	x.mu.RLock()
 	files := append([]*File{}, x.files...)
@@ -51,11 +51,11 @@ type scan struct {
 	found       func([]uint32, int64, int64)
 	done, total int64
 	start, end  int64
-	ids         []uint32 // of the file, by line
-	next        int      // the record after the current one
+	ids         []uint32 // the file's records, sorted by line
+	next        int      // index in ids of the record after the current one
 	line        int
-	over        int  // the line after the current record's last
-	taken       bool // the current record is in the batch, or not wanted
+	over        int  // first line after the current record
+	taken       bool // the current record is already in the batch or was rejected
 	batch       []uint32
 }
 
@@ -111,8 +111,8 @@ func (s *scan) run(ctx context.Context) error {
 	return nil
 }
 
-// sought looks only at the lines of a block in which need stands. Counting the line feeds between them is far cheaper
-// than looking at each line.
+// searchBlock examines only the lines of b that contain s.need. Counting the newlines between them is much cheaper than
+// visiting every line.
 func (s *scan) sought(b []byte) {
 	s.low = lower(s.low[:0], b)
 	s.x.mu.RLock()
@@ -142,7 +142,7 @@ func (s *scan) sought(b []byte) {
 	s.line += bytes.Count(s.low[at:], []byte{'\n'})
 }
 
-// take puts the record of the current line into the batch, once.
+// addCurrentRecord adds the record that contains the current line to the batch, unless it is already there.
 func (s *scan) take() {
 	n := sort.Search(len(s.ids)-s.next, func(i int) bool {
 		_, r := s.x.record(s.ids[s.next+i])
@@ -169,8 +169,8 @@ func (s *scan) take() {
 	s.batch = append(s.batch, id)
 }
 
-// lower appends b with ASCII letters in lower case: a table, since a branch for each byte is guessed wrong too often
-// (80 MB/s instead of 1 GB/s).
+// appendLower appends b to dst with ASCII letters in lower case. A lookup table avoids branch mispredictions, which
+// would reduce throughput from 1 GB/s to 80 MB/s.
 func lower(to, b []byte) []byte {
 	n := len(to)
 	to = append(to, b...)
@@ -190,7 +190,7 @@ var lowerOf = func() (t [256]byte) {
 	return t
 }()
 
-// lines looks at whole lines. Records and lines rise together, so one walk pairs them.
+// matchLines calls s.match for each line of b. Records are sorted by line, so one pass pairs lines with records.
 func (s *scan) lines(b []byte) {
 	s.x.mu.RLock()
 	defer s.x.mu.RUnlock()
@@ -228,7 +228,7 @@ func (s *scan) lines(b []byte) {
 	}
 }
 
-// heads walks the records without reading their lines.
+// filterHeads filters the records with s.keep alone, without reading the file.
 func (s *scan) heads(ctx context.Context) error {
 	for len(s.ids) > 0 {
 		if err := ctx.Err(); err != nil {
