@@ -1,10 +1,9 @@
-// Package terminit keeps the terminal from being asked for its background before zlog has said a word.
+// Package terminit stops Bubble Tea from querying the terminal's background color at startup.
 //
-// Importing bubbletea asks, whatever the command and whether a screen will be shown or not: a query to the terminal, then
-// up to five seconds for the answer, with what was typed meanwhile thrown away. The answer would change nothing, for all
-// colours are the terminal's own. The question is not asked if the answer is set before; and that must happen after
-// lipgloss and before bubbletea is initialised. Go initialises packages in the order of their import paths, so this one
-// is a module of its own, whose name comes early.
+// Importing bubbletea sends that query for every command, even those without a UI, and then waits up to five seconds
+// for the reply while discarding typed input. zlog uses only the terminal's palette, so it does not need the reply. The
+// query is skipped if the background is set after lipgloss is initialized and before bubbletea is. Go initializes
+// packages in the order of their import paths, so this package is a separate module with a name that sorts early.
 package terminit
 
 import "github.com/charmbracelet/lipgloss"
