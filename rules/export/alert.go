@@ -1,4 +1,4 @@
-// Package export writes rules in the languages of log stores.
+// Package export translates rules into the query and alerting languages of log stores.
 package export
 
 import (
@@ -7,7 +7,8 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// alerts writes one document of Prometheus's shape, as vmalert and Loki's ruler read it: a group a category, an alert a traveller.
+// alertWriter returns a writer for Prometheus-style rule files, as read by vmalert and the Loki ruler. It writes one
+// group per category and one alert per rule.
 func alerts(kind string, query func(*Options, *traveller) string) writer {
 	return func(e *Options, ts []*traveller) ([]byte, error) { return e.alerts(ts, kind, query) }
 }
@@ -53,14 +54,14 @@ func (e *Options) alert(t *traveller, query string) *yaml.Node {
 	return a
 }
 
-// summary puts the alert's own labels and value in.
+// summary returns the summary annotation of an alert, with template references to the node label and the count.
 func (e *Options) summary(t *traveller) *yaml.Node {
 	n := inTemplate(t.summary)
 	n.Value = strings.NewReplacer("{node}", "{{ $labels."+logQLName(e.Node)+" }}", "{count}", "{{ $value }}").Replace(n.Value)
 	return n
 }
 
-// inTemplate gives a text that a template engine leaves as it is.
+// templateLiteral returns a YAML string that an alert template renders as s.
 func inTemplate(s string) *yaml.Node {
 	return str(strings.ReplaceAll(s, "{{", `{{ "{{" }}`))
 }

@@ -10,11 +10,11 @@ import (
 	"zlog/rules"
 )
 
-// condition is what a signature asks of one line in a store, as a tree. Nil stands for a part that was left out.
+// condition is a boolean expression over the fields of one log line. A nil condition is one that was omitted.
 type condition struct {
 	join join
-	of   []*condition // of joinNot one
-	leaf *leaf        // of joinNone
+	of   []*condition // exactly one for joinNot
+	leaf *leaf        // set only for joinNone
 }
 
 type join uint8
@@ -26,17 +26,17 @@ const (
 	joinNot
 )
 
-// leaf is a test of one field of a line.
+// leaf tests one field of a log line.
 type leaf struct {
-	field string   // key of the JSON line, with dots into objects; wholeLine for the line as it stands
-	op    rules.Op // not rules.OpNot
+	field string   // a dotted path into the JSON record, or wholeLine
+	op    rules.Op // never rules.OpNot
 	text  string
 	texts []string
-	fold  bool   // rules.OpIn: in any case
-	says  string // the condition in the rule's words
+	fold  bool   // makes rules.OpIn case-insensitive
+	says  string // the condition as the rule states it, for messages
 }
 
-// wholeLine is the field of a leaf that looks at the line itself.
+// wholeLine is the field name of a leaf that tests the raw line.
 const wholeLine = ""
 
 func all(of ...*condition) *condition  { return joined(joinAll, of) }
@@ -44,7 +44,8 @@ func some(of ...*condition) *condition { return joined(joinSome, of) }
 func not(c *condition) *condition      { return &condition{join: joinNot, of: []*condition{c}} }
 func one(l leaf) *condition            { return &condition{leaf: &l} }
 
-// joined flattens, says what is the same once, and spares a join of one.
+// combine joins conditions with j. It flattens nested joins, drops nil and duplicate operands, and returns a single
+// operand as is.
 func joined(j join, of []*condition) *condition {
 	var list []*condition
 	for _, c := range of {
@@ -69,7 +70,7 @@ func joined(j join, of []*condition) *condition {
 	return &condition{join: j, of: list}
 }
 
-// ofSignature gives what a line in a store must be for the signature to match it.
+// signatureCondition returns the condition that a stored line must meet to match sig.
 func ofSignature(sig *rules.Signature) *condition {
 	dumps := slices.ContainsFunc(sig.Lines.Get().Match, rules.DumpHead.MatchString)
 	c := some(each(sig.Tests(), func(t *rules.Test) *condition { return ofTest(t, dumps) })...)
@@ -79,8 +80,9 @@ func ofSignature(sig *rules.Signature) *condition {
 	return c
 }
 
-// ofTest gives an alternative. Of a crash the line itself is the message: if such a line is among the samples (or is
-// asked for), an alternative about the message alone is also asked of lines that are no objects.
+// testCondition translates one alternative of a signature. Crash output is not JSON, so the whole line is its message.
+// If matchesCrash is set or t itself matches crash output, an alternative that tests only the message also applies to
+// lines that are not JSON objects.
 func ofTest(t *rules.Test, dumps bool) *condition {
 	var asObject, asDump []*condition
 	only := true
@@ -108,12 +110,12 @@ func ofTest(t *rules.Test, dumps bool) *condition {
 	if slices.ContainsFunc(t.Fields, func(f rules.FieldTest) bool {
 		return f.Field == "frames" || f.Op == rules.OpPrefix && rules.DumpHead.MatchString(f.Text)
 	}) {
-		return line // an object has no stack, and no message begins so
+		return line // JSON records have no frames, and their messages never start like a crash
 	}
 	return some(c, line)
 }
 
-// ofField gives a test of a field, asked of a key of the line or of the whole line.
+// fieldCondition applies the field test f to field, which is a JSON key or wholeLine.
 func ofField(f *rules.FieldTest, field string) *condition {
 	if f.Op == rules.OpNot {
 		return not(ofField(f.Not, field))
@@ -127,7 +129,7 @@ func ofField(f *rules.FieldTest, field string) *condition {
 		l.field = wholeLine
 	case field == "level":
 		return one(levels(f))
-	case field == "func" || field == "file": // slog has both in an object
+	case field == "func" || field == "file": // slog nests both under "source"
 		inner := l
 		inner.field = map[string]string{"func": "source.function", "file": "source.file"}[field]
 		return some(one(l), one(inner))
@@ -135,7 +137,7 @@ func ofField(f *rules.FieldTest, field string) *condition {
 	return one(l)
 }
 
-// levels asks for the levels, as encoders write them, of which the test holds.
+// levelLeaf returns a leaf that matches every spelling of the levels that satisfy f.
 func levels(f *rules.FieldTest) leaf {
 	l := leaf{field: "level", op: rules.OpIn, fold: true, says: f.String()}
 	for v := event.LevelTrace; v <= event.LevelPanic; v++ {
@@ -153,8 +155,9 @@ func levels(f *rules.FieldTest) leaf {
 	return l
 }
 
-// bend leaves out what a language cannot say. A part that is left out widens the whole: it counts as true, and below a
-// "not" as false. Nil is such a part.
+// weaken returns c without the leaves for which unsupported returns a reason, and passes each of those to lost. The
+// result matches at least the same lines: an omitted leaf counts as true, or as false under a negation, when positive
+// is false. It returns nil if nothing remains.
 func (c *condition) bend(can func(*leaf) string, lost func(*leaf, string), positive bool) *condition {
 	if c == nil {
 		return nil
@@ -187,7 +190,7 @@ func (c *condition) bend(can func(*leaf) string, lost func(*leaf, string), posit
 	return joined(c.join, list)
 }
 
-// fields gives the keys that the tree looks at, in order, each once; not the whole line.
+// appendFields appends the JSON keys that c tests to list, skipping duplicates and wholeLine.
 func (c *condition) fields(list []string) []string {
 	if c == nil {
 		return list
@@ -206,8 +209,8 @@ func (c *condition) fields(list []string) []string {
 	return list
 }
 
-// hints gives texts of which one stands in every raw line that meets the tree, nil if none are known. They are bytes that
-// no encoder writes differently.
+// hints returns literals of which one appears in every raw line that satisfies c, or nil if none are known. The
+// literals contain only characters that JSON encoders never escape.
 func (c *condition) hints() []string {
 	switch c.join {
 	case joinNone:
@@ -235,7 +238,7 @@ func (c *condition) hints() []string {
 	return nil
 }
 
-// shortestHint is the least that saves a store work.
+// minHintLen is the length of the shortest literal that makes a useful line filter.
 const shortestHint = 4
 
 func (l *leaf) hints() []string {
@@ -263,7 +266,7 @@ func (l *leaf) hints() []string {
 		}
 		list = append(list, run)
 	}
-	if l.op == rules.OpRegex { // each is there
+	if l.op == rules.OpRegex { // all of the literals are required, so the longest is enough
 		list = []string{best}
 	}
 	if len(list) == 0 || shortest(list) < shortestHint {
@@ -280,7 +283,7 @@ func shortest(texts []string) int {
 	return n
 }
 
-// looksAtLine says whether a leaf is about the line itself.
+// testsWholeLine reports whether any leaf of c tests the raw line.
 func (c *condition) looksAtLine() bool {
 	if c.leaf != nil {
 		return c.leaf.field == wholeLine
@@ -288,7 +291,7 @@ func (c *condition) looksAtLine() bool {
 	return slices.ContainsFunc(c.of, (*condition).looksAtLine)
 }
 
-// other gives the field that a number is compared with, "" for none.
+// comparedField returns the other field in a numeric comparison such as a > $b, or "" if there is none.
 func (l *leaf) other() string {
 	if name, ok := strings.CutPrefix(l.text, "$"); ok && (l.op == rules.OpGreater || l.op == rules.OpLess) {
 		return name
@@ -296,12 +299,12 @@ func (l *leaf) other() string {
 	return ""
 }
 
-// full says whether a leaf asks for nothing but a field that holds something.
+// testsPresenceOnly reports whether l requires only that its field is present and not empty.
 func (l *leaf) full() bool {
 	return l.op == rules.OpExists || l.op == rules.OpRegex && l.text == anyText
 }
 
-// tooDeep says why no store has the field: of a crash it keeps each line by itself.
+// stackTraceReason explains why no log store can evaluate l if l tests a stack trace. Otherwise it returns "".
 func (l *leaf) tooDeep() string {
 	if l.field == "frames" || l.field == "stack" {
 		return "a stack trace spans many lines, which a log store keeps separately"
@@ -309,7 +312,7 @@ func (l *leaf) tooDeep() string {
 	return ""
 }
 
-// element says whether a field's path leads into an array.
+// indexesArray reports whether the path of l's field contains an array index.
 func (l *leaf) element() bool {
 	for part := range strings.SplitSeq(l.field, ".") {
 		if _, err := strconv.Atoi(part); err == nil {

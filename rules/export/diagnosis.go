@@ -13,9 +13,10 @@ import (
 	"zlog/rules"
 )
 
-// fromDiagnosis gives a traveller for each way to see a diagnosis. A way travels if it asks for one signature, or one of
-// several, once or often; into a language with order also if a second one follows within a time. Facts are the story's,
-// and absence is not seen by a query: it cannot tell silence from lines that never came.
+// fromDiagnosis returns one rule for each variant of dg. A variant translates exactly if it requires a number of
+// matches of any of its signatures. In languages that support ordering, a second match may follow within a time limit.
+// Facts cannot be translated, because they are derived from the cluster's history. Nor can the absence of a message,
+// because a query cannot distinguish it from missing logs.
 func fromDiagnosis(set *rules.Set, dg *rules.Diagnosis) []*traveller {
 	var out []*traveller
 	for i := range dg.When {
@@ -31,13 +32,13 @@ func fromDiagnosis(set *rules.Set, dg *rules.Diagnosis) []*traveller {
 	return out
 }
 
-// take makes a traveller of a way's steps. What it cannot take along is a loss.
+// addSteps translates the steps of a variant into t, and records those that cannot be translated as losses.
 func (t *traveller) take(set *rules.Set, v *rules.Way) {
 	var first *rules.Step
 	for i := range v.Steps {
 		st := &v.Steps[i]
 		switch ids := slices.Concat(st.See, st.No); {
-		case len(st.Maybe) > 0: // shown if it is there; no condition
+		case len(st.Maybe) > 0: // optional evidence, not a condition
 		case len(st.No) > 0:
 			t.lose(st.String(), "a query cannot distinguish an absent message from missing logs")
 		case slices.ContainsFunc(ids, func(id string) bool { return strings.HasPrefix(id, "fact:") }):
@@ -58,7 +59,7 @@ func (t *traveller) take(set *rules.Set, v *rules.Way) {
 	}
 }
 
-// follows says whether a step asks for nothing but a match on the same node within a time after the first one's.
+// isSimpleSequence reports whether st requires only a single match on the same node within a time limit after first.
 func follows(first, st *rules.Step) bool {
 	return first.As != "" && first.Times <= 1 && first.Nodes <= 1 && len(first.Bind)+len(st.Bind) == 0 && st.Times <= 1 && st.Nodes <= 1 && first.On != "" && st.On == first.On &&
 		st.Within.Of == first.As && st.Within.From.Duration == 0 && st.Within.To.Duration > 0 && st.After == "" && st.Before == ""
@@ -68,7 +69,7 @@ func (t *traveller) lose(condition, why string) {
 	t.losses = append(t.losses, t.loss(condition, why))
 }
 
-// step takes the signatures of a step along, how often they must be seen, and what it asks of captures.
+// addStep adds the signatures of st to t, along with its required counts and its conditions on captured values.
 func (t *traveller) step(set *rules.Set, st *rules.Step) {
 	t.times, t.nodes, t.apart = max(st.Times, 1), st.Nodes, st.On != ""
 	if st.Times > 1 || st.Nodes > 1 {
@@ -102,7 +103,7 @@ func (t *traveller) step(set *rules.Set, st *rules.Step) {
 	t.fill(st)
 }
 
-// bind groups by the fields that a repeated step binds.
+// groupByBindings groups the matches of a repeated step by the fields that the step binds.
 func (t *traveller) bind(set *rules.Set, st *rules.Step) {
 	if st.Times <= 1 && st.Nodes <= 1 {
 		return
@@ -124,7 +125,7 @@ func (t *traveller) bind(set *rules.Set, st *rules.Step) {
 	}
 }
 
-// captured gives the ways to a captured value, none if the signature does not capture it.
+// captureSources returns the extractors for the named capture of sig, or nil if sig has no such capture.
 func captured(sig *rules.Signature, name string) []rules.Extract {
 	for _, c := range sig.Capture {
 		if c.Name == name {
@@ -134,11 +135,11 @@ func captured(sig *rules.Signature, name string) []rules.Extract {
 	return nil
 }
 
-// neverHolds is why a condition on a capture cannot be met by a signature's lines.
+// neverHolds is the reason that captureCondition returns when no line of the signature can meet the condition.
 const neverHolds = "never holds"
 
-// asked gives what a step's condition on a captured value asks of the line, or why it cannot be said. A value is the
-// first one that is there.
+// captureCondition translates a step's condition on a captured value into a condition on the line, or returns the
+// reason that it cannot. The captured value comes from the first extractor that yields one.
 func asked(sig *rules.Signature, name, want string) (*condition, string) {
 	from := captured(sig, name)
 	says := name + " " + rules.Asks(want)
@@ -169,7 +170,8 @@ func asked(sig *rules.Signature, name, want string) (*condition, string) {
 	return some(ways...), ""
 }
 
-// compared tests a field as a step's condition says.
+// comparisonCondition returns the condition that field compares to want with the operator op, or the reason that op is
+// not supported.
 func compared(field, how, want, says string) (*condition, string) {
 	l := leaf{field: field, says: says}
 	switch how {
@@ -191,21 +193,22 @@ func compared(field, how, want, says string) (*condition, string) {
 	return one(l), ""
 }
 
-// anyText is a pattern of what is not empty.
+// anyText is a regular expression that matches any string that is not empty.
 const anyText = "."
 
-// filled asks that a field is there and holds something.
+// nonEmptyLeaf returns a leaf that requires field to be present and not empty.
 func filled(field, says string) leaf {
 	return leaf{field: field, op: rules.OpRegex, text: anyText, says: says}
 }
 
-// there asks that a captured value is there: that one of the ways to it gives one.
+// captureExistsCondition returns the condition that at least one of the extractors yields a value, or the reason that
+// this cannot be expressed.
 func there(from []rules.Extract, says string) (*condition, string) {
 	var ways []*condition
 	for _, x := range from {
 		switch {
 		case x.Pattern() == "" && x.Text != "":
-			return nil, "" // always
+			return nil, "" // a constant is always present
 		case x.Pattern() == "":
 			ways = append(ways, one(filled(x.Field, says)))
 		case x.Text == "" && !groupHolds(x.Pattern()):
@@ -217,7 +220,7 @@ func there(from []rules.Extract, says string) (*condition, string) {
 	return some(ways...), ""
 }
 
-// groupHolds says whether the only group of a pattern holds at least one letter whenever the pattern matches.
+// groupIsNeverEmpty reports whether the only capture group of pattern captures at least one character in every match.
 func groupHolds(pattern string) bool {
 	re, err := syntax.Parse(pattern, syntax.Perl)
 	if err != nil {
@@ -238,8 +241,8 @@ func groupHolds(pattern string) bool {
 	return holds
 }
 
-// fill puts into the summary what a query knows: the node, as {node}, and the number, as {count}. The rest is for the
-// reader to fill in, as in a diagnosis.
+// fillSummary rewrites the summary's placeholders for the values that a query provides as {node} and {count}. The
+// others are left for the reader to fill in.
 func (t *traveller) fill(st *rules.Step) {
 	t.summary = rules.Fill(oneLine(t.summary), func(name string) string {
 		switch name {
@@ -252,7 +255,7 @@ func (t *traveller) fill(st *rules.Step) {
 	})
 }
 
-// steps gives a remedy as one text.
+// formatSteps formats remediation steps as a numbered list.
 func steps(list []diagnosis.Step) string {
 	var out []string
 	for i, st := range list {

@@ -9,7 +9,7 @@ import (
 	"zlog/rules"
 )
 
-// canElastic says why Elasticsearch cannot test a leaf.
+// unsupportedInElastic returns the reason that Elasticsearch cannot evaluate l, or "" if it can.
 func canElastic(_ *Options, l *leaf) string {
 	switch {
 	case l.other() != "":
@@ -24,12 +24,12 @@ func canElastic(_ *Options, l *leaf) string {
 	return l.tooDeep()
 }
 
-// jsonObject is a JSON jsonObject whose keys come out sorted.
+// jsonObject is a JSON object, which is encoded with sorted keys.
 type jsonObject = map[string]any
 
-// writeElastic writes the searches for /INDEX/_msearch: for each an empty header line and a body line. The query bears
-// the rule's name, which comes back with every hit (matched_queries); what the rule knows comes back with the nodes on
-// which it was seen (aggregations, enough, meta). What is counted is counted until now.
+// writeElastic writes a request body for /INDEX/_msearch, with an empty header line and a search for each rule. Every
+// hit reports the rule's name in matched_queries. The aggregation "enough" lists the affected nodes and has the rule's
+// description in its meta field. Counting windows end at the current time.
 func writeElastic(e *Options, ts []*traveller) ([]byte, error) {
 	var b bytes.Buffer
 	enc := json.NewEncoder(&b)
@@ -70,8 +70,8 @@ func (e *Options) search(t *traveller) jsonObject {
 	return body
 }
 
-// elasticGroup gives the aggregation whose buckets are the clusters and nodes (and what else it is counted by) that were
-// seen often enough; one bucket for all, if it is counted by nothing.
+// elasticAggregation returns an aggregation with a bucket for each group (cluster, node and bound fields) that has
+// enough matches. If there is nothing to group by, it has a single bucket.
 func (e *Options) elasticGroup(t *traveller) jsonObject {
 	keys := each(e.by(t, func(f string) string { return f + e.Keyword }), func(f string) jsonObject { return jsonObject{"field": f} })
 	often := jsonObject{"min_doc_count": t.times}
@@ -109,8 +109,8 @@ func (e *Options) elastic(c *condition) jsonObject {
 	return jsonObject{"bool": jsonObject{"should": list, "minimum_should_match": 1}}
 }
 
-// elasticTest gives the query for a field. Texts are tested on fields that are not analysed (keyword or wildcard):
-// match_phrase would look for words, in any case.
+// elasticLeaf returns the query for one leaf. Strings are compared with keyword or wildcard fields, because
+// match_phrase on an analyzed field would match whole words and ignore case.
 func (e *Options) elasticTest(l *leaf) jsonObject {
 	name := "message"
 	if l.field != wholeLine {
@@ -127,7 +127,7 @@ func (e *Options) elasticTest(l *leaf) jsonObject {
 	case rules.OpSuffix:
 		return jsonObject{"wildcard": jsonObject{keyword: jsonObject{"value": "*" + wildcardText(l.text)}}}
 	case rules.OpRegex:
-		p, _ := lucenePattern.pattern(l.text) // canElastic has seen it
+		p, _ := lucenePattern.pattern(l.text) // validated by unsupportedInElastic
 		return jsonObject{"regexp": jsonObject{keyword: jsonObject{"value": p}}}
 	case rules.OpIn:
 		if !l.fold {
@@ -144,7 +144,7 @@ func (e *Options) elasticTest(l *leaf) jsonObject {
 	return jsonObject{"range": jsonObject{name: jsonObject{map[rules.Op]string{rules.OpGreater: "gt", rules.OpLess: "lt"}[l.op]: json.Number(l.text)}}}
 }
 
-// wildcardText escapes what stands for other text in a wildcard query.
+// escapeWildcard escapes the characters that are special in a wildcard query.
 func wildcardText(s string) string {
 	return strings.NewReplacer(`\`, `\\`, `*`, `\*`, `?`, `\?`).Replace(s)
 }

@@ -12,49 +12,50 @@ import (
 	"zlog/rules"
 )
 
-// Options say what is written, and how.
+// Options configures Write.
 //
-//	signature, diagnosis ─► travellers ─► without what the language cannot say ─► query, alert or rule
-//	                        (condition)   (a loss each; none is allowed unless Weaken)
+//	signature, diagnosis ─► exportedRule ─► drop unsupported conditions ─► query, alert or rule
+//	                                        (each is a Loss, and an error unless Weaken is set)
 //
-// The lines in the store are taken to be as the controllers write them in JSON, one record an entry; a crash of Go's
-// runtime is known by its first line.
+// The exported rules assume that the store holds the controllers' JSON logs, with one record per entry. A Go runtime
+// crash is recognized by its first line.
 type Options struct {
-	To       string        // logsql, logql, vmalert, loki-ruler, sigma or elasticsearch
-	Selector string        // the store's own filter for the controllers' logs, "" for the language's usual one
-	Node     string        // the label or field that names the node, "" for node
-	Cluster  string        // the label or field that names the cluster, "" if the selector leaves one cluster
-	Window   time.Duration // how far back an alert, a metric or a count looks, 0 for ten minutes
-	Keyword  string        // what Elasticsearch adds to a field's name for its unanalysed text, such as ".keyword"
-	Weaken   bool          // leave out the conditions that the language cannot express, and say so
-	Skip     bool          // leave out the rules that do not translate
+	To       string        // one of Languages
+	Selector string        // the store's filter for controller logs; empty for the language's default
+	Node     string        // the label or field that names the node; defaults to "node"
+	Cluster  string        // the label or field that names the cluster; empty if Selector matches only one
+	Window   time.Duration // how far back alerts and counts look; defaults to ten minutes
+	Keyword  string        // the suffix of Elasticsearch fields that are not analyzed, such as ".keyword"
+	Weaken   bool          // omit the conditions that the language cannot express, and report them
+	Skip     bool          // omit the rules that cannot be translated exactly
 }
 
-// Languages are the languages that rules can be exported to.
+// Languages lists the valid values of Options.To.
 var Languages = []string{"logsql", "logql", "vmalert", "loki-ruler", "sigma", "elasticsearch"}
 
 // Loss is a condition that a language cannot express.
 type Loss struct {
 	Rule      string // such as "signature go-panic", or "diagnosis disk-full, way 2"
-	Condition string // in the rule's words
+	Condition string // as the rule states it
 	Why       string
-	LeftOut   bool // the whole rule was left out for it
+	LeftOut   bool // the whole rule was omitted as a result
 }
 
-// Error gives one line.
+// Error describes the loss on one line.
 func (l Loss) Error() string {
 	return l.Rule + ": " + l.Condition + ": " + l.Why
 }
 
-// Losses are all losses of an export; an error, if they are not allowed.
+// Losses lists the conditions that an export could not express. Write returns it as an error unless the options allow
+// them.
 type Losses []Loss
 
-// Error gives a line a loss.
+// Error describes each loss on its own line.
 func (ls Losses) Error() string {
 	return strings.Join(each(ls, Loss.Error), "\n")
 }
 
-// each gives what becomes of each of a list.
+// mapSlice returns the result of calling f on each element of list.
 func each[T, U any](list []T, to func(T) U) []U {
 	out := make([]U, len(list))
 	for i, x := range list {
@@ -63,41 +64,42 @@ func each[T, U any](list []T, to func(T) U) []U {
 	return out
 }
 
-// traveller is one query, alert or rule to be: a signature, or one way to see a diagnosis.
+// exportedRule is the intermediate form of one query, alert or rule. It comes from a signature or from one variant of a
+// diagnosis.
 type traveller struct {
-	kind     string // signature or diagnosis
+	kind     string // "signature" or "diagnosis"
 	id       string
 	former   []string // IDs in earlier versions
-	way      int      // from 1; 0 for a signature and for the only way of a diagnosis
+	way      int      // from 1; 0 for a signature or a diagnosis with one variant
 	title    string
-	category string // of a diagnosis its kind
+	category string // for a diagnosis, its kind
 	severity diagnosis.Severity
-	sure     diagnosis.Confidence // "" for a signature
+	sure     diagnosis.Confidence // empty for a signature
 	summary  string
 	cause    string
 	remedy   string
 	normal   string
 	links    []string
 
-	when   *condition // of one event
-	parts  []part     // by signature, for languages that correlate rules; all of when
-	times  int        // at least so many events, at least 1
+	when   *condition // the condition on a single line
+	parts  []part     // when, split by signature, for languages that correlate rules
+	times  int        // minimum number of matches, at least 1
 	in     time.Duration
-	apart  bool     // counted node by node
-	nodes  int      // on at least so many nodes
-	by     []string // and by these fields
+	apart  bool     // matches are counted separately for each node
+	nodes  int      // minimum number of nodes with a match
+	by     []string // additional fields to group matches by
 	then   *traveller
 	losses Losses
 }
 
-// part is what one signature gives to a traveller.
+// signaturePart is the condition that one signature contributes to an exportedRule.
 type part struct {
 	sig   *rules.Signature
 	when  *condition
-	extra bool // more is asked of it than the signature asks
+	extra bool // the diagnosis adds conditions to those of the signature
 }
 
-// name is unique in an export.
+// name returns an identifier for t that is unique within an export.
 func (t *traveller) name() string {
 	n := t.kind + "-" + t.id
 	if t.way > 0 {
@@ -106,7 +108,7 @@ func (t *traveller) name() string {
 	return n
 }
 
-// called is how messages and comments name it.
+// displayName returns the name of t for messages and comments.
 func (t *traveller) called() string {
 	if t.way > 0 {
 		return t.kind + " " + t.id + ", way " + strconv.Itoa(t.way)
@@ -114,15 +116,15 @@ func (t *traveller) called() string {
 	return t.kind + " " + t.id
 }
 
-// language is one way to write travellers.
+// language describes the capabilities and output format of an export target.
 type language struct {
-	can   func(*Options, *leaf) string // why a condition cannot be said, "" if it can
-	order bool                         // it can say that one event follows another in time
-	wakes bool                         // its rules wake somebody
+	can   func(*Options, *leaf) string // returns why a leaf cannot be expressed, or ""
+	order bool                         // it can express that one event follows another
+	wakes bool                         // its rules are alerts
 	write writer
 }
 
-// writer writes one whole document.
+// writer renders a list of rules as one document.
 type writer func(*Options, []*traveller) ([]byte, error)
 
 var languages = map[string]language{
@@ -138,13 +140,15 @@ var languages = map[string]language{
 // conditions that no query can express. They are weakened without Options.Weaken, so existing commands keep working.
 var alwaysExported = map[string]bool{"certificate-expired": true, "certificate-wrong-ca": true}
 
-// Wakes says whether rules in a language wake somebody, so that those which only inform do not belong there.
+// IsAlertFormat reports whether the named language defines alerts, for which informational rules are unsuitable.
 func Wakes(to string) bool { return languages[to].wakes }
 
-// Write gives the signatures and diagnoses that choose picks (all, if it is nil), in order of category and id, as one
-// document. Conditions that the language cannot express are an error, Losses, which names them all; with Weaken they
-// are left out instead, and so is a rule of which nothing is left. With Skip the rules that do not translate are left out. The losses
-// that were accepted, and the rules that were left out, are in the second value.
+// Write exports the signatures and diagnoses that choose accepts, or all of them if choose is nil, as one document
+// sorted by category and ID.
+//
+// If the language cannot express some conditions, Write returns an error of type Losses that lists them all. With
+// Weaken, it omits those conditions instead, along with any rule that has none left. With Skip, it omits the affected
+// rules. The second result lists what was omitted.
 func Write(set *rules.Set, e Options, choose func(kind, id string) bool) ([]byte, Losses, error) {
 	lang, ok := languages[e.To]
 	if !ok {
@@ -178,7 +182,7 @@ func Write(set *rules.Set, e Options, choose func(kind, id string) bool) ([]byte
 	return data, accepted, err
 }
 
-// travellers gives what is chosen, in order of kind (diagnoses last), category and id.
+// selectRules returns the rules that choose accepts, sorted by kind (diagnoses last), category and ID.
 func travellers(set *rules.Set, choose func(kind, id string) bool) []*traveller {
 	var out []*traveller
 	for _, sig := range set.Signatures {
@@ -207,7 +211,7 @@ func fromSignature(sig *rules.Signature) *traveller {
 	return t
 }
 
-// see adds a signature, with what a step asks of its captures.
+// addSignature adds sig to t. extra is an optional condition on the signature's captured values.
 func (t *traveller) see(sig *rules.Signature, extra *condition) {
 	t.parts = append(t.parts, part{sig, all(ofSignature(sig), extra), extra != nil})
 }
@@ -216,7 +220,8 @@ func ofParts(parts []part) *condition {
 	return some(each(parts, func(p part) *condition { return p.when })...)
 }
 
-// fit leaves out what the language cannot say, and tells what that was and whether anything is left.
+// adaptTo removes the conditions of t that lang cannot express. It returns them and reports whether a usable rule
+// remains.
 func (t *traveller) fit(e *Options, lang language) (lost Losses, left bool) {
 	lost = t.losses
 	if t.then != nil && !lang.order {
@@ -261,8 +266,8 @@ func (t *traveller) loss(condition, why string) Loss {
 	return Loss{Rule: t.called(), Condition: condition, Why: why}
 }
 
-// by gives what a traveller's events are counted by: the cluster, the node if they are counted node by node (not where nodes
-// are what is counted), and fields, each by its name in the language.
+// groupKeys returns the keys by which the matches of t are grouped: the cluster, the node unless nodes are being
+// counted, and the bound fields. name converts each key to the target language.
 func (e *Options) by(t *traveller, name func(string) string) []string {
 	var by []string
 	if e.Cluster != "" {
@@ -274,5 +279,5 @@ func (e *Options) by(t *traveller, name func(string) string) []string {
 	return append(by, each(t.by, name)...)
 }
 
-// oneLine puts a text on one line.
+// oneLine replaces each run of white space in s with a single space.
 func oneLine(s string) string { return strings.Join(strings.Fields(s), " ") }

@@ -21,10 +21,10 @@ import (
 
 var update = flag.Bool("update", false, "write the golden files anew")
 
-// exported loads the rules of testdata/rules.
+// loadTestRules loads the rules in testdata/rules.
 func exported(t *testing.T) *rules.Set { return load(t, "testdata/rules/rules.yaml") }
 
-// load loads rule files, with the facts that they name.
+// load loads rule files and declares the facts that they refer to.
 func load(t *testing.T, names ...string) *rules.Set {
 	t.Helper()
 	var files []rules.File
@@ -80,8 +80,8 @@ func TestARuleThatWouldLoseAConditionIsRefusedByName(t *testing.T) {
 	set := exported(t)
 	for _, c := range []struct {
 		id, to string
-		want   []string // conditions; none if it travels
-		weaker bool     // something is left without them
+		want   []string // the lost conditions; empty if the rule translates exactly
+		weaker bool     // a rule remains without them
 	}{
 		{"t-plain", "logql", nil, true},
 		{"t-stack", "logsql", []string{`frames contains "store.Open"`}, true},
@@ -150,7 +150,7 @@ func TestALossWidensAndNeverNarrows(t *testing.T) {
 		}
 		return ""
 	}
-	// truth gives what a tree says where can holds and cannot has a value.
+	// eval evaluates c, given the values of its two leaves.
 	var truth func(c *condition, can, cannot bool) bool
 	truth = func(c *condition, can, cannot bool) bool {
 		switch c.join {
@@ -208,8 +208,8 @@ func TestPatternsOfOtherDialects(t *testing.T) {
 	}
 }
 
-// FuzzPatternsOfOtherDialects compares a pattern with what it becomes; both dialects, with Lucene's anchors written
-// out, are also Go's.
+// A translated pattern must match the same strings as the original. Both dialects are valid Go syntax once Lucene's
+// implicit anchors are added.
 func FuzzPatternsOfOtherDialects(f *testing.F) {
 	for _, p := range []string{`^open \S+: (a|b)?$`, `(?i)x[^a-f]{1,3}$`, `a|b|^c`, `\d+\.\w*`, `(?s)a.b`} {
 		fuzzseed.Add(f, p, "open /x: a")
@@ -239,7 +239,7 @@ func FuzzPatternsOfOtherDialects(f *testing.F) {
 	})
 }
 
-// sigmaSchemas are those of the specification; see testdata/sigma/README.md.
+// sigmaSchemas returns the JSON schemas of the Sigma specification; see testdata/sigma/README.md.
 func sigmaSchemas(t *testing.T) (detection, correlation *jsonschema.Schema) {
 	t.Helper()
 	c := jsonschema.NewCompiler()

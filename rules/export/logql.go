@@ -8,7 +8,7 @@ import (
 	"zlog/rules"
 )
 
-// canLogQL says why Loki cannot test a leaf.
+// unsupportedInLogQL returns the reason that Loki cannot evaluate l, or "" if it can.
 func canLogQL(_ *Options, l *leaf) string {
 	if l.other() != "" {
 		return "LogQL cannot compare two fields"
@@ -16,8 +16,8 @@ func canLogQL(_ *Options, l *leaf) string {
 	return l.tooDeep()
 }
 
-// logQL gives the query for the lines: a rough filter of the raw line, then the fields as labels. A line that is no
-// object has no such labels; that is no error.
+// logQL returns a query for the lines that match t: a coarse line filter, followed by label filters on the extracted
+// fields. Parse errors for lines that are not JSON are dropped.
 //
 //	{app="ziti-controller"} |= "raft heartbeat" | json msg="msg" | drop __error__, __error_details__ | msg=~`…`
 func (e *Options) logQL(t *traveller) string {
@@ -35,10 +35,10 @@ func (e *Options) logQL(t *traveller) string {
 	return q + " | " + t.when.logQL(false)
 }
 
-// logQLLine is the label for the line itself, where a condition is about it.
+// logQLLineLabel is the label that holds the raw line, for conditions on wholeLine.
 const logQLLine = "line"
 
-// logQLCount gives the query that counts the lines within a timespan.
+// logQLCount returns a metric query that counts the matches of t within its time window.
 func (e *Options) logQLCount(t *traveller) string {
 	by := e.by(t, logQLName)
 	group := ""
@@ -53,7 +53,8 @@ func (e *Options) logQLCount(t *traveller) string {
 	return q
 }
 
-// logQL gives a label filter. The language has no "not" but in its comparisons, so it is carried down to them.
+// logQL returns c as a label filter, negated if not is set. LogQL has no general negation, so it is pushed down to the
+// comparisons.
 func (c *condition) logQL(not bool) string {
 	if c.leaf != nil {
 		return c.leaf.logQL(not)
@@ -68,7 +69,8 @@ func (c *condition) logQL(not bool) string {
 	return "(" + strings.Join(each(c.of, func(x *condition) string { return x.logQL(not) }), word) + ")"
 }
 
-// logQL compares a label. A label that is not there is an empty text to Loki. Its patterns must match all of a text.
+// logQL returns l as a label comparison, negated if not is set. Loki treats a missing label as empty, and its regular
+// expressions must match the whole value.
 func (l *leaf) logQL(not bool) string {
 	name := logQLLine
 	if l.field != wholeLine {
@@ -108,7 +110,7 @@ func (l *leaf) logQL(not bool) string {
 
 var noLabel = regexp.MustCompile(`[^A-Za-z0-9_]`)
 
-// logQLName gives the label for a field: peer.ID is peer_ID.
+// logQLName converts a field name to a label name: peer.ID becomes peer_ID.
 func logQLName(field string) string {
 	name := noLabel.ReplaceAllString(field, "_")
 	if name[0] >= '0' && name[0] <= '9' {
@@ -117,7 +119,8 @@ func logQLName(field string) string {
 	return name
 }
 
-// logQLPath gives the way to a field in an object: peers.0.id is peers[0].id, last-index is ["last-index"].
+// logQLPath converts a field name to a JSON path: peers.0.id becomes peers[0].id, and last-index becomes
+// ["last-index"].
 func logQLPath(field string) string {
 	path := ""
 	for part := range strings.SplitSeq(field, ".") {

@@ -11,7 +11,7 @@ import (
 	"zlog/rules"
 )
 
-// canLogsQL says why VictoriaLogs cannot test a leaf.
+// unsupportedInLogsQL returns the reason that VictoriaLogs cannot evaluate l, or "" if it can.
 func canLogsQL(_ *Options, l *leaf) string {
 	if l.element() {
 		return "VictoriaLogs stores an array as a single string"
@@ -19,7 +19,8 @@ func canLogsQL(_ *Options, l *leaf) string {
 	return l.tooDeep()
 }
 
-// queries writes queries in a language in which # begins a comment, each behind its name and what was left out, parted by an empty line.
+// queryWriter returns a writer for queries separated by blank lines. Each query is preceded by # comments with its name
+// and its omitted conditions.
 func queries(lines, counted func(*Options, *traveller) string) writer {
 	return func(e *Options, ts []*traveller) ([]byte, error) {
 		var b bytes.Buffer
@@ -40,7 +41,7 @@ func queries(lines, counted func(*Options, *traveller) string) writer {
 	}
 }
 
-// head names a traveller: "raft-append-rejected (warning): Leader steps back …".
+// heading returns a one-line description of t: its name, severity, confidence and title.
 func (t *traveller) head() string {
 	how := string(t.severity)
 	if t.sure != "" {
@@ -49,18 +50,18 @@ func (t *traveller) head() string {
 	return fmt.Sprintf("%s (%s): %s", t.called(), how, oneLine(t.title))
 }
 
-// remarks says what was left out, a line each.
+// lossComments returns one line for each condition that was omitted from t.
 func (t *traveller) remarks() []string {
 	return each(t.losses, func(l Loss) string { return "weakened: without [" + oneLine(l.Condition) + "]: " + l.Why })
 }
 
-// often says whether it counts.
+// needsCount reports whether t requires more than one match or more than one node.
 func (t *traveller) often() bool { return t.times > 1 || t.nodes > 1 }
 
-// span is how far back it looks: its own timespan, else the window.
+// timeWindow returns how far back t looks: its own time limit, or else the default window.
 func (e *Options) span(t *traveller) rules.Span { return rules.Span{Duration: cmp.Or(t.in, e.Window)} }
 
-// logsQL gives the query for the lines: a rough filter of the raw line, then the fields.
+// logsQL returns a query for the lines that match t: a coarse filter on the raw line, followed by field filters.
 //
 //	{app="ziti-controller"} _msg:~"raft heartbeat" | unpack_json fields (msg) | filter msg:~"…"
 func (e *Options) logsQL(t *traveller) string { return e.logsQLWithin(t, "") }
@@ -76,7 +77,7 @@ func (e *Options) logsQLWithin(t *traveller, within string) string {
 	return q + " | filter " + t.when.logsQL(true)
 }
 
-// logsQLCount gives the query that counts the lines within a timespan until now.
+// logsQLCount returns a query that counts the matches of t in a time window that ends now.
 func (e *Options) logsQLCount(t *traveller) string {
 	by := e.by(t, logsQLName)
 	q := e.logsQLWithin(t, " _time:"+e.span(t).String()) + " | stats "
@@ -94,7 +95,7 @@ func (e *Options) logsQLCount(t *traveller) string {
 	return q
 }
 
-// fields gives the keys that the conditions and the groups need.
+// fields returns the JSON keys that t tests or groups by.
 func (t *traveller) fields() []string {
 	fields := t.when.fields(nil)
 	for _, f := range t.by {
@@ -105,7 +106,7 @@ func (t *traveller) fields() []string {
 	return fields
 }
 
-// oneOf gives a pattern of Go's syntax for any of some texts.
+// alternation returns a Go regular expression that matches any of the literal texts.
 func oneOf(texts []string) string { return strings.Join(each(texts, regexp.QuoteMeta), "|") }
 
 func (c *condition) logsQL(outer bool) string {
@@ -126,10 +127,11 @@ func (c *condition) logsQL(outer bool) string {
 	return "(" + strings.Join(list, " or ") + ")"
 }
 
-// aNumber is how a value looks that counts as a number.
+// numberPattern matches the field values that are treated as numbers.
 const aNumber = `^[+-]?[0-9]*\.?[0-9]+([eE][+-]?[0-9]+)?$`
 
-// logsQL gives the filter for a field. A phrase filter would look for whole words, so texts are looked for as patterns.
+// logsQL returns l as a LogsQL filter. Substrings are matched with regular expressions, because a phrase filter matches
+// only whole words.
 func (l *leaf) logsQL() string {
 	name := "_msg"
 	if l.field != wholeLine {
@@ -169,7 +171,8 @@ func (l *leaf) logsQL() string {
 
 func logsQLPattern(p string) string { return "~" + rawOrQuoted(p) }
 
-// rawOrQuoted gives a literal as LogsQL and LogQL read it, both as Go does: in backquotes, if that spares backslashes.
+// quoteLiteral returns s as a string literal for LogsQL and LogQL, which both follow Go's syntax. It uses backquotes if
+// that avoids escapes.
 func rawOrQuoted(s string) string {
 	if q := strconv.Quote(s); !strings.Contains(s, "`") && strconv.CanBackquote(s) && len(q) > len(s)+2 {
 		return "`" + s + "`"
@@ -180,7 +183,7 @@ func rawOrQuoted(s string) string {
 
 var plainName = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_.]*$`)
 
-// logsQLName gives a field's name, quoted if the language could take it for something else.
+// logsQLName returns a field name, quoted if it is a keyword or contains special characters.
 func logsQLName(s string) string {
 	switch strings.ToLower(s) {
 	case "and", "or", "not", "in", "by", "as", "if", "options":

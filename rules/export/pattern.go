@@ -6,12 +6,12 @@ import (
 	"strings"
 )
 
-// dialect is how a language writes patterns that has not Go's syntax. Both have only the plain signs:
-// . [] [^] * + ? {n,m} | ().
+// regexpDialect describes the regular expression syntax of a target language. Translations use only the basic
+// operators: . [] [^] * + ? {n,m} | ().
 type dialect struct {
-	escaped string // signs that stand for themselves only behind a backslash
-	inClass string // and those within []
-	whole   bool   // a pattern must match the whole value: there are no ^ and $
+	escaped string // characters that must be escaped with a backslash
+	inClass string // characters that must be escaped inside a character class
+	whole   bool   // patterns match the whole value, and there is no ^ or $
 }
 
 var (
@@ -19,7 +19,7 @@ var (
 	lucenePattern = dialect{escaped: `.?+*|{}[]()"\#@&<>~^$`, inClass: `]\^-["`, whole: true}
 )
 
-// pattern rewrites a pattern of Go's syntax, or says why it cannot.
+// translate converts a Go regular expression to dialect d. It fails if d cannot express the pattern.
 func (d dialect) pattern(re string) (string, error) {
 	tree, err := syntax.Parse(re, syntax.Perl)
 	if err != nil {
@@ -58,7 +58,7 @@ func (d dialect) pattern(re string) (string, error) {
 	return strings.Join(out, "|"), nil
 }
 
-// part writes a part of a concatenation.
+// formatOperand formats re as an operand of a concatenation, in parentheses if necessary.
 func (d dialect) part(re *syntax.Regexp) (string, error) {
 	s, err := d.write(re)
 	if err == nil && re.Op == syntax.OpAlternate {
@@ -116,7 +116,7 @@ func (d dialect) write(re *syntax.Regexp) (string, error) {
 			return strings.Join(list, "|"), nil
 		}
 		return strings.Join(list, ""), nil
-	case syntax.OpStar, syntax.OpPlus, syntax.OpQuest, syntax.OpRepeat: // greedy or not: that changes no match
+	case syntax.OpStar, syntax.OpPlus, syntax.OpQuest, syntax.OpRepeat: // greediness does not affect whether it matches
 		s, err := d.write(re.Sub[0])
 		if err != nil {
 			return "", err
@@ -156,12 +156,12 @@ func (d dialect) quote(s string) string {
 	return b.String()
 }
 
-// class writes a class of letters, given as pairs of first and last.
+// formatClass formats a character class from a list of inclusive ranges, as in syntax.Regexp.Rune.
 func (d dialect) class(pairs []rune) string {
 	var b strings.Builder
 	b.WriteByte('[')
 	const last = 0x10FFFF
-	if n := len(pairs); n > 2 && pairs[0] == 0 && pairs[n-1] == last { // all but some
+	if n := len(pairs); n > 2 && pairs[0] == 0 && pairs[n-1] == last { // negated class
 		b.WriteByte('^')
 		pairs = pairs[1 : n-1]
 		for i := 0; i < len(pairs); i += 2 {

@@ -12,10 +12,10 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// Sigma rules are of specification 2.1 (https://github.com/SigmaHQ/sigma-specification). They are case-sensitive, as
-// zlog is; the field message is the whole line.
+// The output follows version 2.1 of the Sigma specification (https://github.com/SigmaHQ/sigma-specification). Matching
+// is case-sensitive, as in zlog. The field "message" holds the raw line.
 
-// canSigma says why a Sigma rule cannot test a leaf.
+// unsupportedInSigma returns the reason that Sigma cannot express l, or "" if it can.
 func canSigma(_ *Options, l *leaf) string {
 	switch {
 	case l.other() != "":
@@ -30,10 +30,11 @@ func canSigma(_ *Options, l *leaf) string {
 	return l.tooDeep()
 }
 
-// sigmaName is where the ids of rules come from.
+// sigmaIDPrefix is prepended to a rule's name to derive its UUID.
 const sigmaName = "zlog/rules/"
 
-// writeSigma writes one document a rule. What a correlation counts stands before it, each rule once.
+// writeSigma writes one YAML document per rule. The rules that a correlation refers to precede it, and each appears
+// once.
 func writeSigma(e *Options, ts []*traveller) ([]byte, error) {
 	var docs []*yaml.Node
 	done := map[string]bool{}
@@ -63,7 +64,7 @@ func writeSigma(e *Options, ts []*traveller) ([]byte, error) {
 				}
 				step = append(step, name)
 			}
-			if t.then != nil && len(step) > 1 { // one of several: a rule of its own
+			if t.then != nil && len(step) > 1 { // a step with several signatures needs one combined rule
 				b := fromSignature(one.parts[0].sig)
 				b.id, b.title, b.when = fmt.Sprintf("%s-%d-step-%d", t.id, t.way, len(rules)+1), "A step of "+t.title, one.when
 				docs = append(docs[:len(docs)-len(step)], detection(b, false))
@@ -76,7 +77,7 @@ func writeSigma(e *Options, ts []*traveller) ([]byte, error) {
 	return documents(docs...)
 }
 
-// uuid gives a UUID that is made of a name (RFC 9562, version 8).
+// uuidFromName returns a name-based UUID (RFC 9562, version 8).
 func uuid(name string) string {
 	h := sha256.Sum256([]byte(name))
 	h[6], h[8] = h[6]&0x0f|0x80, h[8]&0x3f|0x80
@@ -85,7 +86,8 @@ func uuid(name string) string {
 
 var sigmaLevels = map[string]string{"info": "informational", "warning": "medium", "error": "high", "critical": "critical"}
 
-// about gives what a rule says beside its conditions. A rule that is only counted says nothing.
+// sigmaMetadata returns the metadata that precedes a rule's conditions. full is false for a rule that only a
+// correlation uses, which has no description.
 func about(t *traveller, named, full bool) *yaml.Node {
 	title := []rune(oneLine(t.title))
 	n := mapped("title", str(string(title[:min(len(title), 256)])), "id", str(uuid(sigmaName+t.name())))
@@ -103,7 +105,7 @@ func about(t *traveller, named, full bool) *yaml.Node {
 	return n
 }
 
-// ending gives what follows the conditions.
+// addSigmaTrailer adds the keys that follow a rule's conditions to n: false positives, level and remedy.
 func ending(n *yaml.Node, t *traveller) {
 	if len(t.normal) > 1 {
 		pair(n, "falsepositives", strs([]string{t.normal}))
@@ -112,7 +114,7 @@ func ending(n *yaml.Node, t *traveller) {
 	pair(n, "remedy", str(t.remedy))
 }
 
-// detection gives a rule about one line.
+// sigmaDetection returns a Sigma detection rule, which matches a single line.
 func detection(t *traveller, full bool) *yaml.Node {
 	n := about(t, true, full)
 	pair(n, "logsource", mapped("product", str("openziti"), "service", str("controller"),
@@ -127,7 +129,7 @@ func detection(t *traveller, full bool) *yaml.Node {
 	return n
 }
 
-// correlation gives a rule about other rules.
+// sigmaCorrelation returns a Sigma correlation rule that counts or orders the matches of the named rules.
 func (e *Options) correlation(t *traveller, rules []string) *yaml.Node {
 	n := about(t, false, true)
 	group := e.by(t, func(f string) string { return f })
@@ -150,7 +152,7 @@ func number(i int) *yaml.Node {
 	return &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!int", Value: strconv.Itoa(i)}
 }
 
-// sigmaSpan gives a timespan as a number and one letter.
+// sigmaTimespan returns the time window of t as a number with a single unit, such as 90s.
 func sigmaSpan(e *Options, t *traveller) string {
 	d := e.span(t).Duration
 	if t.then != nil {
@@ -168,7 +170,7 @@ func sigmaSpan(e *Options, t *traveller) string {
 	return strconv.Itoa(max(s, 1)) + "s"
 }
 
-// searches collects the named parts of a detection.
+// sigmaSelections collects the named selections of a detection rule.
 type searches struct {
 	node *yaml.Node
 	n    int
@@ -181,7 +183,7 @@ func (d *searches) add(what *yaml.Node) string {
 	return name
 }
 
-// say names the parts of a condition and gives how they are joined.
+// addCondition adds the leaves of c as selections and returns the Sigma condition expression that combines them.
 func (d *searches) say(c *condition, outer bool) string {
 	switch {
 	case c.leaf != nil:
@@ -228,7 +230,7 @@ func (d *searches) say(c *condition, outer bool) string {
 	return "(" + text + ")"
 }
 
-// sigmaTest gives a field with its modifiers, and the value.
+// sigmaLeaf returns the key, which is a field name with modifiers, and the value that express l.
 func sigmaTest(l *leaf) (string, *yaml.Node) {
 	name := "message"
 	if l.field != wholeLine {
@@ -244,10 +246,10 @@ func sigmaTest(l *leaf) (string, *yaml.Node) {
 	case rules.OpSuffix:
 		return name + "|endswith|cased", str(sigmaText(l.text))
 	case rules.OpRegex:
-		p, _ := sigmaPattern.pattern(l.text) // canSigma has seen it
+		p, _ := sigmaPattern.pattern(l.text) // validated by unsupportedInSigma
 		n := str(p)
 		if strings.ContainsFunc(p, unicode.IsControl) {
-			n.Style = yaml.DoubleQuotedStyle // a block would hold them as they are
+			n.Style = yaml.DoubleQuotedStyle // a block scalar would not escape them
 		}
 		return name + "|re", n
 	case rules.OpIn:
@@ -265,7 +267,7 @@ func sigmaTest(l *leaf) (string, *yaml.Node) {
 	return name + "|" + map[rules.Op]string{rules.OpGreater: "gt", rules.OpLess: "lt"}[l.op], &yaml.Node{Kind: yaml.ScalarNode, Tag: tag, Value: l.text}
 }
 
-// sigmaText escapes what would stand for other text: * and ?, and a backslash before one of them.
+// escapeSigma escapes the wildcards * and ?, and any backslash that could be read as an escape.
 func sigmaText(s string) string {
 	var b strings.Builder
 	for i := 0; i < len(s); i++ {

@@ -6,14 +6,14 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// str gives a string; of several lines as a block.
+// yamlString returns a string node, in block style if s has several lines.
 func str(s string) *yaml.Node {
 	n := &yaml.Node{}
 	n.SetString(s)
 	return n
 }
 
-// mapped gives a mapping of keys and nodes, in order.
+// yamlMap returns a mapping node from alternating keys and value nodes, preserving their order.
 func mapped(pairs ...any) *yaml.Node {
 	n := &yaml.Node{Kind: yaml.MappingNode}
 	for i := 0; i+1 < len(pairs); i += 2 {
@@ -22,10 +22,10 @@ func mapped(pairs ...any) *yaml.Node {
 	return n
 }
 
-// strs gives a sequence of strings.
+// yamlStrings returns a sequence node of strings.
 func strs(texts []string) *yaml.Node { return list(each(texts, str)...) }
 
-// documents writes YAML documents, one after the other.
+// encodeDocuments encodes roots as a stream of YAML documents.
 func documents(roots ...*yaml.Node) ([]byte, error) {
 	var b bytes.Buffer
 	enc := yaml.NewEncoder(&b)
@@ -41,5 +41,5 @@ func documents(roots ...*yaml.Node) ([]byte, error) {
 
 func list(of ...*yaml.Node) *yaml.Node { return &yaml.Node{Kind: yaml.SequenceNode, Content: of} }
 
-// pair adds a key and its value to a mapping.
+// addPair appends a key and its value to the mapping node m.
 func pair(m *yaml.Node, key string, v *yaml.Node) { m.Content = append(m.Content, str(key), v) }
