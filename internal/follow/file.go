@@ -12,33 +12,34 @@ import (
 	"time"
 )
 
-// HeadSize is how much of a file's begin is remembered, to know it again.
+// HeadSize is the number of leading bytes by which a file is recognized after a rename or a copy.
 const HeadSize = 1 << 10
 
-// File is one file, for as long as it is that file: what follows under its name after a rotation is another File.
+// File is a followed file or pipe. It keeps its identity when it is renamed. After a rotation, the new file with the
+// old name is a different File.
 type File struct {
 	Name string
 	Pipe bool
-	Info os.FileInfo // as it was opened; nil for a pipe
-	At   int64       // so much has been read
-	Head []byte      // the first bytes, at most HeadSize, as far as they were read
+	Info os.FileInfo // as of when the file was opened; nil for a pipe
+	At   int64       // number of bytes read
+	Head []byte      // the first bytes read, at most HeadSize
 
 	f     *os.File
-	clean string // the name as notifications write it
-	real  string // without links
+	clean string // the name as it appears in notifications
+	real  string // the name with symbolic links resolved
 	until time.Time
-	dead  bool // Sink.Data wants no more of it
-	told  bool // Sink.Open was told of the pipe
+	dead  bool // Sink.Data returned an error
+	told  bool // Sink.Open has been called for this pipe
 }
 
-// past is what is remembered of a file that was rotated away.
+// rotatedFile records a file that has been rotated away.
 type past struct {
-	name string // under which it was followed
+	name string // the name under which it was followed
 	file *File
-	copy bool // it was truncated: a copy of it may appear
+	copy bool // the file was truncated, so a copy of it may appear
 }
 
-// Peek reads the file's first bytes, whether they have been handed on or not.
+// Peek returns up to the first n bytes of the file without affecting the read offset.
 func (x *File) Peek(n int) []byte {
 	if x.f == nil {
 		return nil
@@ -79,7 +80,8 @@ func openFile(name string) (*File, error) {
 	return x, nil
 }
 
-// start begins to follow a name. A file that is empty, or that is a file which was read under another name, waits.
+// start begins following the named file. If fresh is set, meaning that the file appeared after startup, it is skipped
+// while it is empty or duplicates a file that was read under another name.
 func (f *Follower) start(name string, fresh bool) {
 	if len(f.files) >= mostFiles {
 		f.say(name, errors.New(name+": not followed, because the limit of 4,096 files has been reached"))
@@ -107,13 +109,13 @@ func (f *Follower) start(name string, fresh bool) {
 	f.dirty[name] = true
 }
 
-// known says whether a file that has appeared is one that is or was followed under another name: renamed, linked, or a
-// copy made before a truncation. A file that does not hold enough yet to tell is told later. Under a name that was
-// followed before, the next log stands, though it may begin as another node's does.
+// isKnown reports whether a newly appeared file is or was followed under another name, because it was renamed, linked,
+// or copied before a truncation. An empty file counts as known until it grows. A file that reuses the name of a rotated
+// file is not compared with the active files by content, because a new log may begin exactly like another node's.
 func (f *Follower) known(x *File) bool {
 	head := x.Peek(HeadSize)
 	if len(head) == 0 {
-		return true // nothing to read; it is looked at again when it grows
+		return true // it is checked again when it grows
 	}
 	again := slices.ContainsFunc(f.old, func(o past) bool { return o.name == x.Name })
 	for _, o := range f.files {
@@ -125,7 +127,7 @@ func (f *Follower) known(x *File) bool {
 		if !alike(o.file.Head, head) {
 			continue
 		}
-		if o.copy && x.Info.Size() > o.file.At && o.file.f == nil { // what was written between the last look and the truncation
+		if o.copy && x.Info.Size() > o.file.At && o.file.f == nil { // the copy has unread lines
 			o.file.f, x.f = x.f, nil
 			o.file.Info, o.file.until = x.Info, f.now().Add(lateLines)
 			f.old[i].copy = false
@@ -140,13 +142,14 @@ func (f *Follower) known(x *File) bool {
 	return false
 }
 
-// alike says whether two files' first bytes are the same as far as both are known.
+// sharePrefix reports whether the shorter of a and b is a prefix of the other.
 func alike(a, b []byte) bool {
 	n := min(len(a), len(b))
 	return bytes.Equal(a[:n], b[:n])
 }
 
-// look reads what is new in a file and sees whether it was rotated. It says whether there is more.
+// poll reads new data from the named file and handles rotation. It reports whether more data may be available
+// immediately.
 func (f *Follower) look(name string) (more bool) {
 	x := f.files[name]
 	if x.f == nil || x.dead {
@@ -163,15 +166,15 @@ func (f *Follower) look(name string) (more bool) {
 	if err != nil || os.SameFile(info, x.Info) {
 		return false
 	}
-	f.leave(x, cmp.Or(f.whereIs(x), name+".1")) // another file stands under its name
+	f.leave(x, cmp.Or(f.whereIs(x), name+".1")) // the name now refers to a different file
 	f.start(name, false)
 	return true
 }
 
-// same says whether the file still begins as it did.
+// headUnchanged reports whether the file still starts with the bytes in x.Head.
 func (x *File) same() bool { return len(x.Head) == 0 || bytes.Equal(x.Peek(len(x.Head)), x.Head) }
 
-// read hands on what is new in a file.
+// read passes new data in x to the sink, up to maxBytesPerPass, and reports whether more remains.
 func (f *Follower) read(x *File) (more bool) {
 	for done := int64(0); done < passBytes; {
 		n, err := x.f.ReadAt(f.buf, x.At)
@@ -197,7 +200,7 @@ func (f *Follower) read(x *File) (more bool) {
 	return true
 }
 
-// truncated handles a file that begins anew under its name: what was in it is gone, or in a copy.
+// handleTruncation treats a truncated file as rotated, and follows its new content as a new File.
 func (f *Follower) truncated(x *File) {
 	g := &File{Name: x.Name, f: x.f, Info: x.Info, clean: x.clean, real: x.real}
 	x.f = nil
@@ -209,7 +212,8 @@ func (f *Follower) truncated(x *File) {
 	f.names = true
 }
 
-// leave lets go of a file that has another name now, after a moment in which its writer may still write to it.
+// retire stops following x under its old name and renames it to to. It is still read for drainPeriod, because its
+// writer may not have reopened the log yet.
 func (f *Follower) leave(x *File, to string) {
 	delete(f.files, x.Name)
 	f.moveOlder(x.Name)
@@ -220,13 +224,13 @@ func (f *Follower) leave(x *File, to string) {
 	f.remember(past{name, x, false})
 }
 
-// move gives a file its new name.
+// move renames x and notifies the sink.
 func (f *Follower) move(x *File, to string) {
 	f.sink.Moved(x, to)
 	x.Name = to
 }
 
-// moveOlder gives the files that were rotated away before the names that they have now: the oldest moves first.
+// updateRotatedNames updates the names of earlier rotated files in the directory of name, oldest first.
 func (f *Follower) moveOlder(name string) {
 	for _, o := range f.old {
 		if filepath.Dir(o.file.Name) != filepath.Dir(name) || o.copy {
@@ -238,7 +242,7 @@ func (f *Follower) moveOlder(name string) {
 	}
 }
 
-// whereIs looks for a file in its folder, and gives "" if it is not there.
+// currentName searches the directory of x for the file and returns its path, or "" if it is not there.
 func (f *Follower) whereIs(x *File) string {
 	dir := filepath.Dir(x.Name)
 	entries, _ := os.ReadDir(dir)
@@ -250,7 +254,7 @@ func (f *Follower) whereIs(x *File) string {
 	return ""
 }
 
-// readLate reads files that were rotated away for a moment more.
+// drainRotated reads the recently rotated files, and closes those whose drainPeriod has passed.
 func (f *Follower) readLate() {
 	f.late = slices.DeleteFunc(f.late, func(x *File) bool {
 		if x.f == nil {

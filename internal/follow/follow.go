@@ -13,72 +13,73 @@ import (
 	"time"
 )
 
-// Times and sizes.
 const (
-	idlePoll  = 10 * time.Second       // a look at all files where notifications may fail: network file systems, new subfolders
-	blindPoll = 250 * time.Millisecond // without notifications
+	idlePoll  = 10 * time.Second       // covers missed notifications: network file systems, new subdirectories
+	blindPoll = 250 * time.Millisecond // used when notifications are unavailable
 	readSize  = 256 << 10
-	passBytes = 64 << 20 // of one file in one pass, so that no file starves the others
+	passBytes = 64 << 20 // per file, so that one file cannot starve the others
 	mostFiles = 4096
-	mostOld   = 256             // files rotated away that are remembered
-	lateLines = 5 * time.Second // for which a file that was renamed is still read: its writer may not have turned yet
+	mostOld   = 256             // rotated files to remember
+	lateLines = 5 * time.Second // how long a rotated file is still read
 )
 
-// Options of a Follower.
+// Options configures a Follower.
 type Options struct {
-	// Names gives the files that are to be followed now. It is called at the start, and when a folder changed.
+	// Names returns the files to follow. It is called at startup and whenever a watched directory changes.
 	Names func() []string
-	// Folders gives the folders in which they may appear.
+	// Dirs returns the directories in which new files may appear.
 	Folders func() []string
-	// Wants says whether a file of that path, should it appear, is to be followed; nil for yes.
+	// Wants reports whether a new file with the given path should be followed. If Wants is nil, every file is.
 	Wants func(path string) bool
-	// Pipes are read beside the files: standard input, named pipes. A name without a reader is opened.
+	// Pipes are read in addition to the files. A Pipe without a Reader is opened by name.
 	Pipes []Pipe
 }
 
-// Pipe is an input that cannot be looked at twice.
+// Pipe is an input that can be read only once, such as standard input or a named pipe.
 type Pipe struct {
 	Name   string
 	Reader io.Reader
 }
 
-// Sink is what a Follower hands things to, on the goroutine that calls Read.
+// Sink holds the callbacks of a Follower. They run on the goroutine that calls Read.
 type Sink struct {
-	// Open says that a file is followed from now on and gives where to start, 0 for its begin.
+	// Open is called when a file starts being followed. It returns the offset at which to start reading.
 	Open func(f *File) int64
-	// Data gives the next bytes of a file, valid during the call. After an error the file is left alone.
+	// Data receives the next bytes of a file, which are valid only during the call. If it returns an error, the file is
+	// not read any further.
 	Data func(f *File, p []byte) error
-	// Moved says that a file was rotated away: its lines are now in the file called to (which may not exist any more),
-	// and another File of its old name follows.
+	// Moved is called when a file has been rotated to the name to, which may no longer exist. The old name is then
+	// followed as a new File.
 	Moved func(f *File, to string)
-	// Ended says that no more comes from a pipe, or from a file that was rotated away.
+	// Ended is called when a pipe or a rotated file has no more data.
 	Ended func(f *File)
-	// Trouble says what could not be read. It is called once for each name until that can be read again.
+	// Error is called when a file cannot be read. The same error is not repeated until the file has been readable
+	// again.
 	Trouble func(name string, err error)
 }
 
-// Follower follows files and pipes. Wait and Read are for one goroutine.
+// Follower reads files and pipes as they grow. Wait and Read must be called from a single goroutine.
 type Follower struct {
 	opt     Options
 	sink    Sink
 	watch   *watch
 	files   map[string]*File // by name
-	late    []*File          // rotated away by rename, and perhaps written to for a moment more
+	late    []*File          // recently renamed files that may still be written to
 	old     []past
 	pipes   chan piece
 	open    int // pipes that have not ended
 	ready   []piece
 	dirty   map[string]bool
-	waiting map[string]bool // files that are there, and of which it cannot be told yet whether they are new
+	waiting map[string]bool // files that exist but are not yet known to be new
 	begun   bool
-	all     bool // look at every file
-	names   bool // ask for the names again
+	all     bool // the next Read checks every file
+	names   bool // the next Read calls Options.Names
 	trouble map[string]string
 	buf     []byte
 	now     func() time.Time
 }
 
-// New starts to watch. The first Read finds the files.
+// New returns a Follower and starts reading its pipes. Files are opened by the first call to Read.
 func New(ctx context.Context, opt Options, sink Sink) *Follower {
 	f := &Follower{opt: opt, sink: sink, files: map[string]*File{}, dirty: map[string]bool{}, waiting: map[string]bool{}, trouble: map[string]string{},
 		pipes: make(chan piece), all: true, names: true, buf: make([]byte, readSize), now: time.Now}
@@ -87,11 +88,10 @@ func New(ctx context.Context, opt Options, sink Sink) *Follower {
 	return f
 }
 
-// Blind says why changes are looked for every quarter of a second instead of being told by the system, "" if they are
-// told.
+// PollingReason returns the reason that f polls for changes, or "" if it receives file system notifications.
 func (f *Follower) Blind() string { return f.watch.blind }
 
-// Close lets go of files and folders.
+// Close closes all files and stops watching directories.
 func (f *Follower) Close() {
 	for _, x := range f.files {
 		x.close()
@@ -102,10 +102,10 @@ func (f *Follower) Close() {
 	f.watch.close()
 }
 
-// Ended says that all input was pipes and all pipes have ended.
+// Ended reports whether all inputs are pipes and all of them have ended.
 func (f *Follower) Ended() bool { return f.opt.Names == nil && f.open == 0 && len(f.ready) == 0 }
 
-// Wait returns when there may be something to read, at the latest after a time (0: no such limit), or when ctx is done.
+// Wait blocks until there may be something to read, ctx is done or the timeout expires. A zero timeout means no limit.
 func (f *Follower) Wait(ctx context.Context, atMost time.Duration) {
 	poll := time.Duration(0)
 	switch {
@@ -155,10 +155,10 @@ func (f *Follower) Wait(ctx context.Context, atMost time.Duration) {
 	f.drain()
 }
 
-// All makes the next Read look at everything, told or not.
+// Rescan makes the next Read list and check all files, regardless of notifications.
 func (f *Follower) All() { f.all, f.names = true, true }
 
-// drain takes the notifications that wait, so that many writes are one look.
+// drainNotifications processes all pending notifications, so that many writes result in a single read.
 func (f *Follower) drain() {
 	for range 1000 {
 		select {
@@ -173,7 +173,7 @@ func (f *Follower) drain() {
 	}
 }
 
-// Read hands on what is new, and says whether there is more to read at once.
+// Read passes new data to the sink and reports whether more is available immediately.
 func (f *Follower) Read() (more bool) {
 	for _, p := range f.ready {
 		f.take(p)
@@ -202,7 +202,7 @@ func (f *Follower) Read() (more bool) {
 	return more
 }
 
-// say reports trouble with a name once.
+// reportError passes err to the sink, unless it repeats the previous error for name.
 func (f *Follower) say(name string, err error) {
 	if f.trouble[name] != err.Error() {
 		f.trouble[name] = err.Error()

@@ -12,7 +12,7 @@ import (
 	"time"
 )
 
-// watched is a Follower and what it handed on, by the name that each file has in the end.
+// recorder is a Follower together with the data and errors that it has delivered.
 type watched struct {
 	f       *Follower
 	text    map[*File]*strings.Builder
@@ -37,13 +37,13 @@ func newWatched(t *testing.T, opt Options) *watched {
 	return w
 }
 
-// read looks at everything.
+// read rescans and reads all files to their end.
 func (w *watched) read() {
 	for w.f.All(); w.f.Read(); {
 	}
 }
 
-// until reads as notifications come until something is so.
+// readUntil waits for notifications and reads until done returns true.
 func (w *watched) until(t *testing.T, what string, so func() bool) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
@@ -158,7 +158,7 @@ func TestALogThatComesBackIsNewThoughItBeginsAsAnotherDoes(t *testing.T) {
 	if err := os.Remove(log); err != nil {
 		t.Fatal(err)
 	}
-	w.read() // it is gone before the next one is there
+	w.read() // notice the removal before the new file exists
 	put(t, log, "full\n")
 	w.read()
 	if len(w.text) != 3 || len(w.all()) != len("one\nfull\nfull\n") {

@@ -4,5 +4,5 @@ package follow
 
 import "os"
 
-// Inode gives zeros: here a file is known by its name and its first bytes.
+// Inode returns zeros. On this platform, a file is identified by its name and first bytes.
 func Inode(os.FileInfo) (device, inode uint64) { return 0, 0 }

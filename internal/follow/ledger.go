@@ -17,41 +17,42 @@ const (
 	Resolved = "resolved"
 )
 
-// Event is one step of an incident. Why says what changed, or what ended it.
+// Event is a change in the state of an incident. For an update or a resolution, Why describes the change.
 type Event struct {
 	Event     string              `json:"event"`
 	Why       string              `json:"why,omitempty"`
 	Diagnosis diagnosis.Diagnosis `json:"diagnosis"`
 }
 
-// gone is how long a diagnosis must be missing before it counts as taken back: a line of another node that has not
-// arrived yet may bring it back.
+// retractionDelay is how long a diagnosis must be absent before it is retracted. A line that has not yet arrived from
+// another node may bring it back.
 const gone = 250 * time.Millisecond
 
-// Ledger folds the diagnoses of one look after another into incidents: each opens once, is updated when something that
-// matters has changed, and is resolved once.
+// Ledger turns the results of successive evaluations into incidents. An incident is opened once, updated when something
+// significant changes, and resolved once, either because it recovered or because its diagnosis was retracted.
 //
-//	looks      d  d  d' d  -  -       d      d
-//	events     O     U     R          O      R     (over, taken back, or said to be over)
+//	evaluations  d  d  d' d  -  -       d      d
+//	events       O     U     R          O      R
 type Ledger struct {
-	Incidents map[string]*Incident `json:"incidents"` // by the diagnosis's id
+	Incidents map[string]*Incident `json:"incidents"` // by diagnosis ID
 }
 
-// Incident is a diagnosis over time.
+// Incident tracks one diagnosis across evaluations.
 type Incident struct {
 	Last    diagnosis.Diagnosis `json:"last"`
 	Open    bool                `json:"open"`
-	Newest  diagnosis.Time      `json:"newest"` // time of the newest line that shows it, as its node's clock said
+	Newest  diagnosis.Time      `json:"newest"` // time of the latest evidence, by the node's clock
 	Tenfold int                 `json:"tenfold"`
 
 	missing time.Time
 }
 
-// NewLedger gives an empty one.
+// NewLedger returns an empty Ledger.
 func NewLedger() *Ledger { return &Ledger{Incidents: map[string]*Incident{}} }
 
-// Observe takes what one look found and gives what is to be said. over gives why a diagnosis is over, "" if it is not.
-// now is any clock that goes on; the ledger has to be asked again after a while if again is not zero.
+// Observe records the diagnoses of one evaluation and returns the resulting events. resolution describes how a
+// diagnosis was resolved, or returns "" if it is ongoing. now may come from any monotonic clock. If recheckAfter is not
+// zero, Observe must be called again after that duration.
 func (l *Ledger) Observe(ds []diagnosis.Diagnosis, over func(*diagnosis.Diagnosis) string, now time.Time) (events []Event, again time.Duration) {
 	present := map[string]bool{}
 	for i := range ds {
@@ -108,15 +109,15 @@ func (l *Ledger) Observe(ds []diagnosis.Diagnosis, over func(*diagnosis.Diagnosi
 	return events, again
 }
 
-// AnyOpen says whether an incident is open.
+// AnyOpen reports whether any incident is open.
 func (l *Ledger) AnyOpen() bool { return len(l.open()) > 0 }
 
-// Clean drops what a file that was written by hand may hold and a Ledger does not.
+// Clean removes nil incidents, which a manually edited state file may contain.
 func (l *Ledger) Clean() {
 	maps.DeleteFunc(l.Incidents, func(_ string, x *Incident) bool { return x == nil })
 }
 
-// Rename gives the incident of a rule that had another id in an earlier release its id of today.
+// Rename moves an incident from the ID that its rule had in an earlier version to the current ID.
 func (l *Ledger) Rename(was, now string) {
 	if x := l.Incidents[was]; x != nil && l.Incidents[now] == nil {
 		x.Last.ID = now
@@ -125,7 +126,7 @@ func (l *Ledger) Rename(was, now string) {
 	}
 }
 
-// open gives the ids of the open incidents, in order.
+// openIDs returns the sorted IDs of the open incidents.
 func (l *Ledger) open() []string {
 	var ids []string
 	for id, x := range l.Incidents {
@@ -137,7 +138,7 @@ func (l *Ledger) open() []string {
 	return ids
 }
 
-// Holds says whether an open incident rests on a line.
+// CitedLines returns a function that reports whether a line is evidence for an open incident.
 func (l *Ledger) Holds() func(source string, line int) bool {
 	type place struct {
 		source string
@@ -161,8 +162,8 @@ func (x *Incident) opened(d *diagnosis.Diagnosis) Event {
 	return Event{Event: Open, Diagnosis: *d}
 }
 
-// again says whether something that healed happened once more: a newer line of a signature that showed it before. A line of
-// another one only goes along, such as that the leader of before a failover is back.
+// hasRecurred reports whether d has a newer line for a signature that was already evidence for x. Lines of other
+// signatures are only follow-ups, such as the former leader returning after a failover.
 func (x *Incident) again(d *diagnosis.Diagnosis) bool {
 	showed := map[string]bool{}
 	for i := range x.Last.Evidence {
@@ -207,7 +208,7 @@ func (x *Incident) changed(d *diagnosis.Diagnosis) string {
 	return strings.Join(why, "; ")
 }
 
-// tenfold gives the number of digits.
+// countDigits returns the number of decimal digits in n.
 func tenfold(n int) int {
 	digits := 1
 	for ; n >= 10; n /= 10 {
@@ -216,7 +217,8 @@ func tenfold(n int) int {
 	return digits
 }
 
-// newest gives the time of the last line that shows a diagnosis, on its node's own clock, which no later line corrects.
+// latestEvidenceTime returns the time of the latest evidence for d. It uses the node's own clock, because corrected
+// times can change as more lines arrive.
 func newest(d *diagnosis.Diagnosis) time.Time {
 	var t time.Time
 	for i := range d.Evidence {

@@ -9,19 +9,19 @@ import (
 	"zlog/internal/diagnosis"
 )
 
-// at gives a moment of the tests' clock.
+// at returns a time that is the given number of seconds into the test.
 func at(seconds int) time.Time { return time.Date(2026, 11, 22, 19, 0, seconds, 0, time.UTC) }
 
-// shown is a diagnosis whose newest line is of some second.
+// diagnosisAt returns a diagnosis whose latest evidence is at the given second.
 func shown(id string, newest int, nodes ...string) diagnosis.Diagnosis {
 	return diagnosis.Diagnosis{ID: id, Role: diagnosis.RootCause, Severity: diagnosis.Error, Confidence: diagnosis.Likely, Nodes: nodes, Count: 1,
 		Evidence: []diagnosis.Evidence{{Source: "a.log", Line: newest, Time: diagnosis.Time{Time: at(newest)}, Last: diagnosis.Time{Time: at(newest)}}}}
 }
 
-// look is one look at the logs, and what is to be said after it.
+// evaluation is the input to one call of Observe and the events that it should produce.
 type look struct {
 	ds   []diagnosis.Diagnosis
-	over string // ids that are over
+	over string // ID of the diagnosis that is resolved
 	now  int    // milliseconds
 	want string
 }
@@ -93,7 +93,7 @@ func TestTheLinesOfOpenIncidentsAreHeld(t *testing.T) {
 	}
 }
 
-// What was open under the id of an earlier release is not told anew.
+// An incident that was open under a former rule ID must not be reported again.
 func TestAnIncidentGoesOnUnderItsNewID(t *testing.T) {
 	l := NewLedger()
 	nobody := func(*diagnosis.Diagnosis) string { return "" }

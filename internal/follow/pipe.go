@@ -7,15 +7,15 @@ import (
 	"os"
 )
 
-// piece is what came out of a pipe.
+// pipeChunk is the result of one read from a pipe.
 type piece struct {
 	f   *File
 	p   []byte
 	err error
 }
 
-// startPipes begins to read the pipes, each on a goroutine of its own: a read cannot be waited for together with others.
-// A reader that waits for input that never comes is left behind when ctx is done.
+// startPipes starts one goroutine per pipe, because reads block and cannot be multiplexed. A goroutine that is blocked
+// in a read is abandoned when ctx is done.
 func (f *Follower) startPipes(ctx context.Context) {
 	f.open = len(f.opt.Pipes)
 	for _, p := range f.opt.Pipes {
@@ -43,7 +43,8 @@ func (f *Follower) pump(ctx context.Context, p Pipe) {
 		defer file.Close()
 		in = file
 	}
-	for buf, next := make([]byte, readSize), make([]byte, readSize); ; buf, next = next, buf { // a piece is taken when the one before was handed on
+	// one buffer fills while the other is in use
+	for buf, next := make([]byte, readSize), make([]byte, readSize); ; buf, next = next, buf {
 		n, err := in.Read(buf)
 		if !send(buf[:n], err) || err != nil {
 			return
@@ -51,7 +52,7 @@ func (f *Follower) pump(ctx context.Context, p Pipe) {
 	}
 }
 
-// take hands on a piece of a pipe.
+// deliverChunk passes data, an error or the end of a pipe to the sink.
 func (f *Follower) take(p piece) {
 	if !p.f.told {
 		p.f.told = true

@@ -168,7 +168,7 @@ func (set *sourceSet) end(f *File) {
 	}
 }
 
-// fail implements Sink.Trouble.
+// fail implements Sink.Error.
 func (set *sourceSet) fail(name string, err error) {
 	set.errors[name] = err.Error()
 	set.warn(err.Error())

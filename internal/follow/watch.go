@@ -10,18 +10,18 @@ import (
 	"github.com/fsnotify/fsnotify"
 )
 
-// mostFolders bounds what is watched; the rest is found by the poll.
+// maxWatchedDirs limits the number of watched directories. Changes in the others are found by polling.
 const mostFolders = 1024
 
-// watch is told by the system what changes in folders. A folder is watched rather than the files in it, because files
-// come and go by name; and a system that does not tell, or has run out of what it takes, is polled.
+// dirWatcher receives file system notifications. It watches directories rather than files, because rotation creates and
+// removes files. If notifications are unsupported or a system limit is reached, the Follower polls instead.
 type watch struct {
 	w       *fsnotify.Watcher
-	blind   string // why nothing is told
+	blind   string // why notifications are unavailable; empty if they work
 	folders map[string]bool
 }
 
-// newWatch gives one that tells nothing if there are no files.
+// newDirWatcher returns a dirWatcher. It is inactive if there are no files to follow.
 func newWatch(files bool) *watch {
 	w := &watch{folders: map[string]bool{}}
 	if !files {
@@ -49,7 +49,7 @@ func (w *watch) close() {
 	}
 }
 
-// events gives the notifications, nil (which blocks) if there are none to come.
+// events returns the channel of notifications. If w is inactive, it returns nil, which blocks forever.
 func (w *watch) events() chan fsnotify.Event {
 	if w.w == nil {
 		return nil
@@ -64,7 +64,7 @@ func (w *watch) errors() chan error {
 	return w.w.Errors
 }
 
-// folder begins to watch a folder. One that does not exist is watched once it does.
+// add starts watching a directory. It ignores a directory that does not exist, which can be added again later.
 func (w *watch) folder(name string) {
 	name = filepath.Clean(name)
 	if w.w == nil || w.folders[name] || len(w.folders) >= mostFolders {
@@ -80,7 +80,7 @@ func (w *watch) folder(name string) {
 	w.folders[name] = true
 }
 
-// noticed marks what a notification is about.
+// handleNotification schedules the reads and the rescan that e calls for.
 func (f *Follower) noticed(e fsnotify.Event) {
 	path := filepath.Clean(e.Name)
 	followed := f.byPath(path)
@@ -99,7 +99,7 @@ func (f *Follower) noticed(e fsnotify.Event) {
 	}
 }
 
-// byPath marks the followed file of a path.
+// markDirty schedules a read of the followed file with the given path, and reports whether there is one.
 func (f *Follower) byPath(path string) bool {
 	for name, x := range f.files {
 		if x.clean == path || x.real == path {
@@ -110,7 +110,7 @@ func (f *Follower) byPath(path string) bool {
 	return false
 }
 
-// expand asks for the names, begins to follow those that are new, and lets go of files that are gone for good.
+// refreshFiles lists the files again, starts following new ones and retires those that were deleted.
 func (f *Follower) expand() {
 	if f.opt.Folders != nil {
 		for _, dir := range f.opt.Folders() {
@@ -128,7 +128,7 @@ func (f *Follower) expand() {
 	}
 	for name, x := range f.files {
 		if _, err := os.Stat(name); errors.Is(err, fs.ErrNotExist) && x.f != nil && f.whereIs(x) == "" {
-			f.leave(x, name+".1") // removed: to hold it would hold its space on the disk
+			f.leave(x, name+".1") // keeping it open would keep its disk space allocated
 		}
 	}
 }
