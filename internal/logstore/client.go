@@ -24,41 +24,41 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// Options of a connection to a store. The zero value asks without credentials, as fast as the store answers.
+// Options configures the connection to a store. The zero value sends no credentials and has no rate limit.
 type Options struct {
 	Agent      string // User-Agent
 	Credential Credential
-	Tenant     string // Loki's X-Scope-OrgID; AccountID:ProjectID of VictoriaLogs
-	Index      string // pattern of indices; of Elasticsearch and OpenSearch alone
-	CA         string // file of certificates that are trusted besides the system's
-	Cert, Key  string // files of the client's own certificate
+	Tenant     string // X-Scope-OrgID for Loki; AccountID:ProjectID for VictoriaLogs
+	Index      string // index pattern, for Elasticsearch and OpenSearch only
+	CA         string // PEM file of CAs to trust in addition to the system's
+	Cert, Key  string // PEM files of the client certificate and its key
 	Rate       float64
-	Patience   time.Duration // for one question with all its repeats; 2 min if it is not set
-	Timeout    time.Duration // for one answer; 60 s if it is not set
-	Answer     int64         // bytes of one answer that are read; 256 MiB if it is not set
+	Patience   time.Duration // for one request including retries; defaults to 2 minutes
+	Timeout    time.Duration // for one attempt; defaults to 60 seconds
+	Answer     int64         // defaults to 256 MiB
 
-	Now    func() time.Time                           // time.Now
-	Sleep  func(context.Context, time.Duration) error // really
-	Jitter func() float64                             // in [0, 1); math/rand
-	Read   func(bytes int64)                          // called with what came over the wire, decompressed; may be nil
+	Now    func() time.Time                           // defaults to time.Now
+	Sleep  func(context.Context, time.Duration) error // defaults to Sleep
+	Jitter func() float64                             // in [0, 1); defaults to rand.Float64
+	Read   func(bytes int64)                          // receives decompressed byte counts; may be nil
 
-	kind string // of store; see Kinds
+	kind string // one of Kinds
 }
 
-// client asks one server over HTTP.
+// client sends HTTP requests to one server, with rate limiting and retries.
 //
-//	question ─► rate ─► send ─► answer ─► read
-//	              ▲        │ time-out, 429, 5xx, torn: back-off with jitter, while patience lasts
-//	              └────────┘
+//	request ─► rate limit ─► send ─► response ─► read
+//	               ▲           │ timeout, 429, 5xx or truncated: back off with jitter until the retry budget is spent
+//	               └───────────┘
 //
-// Redirects to another host are refused, so that nothing that is meant for one server reaches another.
+// It rejects redirects to other hosts, so that credentials and queries reach only the intended server.
 type client struct {
 	base *url.URL
 	opt  Options
 	http *http.Client
 
 	mu   sync.Mutex
-	next time.Time // not before this is the next question sent, with a rate
+	next time.Time // earliest time of the next request under the rate limit
 }
 
 func newClient(base *url.URL, opt Options) (*client, error) {
@@ -113,7 +113,7 @@ func newClient(base *url.URL, opt Options) (*client, error) {
 	return c, nil
 }
 
-// Sleep waits, or gives ctx's error if that is done before.
+// Sleep waits for d. If ctx is done first, it returns the context's error.
 func Sleep(ctx context.Context, d time.Duration) error {
 	t := time.NewTimer(d)
 	defer t.Stop()
@@ -125,14 +125,14 @@ func Sleep(ctx context.Context, d time.Duration) error {
 	}
 }
 
-// errTooMuch says that an answer is larger than what is read of one; a smaller span may fit.
+// errResponseTooLarge means that a response exceeded the size limit. A shorter time range may succeed.
 var errTooMuch = errors.New("response too large")
 
-// refused is an answer with a status other than 2xx.
+// statusError is an HTTP response with a status other than 2xx.
 type refused struct {
 	status int
-	after  time.Duration // Retry-After
-	text   string        // without the question
+	after  time.Duration // from the Retry-After header
+	text   string        // the server's message, without the echoed query
 }
 
 func (r *refused) Error() string {
@@ -151,10 +151,11 @@ func (r *refused) Error() string {
 	return s
 }
 
-// lostPart is how a VictoriaLogs cluster before 1.34 says, with status 400, that one of its storage nodes is away.
+// storageNodeDown matches the status 400 errors with which a VictoriaLogs cluster before 1.34 reports an unavailable
+// storage node.
 var lostPart = regexp.MustCompile(`connection refused|unexpected status code|cannot connect to storage node`)
 
-// passing says whether asking again may help.
+// isRetryable reports whether err may be temporary.
 func passing(err error) bool {
 	var r *refused
 	if errors.As(err, &r) {
@@ -169,7 +170,7 @@ func passing(err error) bool {
 	case errors.Is(err, context.DeadlineExceeded), errors.Is(err, io.ErrUnexpectedEOF), errors.Is(err, errTorn):
 		return true
 	}
-	var ue *url.Error // says of everything that it is a net.Error
+	var ue *url.Error // unwrap it, because it always implements net.Error
 	if errors.As(err, &ue) {
 		err = ue.Err
 	}
@@ -181,30 +182,32 @@ func passing(err error) bool {
 	return errors.As(err, &ne) || errors.Is(err, io.EOF)
 }
 
-// unreached says whether there was no server at all, which is asked for only a few times.
+// isDialError reports whether err is a failure to connect to the server.
 func unreached(err error) bool {
 	var op *net.OpError
 	return errors.As(err, &op) && op.Op == "dial"
 }
 
-// mostDials is how often a server is tried that is not there.
+// maxDialAttempts limits the attempts to reach a server that does not accept connections.
 const mostDials = 4
 
-// mostSlow is how often an answer that broke off or took too long is asked for once more; less may be asked for then.
+// maxSlowAttempts limits the attempts for a response that is truncated or times out. After that, the caller can request
+// a shorter time range.
 const mostSlow = 2
 
-// errTorn says that an answer broke off, or is not what it should be.
+// errIncomplete means that a response was truncated, partial or malformed.
 var errTorn = errors.New("incomplete response")
 
-// question is one request; get is set for those without a body.
+// request describes one HTTP request. It is a POST unless get is set.
 type question struct {
 	path string
-	form url.Values // sent as a form, or behind ? with get
-	json []byte     // sent instead of a form
+	form url.Values // the body, or the query string if get or json is set
+	json []byte     // the body, if not nil
 	get  bool
 }
 
-// ask sends a question until it is answered or patience ends, and gives each answer to read, which begins anew each time.
+// do sends q and passes the response body to read, retrying until it succeeds or the retry budget is spent. read is
+// called for each attempt and must discard the data from earlier ones.
 func (c *client) ask(ctx context.Context, q question, read func(io.Reader) error) error {
 	end := c.opt.Now().Add(c.opt.Patience)
 	for try := 0; ; try++ {
@@ -231,7 +234,7 @@ func (c *client) ask(ctx context.Context, q question, read func(io.Reader) error
 	}
 }
 
-// json asks a question whose answer is one JSON value.
+// doJSON is like do for a response that is a single JSON value.
 func (c *client) json(ctx context.Context, q question, read func(gjson.Result) error) error {
 	return c.ask(ctx, q, func(r io.Reader) error {
 		data, err := io.ReadAll(r)
@@ -245,8 +248,8 @@ func (c *client) json(ctx context.Context, q question, read func(gjson.Result) e
 	})
 }
 
-// backOff doubles from a quarter of a second to 15 s, of which up to half is left out by chance, unless the server says how
-// long to wait.
+// retryDelay returns how long to wait after a failed attempt. The delay doubles from 250 ms to 15 s, and jitter reduces
+// it by up to half. A longer Retry-After takes precedence.
 func (c *client) backOff(try int, err error) time.Duration {
 	d := min(250*time.Millisecond<<min(try, 10), 15*time.Second)
 	d -= time.Duration(float64(d) / 2 * c.opt.Jitter())
@@ -257,7 +260,7 @@ func (c *client) backOff(try int, err error) time.Duration {
 	return d
 }
 
-// pace waits for the rate limit.
+// waitForRateLimit blocks until the rate limit allows another request.
 func (c *client) pace(ctx context.Context) error {
 	if c.opt.Rate <= 0 {
 		return ctx.Err()
@@ -276,7 +279,7 @@ func (c *client) pace(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// request makes one request with the credentials of its server.
+// newHTTPRequest builds the HTTP request for q, including credentials.
 func (c *client) request(ctx context.Context, q question) (*http.Request, error) {
 	u := *c.base
 	u.Path += q.path
@@ -297,7 +300,8 @@ func (c *client) request(ctx context.Context, q question) (*http.Request, error)
 		r.Header.Set("Content-Type", kind)
 	}
 	r.Header.Set("User-Agent", c.opt.Agent)
-	r.Header["Idempotency-Key"] = nil // tells net/http that a question may be sent again if the connection was closed meanwhile; it sends none
+	// A nil value is not sent, but lets net/http retry if an idle connection was closed.
+	r.Header["Idempotency-Key"] = nil
 	c.opt.Credential.apply(r)
 	return r, nil
 }
@@ -321,13 +325,14 @@ func (c *client) once(ctx context.Context, q question, read func(io.Reader) erro
 	return read(&answer{r: resp.Body, left: c.opt.Answer, read: c.opt.Read})
 }
 
-// repeated is where VictoriaLogs and Loki repeat the question before, or after, they say what is wrong.
+// echoedQuery matches the copy of the query that VictoriaLogs and Loki put before or after an error message.
 var repeated = regexp.MustCompile(`(?s)cannot execute query \[.*\]: |; query=.*`)
 
-// refusal reads what a server says about why it does not answer.
+// newStatusError returns a statusError with the message from an unsuccessful response.
 func refusal(resp *http.Response) error {
 	text, _ := io.ReadAll(io.LimitReader(resp.Body, 64<<10))
-	if why := gjson.GetBytes(text, "error.reason"); why.Type == gjson.String { // Elasticsearch's, without its stack of causes
+	// Elasticsearch; omit the chain of causes
+	if why := gjson.GetBytes(text, "error.reason"); why.Type == gjson.String {
 		root := gjson.GetBytes(text, "error.root_cause.0.reason").String()
 		if text = []byte(why.Str); root != why.Str {
 			text = append(append(text, ' '), root...)
@@ -340,7 +345,7 @@ func refusal(resp *http.Response) error {
 	return r
 }
 
-// oneLine makes a server's words fit to be shown: one line, nothing that drives a terminal, at most 300 bytes.
+// sanitize makes a server's message safe to display: one line of about 300 bytes at most, without control characters.
 func oneLine(s string) string {
 	s = strings.Map(func(r rune) rune {
 		if r < ' ' || r >= 0x7f && r < 0xa0 || r == 0xfffd {
@@ -355,7 +360,8 @@ func oneLine(s string) string {
 	return s
 }
 
-// tenant names whose logs are read: an account and a project, 0 if it is not said, of VictoriaLogs, and an organisation of Loki.
+// setTenant adds the tenant headers to r: the account and project (0 by default) for VictoriaLogs, or the organization
+// for Loki.
 func (c *client) tenant(r *http.Request) {
 	switch {
 	case c.opt.Tenant == "":
@@ -368,7 +374,7 @@ func (c *client) tenant(r *http.Request) {
 	}
 }
 
-// named gives an error the server's name, and takes out the URL that net/http puts in, which holds the whole query.
+// wrapError adds the server's address to err and removes the URL that net/http adds, which contains the whole query.
 func (c *client) named(err error) error {
 	var ue *url.Error
 	if errors.As(err, &ue) {
@@ -383,7 +389,7 @@ func (c *client) named(err error) error {
 	return fmt.Errorf("%s: %w", c.base.Host, err)
 }
 
-// late is the error of an answer that did not come in time.
+// timeoutError reports that a request exceeded the given timeout.
 type late time.Duration
 
 func (l late) Error() string {
@@ -392,7 +398,7 @@ func (l late) Error() string {
 
 func (l late) Unwrap() error { return context.DeadlineExceeded }
 
-// answer bounds what is read of an answer.
+// limitedBody reads a response body and fails with errResponseTooLarge at the size limit.
 type answer struct {
 	r    io.Reader
 	left int64

@@ -16,7 +16,7 @@ import (
 	"time"
 )
 
-// clock is a clock that moves when somebody sleeps.
+// fakeClock advances only when Sleep is called.
 type clock struct {
 	mu    sync.Mutex
 	now   time.Time
@@ -36,7 +36,7 @@ func (c *clock) options() Options {
 		Jitter: func() float64 { return 0 }}
 }
 
-// asked makes a client of a server that answers with handle, and asks it one question.
+// requestFromHandler starts a server with handle, sends it one request and returns the response body.
 func asked(t *testing.T, opt Options, handle http.HandlerFunc) (string, error) {
 	t.Helper()
 	srv := httptest.NewServer(handle)

@@ -9,16 +9,16 @@ import (
 	"strings"
 )
 
-// Credential is what a server is shown: a bearer token, an API key of Elasticsearch, or a name and a password. The zero value is
-// nothing. It is never printed.
+// Credential authenticates requests with a bearer token, an Elasticsearch API key, or a user name and password. The
+// zero value sends nothing. Formatting a Credential never reveals its content.
 type Credential struct {
 	token, apiKey, user, password string
 }
 
-// Bearer gives a credential of a token.
+// Bearer returns a Credential for a bearer token.
 func Bearer(token string) Credential { return Credential{token: token} }
 
-// APIKey gives a credential of an API key in the form that Elasticsearch calls "encoded", or as id:key.
+// APIKey returns a Credential for an Elasticsearch API key, given in its "encoded" form or as id:key.
 func APIKey(key string) Credential {
 	if strings.Contains(key, ":") {
 		key = base64.StdEncoding.EncodeToString([]byte(key))
@@ -26,16 +26,16 @@ func APIKey(key string) Credential {
 	return Credential{apiKey: key}
 }
 
-// Basic gives a credential of a name and a password.
+// Basic returns a Credential for HTTP basic authentication.
 func Basic(user, password string) Credential { return Credential{user: user, password: password} }
 
-// String keeps a credential out of whatever prints it.
+// String returns a placeholder, so that secrets are never printed.
 func (c Credential) String() string { return "(credential)" }
 
-// GoString does so for %#v.
+// GoString is like String, for the %#v verb.
 func (c Credential) GoString() string { return c.String() }
 
-// Given says whether there is anything to show.
+// IsSet reports whether c is not the zero Credential.
 func (c Credential) Given() bool { return c != Credential{} }
 
 func (c Credential) apply(r *http.Request) {
@@ -49,7 +49,7 @@ func (c Credential) apply(r *http.Request) {
 	}
 }
 
-// ParseCredential reads what a command prints: "user:password", "ApiKey KEY", or else a token.
+// ParseCredential parses the output of a credential command: "user:password", "ApiKey KEY" or a bearer token.
 func ParseCredential(text string) (Credential, error) {
 	text = strings.TrimSpace(text)
 	if text == "" || strings.ContainsAny(text, "\n\r") {
@@ -64,8 +64,9 @@ func ParseCredential(text string) (Credential, error) {
 	return Bearer(text), nil
 }
 
-// Netrc looks for a host in a file of lines such as "machine logs.example login zlog password …"; a "token …" instead of
-// login and password is a bearer token, an "apikey …" an API key. A file that others can read is refused where modes tell.
+// Netrc returns the credential for host from a netrc file, which has entries such as "machine logs.example login zlog
+// password …". An entry may have "token …" or "apikey …" instead of a login. On Unix, Netrc rejects a file that other
+// users can access.
 func Netrc(name, host string) (Credential, error) {
 	info, err := os.Stat(name)
 	if err != nil {
@@ -78,7 +79,7 @@ func Netrc(name, host string) (Credential, error) {
 	if err != nil {
 		return Credential{}, err
 	}
-	entries, at := map[string]map[string]string{}, "" // by machine, "" for all others
+	entries, at := map[string]map[string]string{}, "" // by machine; "" is the default entry
 	for words := strings.Fields(string(text)); len(words) > 1; {
 		key, value := words[0], words[1]
 		if key == "default" {
@@ -91,7 +92,7 @@ func Netrc(name, host string) (Credential, error) {
 		if entries[at] == nil {
 			entries[at] = map[string]string{}
 		}
-		entries[at][key] = cmp.Or(entries[at][key], value) // the first counts
+		entries[at][key] = cmp.Or(entries[at][key], value) // the first value wins
 	}
 	entry, known := entries[host]
 	if !known {

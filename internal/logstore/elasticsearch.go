@@ -18,41 +18,42 @@ import (
 	"zlog/internal/event"
 )
 
-// elastic asks Elasticsearch or OpenSearch in the query language that both have. Documents lie in indices whose fields have types, so
-// the first question is what types: they say how a node can be asked for. Times count in milliseconds, which is what
-// aggregations know of them; lines of one millisecond come by the offset in the file that Filebeat keeps, and the shard's own numbers.
+// elastic is the Store for Elasticsearch and OpenSearch, which share a query DSL. It first requests the field types,
+// which determine how nodes can be filtered and aggregated. Times have millisecond precision, like aggregations. Lines
+// with the same time are ordered by Filebeat's file offset and then by the shard's sequence number.
 //
 //	_field_caps ─► page ─► page ─► …
 //
-// A page begins at the last time of the one before. So no point in time is kept on the server, of which it has few.
+// Each page starts at the last timestamp of the previous one. This avoids point-in-time contexts, of which a server
+// allows only a limited number.
 type elastic struct {
 	c *client
 
 	mu     sync.Mutex
-	fields map[string]fieldTypes // that were asked for, by the first of them and the query
+	fields map[string]fieldTypes // cached by first field name and query
 }
 
-// fieldTypes gives of each field, by its type, the indices in which it has that type; of one type in all indices there is no list. Fields
-// that cannot be searched are left out.
+// fieldTypes maps each searchable field to its types, and each type to the indices that use it. The list of indices is
+// empty if the field has the same type in all of them.
 type fieldTypes map[string]map[string][]string
 
-// has says whether a field is there, or the keyword beside a text.
+// has reports whether the field or its keyword subfield exists.
 func (t fieldTypes) has(field string) bool { return len(t[field])+len(t[field+".keyword"]) > 0 }
 
-// strict says whether each field of a record has a type, so that a record in which it is of another was refused: only a mapping that makes a
-// field of everything has one of these.
+// mapsRecordFields reports whether the index maps every field of a log record, in which case it rejects records with a
+// conflicting type. Only such a mapping has a func field.
 func (t fieldTypes) strict() bool { return t.has("func") || t.has("json.func") }
 
 const (
-	elasticPage   = 5000   // documents of one answer
+	elasticPage   = 5000   // documents per response
 	elasticMost   = 10_000 // index.max_result_window
-	elasticNodes  = 1000   // most nodes that are counted
-	elasticValues = 10_000 // most values of a label, such as clusters
+	elasticNodes  = 1000   // maximum number of nodes to count
+	elasticValues = 10_000 // maximum number of values of a label, such as clusters
 )
 
 type dict = map[string]any
 
-// lenient lets a pattern match no index.
+// allowNoIndices holds the parameters that let an index pattern match nothing.
 var lenient = url.Values{"ignore_unavailable": {"true"}, "allow_no_indices": {"true"}}
 
 // post sends a JSON request and returns the response. A partial response is an error.
@@ -99,8 +100,8 @@ func (k *elastic) search(ctx context.Context, body dict) (gjson.Result, error) {
 	return k.post(ctx, "/_search", form, body)
 }
 
-// millis gives a time in milliseconds, rounded up. Both ends of a span are: whole milliseconds then fall on the same side of them
-// as they would of the exact ends.
+// ceilMillis returns t as Unix milliseconds, rounded up. Rounding both ends of a half-open span up keeps the same whole
+// milliseconds inside it.
 func millis(t time.Time) int64 {
 	ns := t.UnixNano()
 	ms := ns / 1e6
@@ -110,12 +111,12 @@ func millis(t time.Time) int64 {
 	return ms
 }
 
-// span gives the query for a span of time.
+// rangeFilter returns the filter that matches the time range s.
 func (k *elastic) span(s Span) dict {
 	return dict{"range": dict{"@timestamp": dict{"gte": millis(s.From), "lt": millis(s.To), "format": "epoch_millis"}}}
 }
 
-// base says what a selection is.
+// filters returns the filters that match sel, using label as the node field.
 func (k *elastic) base(sel Selection, label string) []any {
 	filter := []any{k.span(sel.Span)}
 	if sel.Query != "" {
@@ -129,7 +130,8 @@ func (k *elastic) base(sel Selection, label string) []any {
 
 func filtered(filter []any) dict { return dict{"bool": dict{"filter": filter}} }
 
-// types gives the types of the fields that a selection may name its nodes by. Those of the usual shippers are asked for at once.
+// loadFieldTypes returns the types of the fields that may identify the nodes of sel. It requests the fields of all
+// common shippers together and caches the result.
 func (k *elastic) types(ctx context.Context, sel Selection) (fieldTypes, error) {
 	names := event.ShipperNode
 	if !slices.Contains(names, sel.Label) {
@@ -172,7 +174,7 @@ func (k *elastic) types(ctx context.Context, sel Selection) (fieldTypes, error) 
 	return out, nil
 }
 
-// counted gives the name by which a selection's label can be counted.
+// aggregationField returns the name under which the node label of sel can be aggregated.
 func (k *elastic) counted(ctx context.Context, sel Selection) (string, error) {
 	types, err := k.types(ctx, sel)
 	if err != nil {
@@ -185,10 +187,10 @@ func (k *elastic) counted(ctx context.Context, sel Selection) (string, error) {
 	return label, nil
 }
 
-// errNoLabel says that nodes cannot be told apart by a field.
+// errUnusableLabel means that a field cannot be used to distinguish nodes.
 var errNoLabel = errors.New("choose another field with --node-label")
 
-// countable gives the name by which a field can be counted: its own, or that of the keyword that stands beside a text.
+// aggregatableName returns label, or its keyword subfield if label is a text field.
 func countable(label string, types fieldTypes) (string, error) {
 	text, ok := types[label]["text"]
 	switch {
@@ -203,7 +205,7 @@ func countable(label string, types fieldTypes) (string, error) {
 	return label + ".keyword", nil
 }
 
-// Some names the first of many.
+// JoinFirst joins up to limit names with commas, and summarizes the rest as "and N more".
 func Some(names []string, most int) string {
 	if len(names) > most {
 		return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
@@ -211,7 +213,7 @@ func Some(names []string, most int) string {
 	return strings.Join(names, ", ")
 }
 
-// Presence implements Store.
+// Histogram implements Store.
 func (k *elastic) Presence(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
 	label, err := k.counted(ctx, sel)
 	if err != nil {
@@ -240,7 +242,7 @@ func (k *elastic) Presence(ctx context.Context, sel Selection, width time.Durati
 	return out, nil
 }
 
-// Lines implements Store. Of a full page the last millisecond, which may go on, is left to the next.
+// Lines implements Store. The last millisecond of a full page may be incomplete, so it is fetched with the next page.
 func (k *elastic) Lines(ctx context.Context, sel Selection) ([]Line, error) {
 	label, err := k.counted(ctx, sel)
 	if err != nil {
@@ -276,11 +278,11 @@ func (k *elastic) Lines(ctx context.Context, sel Selection) ([]Line, error) {
 	}
 }
 
-// asWritten orders documents by time, and those of one time as they were written.
+// writeOrder sorts documents by time, and then in the order in which they were written.
 var asWritten = []any{dict{"@timestamp": dict{"order": "asc", "numeric_type": "date_nanos", "unmapped_type": "date"}},
 	dict{"log.offset": dict{"order": "asc", "unmapped_type": "long"}}, dict{"_seq_no": dict{"order": "asc", "unmapped_type": "long"}}}
 
-// line reads a line from a hit.
+// parseHit converts a search hit to a Line.
 func (k *elastic) line(sel Selection, h gjson.Result) (Line, error) {
 	source := h.Get("_source")
 	at := h.Get("sort.0")
@@ -327,7 +329,7 @@ func (k *elastic) Values(ctx context.Context, sel Selection, label string) ([]st
 	return out, nil
 }
 
-// Within implements Store.
+// AddFilter implements Store.
 func (k *elastic) Within(query, label, value string) string {
 	is := queryName.Replace(label) + `:"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`).Replace(value) + `"`
 	if query == "" {
@@ -336,11 +338,11 @@ func (k *elastic) Within(query, label, value string) string {
 	return "(" + query + ") AND " + is
 }
 
-// queryName escapes what would not be a field's name in a query string.
+// fieldNameEscaper escapes the characters that are special in a field name of a query string.
 var queryName = strings.NewReplacer(" ", `\ `, ":", `\:`, "(", `\(`, ")", `\)`, `"`, `\"`, "*", `\*`)
 
 // Explain implements Store.
 func (k *elastic) Explain(sel Selection) string {
-	text, _ := json.Marshal(filtered(k.base(sel, sel.Label))) // maps of texts
+	text, _ := json.Marshal(filtered(k.base(sel, sel.Label))) // cannot fail for maps of strings and numbers
 	return string(text)
 }

@@ -17,8 +17,8 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// elasticServer answers as Elasticsearch and OpenSearch document it: it holds documents, sorts and pages them, counts them, and
-// evaluates the queries that are asked.
+// elasticServer is a fake of the documented Elasticsearch and OpenSearch API. It filters, sorts, pages and counts its
+// documents.
 type elasticServer struct {
 	t    *testing.T
 	docs []elasticDoc
@@ -26,7 +26,7 @@ type elasticServer struct {
 	mu      sync.Mutex
 	asked   []string
 	queries []gjson.Result
-	fail    func(path string, n int) (status int, body string) // may be nil; n counts questions
+	fail    func(path string, n int) (status int, body string) // may be nil; n is the number of the request
 }
 
 type elasticDoc struct {
@@ -119,9 +119,9 @@ func (s *elasticServer) count(w http.ResponseWriter, body gjson.Result, found []
 	_ = json.NewEncoder(w).Encode(map[string]any{"aggregations": map[string]any{"nodes": map[string]any{"sum_other_doc_count": 0, "buckets": list}}})
 }
 
-// holds evaluates a query.
+// matches reports whether d matches the query q.
 func (s *elasticServer) holds(q gjson.Result, d elasticDoc) bool {
-	each := func(list gjson.Result, want bool) bool { // whether all, or none, hold
+	each := func(list gjson.Result, want bool) bool { // reports whether all clauses evaluate to want
 		for _, x := range list.Array() {
 			if s.holds(x, d) != want {
 				return false
@@ -167,7 +167,8 @@ func (s *elasticServer) holds(q gjson.Result, d elasticDoc) bool {
 	return false
 }
 
-// elasticCase starts a server with n records and one line of text, on two nodes, every third of one time with the one before.
+// newElasticFixture starts a server with n JSON records from two nodes, in groups of three with the same time, followed
+// by one line of plain text.
 func elasticCase(t *testing.T, kind string, n int) (*elasticServer, Store, Selection) {
 	t.Helper()
 	s := &elasticServer{t: t}
@@ -279,8 +280,8 @@ func TestElasticsearchThatFailsIsAskedAgainAndNeverTakenForWhole(t *testing.T) {
 	})
 }
 
-// TestTheNodesFieldIsOneThatCanBeCounted: a text has a keyword beside it, if the store made the mapping itself. Indices that differ are
-// named, since half of the lines would be missing.
+// Dynamic mapping gives a text field a keyword subfield. Indices with conflicting types must be named in the error,
+// because their lines would otherwise be missing.
 func TestTheNodesFieldIsOneThatCanBeCounted(t *testing.T) {
 	text, keyword := map[string][]string{"text": {"a"}}, map[string][]string{"keyword": {}}
 	for _, c := range []struct {

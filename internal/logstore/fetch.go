@@ -14,59 +14,60 @@ import (
 	"time"
 )
 
-// Fetch is one reading of a span of a store, from its beginning to its end.
+// Fetch downloads all lines of a selection.
 //
-//	span ─► Presence ─► chunks of a bounded number of stored lines ─► workers ─► in order ─► Emit
-//	                       ▲                                             │
-//	                       └── halved: the answer is too large, or slow ─┘
+//	span ─► Histogram ─► chunks with a bounded number of lines ─► workers ─► in order ─► Emit
+//	                        ▲                                        │
+//	                        └── split in half if too large or slow ──┘
 type Fetch struct {
 	Store Store
 	Sel   Selection
 
-	Chunk int64 // stored lines that one question may be about; 10,000 if it is not set
-	Keep  *Keep // what an interrupted run left behind, and leaves; may be nil
+	Chunk int64 // lines per request; defaults to 10,000
+	Keep  *Keep // lets an interrupted run resume; may be nil
 
-	// Emit takes the lines in the order of time, those of one node and one time as the store has them.
+	// Emit receives the lines in time order. Lines with the same node and time keep the store's order.
 	Emit func(Line) error
-	// Progress is told what is done, in stored lines; may be nil.
+	// Progress receives the number of lines done and the total. It may be nil.
 	Progress func(done, all int64)
 
-	Written []Bucket           // when lines were written, in the order of time; after Run
-	twice   map[string][]twice // by node, in order; after Run
+	Written []Bucket           // the histogram of the selection, in time order; set by Run
+	twice   map[string][]twice // by node, in time order; set by Run
 }
 
-// Node is what is known of one node after a Fetch.
+// Node holds the statistics of one node after a Fetch.
 type Node struct {
 	Name   string
-	Stored int64 // lines in the span
-	Bytes  int64 // of their texts, 0 if the store does not count them
-	Copies int64 // lines that were fetched besides others which are the same; see twice
+	Stored int64 // number of lines that the store has in the span
+	Bytes  int64 // their total size; 0 if the store does not report it
+	Copies int64 // number of duplicate lines dropped; see duplicateRange
 }
 
-// Missing is a stretch that could not be fetched, and why.
+// Missing is a time range that could not be fetched, with the reason.
 type Missing struct {
 	Span Span
 	Why  error
 }
 
 const (
-	workers      = 4               // questions at a time
-	defaultChunk = 10_000          // some 3 MB, and several are in memory at a time
-	fewLines     = 1               // stored lines that a question is about when it is not halved any more
-	longSilence  = 5 * time.Minute // from which on both its ends are fetched; see parser's gaps
-	mostLate     = 6               // questions in a row that are not answered in time, after which no more are asked for lines
+	workers      = 4               // concurrent requests
+	defaultChunk = 10_000          // about 3 MB; several chunks are in memory at once
+	fewLines     = 1               // a chunk this small is not split
+	longSilence  = 5 * time.Minute // keeps long gaps visible in the histogram
+	mostLate     = 6               // after this many in a row, remaining chunks are skipped
 )
 
-// run is the state of a Fetch.
+// fetchRun is the state of one call to Fetch.Run.
 type run struct {
 	*Fetch
 	nodes   map[string]*Node
 	missing []Missing
-	small   atomic.Bool  // not even the smallest question was answered
-	late    atomic.Int32 // questions in a row that were not answered in time
+	small   atomic.Bool  // even the smallest chunk failed
+	late    atomic.Int32 // consecutive requests that timed out
 }
 
-// Run reads. What could not be fetched comes as Missing; an error means that nothing could be.
+// Run downloads the lines and passes them to Emit. It returns statistics for each node and the time ranges that could
+// not be fetched. It fails if the lines cannot be counted, Emit fails or ctx is done.
 func (f *Fetch) Run(ctx context.Context) ([]Node, []Missing, error) {
 	f.Chunk = cmp.Or(f.Chunk, defaultChunk)
 	f.twice = map[string][]twice{}
@@ -76,7 +77,7 @@ func (f *Fetch) Run(ctx context.Context) ([]Node, []Missing, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	// The first look may have been at years; the second is at where lines are.
+	// The span may cover years, so repeat the histogram for the range that actually has lines.
 	if len(all) > 0 {
 		narrow := f.Sel
 		narrow.Span = Span{all[0].First, all[0].Last}
@@ -117,7 +118,7 @@ func (f *Fetch) Run(ctx context.Context) ([]Node, []Missing, error) {
 	return nodes, r.missing, err
 }
 
-// presence counts the lines of a span, in halves if the store cannot count them at once. Buckets are cut at multiples of their width.
+// histogram calls Store.Histogram, and splits the span at a bucket boundary if it is too large for the store.
 func (r *run) presence(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
 	all, err := r.Store.Presence(ctx, sel, width)
 	mid := sel.Span.From.Add(sel.Span.To.Sub(sel.Span.From) / 2).Truncate(width)
@@ -133,7 +134,8 @@ func (r *run) presence(ctx context.Context, sel Selection, width time.Duration) 
 	return append(all, rest...), err
 }
 
-// isLate counts the questions in a row that were not answered in time: each takes minutes, and halves of a span hardly less.
+// countTimeout records the outcome of a request and returns the number of consecutive timeouts. Each timeout takes
+// minutes, and splitting the span rarely helps, so callers give up early.
 func (r *run) isLate(err error) int32 {
 	if !errors.Is(err, context.DeadlineExceeded) {
 		r.late.Store(0)
@@ -142,7 +144,7 @@ func (r *run) isLate(err error) int32 {
 	return r.late.Add(1)
 }
 
-// width is how long the buckets of a span are: at most 600 of them, unless they were longer than what is a gap.
+// bucketWidth returns the width that divides s into 600 buckets, limited to between two seconds and maxBucketWidth.
 func width(s Span) time.Duration {
 	d := s.To.Sub(s.From) / 600
 	return max(2*time.Second, min(d.Truncate(time.Second), longSilence))
@@ -152,13 +154,13 @@ func earlier(a, b time.Time) time.Time { return slices.MinFunc([]time.Time{a, b}
 
 func later(a, b time.Time) time.Time { return slices.MaxFunc([]time.Time{a, b}, time.Time.Compare) }
 
-// chunk is a stretch that one question is about.
+// chunk is the time range of one request, with the number of lines expected in it.
 type chunk struct {
 	span  Span
 	lines int64
 }
 
-// chunks cuts a span so that each part has about so many stored lines.
+// splitIntoChunks divides s into chunks of about maxLines lines each, according to the histogram.
 func chunks(s Span, all []Bucket, most int64) []chunk {
 	var out []chunk
 	c := chunk{span: Span{From: s.From}}
@@ -177,14 +179,14 @@ func chunks(s Span, all []Bucket, most int64) []chunk {
 	return append(out, c)
 }
 
-// got is the answer about a chunk.
+// chunkResult is the outcome of fetching a chunk.
 type got struct {
 	chunk
 	lines []Line
 	err   error
 }
 
-// chunks fetches the chunks, some at a time, and hands them on in order.
+// fetchAll fetches the chunks concurrently and emits their lines in order.
 func (r *run) chunks(ctx context.Context, cs []chunk, stored int64) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -194,7 +196,7 @@ func (r *run) chunks(ctx context.Context, cs []chunk, stored int64) error {
 		for _, c := range cs {
 			answer := make(chan got, 1)
 			select {
-			case queue <- answer: // at most as many as there are workers are under way, or wait to be taken
+			case queue <- answer: // bounds the chunks that are in flight or waiting to be emitted
 			case <-ctx.Done():
 				return
 			}
@@ -224,7 +226,7 @@ func (r *run) chunks(ctx context.Context, cs []chunk, stored int64) error {
 	return ctx.Err()
 }
 
-// miss notes what was not fetched; of spans that touch, and for one reason, as one.
+// addMissing records a range that was not fetched, merging it with an adjacent one that failed for the same reason.
 func (r *run) miss(s Span, why error) {
 	if n := len(r.missing); n > 0 && !s.From.After(r.missing[n-1].Span.To) && r.missing[n-1].Why.Error() == why.Error() {
 		r.missing[n-1].Span.To = s.To
@@ -233,7 +235,8 @@ func (r *run) miss(s Span, why error) {
 	r.missing = append(r.missing, Missing{s, why})
 }
 
-// kept gives one chunk: what was kept of it, or else what is fetched, which is kept if it is whole.
+// fetchCached returns a chunk from the cache if possible. Otherwise it fetches the chunk, and caches it if it is
+// complete.
 func (r *run) kept(ctx context.Context, c chunk) got {
 	if ls, ok := r.Keep.load(c.span); ok {
 		return got{chunk: c, lines: ls}
@@ -245,8 +248,7 @@ func (r *run) kept(ctx context.Context, c chunk) got {
 	return g
 }
 
-// chunk fetches one chunk: what is wanted, the ends of long silences, and what stands before text that goes on over lines.
-// One that is too much for the store is halved.
+// fetchChunk fetches the lines of c in time order. If c is too large for the store, it is split in half.
 func (r *run) chunk(ctx context.Context, c chunk) got {
 	g := got{chunk: c}
 	sel := r.Sel
@@ -267,7 +269,8 @@ func (r *run) chunk(ctx context.Context, c chunk) got {
 	return g
 }
 
-// halve says whether a smaller question may be answered. VictoriaLogs says 503 of one that took too long, as of a full queue.
+// shouldSplit reports whether a request for a shorter time range might avoid err. VictoriaLogs returns status 503 both
+// for a slow query and for a full queue, so the message decides.
 func halve(err error) bool {
 	var no *refused
 	if errors.As(err, &no) {
@@ -284,7 +287,8 @@ func halve(err error) bool {
 	return errors.Is(err, errTooMuch) || errors.Is(err, errTorn) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, context.DeadlineExceeded)
 }
 
-// tooLarge is how Loki, Elasticsearch and VictoriaLogs (-search.maxQueryTimeRange) refuse a question for being about too much.
+// queryTooLarge matches the errors with which Loki, Elasticsearch and VictoriaLogs (-search.maxQueryTimeRange) reject a
+// query that covers too much data.
 var tooLarge = regexp.MustCompile(`limit|[Tt]oo many buckets|too big time range`)
 
 func (r *run) halves(ctx context.Context, c chunk) got {
@@ -294,7 +298,7 @@ func (r *run) halves(ctx context.Context, c chunk) got {
 	return got{chunk: c, lines: append(a.lines, b.lines...), err: cmp.Or(a.err, b.err)}
 }
 
-// order sorts lines by time; those of one time stay as they are.
+// sortByTime sorts lines by time, keeping the order of lines with the same time.
 func order(ls []Line) {
 	slices.SortStableFunc(ls, func(a, b Line) int { return cmp.Compare(a.Time, b.Time) })
 }

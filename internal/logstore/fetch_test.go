@@ -11,7 +11,7 @@ import (
 	"time"
 )
 
-// memory is a store of lines in memory, which answers as a real one does, and fails when it is told to.
+// memoryStore is an in-memory Store with optional failure injection.
 type memory struct {
 	lines []Line
 	fail  func(sel Selection) error
@@ -68,7 +68,7 @@ func at(node string, after time.Duration, text string) Line {
 func hour() Selection           { return Selection{Label: "node", Span: Span{began, began.Add(time.Hour)}} }
 func record(text string) string { return `{"msg":"` + text + `"}` }
 
-// fetched runs a fetch and gives each line as "node +seconds text".
+// runFetch runs f and formats each line as "node +seconds text".
 func fetched(t *testing.T, f *Fetch) ([]string, []Node, []Missing) {
 	t.Helper()
 	var out []string
@@ -126,7 +126,7 @@ func TestAQuestionThatIsTooMuchIsHalved(t *testing.T) {
 	}
 }
 
-// slow is a store that answers no question in time, or none about lines.
+// timeoutStore times out on every request for lines and, unless counts is set, on histograms too.
 type slow struct {
 	*memory
 	counts bool
@@ -145,7 +145,7 @@ func (s *slow) Lines(context.Context, Selection) ([]Line, error) {
 	return nil, late(time.Minute)
 }
 
-// TestAStoreThatIsTooSlowIsNotAskedForHours: each question may take minutes.
+// Each timeout can take minutes, so Fetch must stop after a few.
 func TestAStoreThatIsTooSlowIsNotAskedForHours(t *testing.T) {
 	m := &memory{}
 	for i := range 3000 {

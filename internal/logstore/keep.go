@@ -16,23 +16,23 @@ import (
 	"time"
 )
 
-// Keep keeps the chunks of a Fetch in a folder until the Fetch is whole, so that a run that was interrupted goes on where it stood. A
-// chunk is taken only for the very same question to a store that has the same lines in the span, as its counts tell.
+// ChunkCache stores the chunks of a Fetch in a directory until the Fetch completes, so that an interrupted run can
+// resume. A chunk is reused only for the same query, and only if the store's histogram for the span is unchanged.
 //
-// The files hold log lines, and are for their owner alone. Those of a question that nobody asked again go after a week, and the oldest
-// before that, if they take too much.
+// The files contain log lines and are readable only by their owner. Leftover files are deleted after a week, or sooner
+// if they take too much space.
 type Keep struct {
 	Dir string
-	Of  string // which server, and as whom
+	Of  string // identifies the server and tenant
 
 	mu    sync.Mutex
-	about string   // the question of the run
-	files []string // that this run has written or taken
+	about string   // hash of the query and its histogram
+	files []string // written or reused by this run
 
-	Failed error // the first reason for which a chunk was not kept, after Run
+	Failed error // the first error from saving a chunk; valid after Run
 }
 
-// begin says what the run is about.
+// begin prepares the cache for a run with the given selection and histogram.
 func (k *Keep) begin(sel Selection, all []Bucket) error {
 	if k == nil {
 		return nil
@@ -52,14 +52,14 @@ func (k *Keep) begin(sel Selection, all []Bucket) error {
 
 const (
 	keptFor  = 7 * 24 * time.Hour
-	mostKept = 4 << 30 // bytes, when a run begins
+	mostKept = 4 << 30 // enforced at the start of a run
 )
 
-// ours is how files are called that a Keep leaves: chunks, and those that were being written when a run was killed.
+// cacheFileName matches the files that a ChunkCache creates: chunks, and temporary files left by a killed run.
 var ours = regexp.MustCompile(`^(?:[0-9a-f]{24}-\d+-\d+\.chunk|new-\d+)$`)
 
-// tidy takes away what was left behind before a time, and then the oldest until no more than most bytes are there. What is not a
-// Keep's own stays, whatever it is. A run that goes on beside this one fetches what it misses.
+// prune deletes the cache files that are older than before, and then the oldest ones until at most maxBytes remain. It
+// leaves other files alone. A concurrent run fetches a deleted chunk again.
 func (k *Keep) tidy(before time.Time, most int64) {
 	entries, err := os.ReadDir(k.Dir)
 	if err != nil {
@@ -86,7 +86,7 @@ func (k *Keep) file(s Span) string {
 	return filepath.Join(k.Dir, fmt.Sprintf("%s-%d-%d.chunk", k.about, s.From.UnixNano(), s.To.UnixNano()))
 }
 
-// load gives the lines of a chunk if they were kept whole.
+// load returns the cached lines for s, and reports whether they were found intact.
 func (k *Keep) load(s Span) ([]Line, bool) {
 	if k == nil {
 		return nil, false
@@ -106,7 +106,7 @@ func (k *Keep) load(s Span) ([]Line, bool) {
 	return ls, true
 }
 
-// save keeps a chunk, aside and then in place.
+// save atomically writes the lines for s to the cache.
 func (k *Keep) save(s Span, ls []Line) {
 	if k == nil {
 		return
@@ -126,7 +126,7 @@ func (k *Keep) save(s Span, ls []Line) {
 	k.files = append(k.files, k.file(s))
 }
 
-// done takes away what was kept, after a run that is whole.
+// removeAll deletes the files of the current run, once it has completed.
 func (k *Keep) done() {
 	if k == nil {
 		return

@@ -11,7 +11,7 @@ import (
 	"time"
 )
 
-// TestAnInterruptedFetchGoesOn: chunks that came are not asked for once more, unless the question or what the store has is another.
+// Cached chunks are not requested again, unless the query or the content of the store has changed.
 func TestAnInterruptedFetchGoesOn(t *testing.T) {
 	m := &memory{}
 	for i := range 100 {
@@ -71,7 +71,7 @@ func TestAnInterruptedFetchGoesOn(t *testing.T) {
 	}
 }
 
-// TestWhatWasKeptForNobodyGoes: chunks that are a week old go when a run begins, and the oldest of too many; files of others stay.
+// Files older than a week are deleted, and so are the oldest beyond the size limit. Unrelated files are kept.
 func TestWhatWasKeptForNobodyGoes(t *testing.T) {
 	dir := t.TempDir()
 	put := func(name string, age time.Duration, size int) {

@@ -8,11 +8,11 @@ import (
 	"zlog/internal/event"
 )
 
-// DefaultLabel is the label or field that names the node if nobody says another.
+// DefaultLabel is the label or field that names the node unless the user chooses another.
 const DefaultLabel = "node"
 
-// NodeLabel gives the first label of the usual shippers (event.ShipperNode) that lines of the selection have, with its
-// values; "" if they have none. The selection's own label, which was tried, and its node do not count.
+// NodeLabel returns the first of event.ShipperNodeFields that the selected lines have, along with its values. It
+// returns "" if they have none. It skips sel.Label, which has already been tried, and ignores sel.Node.
 func NodeLabel(ctx context.Context, s Store, sel Selection) (string, []string, error) {
 	tried := sel.Label
 	for _, label := range event.ShipperNode {
@@ -23,7 +23,8 @@ func NodeLabel(ctx context.Context, s Store, sel Selection) (string, []string, e
 		values, err := s.Values(ctx, sel, label)
 		var no *refused
 		switch {
-		case errors.Is(err, errNoLabel), errors.As(err, &no) && no.status == http.StatusBadRequest: // a name that this store knows of no label
+		// not a valid label in this store
+		case errors.Is(err, errNoLabel), errors.As(err, &no) && no.status == http.StatusBadRequest:
 		case err != nil:
 			return "", nil, err
 		case len(values) > 0:

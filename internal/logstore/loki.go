@@ -15,28 +15,28 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// loki asks Loki in LogQL, and was held against a real one (main of November 2026). A line that is the same in time and text as
-// another of its stream is stored once.
+// loki is the Store for Grafana Loki, tested against its main branch of November 2026. Loki deduplicates the lines of a
+// stream that have the same time and text. A response looks like this:
 //
-//	{"status":"success","data":{"resultType":"streams","result":[{"stream":{"node":"ctrl1"},"values":[["17639…","{…}"]]}]}}
+//	{"status":"success","data":{"resultType":"streams","result":[{"stream":{"node":"ctrl1"},"values":[["17…","{…}"]]}]}}
 type loki struct {
 	c *client
 
 	mu   sync.Mutex
-	page int // lines of one answer at most; a server that allows fewer refuses
+	page int // lines per request; lowered if the server rejects it
 
-	beside map[string]bool // labels that stand beside each line (structured metadata), not in its stream
+	beside map[string]bool // labels that are structured metadata rather than stream labels
 }
 
-// What Loki allows unless it is told otherwise.
+// Values that stay within Loki's default limits, and the path of its API.
 const (
 	lokiPage   = 5000            // max_entries_limit_per_query
 	lokiLength = 720 * time.Hour // max_query_length is 721 h
-	lokiPoints = 10_000          // of one answer to a metric query; 11,000
-	lokiBefore = "/loki/api/v1/" // of every question
+	lokiPoints = 10_000          // points per metric query; the limit is 11,000
+	lokiBefore = "/loki/api/v1/"
 )
 
-// stream gives the stream selector and what comes behind it: the node's matcher is put into the braces.
+// logQuery returns the LogQL query for sel, which is sel.Query with a matcher for the node added.
 func (k *loki) stream(sel Selection) string {
 	q := cmp.Or(strings.TrimSpace(sel.Query), "{}")
 	m := sel.Label + `=~".+"`
@@ -50,17 +50,17 @@ func (k *loki) stream(sel Selection) string {
 		return matching(q, m)
 	}
 	if q == "{}" {
-		q = `{service_name=~".+"}` // Loki wants a label of streams, and gives every stream this one
+		q = `{service_name=~".+"}` // Loki requires a stream matcher, and every stream has this label
 	}
 	end := closing(q) + 1
 	return q[:end] + " | " + m + q[end:]
 }
 
-// matching puts a matcher into the braces of a query.
+// addMatcher adds the label matcher m to the stream selector of the query q.
 func matching(q, m string) string {
 	end := closing(q)
 	if end < 0 {
-		return "{" + m + "} " + q // a pipeline alone
+		return "{" + m + "} " + q // q is only a pipeline
 	}
 	inner := strings.TrimSpace(q[1:end])
 	if inner != "" {
@@ -69,7 +69,7 @@ func matching(q, m string) string {
 	return "{" + inner + m + "}" + q[end+1:]
 }
 
-// closing finds the brace that ends a stream selector, outside of strings.
+// selectorEnd returns the index of the brace that closes the stream selector of q, or -1 if q has no selector.
 func closing(q string) int {
 	if !strings.HasPrefix(q, "{") {
 		return -1
@@ -93,7 +93,7 @@ func closing(q string) int {
 // Explain implements Store.
 func (k *loki) Explain(sel Selection) string { return k.stream(sel) + apart(sel) }
 
-// Within implements Store.
+// AddFilter implements Store.
 func (k *loki) Within(query, label, value string) string {
 	return matching(cmp.Or(strings.TrimSpace(query), "{}"), label+"="+strconv.Quote(value))
 }
@@ -102,7 +102,7 @@ func (k *loki) Within(query, label, value string) string {
 func (k *loki) Values(ctx context.Context, sel Selection, label string) ([]string, error) {
 	q := k.stream(sel)
 	if end := closing(q); end > 0 {
-		q = q[:end+1] // only the stream selector says which streams there are
+		q = q[:end+1] // the label API accepts only a stream selector
 	}
 	seen := map[string]bool{}
 	for _, s := range pieces(sel.Span, lokiLength) {
@@ -123,10 +123,11 @@ func (k *loki) Values(ctx context.Context, sel Selection, label string) ([]strin
 	return slices.Sorted(maps.Keys(seen)), nil
 }
 
-// openTelemetry are names of nodes that Loki keeps beside each line when they come by Open Telemetry.
+// otelNodeLabels are the node labels that Loki stores as structured metadata for logs ingested through OpenTelemetry.
 var openTelemetry = []string{"k8s_pod_name", "host_name"}
 
-// besides gives the values of a label that stands beside lines, and remembers that it does.
+// metadataValues returns the values of a label that is structured metadata. If there are any, later queries treat the
+// label as metadata too.
 func (k *loki) besides(ctx context.Context, sel Selection, label string) ([]string, error) {
 	k.mu.Lock()
 	k.beside[label] = true
@@ -158,7 +159,7 @@ func (k *loki) Lines(ctx context.Context, sel Selection) ([]Line, error) {
 	return out, nil
 }
 
-// pieces cuts a span into parts of at most a length.
+// splitSpan divides s into consecutive spans of at most maxLength.
 func pieces(s Span, most time.Duration) []Span {
 	var out []Span
 	for from := s.From; from.Before(s.To); from = from.Add(most) {
@@ -167,8 +168,8 @@ func pieces(s Span, most time.Duration) []Span {
 	return out
 }
 
-// each asks for a stretch of time and hands over each pair of a time and a text with its node. It begins anew, after calling again, if an answer
-// broke off.
+// queryRange runs a range query and calls visit with the node, timestamp and value of each entry. It calls reset before
+// each attempt.
 func (k *loki) each(ctx context.Context, sel Selection, form url.Values, again func(), take func(node string, at gjson.Result, text string) error) error {
 	return k.c.json(ctx, question{path: lokiBefore + "query_range", form: form}, func(answer gjson.Result) error {
 		again()

@@ -14,26 +14,28 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// Loki cuts its answers into pages of a number of lines, and does not keep the lines of one time in order:
+// Loki returns a limited number of lines per request, and does not preserve the order of lines with the same timestamp:
 //
-//	page 1   a@1 b@2 c@3 d@3        (4 lines at most) the last time may go on, so it is left to the next page
-//	page 2               c@3 d@3 e@3 f@4
+//	page 1   a@1 b@2 c@3 d@3        (limit 4) timestamp 3 may continue, so it is left to the next page
+//	page 2           c@3 d@3 e@3 f@4
 //
-// Where it shards a query, which is its default, it sorts each stream of the answer by time, and its sort moves equals about
-// (sort.Slice in pkg/logql/accumulator.go); a dozen entries or fewer it leaves as they are. So each time is asked for as a
-// stream of its own, and of a time with more than a dozen lines the first and the last dozen are asked for once more.
+// When it shards a query, as it does by default, it sorts each stream with an unstable sort (sort.Slice in
+// pkg/logql/accumulator.go) that leaves only twelve or fewer equal entries in order. Each timestamp is therefore
+// requested as a separate stream. If a timestamp has more than twelve lines, its first and last twelve are requested
+// again.
 
 const (
-	lokiSettled = 12  // equals that Go's sort leaves in order, whichever way it compares them
-	leastPage   = 100 // a server that allows fewer lines of an answer is not worth asking
+	lokiSettled = 12  // sort.Slice keeps this many equal entries in order
+	leastPage   = 100 // a lower server limit would make paging too slow
 )
 
-// apart makes a stream of the lines of a node and time, without the labels that Loki adds by itself, such as detected_level.
+// streamPerTimestamp returns a LogQL pipeline that puts the lines of each node and timestamp in their own stream. It
+// drops the labels that Loki adds, such as detected_level.
 func apart(sel Selection) string {
 	return ` | label_format zlog_ts="{{ __timestamp__ | unixEpochNanos }}" | keep ` + sel.Label + `, zlog_ts`
 }
 
-// pages gives the lines of a span, in the order of time.
+// fetchPages returns the lines of sel in time order, using as many requests as needed.
 func (k *loki) pages(ctx context.Context, sel Selection) (out []Line, err error) {
 	from, to := sel.Span.From.UnixNano(), sel.Span.To.UnixNano()
 	for from < to {
@@ -66,8 +68,8 @@ func (k *loki) pages(ctx context.Context, sel Selection) (out []Line, err error)
 	return out, nil
 }
 
-// crowd gives the lines of a time that has more than a page holds: a page from its beginning and one from its end, or all at
-// once if the server lets us. Lines that may have been left out are an error.
+// fetchTimestamp returns all lines of a timestamp that fills the page first. It combines that page with one from the
+// end or, if they do not overlap, tries a larger limit. It fails if lines may be missing.
 func (k *loki) crowd(ctx context.Context, sel Selection, at int64, first []Line) ([]Line, error) {
 	last, _, err := k.some(ctx, sel, at, at+1, len(first), "backward")
 	if err != nil {
@@ -86,11 +88,11 @@ func (k *loki) crowd(ctx context.Context, sel Selection, at int64, first []Line)
 
 func stamp(at int64) string { return time.Unix(0, at).UTC().Format(time.RFC3339Nano) }
 
-// errCrowd says that one time has more lines than can be asked for.
+// errTimestampOverflow means that one timestamp has more lines than the store returns for a request.
 var errCrowd = errors.New("lines with the same timestamp exceed the page size")
 
-// union joins the first lines of a time with its last, which may be the same in part, and says whether they are: if not, there
-// may be more between them.
+// union merges the first and last lines of a timestamp and reports whether they overlap. If they do not, there may be
+// more lines between them.
 func union(first, last []Line) ([]Line, bool) {
 	had := map[Line]bool{}
 	for _, l := range first {
@@ -107,8 +109,8 @@ func union(first, last []Line) ([]Line, bool) {
 	return out, met
 }
 
-// settle sets right the order of lines of one node and time where the store may have lost it. Up to two dozen of them are in order
-// then; of more the middle stays as it came.
+// restoreOrder repairs the order of lines with the same node and timestamp, which Loki may have shuffled. It is exact
+// for up to 24 such lines. Beyond that, the middle ones stay as they were received.
 func (k *loki) settle(ctx context.Context, sel Selection, ls []Line) error {
 	for i := 0; i < len(ls); {
 		n := i
@@ -140,7 +142,7 @@ func (k *loki) settle(ctx context.Context, sel Selection, ls []Line) error {
 	return nil
 }
 
-// settle puts lines of one time into order, of which the first and the last ones are known.
+// reorderEnds rearranges ls, which share a timestamp, so that they start with first and end with last.
 func settle(ls, first, last []Line) {
 	left := map[Line]int{}
 	for _, l := range ls {
@@ -148,7 +150,7 @@ func settle(ls, first, last []Line) {
 	}
 	for _, l := range slices.Concat(first, last) {
 		if left[l]--; left[l] < 0 {
-			return // the store has changed in between
+			return // the store changed between requests
 		}
 	}
 	middle := make([]Line, 0, len(ls))
@@ -167,10 +169,13 @@ func (k *loki) limit() int {
 	return k.page
 }
 
-// tooMany is how Loki refuses a limit: "max entries limit per query exceeded, limit > max_entries_limit_per_query (5000 > 1000)".
+// entriesLimitError matches Loki's error for a page size that is too high:
+//
+//	max entries limit per query exceeded, limit > max_entries_limit_per_query (5000 > 1000)
 var tooMany = regexp.MustCompile(`max.entries.limit.*\((\d+) > (\d+)\)`)
 
-// lower takes the limit that a refusal names for the pages to come, and says whether asking again may help.
+// lowerPageSize adopts the page size that the server names in err, if any, and reports whether the request should be
+// retried.
 func (k *loki) lower(err error, asked int) bool {
 	var no *refused
 	if !errors.As(err, &no) || no.status != 400 {
@@ -190,13 +195,13 @@ func (k *loki) lower(err error, asked int) bool {
 	return true
 }
 
-// some asks for at most limit lines of a selection, and gives them in the order of time, and whether there
-// may be more.
+// fetchPage returns up to limit lines between from and to in time order, and reports whether there may be more.
 //
-// Loki leaves out a chunk whose last line is of the very millisecond that a question begins at, and so that line:
+// If a query starts exactly on the millisecond of a chunk's last line, Loki skips the chunk. Starting one nanosecond
+// earlier avoids that:
 //
 //	chunk    a@…4.354  b@…4.355
-//	start              ├─►        b is not found; one nanosecond earlier it is
+//	start              ├─►        misses b
 func (k *loki) some(ctx context.Context, sel Selection, from, to int64, limit int, direction string) (ls []Line, full bool, err error) {
 	start := from
 	if from%int64(time.Millisecond) == 0 {
@@ -210,13 +215,13 @@ func (k *loki) some(ctx context.Context, sel Selection, from, to int64, limit in
 	return ls, full, err
 }
 
-// between asks one question.
+// queryLines sends one log query and returns its lines in time order.
 func (k *loki) between(ctx context.Context, sel Selection, from, to int64, limit int, direction string) ([]Line, error) {
 	var out []Line
 	form := url.Values{"query": {k.stream(sel) + apart(sel)}, "start": {strconv.FormatInt(from, 10)}, "end": {strconv.FormatInt(to, 10)}, "limit": {strconv.Itoa(limit)}, "direction": {direction}}
 	err := k.each(ctx, sel, form, func() { out = nil }, func(node string, at gjson.Result, text string) error {
 		ns, err := strconv.ParseInt(at.String(), 10, 64)
-		out = append(out, Line{Node: node, Time: ns, Text: unfold(text)}) // the text may be what a shipper has put around the line
+		out = append(out, Line{Node: node, Time: ns, Text: unfold(text)})
 		return err
 	})
 	if direction == "backward" {

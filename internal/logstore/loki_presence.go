@@ -15,23 +15,24 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// lokiPieces is how many pieces of a long span are counted at a time: most are empty, and yet take a server seconds.
+// lokiHistogramWorkers is the number of parts of a long span that are counted concurrently. Most parts are empty, but
+// each still takes the server seconds.
 const lokiPieces = 4
 
-// counted is a bucket's node and end.
+// bucketKey identifies a histogram bucket by its node and end time.
 type counted struct {
 	node string
 	at   int64
 }
 
-// Presence implements Store. Loki looks back from each point in time: at T it counts from after T-width to T. Times of first
-// and last lines come as numbers of 53 bits, that is to a quarter of a microsecond.
+// Histogram implements Store. A Loki data point at time T covers the range (T-width, T]. The times of the first and
+// last lines are returned as float64 values, which are accurate to a quarter of a microsecond.
 func (k *loki) Presence(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
-	// Points stand at whole multiples of the step, where Loki moves them to anyway. A bucket at an edge may hold lines from beyond it.
+	// Align the points to multiples of the step, as Loki does. The outermost buckets may include lines beyond the span.
 	step := max(1, int64(width/time.Second))
 	wide := step * int64(time.Second)
 	end := upTo(sel.Span.To.UnixNano()-1, wide)
-	length := max(1, min(lokiPoints, int64(lokiLength)/wide-1)) * wide // the first point's look back counts, too
+	length := max(1, min(lokiPoints, int64(lokiLength)/wide-1)) * wide // leave room for the first point's range
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	var wg sync.WaitGroup
@@ -39,17 +40,17 @@ func (k *loki) Presence(ctx context.Context, sel Selection, width time.Duration)
 	found := map[counted]*Bucket{}
 	slots := make(chan struct{}, lokiPieces)
 	for from := upTo(sel.Span.From.UnixNano(), wide); from <= end; from += length + wide {
-		to := max(min(from+length, end), from+wide) // two points at least: a span of no length is not answered
+		to := max(min(from+length, end), from+wide) // at least two points, because Loki rejects an empty range
 		wg.Go(func() {
 			slots <- struct{}{}
 			defer func() { <-slots }()
 			some, err := k.counts(ctx, sel, step, from, to)
 			if err != nil {
-				cancel(err) // the first counts
+				cancel(err) // the first error wins
 			}
 			mu.Lock()
 			defer mu.Unlock()
-			maps.Copy(found, some) // where a span of one point was asked for two, the next piece has the second, too
+			maps.Copy(found, some) // a part that was extended to two points overlaps the next one
 		})
 	}
 	if wg.Wait(); ctx.Err() != nil {
@@ -65,7 +66,8 @@ func (k *loki) Presence(ctx context.Context, sel Selection, width time.Duration)
 	return k.clip(ctx, sel, out)
 }
 
-// counts asks what lines there are up to each point of a piece: how many first, and if there are any, how long they are and when.
+// queryBuckets returns the buckets between from and to. It requests line counts first, and sizes and times only if
+// there are lines.
 func (k *loki) counts(ctx context.Context, sel Selection, step, from, to int64) (map[counted]*Bucket, error) {
 	found := map[counted]*Bucket{}
 	base, span, by := k.stream(sel), fmt.Sprintf("%ds", step), " by ("+sel.Label+") ("
@@ -94,7 +96,7 @@ func (k *loki) counts(ctx context.Context, sel Selection, step, from, to int64) 
 	return found, nil
 }
 
-// points asks a metric query.
+// queryMetric runs a metric query and calls set for each data point.
 func (k *loki) points(ctx context.Context, sel Selection, q string, step, from, to int64, set func(counted, float64)) error {
 	form := url.Values{"query": {q}, "start": {strconv.FormatInt(from, 10)}, "end": {strconv.FormatInt(to, 10)}, "step": {strconv.FormatInt(step, 10)}}
 	return k.each(ctx, sel, form, func() {}, func(node string, at gjson.Result, text string) error {
@@ -106,7 +108,7 @@ func (k *loki) points(ctx context.Context, sel Selection, q string, step, from, 
 	})
 }
 
-// clip sets right what buckets say beyond the end of the span.
+// clipToSpan removes the buckets that start after the end of the span, and corrects Last in those that cross it.
 func (k *loki) clip(ctx context.Context, sel Selection, all []Bucket) ([]Bucket, error) {
 	out := all[:0]
 	for _, b := range all {
@@ -135,5 +137,5 @@ func (k *loki) clip(ctx context.Context, sel Selection, all []Bucket) ([]Bucket,
 	return out, nil
 }
 
-// upTo gives the multiple of a width that is no less than a time.
+// roundUp rounds at up to a multiple of width.
 func upTo(at, width int64) int64 { return (at + width - 1) / width * width }

@@ -12,8 +12,8 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// answeringLoki serves answers of a real Loki (main of November 2026), without their stats. answer gives the status
-// and the file of each.
+// replayLoki serves responses recorded from Loki (main branch of November 2026), without their statistics. answer
+// chooses the status and file for each request.
 func answeringLoki(t *testing.T, answer func(r *http.Request) (status int, file string)) *loki {
 	t.Helper()
 	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -33,7 +33,7 @@ func answeringLoki(t *testing.T, answer func(r *http.Request) (status int, file 
 	return s.(*loki)
 }
 
-// recordedLoki answers by what a query begins with.
+// recordedLoki replays the response that corresponds to the function in each query, and records the queries.
 func recordedLoki(t *testing.T) (*loki, *[]string) {
 	t.Helper()
 	var asked []string
@@ -52,7 +52,7 @@ func recordedLoki(t *testing.T) (*loki, *[]string) {
 	}), &asked
 }
 
-// recordedSpan is what the recorded answers are about.
+// recordedSpan is the time range of the recorded responses.
 var recordedSpan = Span{time.Date(2026, 11, 22, 19, 53, 14, 0, time.UTC), time.Date(2026, 11, 22, 19, 53, 39, 0, time.UTC)}
 
 func TestLokiCounts(t *testing.T) {
@@ -72,12 +72,12 @@ func TestLokiCounts(t *testing.T) {
 	if n["ctrl1"] != 181 || n["ctrl2"] != 73 || !got[0].First.Equal(time.UnixMilli(1795377194645)) {
 		t.Errorf("%v, first %+v", n, got[0])
 	}
-	// The points stand at multiples of ten seconds and reach over both ends of the span.
+	// The points are at multiples of ten seconds and cover both ends of the span.
 	want := `sum by (node) (count_over_time({case="x", node=~".+"} [10s])) 1795377200000000000 1795377220000000000`
 	if (*asked)[0] != want {
 		t.Errorf("asked %s\nwant  %s", (*asked)[0], want)
 	}
-	// What reaches over the end is asked for its last line within: here is none.
+	// A bucket that crosses the end triggers a query for its last line within the span. Here there is none.
 	sel.Span = recordedSpan
 	within, err := k.Presence(t.Context(), sel, 10*time.Second)
 	if last := (*asked)[len(*asked)-1]; err != nil || len(within) != 8 || !strings.HasPrefix(last, `{case="x", node="ctrl`) || !strings.HasSuffix(last, " 1795377219000000000") {
@@ -96,7 +96,7 @@ func TestLokiLines(t *testing.T) {
 			t.Errorf("%+v", l)
 		}
 	}
-	// A level that Loki adds would part the lines of a node.
+	// The level label that Loki adds would split a node's lines into several streams.
 	if !strings.Contains((*asked)[0], `{node=~".+"} | label_format zlog_ts="{{ __timestamp__ | unixEpochNanos }}" | keep node, zlog_ts `) {
 		t.Errorf("asked %s", (*asked)[0])
 	}
@@ -110,8 +110,8 @@ func TestLokiRefusesTooHighALimit(t *testing.T) {
 	}
 }
 
-// TestLokiThatMovesLinesOfOneTimeIsSetRight holds thirteen lines of one millisecond against the order of their file. The answers are
-// those of a real Loki: it moved them, but not their first twelve alone, nor their last.
+// In these recorded responses, Loki shuffled thirteen lines with the same timestamp, but returned the first twelve and
+// the last one in order when asked separately. The result must match the original file.
 func TestLokiThatMovesLinesOfOneTimeIsSetRight(t *testing.T) {
 	var asked []string
 	s := answeringLoki(t, func(r *http.Request) (int, string) {
@@ -131,7 +131,7 @@ func TestLokiThatMovesLinesOfOneTimeIsSetRight(t *testing.T) {
 	if err != nil || strings.Join(order, "\n") != strings.TrimSpace(string(want)) {
 		t.Errorf("%v\n%s", err, strings.Join(order, "\n"))
 	}
-	// Questions begin a nanosecond before a whole millisecond: a chunk that ends with it is left out otherwise.
+	// Queries start one nanosecond before a whole millisecond. Otherwise Loki skips a chunk that ends on it.
 	if strings.Join(asked, "|") != "1795376318377999999 1795376318380000000 5000 forward|1795376318377999999 1795376318378000001 12 forward|1795376318377999999 1795376318378000001 1 backward" {
 		t.Errorf("asked %q", asked)
 	}

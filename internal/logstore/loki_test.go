@@ -13,9 +13,9 @@ import (
 	"time"
 )
 
-// standIn serves lines as Loki does where it shards queries (pkg/logql/accumulator.go, main of November 2026): a stream of each
-// node, or of each node and time if the query makes a label of the time, sorted by a sort that moves equals. It refuses a
-// limit of more than most.
+// fakeLoki serves lines as Loki does when it shards queries (pkg/logql/accumulator.go, November 2026). It returns one
+// stream per node, or per node and timestamp if the query labels them, and sorts each with an unstable sort. It rejects
+// limits above maxLimit.
 func standIn(t *testing.T, lines []Line, most int) (*loki, *int) {
 	t.Helper()
 	asked := 0
@@ -62,7 +62,7 @@ func standIn(t *testing.T, lines []Line, most int) (*loki, *int) {
 		var result []*stream
 		for _, name := range names {
 			v := of[name].Values
-			for range 2 { // once when it is taken in, the other way about, and once when it is given
+			for range 2 { // Loki sorts in reverse when accumulating, and again when responding
 				back = !back
 				sort.Slice(v, func(i, j int) bool { return v[i][0] == v[j][0] || (v[i][0] < v[j][0]) != back })
 			}
@@ -78,10 +78,10 @@ func standIn(t *testing.T, lines []Line, most int) (*loki, *int) {
 	return s.(*loki), &asked
 }
 
-// TestLokiGivesEachLineOnceAndInOrder reads lines, many of one time, in pages of a few.
+// Many of the lines share a timestamp, and the pages are small.
 func TestLokiGivesEachLineOnceAndInOrder(t *testing.T) {
 	var lines []Line
-	for i, n := range []int{1, 2, 4, 1, 7, 13, 24, 1, 3, 12} { // lines of one time
+	for i, n := range []int{1, 2, 4, 1, 7, 13, 24, 1, 3, 12} { // lines per timestamp
 		for range n {
 			lines = append(lines, Line{"a", int64(i + 1), fmt.Sprintf("line %d", len(lines))})
 		}
@@ -104,7 +104,6 @@ func TestLokiGivesEachLineOnceAndInOrder(t *testing.T) {
 	}
 }
 
-// TestLokiThatAllowsFewerLinesIsAskedForFewer: the limit that its refusal names is taken.
 func TestLokiThatAllowsFewerLinesIsAskedForFewer(t *testing.T) {
 	var lines []Line
 	for i := range 1000 {
@@ -117,7 +116,7 @@ func TestLokiThatAllowsFewerLinesIsAskedForFewer(t *testing.T) {
 	}
 }
 
-// TestLokiSaysThatOneTimeHasTooManyLines: lines between the first page of a time and its last are not left out in silence.
+// Lines between the first and last page of a timestamp must not be dropped silently.
 func TestLokiSaysThatOneTimeHasTooManyLines(t *testing.T) {
 	var lines []Line
 	for i := range 900 {
@@ -145,8 +144,8 @@ func TestLokiPutsItsMatcherIntoTheBraces(t *testing.T) {
 	}
 }
 
-// TestLokiFindsNodesThatStandBesideLines: what comes by Open Telemetry has the machine's name as structured metadata, which no stream selector
-// finds and the list of labels does not have. The answers are made as Loki's documentation of both has them.
+// With OpenTelemetry ingestion, the host name is structured metadata, which neither stream selectors nor the label API
+// can see. The responses follow Loki's documentation.
 func TestLokiFindsNodesThatStandBesideLines(t *testing.T) {
 	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		q := r.FormValue("query")

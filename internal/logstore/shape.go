@@ -13,28 +13,28 @@ import (
 	"zlog/internal/event"
 )
 
-// Shippers store a line in many shapes. This is the one table of them.
+// Log shippers store a line as a document in one of these shapes:
 //
-//	whole     {"_msg": "{\"level\":\"info\",\"msg\":…}"}                the line is in one field, and is taken from it
-//	both      {"message": "{\"level\":…}", "level": "info", …}         the same: the field wins over what was parsed from it
-//	parsed    {"level": "info", "msg": "…", "file": "…"}               the line is put together again
-//	parsed    {"log.level": "info", "message": "…"}                    likewise, from names that were changed
-//	parsed    {"json": {"level": "info", "msg": "…"}}                  likewise, without what stands beside it
-//	text      {"message": "panic: …"}                                  a line that is no JSON
+//	whole     {"_msg": "{\"level\":\"info\",\"msg\":…}"}          one field holds the line
+//	both      {"message": "{\"level\":…}", "level": "info", …}    the line takes precedence over the parsed fields
+//	parsed    {"level": "info", "msg": "…", "file": "…"}          the line is rebuilt from the fields
+//	parsed    {"log.level": "info", "message": "…"}               likewise, after restoring the field names
+//	parsed    {"json": {"level": "info", "msg": "…"}}             likewise, ignoring the outer fields
+//	text      {"message": "panic: …"}                             a line that is not JSON
 //
-// lineFields are the fields in which a whole line is looked for, in this order. In the same order the first that is there is
-// the message of a record that was parsed.
+// lineFields lists the fields that may hold the whole line, in order of preference. In a parsed record, the first of
+// them that is present is the message.
 var lineFields = append(slices.Clone(event.ShipperLine), "msg")
 
-// renamed are the fields of a parsed record that shippers call otherwise.
+// originalFieldNames maps the names that shippers give to fields back to the names in the log record.
 var renamed = map[string]string{"log.level": "level", "severity": "level", "lvl": "level", "log.origin.file.name": "file", "log.origin.function": "func",
 	"error.message": "error"}
 
-// recordFields show that a document is a parsed record and not a line of text with labels beside it.
+// levelFields are the fields that distinguish a parsed record from a line of text with labels.
 var recordFields = []string{"level", "log.level", "severity", "lvl"}
 
-// parsed says whether a document is a parsed record. VictoriaLogs adds a level to what comes from a journal, so there it
-// takes more.
+// isParsedRecord reports whether a document is a log record that was split into fields. VictoriaLogs adds a level to
+// every journal entry, so for those a level alone is not enough.
 func parsed(fields []field) bool {
 	level, journal, more := false, false, false
 	for _, f := range fields {
@@ -45,7 +45,7 @@ func parsed(fields []field) bool {
 	return level && (more || !journal)
 }
 
-// own are fields that a shipper or store adds, and that no line had.
+// isShipperField reports whether key is added by a shipper or store rather than logged by the application.
 func own(key string) bool {
 	return strings.HasPrefix(key, "_") && key != "_context" || strings.HasPrefix(key, "kubernetes.") || strings.HasPrefix(key, "host.") ||
 		strings.HasPrefix(key, "agent.") || strings.HasPrefix(key, "ecs.") || strings.HasPrefix(key, "container.") || strings.HasPrefix(key, "cloud.") ||
@@ -59,7 +59,7 @@ type field struct {
 	value gjson.Result
 }
 
-// flatten gives a document's fields, those inside objects with dots between their names.
+// flatten appends the fields of doc to out, joining the keys of nested objects with dots.
 func flatten(doc gjson.Result, prefix string, out []field) []field {
 	doc.ForEach(func(k, v gjson.Result) bool {
 		key := prefix + k.String()
@@ -73,8 +73,8 @@ func flatten(doc gjson.Result, prefix string, out []field) []field {
 	return out
 }
 
-// lineOf gives the line that a document was made from; labels are the names that the query added. at is the document's time, for
-// records that have none of their own.
+// originalLine reconstructs the log line that a document was created from. labels are fields to leave out. at is the
+// document's timestamp, which is used if the record has none.
 func lineOf(fields []field, labels []string, at string) string {
 	first, msg := "", ""
 	for _, key := range lineFields {
@@ -96,7 +96,7 @@ func lineOf(fields []field, labels []string, at string) string {
 	if !parsed(fields) {
 		return unfold(msg)
 	}
-	// A record's own msg goes before the text that the store puts where it misses one: "missing _msg field".
+	// Prefer the record's own msg to VictoriaLogs' placeholder, "missing _msg field".
 	if v, ok := get(fields, "msg"); ok && v.Type == gjson.String {
 		first, msg = "msg", v.Str
 	}
@@ -105,7 +105,7 @@ func lineOf(fields []field, labels []string, at string) string {
 	}), msg, at)
 }
 
-// nodeName gives one text for all lines of a node; each line's own would keep the document in memory in which it stands.
+// internNodeName returns a shared copy of s, so that a Line does not keep the whole response in memory.
 func nodeName(s string) string { return unique.Make(s).Value() }
 
 func get(fields []field, key string) (gjson.Result, bool) {
@@ -117,7 +117,8 @@ func get(fields []field, key string) (gjson.Result, bool) {
 	return gjson.Result{}, false
 }
 
-// beneath gives the fields of a record that a shipper has put below a name of its own, as Filebeat does below "json"; nil if there is none.
+// nestedRecord returns the fields of a record that the shipper nested under a key, as Filebeat does with "json". It
+// returns nil if there is no such record.
 func beneath(fields []field) []field {
 	if _, ok := get(fields, "msg"); ok {
 		return nil
@@ -142,16 +143,16 @@ func beneath(fields []field) []field {
 	return nil
 }
 
-// whole says whether a text is a record by itself.
+// isJSONRecord reports whether s is a complete JSON object.
 func whole(s string) bool {
 	s = strings.TrimSpace(s)
 	return strings.HasPrefix(s, `{"`) && strings.HasSuffix(s, "}") && event.IsJSON(s)
 }
 
-// unfold takes the line feed off that some shippers leave on.
+// trimNewline removes the line ending that some shippers keep.
 func unfold(s string) string { return strings.TrimRight(s, "\r\n") }
 
-// rebuild makes a JSON record of fields, with its keys in order, so that the same document gives the same line.
+// encodeRecord encodes fields as a JSON record. Keys are sorted, so that a document always yields the same line.
 func rebuild(fields []field, msg, at string) string {
 	m := map[string]json.RawMessage{}
 	for _, f := range fields {

@@ -34,7 +34,7 @@ func TestSilentSince(t *testing.T) {
 	}
 	for name, c := range map[string]struct {
 		written []Bucket
-		after   time.Duration // the last line
+		after   time.Duration // since the last line
 		silent  bool
 	}{
 		"a busy log stops":     {every(time.Minute, 60), 11 * time.Minute, true},

@@ -1,12 +1,12 @@
-// Package logstore reads the logs of controllers out of a log store: VictoriaLogs, Loki, Elasticsearch or OpenSearch.
+// Package logstore reads controller logs from VictoriaLogs, Loki, Elasticsearch or OpenSearch.
 //
-//	URL ─► Open ─► Store ◄─ Client (credentials, TLS, retries, rate)
+//	URL ─► Open ─► Store ◄─ client (credentials, TLS, retries, rate limit)
 //	                 │
-//	       Presence ─┤ how many lines each node has, and when: what is not there is told from what was not fetched
-//	          Lines ─┘ the lines, chunk by chunk                   ─► Fetch ─► lines of each node in the order of time
+//	      Histogram ─┤ line counts by node and time, which distinguish silence from a failed download
+//	          Lines ─┘ the lines, chunk by chunk ─► Fetch ─► each node's lines in time order
 //
-// A store is asked for lines and counts, never for judgement: what lines mean is decided where it always is. The
-// package knows query languages and the shapes in which shippers store a line, not what any line says.
+// A store is queried only for lines and counts. The package knows query languages and the ways in which shippers store
+// a line, but leaves interpreting the lines to the rules.
 package logstore
 
 import (
@@ -19,52 +19,52 @@ import (
 	"time"
 )
 
-// Store is one log store that is read. Its methods may be called concurrently.
+// Store is a log store that can be queried. Its methods are safe for concurrent use.
 type Store interface {
-	// Presence counts the lines of every node in buckets of a width, in the order of time. A bucket without a line
-	// does not come.
+	// Histogram counts the lines of each node in buckets of the given width. It returns the buckets that are not empty,
+	// in time order.
 	Presence(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error)
-	// Lines gives the lines of a selection, in no order but that lines of one node and one time come as the store has them. What came before an
-	// error comes with it.
+	// Lines returns the selected lines. The order is unspecified, except that lines with the same node and time keep
+	// the store's order. On error, it also returns the lines received so far.
 	Lines(ctx context.Context, sel Selection) ([]Line, error)
-	// Values gives the values that a label has in the selection, sorted.
+	// Values returns the sorted values of label within the selection.
 	Values(ctx context.Context, sel Selection, label string) ([]string, error)
-	// Within narrows a query to the lines whose label has a value.
+	// AddFilter returns query restricted to the lines whose label has the given value.
 	Within(query, label, value string) string
-	// Explain gives the query that Lines asks.
+	// Explain returns the query that Lines sends for sel.
 	Explain(sel Selection) string
 }
 
 // Line is one line of a node's log.
 type Line struct {
 	Node string
-	Time int64 // nanoseconds since 1970, by the store
+	Time int64 // the store's timestamp, in Unix nanoseconds
 	Text string
 }
 
-// Span is a half-open span of time: From is in it, To is not.
+// Span is the half-open time range [From, To).
 type Span struct{ From, To time.Time }
 
-// Selection says which lines a question is about.
+// Selection identifies a set of lines in a store.
 type Selection struct {
-	Query string // in the store's own language; "" for all that have the label
-	Label string // that names the node
-	Node  string // "" for all nodes
+	Query string // in the store's query language; empty for all lines that have Label
+	Label string // the label or field that names the node
+	Node  string // empty for all nodes
 	Span  Span
 }
 
-// Bucket counts the lines of one node in a stretch of time.
+// Bucket summarizes the lines of one node in one interval of a histogram.
 type Bucket struct {
 	Node        string
 	Count       int64
-	Bytes       int64     // of their texts; 0 if the store does not count them
-	First, Last time.Time // of the lines in it, to the nanosecond or as near as the store tells
+	Bytes       int64     // total size of the lines; 0 if the store does not report it
+	First, Last time.Time // times of the first and last lines, at the store's precision
 }
 
-// Kinds are the kinds of store, as URLs begin.
+// Kinds lists the supported stores by their URL scheme prefix.
 var Kinds = []string{"victorialogs", "loki", "elasticsearch", "opensearch"}
 
-// Open gives the store that a URL such as victorialogs+http://logs.example:9428 names. Nothing is asked of it yet.
+// Open returns the Store for a URL such as victorialogs+http://logs.example:9428. It does not contact the server.
 func Open(raw string, opt Options) (Store, error) {
 	u, kind, err := ParseURL(raw)
 	if err != nil {
@@ -84,7 +84,8 @@ func Open(raw string, opt Options) (Store, error) {
 	return &elastic{c: c, fields: map[string]fieldTypes{}}, nil
 }
 
-// Refuses says whether a store that was read may have refused lines when they came, since it gives each field of a record one type.
+// MayRejectLines reports whether s may have rejected lines at ingestion, because its mapping gives each field a fixed
+// type. Call it after reading from s.
 func Refuses(s Store) bool {
 	k, ok := s.(*elastic)
 	if !ok {
@@ -100,8 +101,8 @@ func Refuses(s Store) bool {
 	return false
 }
 
-// ParseURL checks a store's URL, and gives it without its kind. A URL with a password in it is refused: arguments are seen
-// by everybody on the machine.
+// ParseURL validates a store URL and splits it into an HTTP URL and the kind of store. It rejects credentials in the
+// URL, because other users can see command-line arguments.
 func ParseURL(raw string) (*url.URL, string, error) {
 	u, err := url.Parse(raw)
 	if err != nil {

@@ -8,32 +8,32 @@ import (
 	"time"
 )
 
-// Tail reads a selection from its beginning and goes on as lines come into the store.
+// Tail reads a selection from its start and then polls for new lines.
 //
-//	     ├──────── one question ────────┤
-//	from ├─ late ─┤ what came since      ► the next question's from is that much before the last line
-//	     └ had already, but for what came into the store late
+//	     ├────────── one request ──────────┤
+//	from ├─ MaxDelay ─┤ new lines           ► the next request starts MaxDelay before the last line
+//	     └ already emitted, except for lines that reached the store late
 //
-// It asks again and again, and takes no stream from the store: a stream that breaks off, or that its server cuts because we are slow,
-// leaves out lines in silence, while what a question did not bring is asked for again.
+// It polls rather than using the store's streaming API. A stream silently loses lines if it is interrupted or the
+// client is slow, whereas a failed request can be repeated.
 type Tail struct {
 	Store Store
-	Sel   Selection // To does not count
+	Sel   Selection // Span.To is ignored
 	Every time.Duration
-	Late  time.Duration // how much later than its time a line may come into the store
-	Ahead time.Duration // how far a node's clock may be ahead of ours
+	Late  time.Duration // how long a line may take to reach the store
+	Ahead time.Duration // how far a node's clock may be ahead of the local one
 
 	Now     func() time.Time
 	Sleep   func(context.Context, time.Duration) error
 	Emit    func(Line) error
-	Trouble func(err error, lost bool) // a question that was not answered, and is asked again unless what it was about is lost
-	Twice   func(node string)          // a node's lines are in the store more than once, and each is taken once from now on
-	Past    func()                     // all that was there at the beginning has been handed over
+	Trouble func(err error, lost bool) // a request failed; it is retried unless lost is set
+	Twice   func(node string)          // called once for a node whose lines are stored repeatedly
+	Past    func()                     // called once the existing lines have been emitted
 
-	times map[string]int // how often, by node
+	times map[string]int // by node, how many times each line is stored
 }
 
-// Run goes on until ctx is done, or Emit fails.
+// Run emits lines until ctx is done or Emit fails.
 func (t *Tail) Run(ctx context.Context) error {
 	t.times = map[string]int{}
 	from, had, err := t.past(ctx)
@@ -68,7 +68,8 @@ func (t *Tail) Run(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// past hands over what is there already, and gives from when on lines may still come, and those of them that were had.
+// readBacklog emits the lines that are already in the store. It returns the time at which polling must start, and the
+// lines since then that were emitted.
 func (t *Tail) past(ctx context.Context) (time.Time, map[Line]int, error) {
 	now := t.Now()
 	from, had := later(t.Sel.Span.From, now.Add(-t.Late)), map[Line]int{}
@@ -89,8 +90,8 @@ func (t *Tail) past(ctx context.Context) (time.Time, map[Line]int, error) {
 	return from, had, err
 }
 
-// once takes lines once that the store has twice. Which are copies is not asked anew of each answer, whose beginning moves on: of a node of
-// which a stretch was there twice, every pair counts as one.
+// dedupe removes duplicate lines. Once a node's lines have been found duplicated, every later pair counts as one line.
+// Deciding again for each response would be inconsistent, because the polled range keeps moving.
 func (t *Tail) once(ls []Line) []Line {
 	return perNode(ls, func(node string, own []Line) []Line {
 		if t.times[node] == 0 {
@@ -103,7 +104,7 @@ func (t *Tail) once(ls []Line) []Line {
 	})
 }
 
-// doubled remembers that a node's lines are there more than once.
+// recordDuplicates remembers that the lines of node are stored more than once, and reports it the first time.
 func (t *Tail) doubled(node string, found []twice) {
 	if len(found) == 0 || t.times[node] > 0 {
 		return
@@ -112,7 +113,7 @@ func (t *Tail) doubled(node string, found []twice) {
 	t.Twice(node)
 }
 
-// ask gives all lines of a span, in the order of time; some of them only are an error.
+// poll returns the lines in s in time order. A partial response is an error.
 func (t *Tail) ask(ctx context.Context, s Span) ([]Line, error) {
 	sel := t.Sel
 	sel.Span = s

@@ -9,14 +9,13 @@ import (
 	"time"
 )
 
-// TestATailHasEachLineOnce follows a store whose lines come late, at one time, and twice, and which does not always answer. A step
-// of the clock is ten seconds.
+// The store receives late, simultaneous and identical lines, and one request fails. Each step takes ten seconds.
 func TestATailHasEachLineOnce(t *testing.T) {
 	m := &memory{lines: []Line{at("a", time.Second, record("old")), at("b", 95*time.Second, record("recent"))}}
 	now := began.Add(100 * time.Second)
 	steps := []func(){
 		func() { m.lines = append(m.lines, at("a", 101*time.Second, record("new"))) },
-		func() { // one that is late, two of one time, and one of a clock that is ahead
+		func() { // a late line, two identical lines, and a line from a clock that is ahead
 			m.lines = append(m.lines, at("b", 90*time.Second, record("late")), at("a", 110*time.Second, record("twice")), at("a", 110*time.Second, record("twice")),
 				at("b", 140*time.Second, record("ahead")))
 			m.fail = func(Selection) error { return errors.New("busy") }
@@ -53,7 +52,7 @@ func TestATailHasEachLineOnce(t *testing.T) {
 	}
 }
 
-// TestATailSaysWhatOfThePastIsLost: what was there before and could not be fetched is not asked for again.
+// Existing lines that cannot be fetched are reported as lost rather than retried.
 func TestATailSaysWhatOfThePastIsLost(t *testing.T) {
 	m := &memory{lines: []Line{at("a", time.Second, record("old"))}, fail: func(Selection) error { return errors.New("no") }}
 	lost := 0

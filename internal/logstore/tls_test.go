@@ -22,7 +22,7 @@ import (
 	"time"
 )
 
-// authority issues certificates of a test.
+// authority is a certificate authority for tests.
 type authority struct {
 	t    *testing.T
 	dir  string
@@ -38,7 +38,7 @@ func newAuthority(t *testing.T) *authority {
 	return a
 }
 
-// issue makes a certificate of 127.0.0.1, signed by the authority or by itself, and the files of it and its key.
+// issue creates a certificate for 127.0.0.1 and writes it and its key to files. It is self-signed if from is nil.
 func (a *authority) issue(name string, from *authority) (cert *x509.Certificate, key *ecdsa.PrivateKey, certFile, keyFile string) {
 	a.t.Helper()
 	must := func(err error) {
@@ -67,7 +67,7 @@ func (a *authority) issue(name string, from *authority) (cert *x509.Certificate,
 	return cert, key, certFile, keyFile
 }
 
-// TestAPrivateAuthorityAndAClientsCertificate asks a server that has a certificate of a private authority and wants one of it.
+// The server has a certificate from a private CA and requires a client certificate from the same CA.
 func TestAPrivateAuthorityAndAClientsCertificate(t *testing.T) {
 	ours, others := newAuthority(t), newAuthority(t)
 	_, _, serverCert, serverKey := ours.issue("server", ours)
@@ -88,7 +88,7 @@ func TestAPrivateAuthorityAndAClientsCertificate(t *testing.T) {
 	defer srv.Close()
 	for name, c := range map[string]struct {
 		opt  Options
-		want string // of the answer, or else of the error
+		want string // in the response or the error
 	}{
 		"all as it should be":           {Options{CA: ours.file, Cert: cert, Key: key}, "hello client"},
 		"no authority":                  {Options{Cert: cert, Key: key}, "certificate signed by unknown authority"},

@@ -6,31 +6,32 @@ import (
 	"time"
 )
 
-// Two shippers, or one that sends a batch again, leave every line of a stretch in the store twice, alike in time and text. A process
-// writes such a pair now and then, too, so that pairs alone are left as they are:
+// If two shippers read the same log, or one resends a batch, every line in a time range is stored twice with the same
+// time and text. A process also logs identical lines occasionally, so only long runs of pairs are treated as
+// duplicates:
 //
-//	written   a  b b  c  d          lines stand between that are there once
-//	shipped   a a  b b  c c  d d    of a long row of lines none is there once
+//	logged twice    a  b b  c  d          the surrounding lines appear once
+//	shipped twice   a a  b b  c c  d d    no line in the run appears once
 const (
-	twiceRow  = 24 // different lines in a row that are all there more than once; of 69 real clusters' logs the longest such row has 11
-	twiceFew  = 6  // or so many, if they are all that there is of the node in the chunk
-	twiceMost = 9  // shippers beside each other that are told apart
+	twiceRow  = 24 // distinct repeated lines; the longest run in 69 real clusters' logs has 11
+	twiceFew  = 6  // the minimum if the run is all of the node's lines in a chunk
+	twiceMost = 9  // the highest number of copies that is recognized
 )
 
-// twice is a stretch of a node's lines that the store has more than once, each so many times.
+// duplicateRange is a time range in which each line of a node is stored the same number of times, more than once.
 type twice struct {
 	span  Span
 	times int
 }
 
-// moment is the lines of one node and time in a list.
+// timestampGroup describes the lines in a slice that have the same timestamp.
 type moment struct {
-	from, to int // in the list
-	texts    int // different ones
-	least    int // how often the rarest of them is there
+	from, to int // range of indexes in the slice
+	texts    int // number of distinct lines
+	least    int // occurrences of the least frequent line
 }
 
-// moments cuts a node's lines, which are in the order of time, by their time.
+// groupByTimestamp groups the lines of one node, which must be in time order, by timestamp.
 func moments(ls []Line) []moment {
 	var out []moment
 	for i := 0; i < len(ls); {
@@ -49,7 +50,8 @@ func moments(ls []Line) []moment {
 	return out
 }
 
-// stretchesTwice finds the stretches of a node's lines that a store has more than once. ls are in the order of time.
+// findDuplicateRanges returns the ranges in which the lines of one node are stored more than once. ls must be in time
+// order.
 func stretchesTwice(ls []Line) []twice {
 	all := moments(ls)
 	var out []twice
@@ -66,8 +68,8 @@ func stretchesTwice(ls []Line) []twice {
 	return out
 }
 
-// once leaves out of a node's lines, which are in the order of time, what a store has more than once, and gives how many that were. Of
-// a line that was written so often itself, that many stay.
+// removeDuplicates removes the extra copies within the given ranges from one node's lines, which must be in time order.
+// It returns the remaining lines and the number removed. A line that was logged n times still appears n times.
 func once(ls []Line, all []twice) ([]Line, int64) {
 	if len(all) == 0 {
 		return ls, 0
@@ -91,7 +93,7 @@ func once(ls []Line, all []twice) ([]Line, int64) {
 	return out, int64(len(ls) - len(out))
 }
 
-// once takes the lines of a chunk once that the store has twice.
+// dedupe removes duplicate lines from a chunk and counts them for each node.
 func (r *run) once(ls []Line) []Line {
 	return perNode(ls, func(node string, own []Line) []Line {
 		found := stretchesTwice(own)
@@ -104,7 +106,7 @@ func (r *run) once(ls []Line) []Line {
 	})
 }
 
-// perNode lets each node's lines be looked at by themselves, and gives what is left of all in the order of time.
+// transformPerNode applies transform to the lines of each node separately, and merges the results in time order.
 func perNode(ls []Line, look func(node string, own []Line) []Line) []Line {
 	nodes := map[string][]Line{}
 	for _, l := range ls {

@@ -8,18 +8,18 @@ import (
 	"time"
 )
 
-// TestWhatAStoreHasTwiceCountsOnce: a stretch of which every line is there twice was sent twice; pairs between other lines were written.
+// A range in which every line is repeated was shipped twice. Isolated pairs were logged twice and must be kept.
 func TestWhatAStoreHasTwiceCountsOnce(t *testing.T) {
 	second := func(i int) time.Duration { return time.Duration(i) * time.Second }
 	text := func(i int) string { return record(fmt.Sprint("leader ", i)) }
-	between := func(i, from, to int) int { // 2 in a span, 1 outside
+	between := func(i, from, to int) int { // 2 inside the range, 1 outside
 		if from <= i && i < to {
 			return 2
 		}
 		return 1
 	}
 	for name, c := range map[string]struct {
-		times        func(i int) int // how often the i-th of a hundred lines is there
+		times        func(i int) int // copies of line i, out of 100 lines
 		want, copies int
 	}{
 		"each twice":                      {func(int) int { return 2 }, 100, 100},
@@ -36,7 +36,7 @@ func TestWhatAStoreHasTwiceCountsOnce(t *testing.T) {
 				for range c.times(i) {
 					m.lines = append(m.lines, at("a", second(i), text(i)))
 				}
-				m.lines = append(m.lines, at("b", second(i), text(i))) // of another node, which is no copy
+				m.lines = append(m.lines, at("b", second(i), text(i))) // same text from another node
 			}
 			f := &Fetch{Store: m, Sel: hour()}
 			got, nodes, _ := fetched(t, f)
@@ -48,7 +48,7 @@ func TestWhatAStoreHasTwiceCountsOnce(t *testing.T) {
 	}
 }
 
-// TestAFollowedStoreThatHasLinesTwice: once lines were seen to be there twice, a pair is one line, however late its second half comes.
+// Once duplicates have been detected, a pair counts as one line even if its second copy arrives in a later poll.
 func TestAFollowedStoreThatHasLinesTwice(t *testing.T) {
 	m := &memory{}
 	now := began.Add(10 * time.Second)

@@ -19,8 +19,8 @@ import (
 	"zlog/internal/event"
 )
 
-// victoriaLogs asks VictoriaLogs in LogsQL. Answers are lines of JSON, a value is always a string, and
-// time stands with as many digits of the second as it has.
+// victoriaLogs is the Store for VictoriaLogs. Responses have one JSON object per line. All values are strings, and
+// timestamps have a variable number of fractional digits.
 //
 //	{"_time":"2026-11-22T19:36:11.161Z","_msg":"{\"file\":…}","node":"ctrl1"}
 type victoriaLogs struct {
@@ -29,7 +29,7 @@ type victoriaLogs struct {
 
 const vlQuery = "/select/logsql/query"
 
-// base says in LogsQL what a selection is.
+// filter returns the LogsQL filter that matches sel.
 func (v *victoriaLogs) base(sel Selection) string {
 	q := "_time:[" + sel.Span.From.UTC().Format(time.RFC3339Nano) + ", " + sel.Span.To.UTC().Format(time.RFC3339Nano) + ")"
 	if sel.Query != "" {
@@ -41,7 +41,7 @@ func (v *victoriaLogs) base(sel Selection) string {
 	return q + " " + strconv.Quote(sel.Label) + ":*"
 }
 
-// Presence implements Store.
+// Histogram implements Store.
 func (v *victoriaLogs) Presence(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
 	q := fmt.Sprintf("%s | stats by (_time:%ds, %s) count() n, sum_len(_msg) b, min(_time) lo, max(_time) hi", v.base(sel), max(1, int64(width/time.Second)), strconv.Quote(sel.Label))
 	var out []Bucket
@@ -70,7 +70,7 @@ func (v *victoriaLogs) Lines(ctx context.Context, sel Selection) ([]Line, error)
 	return out, err
 }
 
-// line reads a line from a row.
+// parseRow converts a row of a response to a Line.
 func (v *victoriaLogs) line(sel Selection, row gjson.Result) (Line, error) {
 	at := row.Get("_time").String()
 	t, err := time.Parse(time.RFC3339Nano, at)
@@ -91,7 +91,7 @@ func (v *victoriaLogs) Values(ctx context.Context, sel Selection, label string) 
 	return out, err
 }
 
-// Within implements Store.
+// AddFilter implements Store.
 func (v *victoriaLogs) Within(query, label, value string) string {
 	more := strconv.Quote(label) + ":=" + strconv.Quote(value)
 	if query == "" {
@@ -103,7 +103,7 @@ func (v *victoriaLogs) Within(query, label, value string) string {
 // Explain implements Store.
 func (v *victoriaLogs) Explain(sel Selection) string { return v.base(sel) }
 
-// rows runs a query and calls visit for each row. It calls reset before each attempt.
+// queryRows runs a query and calls visit for each row. It calls reset before each attempt.
 func (v *victoriaLogs) rows(ctx context.Context, q string, reset func(), visit func(gjson.Result) error) error {
 	form := url.Values{"query": {q}, "allow_partial_response": {"0"}}
 	err := v.c.ask(ctx, question{path: vlQuery, form: form}, func(r io.Reader) error {
@@ -117,10 +117,10 @@ func (v *victoriaLogs) rows(ctx context.Context, q string, reset func(), visit f
 	return err
 }
 
-// mostRow is the longest row that is read: a line of 1 MiB, in which everything is escaped.
+// maxRowBytes is the longest row that is accepted. It fits a line of 1 MiB in which every character is escaped.
 const mostRow = 8 << 20
 
-// rows reads lines of JSON.
+// scanRows calls visit for each row of newline-delimited JSON.
 func rows(r io.Reader, take func(gjson.Result) error) error {
 	s := bufio.NewScanner(r)
 	s.Buffer(make([]byte, 64<<10), mostRow)
@@ -142,7 +142,7 @@ func rows(r io.Reader, take func(gjson.Result) error) error {
 	return s.Err()
 }
 
-// torn says that something in an answer is not what it should be.
+// wrapIncomplete wraps errs in errIncomplete. It returns nil if all of them are nil.
 func torn(errs ...error) error {
 	if err := errors.Join(errs...); err != nil {
 		return fmt.Errorf("%w: %s", errTorn, oneLine(err.Error()))
@@ -150,7 +150,7 @@ func torn(errs ...error) error {
 	return nil
 }
 
-// pathOf guards a field's name against being taken for a path.
+// escapeGJSON escapes a field name for use as a gjson path.
 func pathOf(key string) string { return pathSigns.Replace(key) }
 
 var pathSigns = strings.NewReplacer(".", `\.`, "*", `\*`, "?", `\?`, "|", `\|`, "#", `\#`, "@", `\@`)

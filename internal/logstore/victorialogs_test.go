@@ -11,7 +11,8 @@ import (
 	"time"
 )
 
-// recorded serves an answer of a real VictoriaLogs 1.26 for queries that hold a text, and notes what was asked.
+// replayVictoriaLogs serves responses recorded from VictoriaLogs 1.26, chosen by a substring of the query. It records
+// the queries.
 func recorded(t *testing.T, files map[string]string) (*victoriaLogs, *[]string) {
 	t.Helper()
 	var asked []string
@@ -86,7 +87,7 @@ func TestVictoriaLogsSaysWhatIsWrong(t *testing.T) {
 	}
 }
 
-// answered gives the lines that are read from a store which answers each question with one row, and the questions.
+// linesFromRow returns the lines read from a server that responds to every query with row, and the queries.
 func answered(t *testing.T, row string) (got []Line, asked []string) {
 	t.Helper()
 	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -112,8 +113,8 @@ func TestWhatWasParsedIsFetchedWholeAndPutTogether(t *testing.T) {
 	}
 }
 
-// TestALineInAnotherFieldIsFetchedFromThere: VictoriaLogs puts a text of its own where a shipper named no _msg. The row is one of a real
-// 1.26, of a line in Fluent Bit's field.
+// VictoriaLogs stores a placeholder if the shipper sets no _msg. This row from version 1.26 has the line in Fluent
+// Bit's log field.
 func TestALineInAnotherFieldIsFetchedFromThere(t *testing.T) {
 	got, asked := answered(t, `{"_time":"2026-11-22T19:42:18.625Z","_stream_id":"0000000000000000a4531e8c74313e45","_stream":"{node=\"ctrl1\"}","_msg":"missing _msg field; see https://docs.victoriametrics.com/victorialogs/keyconcepts/#message-field","kubernetes.pod_name":"ctrl1","node":"ctrl1","stream":"stderr","log":"{\"level\":\"warning\",\"msg\":\"x\"}\n"}`)
 	if len(got) != 1 || got[0].Text != `{"level":"warning","msg":"x"}` || strings.Contains(asked[0], "other") || strings.Contains(asked[0], "| fields") {
@@ -121,8 +122,8 @@ func TestALineInAnotherFieldIsFetchedFromThere(t *testing.T) {
 	}
 }
 
-// TestALineOfAJournalIsNoParsedRecord: VictoriaLogs adds a level to every line of a journal, as this row of a real 1.26, sent
-// by systemd-journal-upload. A dump's lines are still text.
+// VictoriaLogs adds a level to every journal entry, as in this row that systemd-journal-upload sent to version 1.26. A
+// line of a goroutine dump must still be returned as plain text.
 func TestALineOfAJournalIsNoParsedRecord(t *testing.T) {
 	got, asked := answered(t, `{"_time":"2026-11-27T12:31:25.929017Z","_stream_id":"000000000000000087d3fb4d2096f5d39cdb5fb9beb4d1fc","_stream":"{_HOSTNAME=\"ctrl2\",_SYSTEMD_UNIT=\"ziti-controller.service\"}","_msg":"goroutine 1 gp=0x2c0e8d2941e0 m=nil [select]:","PRIORITY":"6","SYSLOG_IDENTIFIER":"ziti","_HOSTNAME":"ctrl2","_SYSTEMD_UNIT":"ziti-controller.service","_TRANSPORT":"stdout","level":"info"}`)
 	if len(got) != 1 || got[0].Text != "goroutine 1 gp=0x2c0e8d2941e0 m=nil [select]:" {
