@@ -12,15 +12,15 @@ type Keeper struct {
 
 // The sizes of a MatchCloner's batches.
 const (
-	keptMatches  = 16      // 4.5 KB
-	keptCaptures = 64      // 2 KB
-	keptText     = 4 << 10 // about ten lines
+	matchBatchSize   = 16      // 4.5 KB
+	captureBatchSize = 64      // 2 KB
+	textBatchBytes   = 4 << 10 // about ten lines
 )
 
 // Clone returns a deep copy of m's text and captures in a new Match.
 func (k *Keeper) Keep(m *Match) *Match {
 	if len(k.matches) == 0 {
-		k.matches = make([]Match, keptMatches)
+		k.matches = make([]Match, matchBatchSize)
 	}
 	c := &k.matches[0]
 	k.matches = k.matches[1:]
@@ -31,7 +31,7 @@ func (k *Keeper) Keep(m *Match) *Match {
 	}
 	if k.text.Cap()-k.text.Len() < size {
 		k.text.Reset()
-		k.text.Grow(max(size, keptText))
+		k.text.Grow(max(size, textBatchBytes))
 	}
 	from := k.text.Len()
 	k.text.WriteString(m.Text)
@@ -42,7 +42,7 @@ func (k *Keeper) Keep(m *Match) *Match {
 	take := func(n int) (s string) { s, all = all[:n], all[n:]; return s }
 	c.Text = take(len(m.Text))
 	if len(k.captures) <= n {
-		k.captures = make([]Field, max(n+1, keptCaptures))
+		k.captures = make([]Field, max(n+1, captureBatchSize))
 	}
 	c.Captures, k.captures = k.captures[:n:n], k.captures[n:]
 	for i, f := range m.Captures {

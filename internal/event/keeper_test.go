@@ -7,25 +7,25 @@ import (
 )
 
 // The matches vary in size and span several batches. Each original is overwritten after it is copied.
-func TestWhatIsKeptStays(t *testing.T) {
+func TestMatchCloner_CopiesAreIndependent(t *testing.T) {
 	var k Keeper
 	var kept, want []*Match
 	for i := range 200 {
-		lent := &Match{Signature: "s", Line: i, Text: fmt.Sprint(i, strings.Repeat("x", i*i%9000)), Count: 1}
+		original := &Match{Signature: "s", Line: i, Text: fmt.Sprint(i, strings.Repeat("x", i*i%9000)), Count: 1}
 		for j := range i % 7 * (i % 11) {
-			lent.Captures = append(lent.Captures, Field{"key", fmt.Sprint(i, j)})
+			original.Captures = append(original.Captures, Field{"key", fmt.Sprint(i, j)})
 		}
-		same := *lent
-		same.Captures = append([]Field{}, lent.Captures...)
+		same := *original
+		same.Captures = append([]Field{}, original.Captures...)
 		want = append(want, &same)
-		kept = append(kept, k.Keep(lent))
+		kept = append(kept, k.Keep(original))
 		if c := kept[i].Captures; c == nil || cap(c) != len(c) {
 			t.Fatalf("match %d has room for %d captures of %d, which are the next one's", i, cap(c), len(c))
 		}
-		for j := range lent.Captures {
-			lent.Captures[j].Value = "overwritten"
+		for j := range original.Captures {
+			original.Captures[j].Value = "overwritten"
 		}
-		lent.Text = "overwritten"
+		original.Text = "overwritten"
 	}
 	for i, m := range kept {
 		if got, want := fmt.Sprintf("%+v", *m), fmt.Sprintf("%+v", *want[i]); got != want {

@@ -4,17 +4,17 @@ import "github.com/tidwall/gjson"
 
 // maxJSONDepth limits the nesting of objects and arrays. gjson recurses with 100 to 250 bytes of stack per level, so 1
 // MB of brackets would take 250 MB, and 6 MB would exceed Go's stack limit of 1 GB.
-const deepest = 10_000
+const maxJSONDepth = 10_000
 
 // IsJSON reports whether s is a single valid JSON value that is not nested excessively.
-func IsJSON(s string) bool { return !tooDeep(s) && gjson.Valid(s) }
+func IsJSON(s string) bool { return !nestsTooDeeply(s) && gjson.Valid(s) }
 
 // IsJSONBytes is like IsJSON but takes a byte slice.
-func IsJSONBytes(p []byte) bool { return !tooDeep(p) && gjson.ValidBytes(p) }
+func IsJSONBytes(p []byte) bool { return !nestsTooDeeply(p) && gjson.ValidBytes(p) }
 
 // nestsTooDeeply reports whether the brackets in s, excluding those in strings, nest deeper than maxJSONDepth.
-func tooDeep[T string | []byte](s T) bool {
-	if len(s) <= deepest {
+func nestsTooDeeply[T string | []byte](s T) bool {
+	if len(s) <= maxJSONDepth {
 		return false
 	}
 	depth := 0
@@ -27,7 +27,7 @@ func tooDeep[T string | []byte](s T) bool {
 				}
 			}
 		case '{', '[':
-			if depth++; depth > deepest {
+			if depth++; depth > maxJSONDepth {
 				return true
 			}
 		case '}', ']':
