@@ -9,10 +9,10 @@ import (
 	"testing"
 )
 
-const copies = 8
+const mutationsPerSeed = 8
 
 // trickyFragments are strings that commonly break log parsers.
-var pieces = []string{"\n", "\r\n", "\x00", "\xff", "\\", `\u00`, `"`, "{", "}", "[", "]", ":", "=", " ", "\t", "\x1b[31m", "\ufeff", "é", "0", "-1", "99999999999999999999"}
+var trickyFragments = []string{"\n", "\r\n", "\x00", "\xff", "\\", `\u00`, `"`, "{", "}", "[", "]", ":", "=", " ", "\t", "\x1b[31m", "\ufeff", "é", "0", "-1", "99999999999999999999"}
 
 // Add adds seed and several mutations of it to f's corpus. The mutations depend only on the seed's content, not on the
 // order of calls.
@@ -22,14 +22,14 @@ func Add(f *testing.F, seed ...any) {
 	sum := fnv.New64a()
 	fmt.Fprintf(sum, "%v", seed)
 	r := rand.New(rand.NewPCG(sum.Sum64(), 1)) //nolint:gosec // the same changes at every run, and no secret
-	for range copies {
+	for range mutationsPerSeed {
 		changed := make([]any, len(seed))
 		for i, v := range seed {
 			switch v := v.(type) {
 			case string:
-				changed[i] = string(text(r, []byte(v)))
+				changed[i] = string(mutate(r, []byte(v)))
 			case []byte:
-				changed[i] = text(r, append([]byte(nil), v...))
+				changed[i] = mutate(r, append([]byte(nil), v...))
 			case int:
 				changed[i] = v + r.IntN(9) - 4
 			case uint8:
@@ -43,14 +43,14 @@ func Add(f *testing.F, seed ...any) {
 }
 
 // mutate applies one to four random edits to b. Each inserts a fragment, or deletes, repeats or replaces some bytes.
-func text(r *rand.Rand, b []byte) []byte {
+func mutate(r *rand.Rand, b []byte) []byte {
 	for range 1 + r.IntN(4) {
 		from := r.IntN(len(b) + 1)
 		to := from + r.IntN(min(len(b)-from, 1+r.IntN(64))+1)
 		part := string(b[from:to])
 		switch r.IntN(4) {
 		case 0:
-			part = pieces[r.IntN(len(pieces))] + part
+			part = trickyFragments[r.IntN(len(trickyFragments))] + part
 		case 1:
 			part = ""
 		case 2:
