@@ -17,34 +17,34 @@ import (
 type Sieve struct {
 	stride int
 	shift  int
-	maybe  []uint64           // one bit per hash of a 4-gram; rejects most samples without a map lookup
-	known  map[uint32][]place // the positions of each 4-gram in the literals
+	bitmap []uint64                  // one bit per hash of a 4-gram; rejects most samples without a map lookup
+	grams  map[uint32][]gramPosition // the positions of each 4-gram in the literals
 }
 
 // gramPosition is the location of a 4-gram: the index of a literal and the offset in that literal.
-type place struct{ text, behind int }
+type gramPosition struct{ literal, offset int }
 
 // bitsPerGram is the size of Filter.bitmap per indexed 4-gram.
-const room = 32
+const bitsPerGram = 32
 
 // New returns a Filter for literals. It returns nil if there are none or if one is shorter than four bytes, in which
 // case the caller must search without a filter.
-func New(texts []string) *Sieve {
-	s := &Sieve{stride: math.MaxInt, known: map[uint32][]place{}}
-	for _, t := range texts {
+func New(literals []string) *Sieve {
+	s := &Sieve{stride: math.MaxInt, grams: map[uint32][]gramPosition{}}
+	for _, t := range literals {
 		s.stride = min(s.stride, len(t)-3)
 	}
-	if s.stride < 1 || len(texts) == 0 {
+	if s.stride < 1 || len(literals) == 0 {
 		return nil
 	}
-	size := max(6, bits.Len(uint(room*len(texts)*s.stride-1)))
-	s.shift, s.maybe = 32-size, make([]uint64, 1<<size/64)
-	for i, t := range texts {
+	size := max(6, bits.Len(uint(bitsPerGram*len(literals)*s.stride-1)))
+	s.shift, s.bitmap = 32-size, make([]uint64, 1<<size/64)
+	for i, t := range literals {
 		for end := 4; end < 4+s.stride; end++ {
-			x := four(t, end)
+			x := gramBefore(t, end)
 			h := hash(x, s.shift)
-			s.maybe[h/64] |= 1 << (h % 64)
-			s.known[x] = append(s.known[x], place{i, end - 4})
+			s.bitmap[h/64] |= 1 << (h % 64)
+			s.grams[x] = append(s.grams[x], gramPosition{i, end - 4})
 		}
 	}
 	return s
@@ -53,7 +53,7 @@ func New(texts []string) *Sieve {
 func hash(x uint32, shift int) uint32 { return x * 0x9E3779B1 >> (shift & 31) }
 
 // gramBefore returns the four bytes of text before end as an integer. It compiles to a single load.
-func four[T string | []byte](text T, end int) uint32 {
+func gramBefore[T string | []byte](text T, end int) uint32 {
 	b := text[end-4 : end]
 	return uint32(b[0]) | uint32(b[1])<<8 | uint32(b[2])<<16 | uint32(b[3])<<24
 }
@@ -62,14 +62,14 @@ func four[T string | []byte](text T, end int) uint32 {
 // false negatives. s must not be nil.
 func Through[T string | []byte](s *Sieve, text T) iter.Seq2[int, int] {
 	return func(yield func(int, int) bool) {
-		maybe, shift, stride := s.maybe, s.shift, s.stride
+		bitmap, shift, stride := s.bitmap, s.shift, s.stride
 		for end := 4; end <= len(text); end += stride {
-			x := four(text, end)
-			if h := hash(x, shift); maybe[h/64]>>(h%64)&1 == 0 {
+			x := gramBefore(text, end)
+			if h := hash(x, shift); bitmap[h/64]>>(h%64)&1 == 0 {
 				continue
 			}
-			for _, p := range s.known[x] {
-				if at := end - 4 - p.behind; at >= 0 && !yield(p.text, at) {
+			for _, p := range s.grams[x] {
+				if at := end - 4 - p.offset; at >= 0 && !yield(p.literal, at) {
 					return
 				}
 			}

@@ -7,7 +7,7 @@ import (
 )
 
 // A literal that occurs in the text must be a candidate, at any offset.
-func FuzzSieveLetsThroughWhatContains(f *testing.F) {
+func FuzzCandidates_NoFalseNegatives(f *testing.F) {
 	fuzzseed.Add(f, "broken pipe\n with id ", "write tcp 10.0.0.1: broken pipe")
 	fuzzseed.Add(f, "aaaa\naaaaaaaaaaaaaaaaaaaaa", strings.Repeat("a", 4))
 	fuzzseed.Add(f, "abc", "abc")
@@ -16,7 +16,7 @@ func FuzzSieveLetsThroughWhatContains(f *testing.F) {
 		s := New(texts)
 		for i, w := range texts {
 			for at := range min(8, len(text)+1) {
-				if in := text[:at] + w + text[at:]; s != nil && !through(s, i, at, in) {
+				if in := text[:at] + w + text[at:]; s != nil && !isCandidate(s, i, at, in) {
 					t.Errorf("%q is in %q, and does not go through there", w, in)
 				}
 			}
@@ -25,7 +25,7 @@ func FuzzSieveLetsThroughWhatContains(f *testing.F) {
 }
 
 // isCandidate reports whether s yields literal i at offset at of text.
-func through(s *Sieve, i, at int, text string) bool {
+func isCandidate(s *Sieve, i, at int, text string) bool {
 	for k, from := range Through(s, text) {
 		if k == i && from == at {
 			return true
@@ -35,7 +35,7 @@ func through(s *Sieve, i, at int, text string) bool {
 }
 
 // A filter that yields everything would be correct but useless.
-func TestSieveHoldsBackMost(t *testing.T) {
+func TestCandidates_RejectsUnrelatedText(t *testing.T) {
 	s := New([]string{"broken pipe", " with id ", " with name "})
 	for _, text := range []string{"", "dial tcp 10.0.0.1:6262: i/o timeout", "channel closed", "timeout waiting for message reply", "log not found"} {
 		for i := range Through(s, text) {
