@@ -13,20 +13,20 @@ import (
 //	[2026-11-22T19:32:09:476Z]    INFO tunnel:Provider.swift:12 start() text     macOS, colon before milliseconds
 //	[2026-11-22T19:32:09.476Z]  WARN<TAB>Service.Update<TAB>text<TAB>exception   Windows monitor service and UI
 //	[       10.220] E ziti-sdk:ziti.c:17: text                                   Android
-var Client = Format{Name: "ziti-client", Begins: "[(" + untimedBegins, Cut: cutClient, Read: readClient,
+var Client = Format{Name: "ziti-client", Begins: "[(" + untimedFirstBytes, Cut: cutClient, Read: parseClient,
 	Loud: []string{" WARN", " ERROR", " FATAL", "  WTF", " W", " E"}}
 
 func cutClient(line string) (Head, bool) {
-	rest := withoutPID(line)
+	rest := trimPID(line)
 	h, word, ok := cutBracketed(rest)
-	ok = ok && (len(rest) < len(line) || isClient(word, h.Time, rest[h.End:]))
+	ok = ok && (len(rest) < len(line) || isClientLine(word, h.Time, rest[h.End:]))
 	h.End += len(line) - len(rest)
 	return h, ok
 }
 
 // isClientLine distinguishes Client lines from Pfxlog lines by the name of the level, the width of the timestamp, a T
 // in the timestamp, or a file and line number where pfxlog prints a function.
-func isClient(word, stamp, after string) bool {
+func isClientLine(word, stamp, after string) bool {
 	switch word {
 	case "INFO", "ERROR", "DEBUG", "TRACE", "FATAL":
 	case "WARNING", "PANIC":
@@ -39,9 +39,9 @@ func isClient(word, stamp, after string) bool {
 }
 
 // trimPID removes a leading process ID such as "(7181)".
-func withoutPID(s string) string {
+func trimPID(s string) string {
 	if s != "" && s[0] == '(' {
-		if i := strings.IndexByte(s[:min(len(s), 12)], ')'); i > 0 && numbers(s[1:i], "") {
+		if i := strings.IndexByte(s[:min(len(s), 12)], ')'); i > 0 && isNumeric(s[1:i], "") {
 			return s[i+1:]
 		}
 	}
@@ -49,20 +49,20 @@ func withoutPID(s string) string {
 }
 
 // isDotNetClass reports whether s is the name of a Windows client class, such as ZitiUpdateService.UpdateService.
-func isClass(s string) bool {
+func isDotNetClass(s string) bool {
 	return strings.HasPrefix(s, "Ziti") && strings.Contains(s, ".") && !strings.ContainsAny(s, " :/")
 }
 
 // parseClient parses a line of the form "[time] LEVEL module:file.c:123 func() text". The module is stored in the field
 // @module, as it is for Raft.
-func readClient(ev *event.Event, s, more string) string {
+func parseClient(ev *event.Event, s, more string) string {
 	h, _ := cutClient(s)
 	ev.Level, s = h.Level, strings.TrimLeft(s[h.End:], " \t")
 	// In 2021, the Windows client added this prefix to lines from the C SDK.
 	if len(s) > len("SDKe: ") && strings.HasPrefix(s, "SDK") && s[4:6] == ": " {
 		s = s[6:]
 	}
-	if class, _, ok := strings.Cut(s, "    "); ok && isClass(class) { // tabs became spaces when pasted
+	if class, _, ok := strings.Cut(s, "    "); ok && isDotNetClass(class) { // tabs became spaces when pasted
 		s = strings.ReplaceAll(s, "    ", "\t")
 	}
 	if class, text, ok := strings.Cut(s, "\t"); ok { // NLog's layout
@@ -81,7 +81,7 @@ func readClient(ev *event.Event, s, more string) string {
 		return more
 	}
 	ev.Msg = rest
-	readPlace(ev, place)
+	setLocation(ev, place)
 	if name, text, _ := strings.Cut(rest, " "); !short && strings.HasSuffix(name, ")") && strings.Contains(name, "(") {
 		ev.Func, ev.Msg = name[:strings.IndexByte(name, '(')], text
 	}
@@ -91,14 +91,14 @@ func readClient(ev *event.Event, s, more string) string {
 // IsLocation reports whether s is a source file with a line number, such as ziti-sdk:utils.c:169.
 func IsPlace(s string) bool {
 	i := strings.LastIndexByte(s, ':')
-	return i > 0 && numbers(s[i+1:], "")
+	return i > 0 && isNumeric(s[i+1:], "")
 }
 
 // setLocation sets the file and module of ev from a location such as ziti-sdk:utils.c:169.
-func readPlace(ev *event.Event, place string) {
-	if module, file, ok := strings.Cut(place, ":"); ok && strings.Contains(file, ":") {
+func setLocation(ev *event.Event, location string) {
+	if module, file, ok := strings.Cut(location, ":"); ok && strings.Contains(file, ":") {
 		ev.Add("@module", module)
-		place = file
+		location = file
 	}
-	ev.File = place
+	ev.File = location
 }

@@ -47,9 +47,9 @@ type Head struct {
 var All = []*Format{&SlogText, &Logrus, &Terminal, &Pfxlog, &Client, &Hclog, &Golog, &Logcat, &Winston, &WinstonEnd, &Answer}
 
 // StartingWith returns the formats whose lines can start with b.
-func First(b byte) []*Format { return byFirst[b] }
+func First(b byte) []*Format { return byFirstByte[b] }
 
-var byFirst = func() (of [256][]*Format) {
+var byFirstByte = func() (of [256][]*Format) {
 	for _, f := range All {
 		for _, b := range []byte(f.Begins) {
 			of[b] = append(of[b], f)
@@ -66,8 +66,8 @@ const (
 // Detect returns the format and header of line. The format is nil if line is not recognized.
 func Of(line string) (*Format, Head) {
 	if line != "" {
-		for _, f := range byFirst[line[0]] {
-			if h, ok := f.Cut(line); ok && h.timed() {
+		for _, f := range byFirstByte[line[0]] {
+			if h, ok := f.Cut(line); ok && h.hasValidTime() {
 				return f, h
 			}
 		}
@@ -93,7 +93,7 @@ func In(line string) (int, Head) {
 func (f *Format) Sure(h *Head) bool { return f != nil && (!f.Vague || h.Level != event.LevelUnknown) }
 
 // hasValidTime reports whether h.Time is empty or looks like a timestamp.
-func (h *Head) timed() bool { return h.Time == "" || numbers(h.Time, " -:./,TZ+") }
+func (h *Head) hasValidTime() bool { return h.Time == "" || isNumeric(h.Time, " -:./,TZ+") }
 
 // Parse fills in ev from the text of a record, which may span several lines.
 func (f *Format) Parse(ev *event.Event, text string) {
@@ -107,9 +107,9 @@ func (f *Format) Parse(ev *event.Event, text string) {
 }
 
 // isNumeric reports whether s is not empty and consists only of digits and the bytes in extra.
-func numbers(s, signs string) bool {
+func isNumeric(s, extra string) bool {
 	for i := range len(s) {
-		if (s[i] < '0' || s[i] > '9') && strings.IndexByte(signs, s[i]) < 0 {
+		if (s[i] < '0' || s[i] > '9') && strings.IndexByte(extra, s[i]) < 0 {
 			return false
 		}
 	}

@@ -6,11 +6,11 @@ import "strings"
 // 2.0 print these when they fail to start:
 //
 //	github.com/openziti/ziti/controller/db.(*Migrations).migrate
-//	\tgithub.com/openziti/ziti/controller/db/migrations.go:52
+//		github.com/openziti/ziti/controller/db/migrations.go:52
 func IsFrame(s string) bool {
 	if len(s) > 1 && s[0] == '\t' {
 		file, line, _ := strings.Cut(s[1:], ":")
-		return (strings.HasSuffix(file, ".go") || strings.HasSuffix(file, ".s")) && numbers(line, "") && !strings.ContainsAny(file, " \t=")
+		return (strings.HasSuffix(file, ".go") || strings.HasSuffix(file, ".s")) && isNumeric(line, "") && !strings.ContainsAny(file, " \t=")
 	}
 	slash := strings.LastIndexByte(s, '/')
 	if s == "" || !strings.HasPrefix(s, "main.") && !strings.HasPrefix(s, "runtime.") && slash < 1 || s[0] == '/' {

@@ -10,7 +10,7 @@ import (
 // Hclog is the format of HashiCorp's hclog, which the Raft library uses:
 //
 //	2026-11-22T19:22:42.208Z [INFO]  raft: election won: term=2 tally=1
-var Hclog = Format{Name: "hclog", Begins: digits + "[", Cut: cutHclog, Read: readHclog, Loud: []string{"[WARN] ", "[ERROR] "}}
+var Hclog = Format{Name: "hclog", Begins: digits + "[", Cut: cutHclog, Read: parseHclog, Loud: []string{"[WARN] ", "[ERROR] "}}
 
 // cutHclog reads the timestamp and the level. Without a timestamp, only the lines of Raft's own module are accepted.
 func cutHclog(line string) (h Head, ok bool) {
@@ -39,10 +39,10 @@ func cutHclog(line string) (h Head, ok bool) {
 
 // parseHclog parses a line of the form `time [LEVEL] module: msg: k=v k2="v 2"`. The module is optional. It is stored
 // in the field @module, its name in hclog's JSON format.
-func readHclog(ev *event.Event, s, more string) string {
+func parseHclog(ev *event.Event, s, more string) string {
 	h, _ := cutHclog(s)
 	ev.Level, s = h.Level, strings.TrimLeft(s[h.End:], " ")
-	if module, rest, ok := strings.Cut(s, ": "); ok && IsWord(module) && !pairs(ev, rest, false) {
+	if module, rest, ok := strings.Cut(s, ": "); ok && IsWord(module) && !parsePairs(ev, rest, false) {
 		ev.Add("@module", module)
 		s = rest
 	}
@@ -54,13 +54,13 @@ func readHclog(ev *event.Event, s, more string) string {
 			break
 		}
 		from += i
-		if pairs(ev, s[from+2:], true) {
+		if parsePairs(ev, s[from+2:], true) {
 			ev.Msg = s[:from]
 			break
 		}
 		from += 2
 	}
-	return belowValues(ev, more)
+	return parseMultilineValues(ev, more)
 }
 
 // parseMultilineValues adds the multi-line values that hclog and the zrok CLI print below a record to ev, and returns
@@ -69,7 +69,7 @@ func readHclog(ev *event.Event, s, more string) string {
 //	error=
 //	| not found
 //	| name must be unique
-func belowValues(ev *event.Event, s string) (rest string) {
+func parseMultilineValues(ev *event.Event, s string) (rest string) {
 	var key string
 	var value []string
 	end := func() {

@@ -17,7 +17,7 @@ import (
 // The C SDK uses its source location as the tag. A line written to standard output is embedded with its own header:
 //
 //	11-22 19:32:09.476  7181  7205 I stdout  : [       10.220]   ERROR ziti-sdk:ziti.c:17 version_cb() text
-var Logcat = Format{Name: "logcat", Begins: digits, Cut: cutLogcat, Read: readLogcat, Loud: []string{" W", " E", " F", " W/", " E/", " F/"}}
+var Logcat = Format{Name: "logcat", Begins: digits, Cut: cutLogcat, Read: parseLogcat, Loud: []string{" W", " E", " F", " W/", " E/", " F/"}}
 
 func cutLogcat(line string) (h Head, ok bool) {
 	if len(line) < len("11-22 19:32:09.476") || line[2] != '-' && line[4] != '-' {
@@ -25,7 +25,7 @@ func cutLogcat(line string) (h Head, ok bool) {
 	}
 	date, rest, _ := strings.Cut(line, " ")
 	clock, rest, _ := strings.Cut(rest, " ")
-	if !numbers(date, "-") || !numbers(clock, ":.") || strings.Count(clock, ":") != 2 {
+	if !isNumeric(date, "-") || !isNumeric(clock, ":.") || strings.Count(clock, ":") != 2 {
 		return h, false
 	}
 	h.Time = line[:len(date)+1+len(clock)]
@@ -39,10 +39,10 @@ func cutLogcat(line string) (h Head, ok bool) {
 		var head string
 		head, text, ok = strings.Cut(rest[2:], "):")
 		open := strings.LastIndexByte(head, '(')
-		if !ok || open < 0 || !numbers(head[open+1:], " :") {
+		if !ok || open < 0 || !isNumeric(head[open+1:], " :") {
 			return h, false
 		}
-		h.Level, ok = letter(rest[:1])
+		h.Level, ok = parseLogcatLevel(rest[:1])
 		h.Tag, h.Process, text = head[:open], head[open+1:], strings.TrimPrefix(text, " ")
 		h.Process = strings.TrimLeft(h.Process[strings.IndexByte(h.Process, ':')+1:], " ")
 	} else {
@@ -50,8 +50,8 @@ func cutLogcat(line string) (h Head, ok bool) {
 		for range 4 { // optional user, process ID, thread ID, level
 			h.Process, thread = thread, word
 			word, rest, _ = strings.Cut(strings.TrimLeft(rest, " "), " ")
-			h.Level, ok = letter(word)
-			if ok = ok && numbers(h.Process, "") && numbers(thread, ""); ok {
+			h.Level, ok = parseLogcatLevel(word)
+			if ok = ok && isNumeric(h.Process, "") && isNumeric(thread, ""); ok {
 				break
 			}
 		}
@@ -67,25 +67,25 @@ func cutLogcat(line string) (h Head, ok bool) {
 }
 
 // parseLogcatLevel parses one of logcat's single-letter levels.
-func letter(s string) (event.Level, bool) {
+func parseLogcatLevel(s string) (event.Level, bool) {
 	if len(s) != 1 || strings.IndexByte("VDIWEF", s[0]) < 0 {
 		return event.LevelUnknown, false
 	}
 	if s == "F" {
 		return event.LevelFatal, true
 	}
-	return levelOf(s)
+	return parseLevelWord(s)
 }
 
 // parseLogcat parses a Logcat record and strips the repeated header from its continuation lines.
-func readLogcat(ev *event.Event, s, more string) string {
+func parseLogcat(ev *event.Event, s, more string) string {
 	h, _ := cutLogcat(s)
 	ev.Level, ev.Msg = h.Level, s[h.End:]
-	if inner, ok := cutClient(ev.Msg); ok && inner.timed() {
-		return readClient(ev, ev.Msg, "")
+	if inner, ok := cutClient(ev.Msg); ok && inner.hasValidTime() {
+		return parseClient(ev, ev.Msg, "")
 	}
 	if place, function, _ := strings.Cut(h.Tag, " "); IsPlace(place) {
-		readPlace(ev, place)
+		setLocation(ev, place)
 		ev.Func, _, _ = strings.Cut(function, "(")
 	} else if h.Tag != "" {
 		ev.Add("@module", h.Tag)

@@ -10,13 +10,13 @@ import (
 // Logrus is the text format of logrus:
 //
 //	time="2026-11-22T19:54:49Z" level=warning msg="…"
-var Logrus = Format{Name: "logrus-text", Begins: "tl", Read: readAssigned, Loud: loudAssigned, Cut: cutLogrus}
+var Logrus = Format{Name: "logrus-text", Begins: "tl", Read: parseLogfmt, Loud: logfmtWarningMarkers, Cut: cutLogrus}
 
 // cutLogrus also accepts a line without a timestamp, which logrus writes with DisableTimestamp.
 func cutLogrus(line string) (Head, bool) {
 	rest, untimed := strings.CutPrefix(line, "level=")
 	if !untimed {
-		return cutAssigned(line, `time="`, `" level=`)
+		return cutLogfmt(line, `time="`, `" level=`)
 	}
 	level, rest, _ := strings.Cut(rest, " ")
 	h := Head{Level: event.ParseLevel(level), End: len("level=") + len(level)}
@@ -26,14 +26,14 @@ func cutLogrus(line string) (Head, bool) {
 // SlogText is the text format of slog, which OpenZiti 2.1 uses with --log-formatter text:
 //
 //	time=2026-11-22T19:54:49.203Z level=warn msg="…"
-var SlogText = Format{Name: "slog-text", Begins: "t", Read: readAssigned, Loud: loudAssigned,
-	Cut: func(line string) (Head, bool) { return cutAssigned(line, "time=", " level=") }}
+var SlogText = Format{Name: "slog-text", Begins: "t", Read: parseLogfmt, Loud: logfmtWarningMarkers,
+	Cut: func(line string) (Head, bool) { return cutLogfmt(line, "time=", " level=") }}
 
-var loudAssigned = []string{"level=warn", "level=err", "level=fatal", "level=panic", "level=WARN", "level=ERR", "level=FATAL", "level=PANIC",
+var logfmtWarningMarkers = []string{"level=warn", "level=err", "level=fatal", "level=panic", "level=WARN", "level=ERR", "level=FATAL", "level=PANIC",
 	"level=Warn", "level=Err", "level=Fatal", "level=Panic"}
 
 // cutLogfmt parses the header of a key=value line: a timestamp between before and after, followed by the level.
-func cutAssigned(line, before, after string) (h Head, ok bool) {
+func cutLogfmt(line, before, after string) (h Head, ok bool) {
 	rest, ok := strings.CutPrefix(line, before)
 	if !ok || rest == "" {
 		return h, false
@@ -51,10 +51,10 @@ func cutAssigned(line, before, after string) (h Head, ok bool) {
 
 // parseLogfmt parses a line of key=value pairs. Values that are not plain words use Go's quoting. Keys may contain
 // spaces: logrus leaves them unquoted (backoff time=10ms), and slog quotes them ("backoff time"=10ms).
-func readAssigned(ev *event.Event, s, more string) string {
+func parseLogfmt(ev *event.Event, s, more string) string {
 	var stamp, msg bool
 	for s != "" {
-		key, value, rest, ok := pair(s)
+		key, value, rest, ok := cutPair(s)
 		if !ok {
 			break
 		}
@@ -70,7 +70,7 @@ func readAssigned(ev *event.Event, s, more string) string {
 		case key == "file" && ev.File == "":
 			ev.File = value
 		default:
-			ev.Add(key, unstacked(value))
+			ev.Add(key, stripErrorStacks(value))
 		}
 	}
 	return more
@@ -82,10 +82,10 @@ func readAssigned(ev *event.Event, s, more string) string {
 //	i/o timeout
 //	error dialing peer tls:10.99.2.3:6262
 //	github.com/openziti/ziti/controller/raft/mesh.(*impl).DialPeer
-//	\tgithub.com/openziti/ziti/controller/raft/mesh/mesh.go:656
+//		github.com/openziti/ziti/controller/raft/mesh/mesh.go:656
 //
 // This becomes "error dialing peer tls:10.99.2.3:6262: i/o timeout".
-func unstacked(value string) string {
+func stripErrorStacks(value string) string {
 	if !strings.Contains(value, "\n\t") {
 		return value
 	}

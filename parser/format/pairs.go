@@ -9,10 +9,10 @@ import (
 )
 
 // parsePairs reports whether s consists entirely of key=value pairs. If it does and keep is set, it adds them to ev.
-func pairs(ev *event.Event, s string, keep bool) bool {
+func parsePairs(ev *event.Event, s string, keep bool) bool {
 	before := len(ev.Fields)
 	for s != "" {
-		key, value, rest, ok := pair(s)
+		key, value, rest, ok := cutPair(s)
 		if !ok || !isKey(key) {
 			ev.Fields = ev.Fields[:before]
 			return false
@@ -26,7 +26,7 @@ func pairs(ev *event.Event, s string, keep bool) bool {
 }
 
 // cutPair parses the first key=value pair of s and returns the rest.
-func pair(s string) (key, value, rest string, ok bool) {
+func cutPair(s string) (key, value, rest string, ok bool) {
 	s = strings.TrimLeft(s, " ")
 	if q, err := strconv.QuotedPrefix(s); err == nil && strings.HasPrefix(s[len(q):], "=") && q[0] == '"' {
 		key, _ = strconv.Unquote(q)

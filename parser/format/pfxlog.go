@@ -12,16 +12,16 @@ import (
 //	[71611.203] WARNING ziti/controller/config.(*EdgeConfig).loadApiSection: [edge.api…] defaulted to 30m0s
 //	[   0.001]    INFO …            seconds since process start
 //	[2024-07-01 17:58:45.816]   ERROR …
-var Pfxlog = Format{Name: "pfxlog-text", Begins: "[" + untimedBegins, Read: readPfxlog, Midnight: true, Open: isOpen, Loud: loudWords,
+var Pfxlog = Format{Name: "pfxlog-text", Begins: "[" + untimedFirstBytes, Read: parsePfxlog, Midnight: true, Open: hasUnclosedFields, Loud: pfxlogWarningMarkers,
 	Cut: func(line string) (Head, bool) {
 		h, word, ok := cutBracketed(line)
-		return h, ok && !isClient(word, h.Time, line[h.End:])
+		return h, ok && !isClientLine(word, h.Time, line[h.End:])
 	}}
 
-var loudWords = []string{" WARNING", " ERROR", " FATAL", " PANIC"}
+var pfxlogWarningMarkers = []string{" WARNING", " ERROR", " FATAL", " PANIC"}
 
 // untimedFirstBytes are the bytes that a line can start with if its timestamp was removed: padding or a level.
-const untimedBegins = " DEFIPTVW"
+const untimedFirstBytes = " DEFIPTVW"
 
 // cutUntimed reads the level of a line without a timestamp. Any text can begin with a level, so a source location must
 // follow it:
@@ -37,7 +37,7 @@ func cutUntimed(line string) (h Head, word string, ok bool) {
 		return Head{}, "", false
 	}
 	word = rest[:end]
-	if h.Level, ok = levelOf(word); !ok {
+	if h.Level, ok = parseLevelWord(word); !ok {
 		return Head{}, "", false
 	}
 	h.End = padding + end
@@ -55,7 +55,7 @@ func beginsWithLocation(s string) bool {
 		return isSourceFile(name[:strings.LastIndexByte(name, ':')])
 	}
 	rest := s[end:]
-	return isClass(name) || IsFrame(name) && (colon || strings.HasPrefix(rest, " [") || strings.HasPrefix(rest, " |"))
+	return isDotNetClass(name) || IsFrame(name) && (colon || strings.HasPrefix(rest, " [") || strings.HasPrefix(rest, " |"))
 }
 
 // isSourceFile reports whether name has a source file extension. This distinguishes file.c:12 from host.example:443.
@@ -88,12 +88,12 @@ func cutBracketed(line string) (h Head, word string, ok bool) {
 		return Head{}, "", false
 	}
 	h.Time, word = line[1:end], line[from:h.End]
-	h.Level, ok = levelOf(word)
+	h.Level, ok = parseLevelWord(word)
 	return h, word, ok && (strings.IndexByte(h.Time, '.') > 0 || strings.IndexByte(h.Time, ':') > 0)
 }
 
 // parseLevelWord parses a level name used by pfxlog or the clients, and reports whether word is one.
-func levelOf(word string) (event.Level, bool) {
+func parseLevelWord(word string) (event.Level, bool) {
 	switch word {
 	case "INFO", "I":
 		return event.LevelInfo, true
@@ -117,17 +117,17 @@ func levelOf(word string) (event.Level, bool) {
 
 // parsePfxlog parses a record of the form "[time] LEVEL func |channels| [context]: {k=[v] k2=[v2]} msg". Everything
 // after the level is optional.
-func readPfxlog(ev *event.Event, s, more string) string {
-	readPretty(ev, s)
+func parsePfxlog(ev *event.Event, s, more string) string {
+	parsePfxlogLine(ev, s)
 	if more != "" && strings.HasPrefix(ev.Msg, "{") { // a field value contains a newline
 		ev.Func, ev.Fields = "", ev.Fields[:0]
-		readPretty(ev, s+"\n"+more)
+		parsePfxlogLine(ev, s+"\n"+more)
 		return ""
 	}
 	return more
 }
 
-func readPretty(ev *event.Event, s string) {
+func parsePfxlogLine(ev *event.Event, s string) {
 	h, _, _ := cutBracketed(s)
 	ev.Level, s = h.Level, strings.TrimPrefix(s[h.End:], " ")
 	full := s
@@ -151,25 +151,25 @@ func readPretty(ev *event.Event, s string) {
 		ev.Func, ev.Fields, ev.Msg = "", ev.Fields[:0], full
 		return
 	}
-	ev.Msg = bracketed(ev, strings.TrimPrefix(msg, " "))
+	ev.Msg = parseBracketedFields(ev, strings.TrimPrefix(msg, " "))
 }
 
 // hasUnclosedFields reports whether the fields of a Pfxlog record continue on the next line, because a value contains a
 // newline.
-func isOpen(text string) bool {
+func hasUnclosedFields(text string) bool {
 	_, fields, ok := strings.Cut(text, ": {")
 	if !ok || strings.IndexByte(fields, '=') < 0 {
 		return false
 	}
 	var ev event.Event
 	fields = text[len(text)-len(fields)-1:]
-	return bracketed(&ev, fields) == fields && len(ev.Fields) == 0
+	return parseBracketedFields(&ev, fields) == fields && len(ev.Fields) == 0
 }
 
 // parseBracketedFields adds the leading fields "{k=[v] k2=[v2]}" of s to ev and returns the rest. Values may contain
 // brackets, as in servers=[[[]]]. If those are unbalanced, a value ends at what looks like the next key or the closing
 // brace.
-func bracketed(ev *event.Event, s string) string {
+func parseBracketedFields(ev *event.Event, s string) string {
 	if !strings.HasPrefix(s, "{") {
 		return s
 	}
@@ -211,7 +211,7 @@ func valueEnd(s string, balanced bool) int {
 				continue
 			}
 			next := s[i+1:]
-			if next == "}" || strings.HasPrefix(next, "} ") || nextKey(next) {
+			if next == "}" || strings.HasPrefix(next, "} ") || startsWithKey(next) {
 				return i
 			}
 			if balanced {
@@ -223,7 +223,7 @@ func valueEnd(s string, balanced bool) int {
 }
 
 // startsWithKey reports whether s starts with " key=[".
-func nextKey(s string) bool {
+func startsWithKey(s string) bool {
 	if !strings.HasPrefix(s, " ") {
 		return false
 	}

@@ -10,7 +10,7 @@ import (
 // or a full timestamp.
 //
 //	INFO[0012]raft.go:12 raft.Run() entering leader state                        term=2
-var Terminal = Format{Name: Logrus.Name, Begins: "TDIWEFP", Cut: cutTerminal, Read: readTerminal,
+var Terminal = Format{Name: Logrus.Name, Begins: "TDIWEFP", Cut: cutTerminal, Read: parseTerminal,
 	Loud: []string{"WARN[0", "ERRO[0", "FATA[0", "PANI[0", "WARN[2", "ERRO[2", "FATA[2", "PANI[2"}}
 
 var terminalLevels = map[string]event.Level{
@@ -33,7 +33,7 @@ func cutTerminal(line string) (h Head, ok bool) {
 
 // parseTerminal parses a Terminal line. The caller, if any, directly follows the timestamp, and at least two spaces
 // separate the fields from the message.
-func readTerminal(ev *event.Event, s, more string) string {
+func parseTerminal(ev *event.Event, s, more string) string {
 	h, _ := cutTerminal(s)
 	ev.Level, s = h.Level, s[h.End:]
 	if !strings.HasPrefix(s, " ") {
@@ -50,7 +50,7 @@ func readTerminal(ev *event.Event, s, more string) string {
 		}
 		at += i
 		fields := strings.TrimLeft(s[at:], " ")
-		if pairs(ev, fields, true) {
+		if parsePairs(ev, fields, true) {
 			ev.Msg = s[:at]
 			break
 		}

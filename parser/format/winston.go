@@ -12,14 +12,14 @@ import (
 // distinguishes BrowZer from other users of winston.
 //
 //	{"level":"info","message":"attached controller version","timestamp":"2026-11-22T19:32:09.976Z","version":"0.80.0"}
-var Winston = Format{Name: "winston", Begins: "{", Cut: cutWinston, Read: readWinston}
+var Winston = Format{Name: "winston", Begins: "{", Cut: cutWinston, Read: parseWinston}
 
 // WinstonCrash is the format in which winston logs an uncaught exception:
 //
 //	2026-11-22T19:32:13.976Z error: uncaughtException: read ECONNRESET
-var WinstonEnd = Format{Name: Winston.Name, Begins: digits, Cut: cutWinstonEnd, Loud: []string{"Z error: "},
+var WinstonEnd = Format{Name: Winston.Name, Begins: digits, Cut: cutWinstonCrash, Loud: []string{"Z error: "},
 	Read: func(ev *event.Event, line, more string) string {
-		h, _ := cutWinstonEnd(line)
+		h, _ := cutWinstonCrash(line)
 		ev.Level, ev.Msg = h.Level, line[h.End+len(": "):]
 		return more
 	},
@@ -28,9 +28,9 @@ var WinstonEnd = Format{Name: Winston.Name, Begins: digits, Cut: cutWinstonEnd, 
 	},
 }
 
-const winstonTime = len("2026-11-22T19:32:13.976Z")
+const winstonTimeLen = len("2026-11-22T19:32:13.976Z")
 
-func winstonLevel(s string) (event.Level, bool) {
+func parseWinstonLevel(s string) (event.Level, bool) {
 	switch s {
 	case "http", "verbose":
 		return event.LevelDebug, true
@@ -49,30 +49,30 @@ func cutWinston(line string) (h Head, ok bool) {
 	if !strings.HasPrefix(line, `{"`) || !strings.HasPrefix(rest[len(level):], `","message":"`) {
 		return h, false
 	}
-	h.Level, ok = winstonLevel(level)
+	h.Level, ok = parseWinstonLevel(level)
 	h.End = len(before) + len(`"level":"`) + len(level)
 	_, at, found := strings.Cut(rest, `","timestamp":"`)
-	if !ok || !found || len(at) <= winstonTime || !strings.HasPrefix(at[winstonTime:], `","version":"`) {
+	if !ok || !found || len(at) <= winstonTimeLen || !strings.HasPrefix(at[winstonTimeLen:], `","version":"`) {
 		return h, false
 	}
-	h.Time = at[:winstonTime]
+	h.Time = at[:winstonTimeLen]
 	return h, true
 }
 
-func cutWinstonEnd(line string) (h Head, ok bool) {
-	if len(line) < winstonTime {
+func cutWinstonCrash(line string) (h Head, ok bool) {
+	if len(line) < winstonTimeLen {
 		return h, false
 	}
-	said := line[winstonTime:]
-	h.Time, h.Level, h.End = line[:winstonTime], event.LevelError, winstonTime+len(" error")
-	return h, strings.HasPrefix(said, " error: uncaughtException: ") || strings.HasPrefix(said, " error: unhandledRejection: ")
+	rest := line[winstonTimeLen:]
+	h.Time, h.Level, h.End = line[:winstonTimeLen], event.LevelError, winstonTimeLen+len(" error")
+	return h, strings.HasPrefix(rest, " error: uncaughtException: ") || strings.HasPrefix(rest, " error: unhandledRejection: ")
 }
 
-func readWinston(ev *event.Event, line, more string) string {
+func parseWinston(ev *event.Event, line, more string) string {
 	gjson.Parse(line).ForEach(func(key, value gjson.Result) bool {
 		switch key.Str {
 		case "level":
-			ev.Level, _ = winstonLevel(value.Str)
+			ev.Level, _ = parseWinstonLevel(value.Str)
 		case "message":
 			ev.Msg = value.String()
 		case "timestamp":
