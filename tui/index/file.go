@@ -11,24 +11,24 @@ import (
 )
 
 // checkpointInterval is the number of lines, about 8 KB of log, between the offsets that a File records.
-const markEvery = 32
+const checkpointInterval = 32
 
 // File is an indexed file from which records are read on demand: either an original log or a spool.
 type File struct {
-	x      *Index
-	number int
-	source string
-	f      *os.File
-	owned  bool    // Index.Close closes f
-	marks  []int64 // offsets of lines 0, 32, 64 and so on
-	lines  int     // number of newlines read
-	end    int64   // offset after the last byte read
-	count  int     // number of records
-	chunks []uint32
-	rising bool // the records were added in line order
-	lineOf []uint32
-	turned bool  // sourceLines is descending; see MarkReversed
-	last   int64 // timestamp of the last record
+	index       *Index
+	number      int
+	source      string
+	file        *os.File
+	owned       bool    // Index.Close closes f
+	checkpoints []int64 // offsets of lines 0, 32, 64 and so on
+	lines       int     // number of newlines read
+	end         int64   // offset after the last byte read
+	count       int     // number of records
+	chunks      []uint32
+	inLineOrder bool // the records were added in line order
+	sourceLines []uint32
+	reversed    bool  // sourceLines is descending; see MarkReversed
+	lastTime    int64 // timestamp of the last record
 }
 
 // Open adds the log file at path to the index. The parser must read it through Reader, which records line offsets.
@@ -37,24 +37,24 @@ func (x *Index) Open(source, path string) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
-	return x.add(&File{source: source, f: f, owned: true, marks: []int64{0}}), nil
+	return x.add(&File{source: source, file: f, owned: true, checkpoints: []int64{0}}), nil
 }
 
 // AddGrowing adds a log that is being appended to f. The caller must close f after closing the index.
 func (x *Index) Grown(source string, f *os.File) *File {
-	return x.add(&File{source: source, f: f, marks: []int64{0}})
+	return x.add(&File{source: source, file: f, checkpoints: []int64{0}})
 }
 
 // AddSpooled adds a source, such as an archive member, whose records are copied to spool starting at offset start. The
 // caller owns spool. Only the returned File may write to it until the next source is added.
 func (x *Index) Spooled(source string, spool *os.File, start int64) *File {
-	return x.add(&File{source: source, f: spool, marks: []int64{start}, end: start, lineOf: []uint32{}})
+	return x.add(&File{source: source, file: spool, checkpoints: []int64{start}, end: start, sourceLines: []uint32{}})
 }
 
 func (x *Index) add(f *File) *File {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	f.x, f.number, f.rising, f.last = x, len(x.files), true, noTime
+	f.index, f.number, f.inLineOrder, f.lastTime = x, len(x.files), true, noTime
 	x.files = append(x.files, f)
 	return f
 }
@@ -63,33 +63,33 @@ func (f *File) close() error {
 	if !f.owned {
 		return nil
 	}
-	return f.f.Close()
+	return f.file.Close()
 }
 
 // End returns the offset after the last byte read or written, where the next spooled source starts.
 func (f *File) End() int64 {
-	f.x.mu.RLock()
-	defer f.x.mu.RUnlock()
+	f.index.mu.RLock()
+	defer f.index.mu.RUnlock()
 	return f.end
 }
 
 // Lines returns the number of newlines read so far.
 func (f *File) Lines() int {
-	f.x.mu.RLock()
-	defer f.x.mu.RUnlock()
+	f.index.mu.RLock()
+	defer f.index.mu.RUnlock()
 	return f.lines
 }
 
 // Reader returns a reader for the bytes from where the previous Reader stopped up to offset to. It records line offsets
 // as it reads.
-func (f *File) Reader(to int64) io.Reader { return &noting{f, to} }
+func (f *File) Reader(to int64) io.Reader { return &trackingReader{f, to} }
 
-type noting struct {
+type trackingReader struct {
 	f  *File
 	to int64
 }
 
-func (n *noting) Read(p []byte) (int, error) {
+func (n *trackingReader) Read(p []byte) (int, error) {
 	f := n.f
 	if left := n.to - f.end; int64(len(p)) > left {
 		p = p[:max(left, 0)]
@@ -97,8 +97,8 @@ func (n *noting) Read(p []byte) (int, error) {
 	if len(p) == 0 {
 		return 0, io.EOF
 	}
-	got, err := f.f.ReadAt(p, f.end)
-	f.note(p[:got])
+	got, err := f.file.ReadAt(p, f.end)
+	f.trackLines(p[:got])
 	if got > 0 && errors.Is(err, io.EOF) {
 		err = nil
 	}
@@ -106,9 +106,9 @@ func (n *noting) Read(p []byte) (int, error) {
 }
 
 // trackLines advances f past p, counting lines and recording checkpoints.
-func (f *File) note(p []byte) {
-	f.x.mu.Lock()
-	defer f.x.mu.Unlock()
+func (f *File) trackLines(p []byte) {
+	f.index.mu.Lock()
+	defer f.index.mu.Unlock()
 	at := f.end
 	f.end += int64(len(p))
 	for {
@@ -118,8 +118,8 @@ func (f *File) note(p []byte) {
 		}
 		at += int64(i) + 1
 		p = p[i+1:]
-		if f.lines++; f.lines%markEvery == 0 {
-			f.marks = append(f.marks, at)
+		if f.lines++; f.lines%checkpointInterval == 0 {
+			f.checkpoints = append(f.checkpoints, at)
 		}
 	}
 }
@@ -127,30 +127,30 @@ func (f *File) note(p []byte) {
 // Spool writes the text of e to the spool file and adds e to the index.
 func (f *File) Keep(e *event.Event) error {
 	text := append(bytes.ReplaceAll([]byte(e.Text), []byte("\r"), nil), '\n')
-	if _, err := f.f.WriteAt(text, f.end); err != nil {
+	if _, err := f.file.WriteAt(text, f.end); err != nil {
 		return err
 	}
 	line, own := f.lines, *e
-	f.note(text)
+	f.trackLines(text)
 	own.Line, own.Lines = line+1, f.lines-line
-	f.x.mu.Lock()
-	f.lineOf = append(f.lineOf, uint32(e.Line))
-	f.x.mu.Unlock()
+	f.index.mu.Lock()
+	f.sourceLines = append(f.sourceLines, uint32(e.Line))
+	f.index.mu.Unlock()
 	f.Add(&own, 0)
 	return nil
 }
 
 // Add adds e to the index. before is the number of lines in the file that precede the block in which e.Line is counted.
 func (f *File) Add(e *event.Event, before int) {
-	x := f.x
+	x := f.index
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	r := record{at: f.last, line: uint32(before + e.Line - 1), writer: x.writer(f.source, e.Stream), level: e.Level,
+	r := record{at: f.lastTime, line: uint32(before + e.Line - 1), writer: x.writerID(f.source, e.Stream), level: e.Level,
 		lines: uint8(min(max(e.Lines, 1), 255))}
 	if !e.Time.IsZero() {
 		r.at = e.Time.UnixMilli()
 	}
-	f.last = r.at
+	f.lastTime = r.at
 	if f.count%chunkSize == 0 {
 		c := &chunk{file: f, first: f.count, latest: noTime}
 		f.chunks = append(f.chunks, uint32(len(x.chunks)))
@@ -158,7 +158,7 @@ func (f *File) Add(e *event.Event, before int) {
 	}
 	c := x.chunks[f.chunks[len(f.chunks)-1]]
 	if n := len(c.records); n > 0 && c.records[n-1].line > r.line {
-		f.rising = false
+		f.inLineOrder = false
 	}
 	if len(c.records) == cap(c.records) {
 		grown := make([]record, len(c.records), min(chunkSize, max(64, 4*cap(c.records))))
@@ -172,19 +172,19 @@ func (f *File) Add(e *event.Event, before int) {
 
 // Extend adds n lines to the last record, for continuation lines that arrived in a later read.
 func (f *File) Extend(n int) {
-	f.x.mu.Lock()
-	defer f.x.mu.Unlock()
+	f.index.mu.Lock()
+	defer f.index.mu.Unlock()
 	if f.count == 0 {
 		return
 	}
-	_, r := f.x.record(f.id(f.count - 1))
+	_, r := f.index.record(f.id(f.count - 1))
 	r.lines = uint8(min(int(r.lines)+n, 255))
 }
 
 // findLine returns the ordinal of the record that contains the given zero-based line of f, or -1 if there is none.
-func (f *File) find(line uint32) int {
-	at := func(i int) *record { _, r := f.x.record(f.id(i)); return r }
-	if !f.rising {
+func (f *File) findLine(line uint32) int {
+	at := func(i int) *record { _, r := f.index.record(f.id(i)); return r }
+	if !f.inLineOrder {
 		for i := range f.count {
 			if r := at(i); r.line <= line && line < r.line+uint32(r.lines) {
 				return i
@@ -208,10 +208,10 @@ func (x *Index) Turn(source string, lines int) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	for _, f := range x.files {
-		if f.source == source && f.lineOf != nil && !f.turned {
-			f.turned = true
-			for i := range f.lineOf {
-				f.lineOf[i] = uint32(lines + 1 - int(f.lineOf[i]))
+		if f.source == source && f.sourceLines != nil && !f.reversed {
+			f.reversed = true
+			for i := range f.sourceLines {
+				f.sourceLines[i] = uint32(lines + 1 - int(f.sourceLines[i]))
 			}
 		}
 	}
@@ -226,13 +226,13 @@ func (x *Index) Find(source string, line int) (uint32, bool) {
 			continue
 		}
 		i := -1
-		if f.lineOf == nil {
-			i = f.find(uint32(line - 1))
-		} else if f.turned {
-			if k := sort.Search(len(f.lineOf), func(i int) bool { return f.lineOf[i] <= uint32(line) }); k < f.count {
+		if f.sourceLines == nil {
+			i = f.findLine(uint32(line - 1))
+		} else if f.reversed {
+			if k := sort.Search(len(f.sourceLines), func(i int) bool { return f.sourceLines[i] <= uint32(line) }); k < f.count {
 				i = k
 			}
-		} else if k := sort.Search(len(f.lineOf), func(i int) bool { return f.lineOf[i] > uint32(line) }) - 1; k >= 0 && k < f.count {
+		} else if k := sort.Search(len(f.sourceLines), func(i int) bool { return f.sourceLines[i] > uint32(line) }) - 1; k >= 0 && k < f.count {
 			i = k
 		}
 		if i >= 0 {

@@ -51,27 +51,27 @@ type writer struct {
 
 // Index holds the records of many files.
 type Index struct {
-	mu      sync.RWMutex
-	orders  sync.Mutex // serializes Merge, so that an older result cannot replace a newer one
-	parse   Parse
-	files   []*File
-	chunks  []*chunk
-	writers []writer
-	known   map[writerKey]uint16
-	count   int
-	order   []uint32 // record IDs by row; nil if there is only one file
-	single  *File
-	length  int
-	version uint64
-	clock   func(source, stream string) time.Duration
-	cache   *cache
+	mu        sync.RWMutex
+	mergeMu   sync.Mutex // serializes Merge, so that an older result cannot replace a newer one
+	parse     Parse
+	files     []*File
+	chunks    []*chunk
+	writers   []writer
+	writerIDs map[writerKey]uint16
+	count     int
+	order     []uint32 // record IDs by row; nil if there is only one file
+	single    *File
+	length    int
+	version   uint64
+	clock     func(source, stream string) time.Duration
+	cache     *eventCache
 }
 
 type writerKey struct{ source, stream string }
 
 // New returns an empty index that uses parse to reread records.
 func New(parse Parse) *Index {
-	return &Index{parse: parse, known: map[writerKey]uint16{}, cache: newCache(2048)}
+	return &Index{parse: parse, writerIDs: map[writerKey]uint16{}, cache: newEventCache(2048)}
 }
 
 // Close closes the files that the index opened.
@@ -97,9 +97,9 @@ func (x *Index) SetClock(offset func(source, stream string) time.Duration) {
 	}
 }
 
-func (x *Index) writer(source, stream string) uint16 {
+func (x *Index) writerID(source, stream string) uint16 {
 	k := writerKey{source, stream}
-	if n, ok := x.known[k]; ok {
+	if n, ok := x.writerIDs[k]; ok {
 		return n
 	}
 	if len(x.writers) == 1<<16-1 {
@@ -110,8 +110,8 @@ func (x *Index) writer(source, stream string) uint16 {
 		w.offset = x.clock(source, stream).Milliseconds()
 	}
 	x.writers = append(x.writers, w)
-	x.known[k] = uint16(len(x.writers) - 1)
-	return x.known[k]
+	x.writerIDs[k] = uint16(len(x.writers) - 1)
+	return x.writerIDs[k]
 }
 
 // record returns the record with the given ID and its file. The caller must hold x.mu.
@@ -131,8 +131,8 @@ func (x *Index) head(id uint32) event.Event {
 	f, r := x.record(id)
 	w := x.writers[r.writer]
 	e := event.Event{Source: w.source, Stream: w.stream, Line: int(r.line) + 1, Lines: int(r.lines), Level: r.level}
-	if f.lineOf != nil {
-		e.Line = int(f.lineOf[x.ordinal(id)])
+	if f.sourceLines != nil {
+		e.Line = int(f.sourceLines[x.ordinal(id)])
 	}
 	if r.at != noTime {
 		e.Time, e.Clock = time.UnixMilli(r.at).UTC(), event.ClockLocal

@@ -45,7 +45,7 @@ func parse(chunk io.Reader, emit func(*event.Event)) {
 
 // newTestIndex returns an index of generated files whose messages contain their line numbers, and the names of the
 // files.
-func filled(t testing.TB, files, lines int) (*Index, []string) {
+func newTestIndex(t testing.TB, files, lines int) (*Index, []string) {
 	t.Helper()
 	x := New(parse)
 	t.Cleanup(func() { x.Close() })
@@ -77,9 +77,9 @@ func filled(t testing.TB, files, lines int) (*Index, []string) {
 	return x, names
 }
 
-func TestOrderIsByTimeAndRowsFindTheirRecords(t *testing.T) {
+func TestMerge_OrdersRowsByTime(t *testing.T) {
 	for _, files := range []int{1, 2, 5} {
-		x, _ := filled(t, files, 5000)
+		x, _ := newTestIndex(t, files, 5000)
 		var last time.Time
 		for row := range x.Len() {
 			id := x.At(row)
@@ -102,8 +102,8 @@ func TestOrderIsByTimeAndRowsFindTheirRecords(t *testing.T) {
 	}
 }
 
-func TestAClockThatIsOffIsTakenOut(t *testing.T) {
-	x, names := filled(t, 2, 100)
+func TestMerge_CorrectsClockOffset(t *testing.T) {
+	x, names := newTestIndex(t, 2, 100)
 	x.SetClock(func(source, _ string) time.Duration {
 		if source == names[1] {
 			return time.Hour
@@ -116,8 +116,8 @@ func TestAClockThatIsOffIsTakenOut(t *testing.T) {
 	}
 }
 
-func TestRecordsAreReadBackAsTheyWere(t *testing.T) {
-	x, names := filled(t, 3, 5000)
+func TestEvents_RereadsRecords(t *testing.T) {
+	x, names := newTestIndex(t, 3, 5000)
 	for _, line := range []int{1, 32, 33, 49, 50, 64, 65, 4096, 4097, 4999} {
 		id, ok := x.Find(names[1], line)
 		if !ok {
@@ -144,7 +144,7 @@ func TestRecordsAreReadBackAsTheyWere(t *testing.T) {
 }
 
 // naiveScan is the reference implementation of Scan. It rereads every record.
-func slow(x *Index, keep func(*event.Event) bool, word string) []uint32 {
+func naiveScan(x *Index, keep func(*event.Event) bool, word string) []uint32 {
 	var out []uint32
 	var ids []uint32
 	for row := range x.Len() {
@@ -158,12 +158,12 @@ func slow(x *Index, keep func(*event.Event) bool, word string) []uint32 {
 	return out
 }
 
-func TestScanFindsWhatReadingEveryRecordFinds(t *testing.T) {
-	x, _ := filled(t, 3, 2500)
+func TestScan_AgreesWithNaiveScan(t *testing.T) {
+	x, _ := newTestIndex(t, 3, 2500)
 	errors := func(e *event.Event) bool { return e.Level == event.LevelError }
 	for name, keep := range map[string]func(*event.Event) bool{"all": nil, "errors": errors} {
 		for _, word := range []string{"needle", "line1-2000", "line", "nowhere"} {
-			want := slow(x, keep, word)
+			want := naiveScan(x, keep, word)
 			for way, q := range map[string]Query{
 				"by need":  {Keep: keep, Need: []byte(word)},
 				"by match": {Keep: keep, Match: func(l []byte) bool { return strings.Contains(strings.ToLower(string(l)), word) }},
@@ -191,12 +191,12 @@ func TestScanFindsWhatReadingEveryRecordFinds(t *testing.T) {
 	}
 	n := 0
 	_ = x.Scan(context.Background(), Query{Keep: errors}, func(ids []uint32, _, _ int64) { n += len(ids) })
-	if want := len(slow(x, errors, "")); n != want {
+	if want := len(naiveScan(x, errors, "")); n != want {
 		t.Errorf("by heads alone: %d records, want %d", n, want)
 	}
 }
 
-func TestSpooledRecordsKeepTheirLines(t *testing.T) {
+func TestSpool_KeepsSourceLineNumbers(t *testing.T) {
 	x := New(parse)
 	spool, err := os.CreateTemp(t.TempDir(), "")
 	if err != nil {
@@ -233,7 +233,7 @@ func TestSpooledRecordsKeepTheirLines(t *testing.T) {
 }
 
 func BenchmarkScan(b *testing.B) {
-	x, _ := filled(b, 1, 200_000)
+	x, _ := newTestIndex(b, 1, 200_000)
 	size := x.files[0].end
 	for name, q := range map[string]Query{"need": {Need: []byte("nowhere")}, "match": {Match: func(l []byte) bool { return bytes.Contains(l, []byte("nowhere")) }}} {
 		b.Run(name, func(b *testing.B) {
@@ -246,8 +246,8 @@ func BenchmarkScan(b *testing.B) {
 }
 
 // After Add and Merge, every record must be in the order, even if a slower Merge started before the Add.
-func TestAnOlderOrderTakesNoNewerOnesPlace(t *testing.T) {
-	x, _ := filled(t, 3, 20_000)
+func TestMerge_ConcurrentCallsKeepLatestOrder(t *testing.T) {
+	x, _ := newTestIndex(t, 3, 20_000)
 	for round := range 40 {
 		var others sync.WaitGroup
 		for range 3 {

@@ -12,8 +12,8 @@ import (
 // which they were written, even if their timestamps do not. The order takes 4 bytes per record, or nothing for a single
 // file.
 func (x *Index) Order() {
-	x.orders.Lock()
-	defer x.orders.Unlock()
+	x.mergeMu.Lock()
+	defer x.mergeMu.Unlock()
 	x.mu.RLock()
 	var files []*File
 	for _, f := range x.files {
@@ -34,11 +34,11 @@ func (x *Index) Order() {
 		return
 	}
 	order := make([]uint32, 0, total)
-	m := make(merge, 0, len(files))
+	m := make(cursorHeap, 0, len(files))
 	x.mu.RLock()
 	for _, f := range files {
 		c := &cursor{f: f, key: noTime, stop: f.count}
-		c.step(x)
+		c.advance(x)
 		m = append(m, c)
 	}
 	cursors := append([]*cursor{}, m...)
@@ -50,7 +50,7 @@ func (x *Index) Order() {
 			x.mu.RUnlock()
 			x.mu.RLock()
 		}
-		if c.step(x) {
+		if c.advance(x) {
 			heap.Fix(&m, 0)
 		} else {
 			heap.Pop(&m)
@@ -78,7 +78,7 @@ type cursor struct {
 	latest []int64
 }
 
-func (c *cursor) step(x *Index) bool {
+func (c *cursor) advance(x *Index) bool {
 	if c.next >= c.stop {
 		return false
 	}
@@ -87,34 +87,34 @@ func (c *cursor) step(x *Index) bool {
 		c.latest = append(c.latest, c.key)
 	}
 	r := &ch.records[c.next&(chunkSize-1)]
-	c.key = max(c.key, x.moment(r))
+	c.key = max(c.key, x.correctedMillis(r))
 	c.next++
 	return true
 }
 
-func (x *Index) moment(r *record) int64 {
+func (x *Index) correctedMillis(r *record) int64 {
 	if r.at == noTime {
 		return noTime
 	}
 	return r.at - x.writers[r.writer].offset
 }
 
-type merge []*cursor
+type cursorHeap []*cursor
 
-func (m merge) Len() int { return len(m) }
-func (m merge) Less(i, j int) bool {
+func (m cursorHeap) Len() int { return len(m) }
+func (m cursorHeap) Less(i, j int) bool {
 	if m[i].key != m[j].key {
 		return m[i].key < m[j].key
 	}
 	return m[i].f.number < m[j].f.number
 }
-func (m merge) Swap(i, j int) { m[i], m[j] = m[j], m[i] }
+func (m cursorHeap) Swap(i, j int) { m[i], m[j] = m[j], m[i] }
 
 // Push implements heap.Interface. It is never called, because cursors are only removed.
-func (m *merge) Push(any) {}
+func (m *cursorHeap) Push(any) {}
 
 // Pop implements heap.Interface.
-func (m *merge) Pop() any {
+func (m *cursorHeap) Pop() any {
 	last := (*m)[len(*m)-1]
 	*m = (*m)[:len(*m)-1]
 	return last
@@ -145,10 +145,10 @@ func (x *Index) Added() int {
 func (x *Index) At(row int) uint32 {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
-	return x.at(max(0, min(row, x.length-1)))
+	return x.idAtRow(max(0, min(row, x.length-1)))
 }
 
-func (x *Index) at(row int) uint32 {
+func (x *Index) idAtRow(row int) uint32 {
 	if x.order != nil {
 		return x.order[row]
 	}
@@ -162,10 +162,10 @@ func (x *Index) Row(id uint32) int {
 	if x.order == nil {
 		return min(x.ordinal(id), max(0, x.length-1))
 	}
-	key, f, n := x.key(id), x.chunks[id>>chunkBits].file.number, x.ordinal(id)
+	key, f, n := x.sortKey(id), x.chunks[id>>chunkBits].file.number, x.ordinal(id)
 	return sort.Search(len(x.order), func(i int) bool {
 		o := x.order[i]
-		if k := x.key(o); k != key {
+		if k := x.sortKey(o); k != key {
 			return k > key
 		}
 		if g := x.chunks[o>>chunkBits].file.number; g != f {
@@ -181,7 +181,7 @@ func (x *Index) Next(row, step int, keep func(*event.Event) bool) int {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	for row += step; row >= 0 && row < x.length; row += step {
-		h := x.head(x.at(row))
+		h := x.head(x.idAtRow(row))
 		if keep(&h) {
 			return row
 		}
@@ -204,7 +204,7 @@ func (x *Index) Arrange(ids []uint32) []uint32 {
 	}
 	out := make([]uint32, 0, len(ids))
 	for row := range x.length {
-		id := x.at(row)
+		id := x.idAtRow(row)
 		if b := bits[id>>chunkBits]; b != nil && b[id&(chunkSize-1)/64]&(1<<(id&63)) != 0 {
 			out = append(out, id)
 		}
@@ -213,11 +213,11 @@ func (x *Index) Arrange(ids []uint32) []uint32 {
 }
 
 // sortKey returns the time by which Merge sorts a record: the latest corrected time in its file up to that record.
-func (x *Index) key(id uint32) int64 {
+func (x *Index) sortKey(id uint32) int64 {
 	c := x.chunks[id>>chunkBits]
 	k := c.latest
 	for i := range c.records[:id&(chunkSize-1)+1] {
-		k = max(k, x.moment(&c.records[i]))
+		k = max(k, x.correctedMillis(&c.records[i]))
 	}
 	return k
 }
@@ -227,15 +227,15 @@ func (x *Index) Near(at time.Time) int {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	ms := at.UnixMilli()
-	row := sort.Search(x.length, func(i int) bool { return x.key2(i) >= ms })
+	row := sort.Search(x.length, func(i int) bool { return x.rowSortKey(i) >= ms })
 	return min(row, max(0, x.length-1))
 }
 
-func (x *Index) key2(row int) int64 {
-	id := x.at(row)
+func (x *Index) rowSortKey(row int) int64 {
+	id := x.idAtRow(row)
 	if x.order != nil {
-		return x.key(id)
+		return x.sortKey(id)
 	}
 	_, r := x.record(id)
-	return x.moment(r)
+	return x.correctedMillis(r)
 }

@@ -22,37 +22,37 @@ func (x *Index) Events(ids []uint32) []event.Event {
 		}
 	}
 	x.mu.Unlock()
-	for f, places := range missing {
-		sort.Slice(places, func(a, b int) bool { return f.lineAt(ids[places[a]]) < f.lineAt(ids[places[b]]) })
-		for len(places) > 0 { // read and parse nearby records together
+	for f, positions := range missing {
+		sort.Slice(positions, func(a, b int) bool { return f.firstLineOf(ids[positions[a]]) < f.firstLineOf(ids[positions[b]]) })
+		for len(positions) > 0 { // read and parse nearby records together
 			n := 1
-			for n < len(places) && f.lineAt(ids[places[n]])-f.lineAt(ids[places[n-1]]) < 2*markEvery {
+			for n < len(positions) && f.firstLineOf(ids[positions[n]])-f.firstLineOf(ids[positions[n-1]]) < 2*checkpointInterval {
 				n++
 			}
-			f.fetch(ids, places[:n], out)
-			places = places[n:]
+			f.loadEvents(ids, positions[:n], out)
+			positions = positions[n:]
 		}
 	}
 	return out
 }
 
-func (f *File) lineAt(id uint32) int {
-	f.x.mu.RLock()
-	defer f.x.mu.RUnlock()
-	_, r := f.x.record(id)
+func (f *File) firstLineOf(id uint32) int {
+	f.index.mu.RLock()
+	defer f.index.mu.RUnlock()
+	_, r := f.index.record(id)
 	return int(r.line)
 }
 
 // loadEvents sets out[p] to the record ids[p] for each p in positions, which must be sorted by line.
-func (f *File) fetch(ids []uint32, places []int, out []event.Event) {
-	x := f.x
+func (f *File) loadEvents(ids []uint32, positions []int, out []event.Event) {
+	x := f.index
 	x.mu.RLock()
-	_, first := x.record(ids[places[0]])
-	_, last := x.record(ids[places[len(places)-1]])
+	_, first := x.record(ids[positions[0]])
+	_, last := x.record(ids[positions[len(positions)-1]])
 	from, to := int(first.line), int(last.line)+int(last.lines)
 	x.mu.RUnlock()
-	raw, err := f.read(from, to)
-	byLine := make(map[int]event.Event, len(places))
+	raw, err := f.readLines(from, to)
+	byLine := make(map[int]event.Event, len(positions))
 	if err == nil {
 		x.parse(bytes.NewReader(raw), func(e *event.Event) {
 			own := *e
@@ -62,7 +62,7 @@ func (f *File) fetch(ids []uint32, places []int, out []event.Event) {
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	for _, p := range places {
+	for _, p := range positions {
 		id := ids[p]
 		h := x.head(id)
 		_, r := x.record(id)
@@ -72,7 +72,7 @@ func (f *File) fetch(ids []uint32, places []int, out []event.Event) {
 			h.Msg = "cannot reread this line: " + err.Error()
 			e = h
 		case !ok:
-			h.Text = string(nthLines(raw, int(r.line)-from, int(r.lines)))
+			h.Text = string(sliceLines(raw, int(r.line)-from, int(r.lines)))
 			h.Msg = h.Text
 			e = h
 		default:
@@ -86,7 +86,7 @@ func (f *File) fetch(ids []uint32, places []int, out []event.Event) {
 	}
 }
 
-func nthLines(raw []byte, skip, n int) []byte {
+func sliceLines(raw []byte, skip, n int) []byte {
 	for ; skip > 0; skip-- {
 		i := bytes.IndexByte(raw, '\n')
 		if i < 0 {
@@ -106,59 +106,61 @@ func nthLines(raw []byte, skip, n int) []byte {
 }
 
 // maxReadBytes limits the size of a single read, because each record can be 1 MiB long.
-const mostRead = 8 << 20
+const maxReadBytes = 8 << 20
 
 // readLines returns the text of the zero-based lines from through to-1.
-func (f *File) read(from, to int) ([]byte, error) {
-	f.x.mu.RLock()
-	mark := min(from/markEvery, len(f.marks)-1)
-	start, end := f.marks[mark], f.end
-	if m := (to + markEvery - 1) / markEvery; m < len(f.marks) {
-		end = f.marks[m]
+func (f *File) readLines(from, to int) ([]byte, error) {
+	f.index.mu.RLock()
+	mark := min(from/checkpointInterval, len(f.checkpoints)-1)
+	start, end := f.checkpoints[mark], f.end
+	if m := (to + checkpointInterval - 1) / checkpointInterval; m < len(f.checkpoints) {
+		end = f.checkpoints[m]
 	}
-	f.x.mu.RUnlock()
-	buf := make([]byte, min(end-start, mostRead))
-	n, err := f.f.ReadAt(buf, start)
+	f.index.mu.RUnlock()
+	buf := make([]byte, min(end-start, maxReadBytes))
+	n, err := f.file.ReadAt(buf, start)
 	if n < len(buf) && err != nil {
 		return nil, err
 	}
-	return nthLines(buf, from-mark*markEvery, to-from), nil
+	return sliceLines(buf, from-mark*checkpointInterval, to-from), nil
 }
 
 // eventCache is an LRU cache of parsed records.
-type cache struct {
-	size int
-	ll   *list.List
-	by   map[uint32]*list.Element
+type eventCache struct {
+	size   int
+	recent *list.List
+	byID   map[uint32]*list.Element
 }
 
-type cached struct {
+type cacheEntry struct {
 	id uint32
 	e  event.Event
 }
 
-func newCache(size int) *cache { return &cache{size, list.New(), map[uint32]*list.Element{}} }
+func newEventCache(size int) *eventCache {
+	return &eventCache{size, list.New(), map[uint32]*list.Element{}}
+}
 
-func (c *cache) get(id uint32) (event.Event, bool) {
-	el, ok := c.by[id]
+func (c *eventCache) get(id uint32) (event.Event, bool) {
+	el, ok := c.byID[id]
 	if !ok {
 		return event.Event{}, false
 	}
-	c.ll.MoveToFront(el)
-	return el.Value.(*cached).e, true
+	c.recent.MoveToFront(el)
+	return el.Value.(*cacheEntry).e, true
 }
 
-func (c *cache) put(id uint32, e event.Event) {
+func (c *eventCache) put(id uint32, e event.Event) {
 	if len(e.Text) > 64<<10 { // too large to be worth caching
 		return
 	}
-	if _, ok := c.by[id]; ok {
+	if _, ok := c.byID[id]; ok {
 		return
 	}
-	c.by[id] = c.ll.PushFront(&cached{id, e})
-	for c.ll.Len() > c.size {
-		el := c.ll.Back()
-		delete(c.by, el.Value.(*cached).id)
-		c.ll.Remove(el)
+	c.byID[id] = c.recent.PushFront(&cacheEntry{id, e})
+	for c.recent.Len() > c.size {
+		el := c.recent.Back()
+		delete(c.byID, el.Value.(*cacheEntry).id)
+		c.recent.Remove(el)
 	}
 }

@@ -27,11 +27,11 @@ func (x *Index) Scan(ctx context.Context, q Query, found func(ids []uint32, done
 	files := append([]*File{}, x.files...)
 	var total, done int64
 	for _, f := range files {
-		total += f.end - f.marks[0]
+		total += f.end - f.checkpoints[0]
 	}
 	x.mu.RUnlock()
 	for _, f := range files {
-		s := scan{x: x, f: f, keep: q.Keep, need: q.Need, match: q.Match, done: done, total: total, found: found}
+		s := fileScanner{x: x, f: f, keep: q.Keep, need: q.Need, match: q.Match, done: done, total: total, found: found}
 		if err := s.run(ctx); err != nil {
 			return err
 		}
@@ -41,43 +41,43 @@ func (x *Index) Scan(ctx context.Context, q Query, found func(ids []uint32, done
 	return nil
 }
 
-type scan struct {
+type fileScanner struct {
 	x           *Index
 	f           *File
 	keep        func(*event.Event) bool
 	need        []byte
 	match       func([]byte) bool
-	low         []byte
+	lowered     []byte
 	found       func([]uint32, int64, int64)
 	done, total int64
 	start, end  int64
 	ids         []uint32 // the file's records, sorted by line
 	next        int      // index in ids of the record after the current one
 	line        int
-	over        int  // first line after the current record
-	taken       bool // the current record is already in the batch or was rejected
+	recordEnd   int  // first line after the current record
+	decided     bool // the current record is already in the batch or was rejected
 	batch       []uint32
 }
 
-const scanBlock = 256 << 10
+const scanBlockBytes = 256 << 10
 
-func (s *scan) run(ctx context.Context) error {
+func (s *fileScanner) run(ctx context.Context) error {
 	s.x.mu.RLock()
-	s.start, s.end = s.f.marks[0], s.f.end
+	s.start, s.end = s.f.checkpoints[0], s.f.end
 	for i := range s.f.count {
 		s.ids = append(s.ids, s.f.id(i))
 	}
-	rising := s.f.rising
+	rising := s.f.inLineOrder
 	s.x.mu.RUnlock()
 	if !rising {
-		sort.SliceStable(s.ids, func(a, b int) bool { return s.f.lineAt(s.ids[a]) < s.f.lineAt(s.ids[b]) })
+		sort.SliceStable(s.ids, func(a, b int) bool { return s.f.firstLineOf(s.ids[a]) < s.f.firstLineOf(s.ids[b]) })
 	}
 	if s.match == nil && s.need == nil {
-		return s.heads(ctx)
+		return s.filterHeads(ctx)
 	}
-	buf := make([]byte, scanBlock)
+	buf := make([]byte, scanBlockBytes)
 	have, at := 0, s.start
-	s.taken = true
+	s.decided = true
 	for at < s.end || have > 0 {
 		if err := ctx.Err(); err != nil {
 			return err
@@ -85,7 +85,7 @@ func (s *scan) run(ctx context.Context) error {
 		if have == len(buf) {
 			buf = append(buf, make([]byte, len(buf))...)
 		}
-		n, err := s.f.f.ReadAt(buf[have:have+int(min(int64(len(buf)-have), s.end-at))], at)
+		n, err := s.f.file.ReadAt(buf[have:have+int(min(int64(len(buf)-have), s.end-at))], at)
 		if err != nil && err != io.EOF {
 			return err
 		}
@@ -100,9 +100,9 @@ func (s *scan) run(ctx context.Context) error {
 			continue
 		}
 		if s.need != nil {
-			s.sought(buf[:end])
+			s.searchBlock(buf[:end])
 		} else {
-			s.lines(buf[:end])
+			s.matchLines(buf[:end])
 		}
 		have = copy(buf, buf[end:have])
 		s.found(s.batch, s.done+at-s.start, s.total)
@@ -113,24 +113,24 @@ func (s *scan) run(ctx context.Context) error {
 
 // searchBlock examines only the lines of b that contain s.need. Counting the newlines between them is much cheaper than
 // visiting every line.
-func (s *scan) sought(b []byte) {
-	s.low = lower(s.low[:0], b)
+func (s *fileScanner) searchBlock(b []byte) {
+	s.lowered = appendLower(s.lowered[:0], b)
 	s.x.mu.RLock()
 	defer s.x.mu.RUnlock()
 	at := 0
 	for {
-		i := bytes.Index(s.low[at:], s.need)
+		i := bytes.Index(s.lowered[at:], s.need)
 		if i < 0 {
 			break
 		}
-		begin := at + bytes.LastIndexByte(s.low[at:at+i], '\n') + 1
-		s.line += bytes.Count(s.low[at:begin], []byte{'\n'})
+		begin := at + bytes.LastIndexByte(s.lowered[at:at+i], '\n') + 1
+		s.line += bytes.Count(s.lowered[at:begin], []byte{'\n'})
 		end := len(b)
-		if k := bytes.IndexByte(s.low[at+i:], '\n'); k >= 0 {
+		if k := bytes.IndexByte(s.lowered[at+i:], '\n'); k >= 0 {
 			end = at + i + k
 		}
 		if s.match == nil || s.match(b[begin:end]) {
-			s.take()
+			s.addCurrentRecord()
 		}
 		at = begin
 		if end == len(b) {
@@ -139,28 +139,28 @@ func (s *scan) sought(b []byte) {
 		s.line++
 		at = end + 1
 	}
-	s.line += bytes.Count(s.low[at:], []byte{'\n'})
+	s.line += bytes.Count(s.lowered[at:], []byte{'\n'})
 }
 
 // addCurrentRecord adds the record that contains the current line to the batch, unless it is already there.
-func (s *scan) take() {
+func (s *fileScanner) addCurrentRecord() {
 	n := sort.Search(len(s.ids)-s.next, func(i int) bool {
 		_, r := s.x.record(s.ids[s.next+i])
 		return int(r.line) > s.line
 	})
-	if n == 0 && (s.next == 0 || s.taken) {
+	if n == 0 && (s.next == 0 || s.decided) {
 		return
 	}
 	if n > 0 {
 		s.next += n
-		s.taken = false
+		s.decided = false
 	}
 	id := s.ids[s.next-1]
 	_, r := s.x.record(id)
 	if r.lines < 255 && s.line >= int(r.line)+int(r.lines) {
 		return
 	}
-	s.taken = true
+	s.decided = true
 	if s.keep != nil {
 		if h := s.x.head(id); !s.keep(&h) {
 			return
@@ -171,16 +171,16 @@ func (s *scan) take() {
 
 // appendLower appends b to dst with ASCII letters in lower case. A lookup table avoids branch mispredictions, which
 // would reduce throughput from 1 GB/s to 80 MB/s.
-func lower(to, b []byte) []byte {
-	n := len(to)
-	to = append(to, b...)
-	for i, c := range to[n:] {
-		to[n+i] = lowerOf[c]
+func appendLower(dst, b []byte) []byte {
+	n := len(dst)
+	dst = append(dst, b...)
+	for i, c := range dst[n:] {
+		dst[n+i] = lowerTable[c]
 	}
-	return to
+	return dst
 }
 
-var lowerOf = func() (t [256]byte) {
+var lowerTable = func() (t [256]byte) {
 	for i := range t {
 		t[i] = byte(i)
 		if 'A' <= i && i <= 'Z' {
@@ -191,7 +191,7 @@ var lowerOf = func() (t [256]byte) {
 }()
 
 // matchLines calls s.match for each line of b. Records are sorted by line, so one pass pairs lines with records.
-func (s *scan) lines(b []byte) {
+func (s *fileScanner) matchLines(b []byte) {
 	s.x.mu.RLock()
 	defer s.x.mu.RUnlock()
 	for len(b) > 0 {
@@ -208,28 +208,28 @@ func (s *scan) lines(b []byte) {
 				break
 			}
 			s.next++
-			s.taken, s.over = false, int(r.line)+int(r.lines)
+			s.decided, s.recordEnd = false, int(r.line)+int(r.lines)
 			if r.lines == 255 {
-				s.over = 1 << 62
+				s.recordEnd = 1 << 62
 			}
 			if s.keep != nil {
 				h := s.x.head(id)
-				s.taken = !s.keep(&h)
+				s.decided = !s.keep(&h)
 			}
 		}
 		s.line++
-		if s.taken || s.line > s.over {
+		if s.decided || s.line > s.recordEnd {
 			continue
 		}
 		if s.match(line) {
-			s.taken = true
+			s.decided = true
 			s.batch = append(s.batch, s.ids[s.next-1])
 		}
 	}
 }
 
 // filterHeads filters the records with s.keep alone, without reading the file.
-func (s *scan) heads(ctx context.Context) error {
+func (s *fileScanner) filterHeads(ctx context.Context) error {
 	for len(s.ids) > 0 {
 		if err := ctx.Err(); err != nil {
 			return err
