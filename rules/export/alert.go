@@ -9,59 +9,59 @@ import (
 
 // alertWriter returns a writer for Prometheus-style rule files, as read by vmalert and the Loki ruler. It writes one
 // group per category and one alert per rule.
-func alerts(kind string, query func(*Options, *traveller) string) writer {
-	return func(e *Options, ts []*traveller) ([]byte, error) { return e.alerts(ts, kind, query) }
+func alertWriter(kind string, query func(*Options, *exportedRule) string) writer {
+	return func(e *Options, ts []*exportedRule) ([]byte, error) { return e.writeAlerts(ts, kind, query) }
 }
 
-func (e *Options) alerts(ts []*traveller, kind string, query func(*Options, *traveller) string) ([]byte, error) {
+func (e *Options) writeAlerts(ts []*exportedRule, kind string, query func(*Options, *exportedRule) string) ([]byte, error) {
 	var groups []*yaml.Node
 	var rules *yaml.Node
 	last := ""
 	for _, t := range ts {
 		name := "zlog-" + t.kind + "-" + t.category
 		if name != last {
-			last, rules = name, list()
-			group := mapped("name", str(name))
+			last, rules = name, yamlList()
+			group := yamlMap("name", yamlString(name))
 			if kind != "" {
-				pair(group, "type", str(kind))
+				addPair(group, "type", yamlString(kind))
 			}
-			pair(group, "interval", str("1m"))
-			pair(group, "rules", rules)
+			addPair(group, "interval", yamlString("1m"))
+			addPair(group, "rules", rules)
 			groups = append(groups, group)
 		}
 		rules.Content = append(rules.Content, e.alert(t, query(e, t)))
 	}
-	return documents(mapped("groups", list(groups...)))
+	return encodeDocuments(yamlMap("groups", yamlList(groups...)))
 }
 
-func (e *Options) alert(t *traveller, query string) *yaml.Node {
-	labels := mapped("severity", str(string(t.severity)), "kind", str(t.kind), "category", str(t.category))
-	if t.sure != "" {
-		pair(labels, "confidence", str(string(t.sure)))
+func (e *Options) alert(t *exportedRule, query string) *yaml.Node {
+	labels := yamlMap("severity", yamlString(string(t.severity)), "kind", yamlString(t.kind), "category", yamlString(t.category))
+	if t.confidence != "" {
+		addPair(labels, "confidence", yamlString(string(t.confidence)))
 	}
-	notes := mapped("title", inTemplate(oneLine(t.title)), "summary", e.summary(t), "cause", inTemplate(t.cause), "remedy", inTemplate(t.remedy))
-	if t.normal != "" {
-		pair(notes, "harmless", inTemplate(t.normal))
+	notes := yamlMap("title", templateLiteral(oneLine(t.title)), "summary", e.summary(t), "cause", templateLiteral(t.cause), "remedy", templateLiteral(t.remedy))
+	if t.harmlessWhen != "" {
+		addPair(notes, "harmless", templateLiteral(t.harmlessWhen))
 	}
-	if len(t.former) > 0 {
-		pair(notes, "former_ids", str(strings.Join(t.former, " ")))
+	if len(t.formerIDs) > 0 {
+		addPair(notes, "former_ids", yamlString(strings.Join(t.formerIDs, " ")))
 	}
 	if len(t.links) > 0 {
-		pair(notes, "references", inTemplate(strings.Join(t.links, "\n")))
+		addPair(notes, "references", templateLiteral(strings.Join(t.links, "\n")))
 	}
-	a := mapped("alert", str(strings.TrimPrefix(t.name(), t.kind+"-")), "expr", str(query), "labels", labels, "annotations", notes)
-	a.HeadComment = strings.Join(t.remarks(), "\n")
+	a := yamlMap("alert", yamlString(strings.TrimPrefix(t.name(), t.kind+"-")), "expr", yamlString(query), "labels", labels, "annotations", notes)
+	a.HeadComment = strings.Join(t.lossComments(), "\n")
 	return a
 }
 
 // summary returns the summary annotation of an alert, with template references to the node label and the count.
-func (e *Options) summary(t *traveller) *yaml.Node {
-	n := inTemplate(t.summary)
+func (e *Options) summary(t *exportedRule) *yaml.Node {
+	n := templateLiteral(t.summary)
 	n.Value = strings.NewReplacer("{node}", "{{ $labels."+logQLName(e.Node)+" }}", "{count}", "{{ $value }}").Replace(n.Value)
 	return n
 }
 
 // templateLiteral returns a YAML string that an alert template renders as s.
-func inTemplate(s string) *yaml.Node {
-	return str(strings.ReplaceAll(s, "{{", `{{ "{{" }}`))
+func templateLiteral(s string) *yaml.Node {
+	return yamlString(strings.ReplaceAll(s, "{{", `{{ "{{" }}`))
 }

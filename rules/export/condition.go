@@ -12,48 +12,48 @@ import (
 
 // condition is a boolean expression over the fields of one log line. A nil condition is one that was omitted.
 type condition struct {
-	join join
-	of   []*condition // exactly one for joinNot
-	leaf *leaf        // set only for joinNone
+	join     joinKind
+	operands []*condition // exactly one for joinNot
+	leaf     *leaf        // set only for joinNone
 }
 
-type join uint8
+type joinKind uint8
 
 const (
-	joinNone join = iota
+	joinNone joinKind = iota
 	joinAll
-	joinSome
+	joinAny
 	joinNot
 )
 
 // leaf tests one field of a log line.
 type leaf struct {
-	field string   // a dotted path into the JSON record, or wholeLine
-	op    rules.Op // never rules.OpNot
-	text  string
-	texts []string
-	fold  bool   // makes rules.OpIn case-insensitive
-	says  string // the condition as the rule states it, for messages
+	field       string   // a dotted path into the JSON record, or wholeLine
+	op          rules.Op // never rules.OpNot
+	text        string
+	texts       []string
+	fold        bool   // makes rules.OpIn case-insensitive
+	description string // the condition as the rule states it, for messages
 }
 
 // wholeLine is the field name of a leaf that tests the raw line.
 const wholeLine = ""
 
-func all(of ...*condition) *condition  { return joined(joinAll, of) }
-func some(of ...*condition) *condition { return joined(joinSome, of) }
-func not(c *condition) *condition      { return &condition{join: joinNot, of: []*condition{c}} }
-func one(l leaf) *condition            { return &condition{leaf: &l} }
+func allOf(of ...*condition) *condition { return combine(joinAll, of) }
+func anyOf(of ...*condition) *condition { return combine(joinAny, of) }
+func not(c *condition) *condition       { return &condition{join: joinNot, operands: []*condition{c}} }
+func leafCondition(l leaf) *condition   { return &condition{leaf: &l} }
 
 // combine joins conditions with j. It flattens nested joins, drops nil and duplicate operands, and returns a single
 // operand as is.
-func joined(j join, of []*condition) *condition {
+func combine(j joinKind, of []*condition) *condition {
 	var list []*condition
 	for _, c := range of {
 		parts := []*condition{c}
 		if c == nil {
 			continue
 		} else if c.join == j {
-			parts = c.of
+			parts = c.operands
 		}
 		for _, p := range parts {
 			if !slices.ContainsFunc(list, func(o *condition) bool { return reflect.DeepEqual(o, p) }) {
@@ -67,15 +67,15 @@ func joined(j join, of []*condition) *condition {
 	case 1:
 		return list[0]
 	}
-	return &condition{join: j, of: list}
+	return &condition{join: j, operands: list}
 }
 
 // signatureCondition returns the condition that a stored line must meet to match sig.
-func ofSignature(sig *rules.Signature) *condition {
+func signatureCondition(sig *rules.Signature) *condition {
 	dumps := slices.ContainsFunc(sig.Lines.Get().Match, rules.DumpHead.MatchString)
-	c := some(each(sig.Tests(), func(t *rules.Test) *condition { return ofTest(t, dumps) })...)
+	c := anyOf(mapSlice(sig.Tests(), func(t *rules.Test) *condition { return testCondition(t, dumps) })...)
 	for i := range sig.Unless {
-		c = all(c, not(ofTest(&sig.Unless[i], false)))
+		c = allOf(c, not(testCondition(&sig.Unless[i], false)))
 	}
 	return c
 }
@@ -83,63 +83,63 @@ func ofSignature(sig *rules.Signature) *condition {
 // testCondition translates one alternative of a signature. Crash output is not JSON, so the whole line is its message.
 // If matchesCrash is set or t itself matches crash output, an alternative that tests only the message also applies to
 // lines that are not JSON objects.
-func ofTest(t *rules.Test, dumps bool) *condition {
+func testCondition(t *rules.Test, matchesCrash bool) *condition {
 	var asObject, asDump []*condition
-	only := true
+	messageOnly := true
 	for i := range t.Fields {
 		f := &t.Fields[i]
-		asObject = append(asObject, ofField(f, f.Field))
+		asObject = append(asObject, fieldCondition(f, f.Field))
 		switch f.Field {
 		case "msg":
-			asDump = append(asDump, ofField(f, wholeLine))
-			dumps = dumps || rules.DumpHead.MatchString(f.Text)
+			asDump = append(asDump, fieldCondition(f, wholeLine))
+			matchesCrash = matchesCrash || rules.DumpHead.MatchString(f.Text)
 		case "text":
-			asDump = append(asDump, ofField(f, f.Field))
+			asDump = append(asDump, fieldCondition(f, f.Field))
 		case "frames":
-			asDump, dumps = append(asDump, ofField(f, f.Field)), true
+			asDump, matchesCrash = append(asDump, fieldCondition(f, f.Field)), true
 		default:
-			only = false
+			messageOnly = false
 		}
 	}
-	c := all(asObject...)
-	if !dumps || !only {
+	c := allOf(asObject...)
+	if !matchesCrash || !messageOnly {
 		return c
 	}
-	object := leaf{field: wholeLine, op: rules.OpPrefix, text: "{", says: "the line is an object"}
-	line := all(append([]*condition{not(one(object))}, asDump...)...)
+	object := leaf{field: wholeLine, op: rules.OpPrefix, text: "{", description: "the line is an object"}
+	line := allOf(append([]*condition{not(leafCondition(object))}, asDump...)...)
 	if slices.ContainsFunc(t.Fields, func(f rules.FieldTest) bool {
 		return f.Field == "frames" || f.Op == rules.OpPrefix && rules.DumpHead.MatchString(f.Text)
 	}) {
 		return line // JSON records have no frames, and their messages never start like a crash
 	}
-	return some(c, line)
+	return anyOf(c, line)
 }
 
 // fieldCondition applies the field test f to field, which is a JSON key or wholeLine.
-func ofField(f *rules.FieldTest, field string) *condition {
+func fieldCondition(f *rules.FieldTest, field string) *condition {
 	if f.Op == rules.OpNot {
-		return not(ofField(f.Not, field))
+		return not(fieldCondition(f.Not, field))
 	}
-	l := leaf{field: field, op: f.Op, text: f.Text, texts: f.Texts, says: f.String()}
+	l := leaf{field: field, op: f.Op, text: f.Text, texts: f.Texts, description: f.String()}
 	switch {
 	case f.Op == rules.OpExists && f.Text == "false":
 		l.text = "true"
-		return not(one(l))
+		return not(leafCondition(l))
 	case field == "text":
 		l.field = wholeLine
 	case field == "level":
-		return one(levels(f))
+		return leafCondition(levelLeaf(f))
 	case field == "func" || field == "file": // slog nests both under "source"
 		inner := l
 		inner.field = map[string]string{"func": "source.function", "file": "source.file"}[field]
-		return some(one(l), one(inner))
+		return anyOf(leafCondition(l), leafCondition(inner))
 	}
-	return one(l)
+	return leafCondition(l)
 }
 
 // levelLeaf returns a leaf that matches every spelling of the levels that satisfy f.
-func levels(f *rules.FieldTest) leaf {
-	l := leaf{field: "level", op: rules.OpIn, fold: true, says: f.String()}
+func levelLeaf(f *rules.FieldTest) leaf {
+	l := leaf{field: "level", op: rules.OpIn, fold: true, description: f.String()}
 	for v := event.LevelTrace; v <= event.LevelPanic; v++ {
 		if !f.Holds(&event.Event{Level: v}) {
 			continue
@@ -158,53 +158,53 @@ func levels(f *rules.FieldTest) leaf {
 // weaken returns c without the leaves for which unsupported returns a reason, and passes each of those to lost. The
 // result matches at least the same lines: an omitted leaf counts as true, or as false under a negation, when positive
 // is false. It returns nil if nothing remains.
-func (c *condition) bend(can func(*leaf) string, lost func(*leaf, string), positive bool) *condition {
+func (c *condition) weaken(unsupported func(*leaf) string, lost func(*leaf, string), positive bool) *condition {
 	if c == nil {
 		return nil
 	}
 	switch c.join {
 	case joinNone:
-		if why := can(c.leaf); why != "" {
+		if why := unsupported(c.leaf); why != "" {
 			lost(c.leaf, why)
 			return nil
 		}
 		return c
 	case joinNot:
-		if inner := c.of[0].bend(can, lost, !positive); inner != nil {
+		if inner := c.operands[0].weaken(unsupported, lost, !positive); inner != nil {
 			return not(inner)
 		}
 		return nil
 	}
 	var list []*condition
 	whole := true
-	for _, x := range c.of {
-		if y := x.bend(can, lost, positive); y != nil {
+	for _, x := range c.operands {
+		if y := x.weaken(unsupported, lost, positive); y != nil {
 			list = append(list, y)
 		} else {
 			whole = false
 		}
 	}
-	if !whole && (c.join == joinSome) == positive {
+	if !whole && (c.join == joinAny) == positive {
 		return nil
 	}
-	return joined(c.join, list)
+	return combine(c.join, list)
 }
 
 // appendFields appends the JSON keys that c tests to list, skipping duplicates and wholeLine.
-func (c *condition) fields(list []string) []string {
+func (c *condition) appendFields(list []string) []string {
 	if c == nil {
 		return list
 	}
 	if c.leaf != nil {
-		for _, f := range []string{c.leaf.field, c.leaf.other()} {
+		for _, f := range []string{c.leaf.field, c.leaf.comparedField()} {
 			if f != wholeLine && !slices.Contains(list, f) {
 				list = append(list, f)
 			}
 		}
 		return list
 	}
-	for _, x := range c.of {
-		list = x.fields(list)
+	for _, x := range c.operands {
+		list = x.appendFields(list)
 	}
 	return list
 }
@@ -215,9 +215,9 @@ func (c *condition) hints() []string {
 	switch c.join {
 	case joinNone:
 		return c.leaf.hints()
-	case joinSome:
+	case joinAny:
 		var list []string
-		for _, x := range c.of {
+		for _, x := range c.operands {
 			h := x.hints()
 			if h == nil {
 				return nil
@@ -228,8 +228,8 @@ func (c *condition) hints() []string {
 		return slices.Compact(list)
 	case joinAll:
 		var best []string
-		for _, x := range c.of {
-			if h := x.hints(); h != nil && (best == nil || shortest(h) > shortest(best)) {
+		for _, x := range c.operands {
+			if h := x.hints(); h != nil && (best == nil || minLen(h) > minLen(best)) {
 				best = h
 			}
 		}
@@ -239,7 +239,7 @@ func (c *condition) hints() []string {
 }
 
 // minHintLen is the length of the shortest literal that makes a useful line filter.
-const shortestHint = 4
+const minHintLen = 4
 
 func (l *leaf) hints() []string {
 	texts := []string{l.text}
@@ -261,7 +261,7 @@ func (l *leaf) hints() []string {
 		if len(run) > len(best) {
 			best = run
 		}
-		if len(run) < shortestHint && l.op != rules.OpRegex {
+		if len(run) < minHintLen && l.op != rules.OpRegex {
 			return nil
 		}
 		list = append(list, run)
@@ -269,13 +269,13 @@ func (l *leaf) hints() []string {
 	if l.op == rules.OpRegex { // all of the literals are required, so the longest is enough
 		list = []string{best}
 	}
-	if len(list) == 0 || shortest(list) < shortestHint {
+	if len(list) == 0 || minLen(list) < minHintLen {
 		return nil
 	}
 	return list
 }
 
-func shortest(texts []string) int {
+func minLen(texts []string) int {
 	n := len(texts[0])
 	for _, t := range texts {
 		n = min(n, len(t))
@@ -284,15 +284,15 @@ func shortest(texts []string) int {
 }
 
 // testsWholeLine reports whether any leaf of c tests the raw line.
-func (c *condition) looksAtLine() bool {
+func (c *condition) testsWholeLine() bool {
 	if c.leaf != nil {
 		return c.leaf.field == wholeLine
 	}
-	return slices.ContainsFunc(c.of, (*condition).looksAtLine)
+	return slices.ContainsFunc(c.operands, (*condition).testsWholeLine)
 }
 
 // comparedField returns the other field in a numeric comparison such as a > $b, or "" if there is none.
-func (l *leaf) other() string {
+func (l *leaf) comparedField() string {
 	if name, ok := strings.CutPrefix(l.text, "$"); ok && (l.op == rules.OpGreater || l.op == rules.OpLess) {
 		return name
 	}
@@ -300,12 +300,12 @@ func (l *leaf) other() string {
 }
 
 // testsPresenceOnly reports whether l requires only that its field is present and not empty.
-func (l *leaf) full() bool {
+func (l *leaf) testsPresenceOnly() bool {
 	return l.op == rules.OpExists || l.op == rules.OpRegex && l.text == anyText
 }
 
 // stackTraceReason explains why no log store can evaluate l if l tests a stack trace. Otherwise it returns "".
-func (l *leaf) tooDeep() string {
+func (l *leaf) stackTraceReason() string {
 	if l.field == "frames" || l.field == "stack" {
 		return "a stack trace spans many lines, which a log store keeps separately"
 	}
@@ -313,7 +313,7 @@ func (l *leaf) tooDeep() string {
 }
 
 // indexesArray reports whether the path of l's field contains an array index.
-func (l *leaf) element() bool {
+func (l *leaf) indexesArray() bool {
 	for part := range strings.SplitSeq(l.field, ".") {
 		if _, err := strconv.Atoi(part); err == nil {
 			return true

@@ -17,116 +17,116 @@ import (
 // matches of any of its signatures. In languages that support ordering, a second match may follow within a time limit.
 // Facts cannot be translated, because they are derived from the cluster's history. Nor can the absence of a message,
 // because a query cannot distinguish it from missing logs.
-func fromDiagnosis(set *rules.Set, dg *rules.Diagnosis) []*traveller {
-	var out []*traveller
+func fromDiagnosis(set *rules.Set, dg *rules.Diagnosis) []*exportedRule {
+	var out []*exportedRule
 	for i := range dg.When {
 		v := &dg.When[i]
-		t := &traveller{kind: "diagnosis", id: dg.ID, title: dg.Title, category: cmp.Or(v.Kind, dg.Kind), severity: cmp.Or(v.Severity, dg.Severity), sure: v.Confidence,
-			summary: cmp.Or(v.Summary, dg.Summary), cause: oneLine(dg.Cause), remedy: steps(set.Todos(dg.Remedy.Get())), links: dg.References}
+		t := &exportedRule{kind: "diagnosis", id: dg.ID, title: dg.Title, category: cmp.Or(v.Kind, dg.Kind), severity: cmp.Or(v.Severity, dg.Severity), confidence: v.Confidence,
+			summary: cmp.Or(v.Summary, dg.Summary), cause: oneLine(dg.Cause), remedy: formatSteps(set.Todos(dg.Remedy.Get())), links: dg.References}
 		if len(dg.When) > 1 {
-			t.way = i + 1
+			t.variant = i + 1
 		}
-		t.take(set, v)
+		t.addSteps(set, v)
 		out = append(out, t)
 	}
 	return out
 }
 
 // addSteps translates the steps of a variant into t, and records those that cannot be translated as losses.
-func (t *traveller) take(set *rules.Set, v *rules.Way) {
+func (t *exportedRule) addSteps(set *rules.Set, v *rules.Way) {
 	var first *rules.Step
 	for i := range v.Steps {
 		st := &v.Steps[i]
 		switch ids := slices.Concat(st.See, st.No); {
 		case len(st.Maybe) > 0: // optional evidence, not a condition
 		case len(st.No) > 0:
-			t.lose(st.String(), "a query cannot distinguish an absent message from missing logs")
+			t.addLoss(st.String(), "a query cannot distinguish an absent message from missing logs")
 		case slices.ContainsFunc(ids, func(id string) bool { return strings.HasPrefix(id, "fact:") }):
-			t.lose(st.String(), "this is derived from the cluster's history, not from a single line")
+			t.addLoss(st.String(), "this is derived from the cluster's history, not from a single line")
 		case first == nil:
 			first = st
-			t.step(set, st)
-		case t.then == nil && follows(first, st):
-			t.then = &traveller{kind: t.kind, id: t.id, way: t.way, title: t.title, category: t.category, severity: t.severity, summary: st.String(), in: st.Within.To.Duration}
-			t.then.step(set, st)
-			t.losses = append(t.losses, t.then.losses...)
+			t.addStep(set, st)
+		case t.followedBy == nil && isSimpleSequence(first, st):
+			t.followedBy = &exportedRule{kind: t.kind, id: t.id, variant: t.variant, title: t.title, category: t.category, severity: t.severity, summary: st.String(), window: st.Within.To.Duration}
+			t.followedBy.addStep(set, st)
+			t.losses = append(t.losses, t.followedBy.losses...)
 		default:
-			t.lose(st.String(), "a query cannot correlate two lines by order or time")
+			t.addLoss(st.String(), "a query cannot correlate two lines by order or time")
 		}
 	}
 	if len(t.parts) == 0 && len(t.losses) == 0 {
-		t.lose("this alternative", "it does not match any log line")
+		t.addLoss("this alternative", "it does not match any log line")
 	}
 }
 
 // isSimpleSequence reports whether st requires only a single match on the same node within a time limit after first.
-func follows(first, st *rules.Step) bool {
+func isSimpleSequence(first, st *rules.Step) bool {
 	return first.As != "" && first.Times <= 1 && first.Nodes <= 1 && len(first.Bind)+len(st.Bind) == 0 && st.Times <= 1 && st.Nodes <= 1 && first.On != "" && st.On == first.On &&
 		st.Within.Of == first.As && st.Within.From.Duration == 0 && st.Within.To.Duration > 0 && st.After == "" && st.Before == ""
 }
 
-func (t *traveller) lose(condition, why string) {
-	t.losses = append(t.losses, t.loss(condition, why))
+func (t *exportedRule) addLoss(condition, why string) {
+	t.losses = append(t.losses, t.newLoss(condition, why))
 }
 
 // addStep adds the signatures of st to t, along with its required counts and its conditions on captured values.
-func (t *traveller) step(set *rules.Set, st *rules.Step) {
-	t.times, t.nodes, t.apart = max(st.Times, 1), st.Nodes, st.On != ""
+func (t *exportedRule) addStep(set *rules.Set, st *rules.Step) {
+	t.minMatches, t.minNodes, t.perNode = max(st.Times, 1), st.Nodes, st.On != ""
 	if st.Times > 1 || st.Nodes > 1 {
-		t.in = st.In.Duration
+		t.window = st.In.Duration
 	}
 	for _, id := range st.See {
 		sig := set.Signature(id)
 		var extra []*condition
 		never := false
 		for _, term := range st.Where {
-			c, why := asked(sig, term.Name, term.Of)
+			c, why := captureCondition(sig, term.Name, term.Of)
 			switch {
 			case why == neverHolds:
 				never = true
 			case why != "":
-				t.lose(id+": "+term.Name+" "+rules.Asks(term.Of), why)
+				t.addLoss(id+": "+term.Name+" "+rules.Asks(term.Of), why)
 			}
 			extra = append(extra, c)
 		}
 		for _, term := range st.Bind {
-			c, _ := asked(sig, term.Name, "!")
+			c, _ := captureCondition(sig, term.Name, "!")
 			extra = append(extra, c)
 		}
 		if never {
 			continue
 		}
-		t.see(sig, all(extra...))
+		t.addSignature(sig, allOf(extra...))
 	}
-	t.bind(set, st)
-	t.when = ofParts(t.parts)
-	t.fill(st)
+	t.groupByBindings(set, st)
+	t.when = anyOfParts(t.parts)
+	t.fillSummary(st)
 }
 
 // groupByBindings groups the matches of a repeated step by the fields that the step binds.
-func (t *traveller) bind(set *rules.Set, st *rules.Step) {
+func (t *exportedRule) groupByBindings(set *rules.Set, st *rules.Step) {
 	if st.Times <= 1 && st.Nodes <= 1 {
 		return
 	}
 	for _, term := range st.Bind {
 		name, field := term.Name, ""
 		for _, id := range st.See {
-			from := captured(set.Signature(id), name)
+			from := captureSources(set.Signature(id), name)
 			if len(from) != 1 || from[0].Pattern() != "" || from[0].Text != "" || field != "" && field != from[0].Field {
-				t.lose("the same "+name+" every time", "the value is not in the same field of every line")
+				t.addLoss("the same "+name+" every time", "the value is not in the same field of every line")
 				field = ""
 				break
 			}
 			field = from[0].Field
 		}
 		if field != "" {
-			t.by = append(t.by, field)
+			t.groupBy = append(t.groupBy, field)
 		}
 	}
 }
 
 // captureSources returns the extractors for the named capture of sig, or nil if sig has no such capture.
-func captured(sig *rules.Signature, name string) []rules.Extract {
+func captureSources(sig *rules.Signature, name string) []rules.Extract {
 	for _, c := range sig.Capture {
 		if c.Name == name {
 			return c.From
@@ -140,9 +140,9 @@ const neverHolds = "never holds"
 
 // captureCondition translates a step's condition on a captured value into a condition on the line, or returns the
 // reason that it cannot. The captured value comes from the first extractor that yields one.
-func asked(sig *rules.Signature, name, want string) (*condition, string) {
-	from := captured(sig, name)
-	says := name + " " + rules.Asks(want)
+func captureCondition(sig *rules.Signature, name, want string) (*condition, string) {
+	from := captureSources(sig, name)
+	description := name + " " + rules.Asks(want)
 	op := want[:len(want)-len(strings.TrimLeft(want, "!<>=~"))]
 	want = strings.TrimSpace(want[len(op):])
 	switch {
@@ -153,28 +153,28 @@ func asked(sig *rules.Signature, name, want string) (*condition, string) {
 	case strings.ContainsAny(want, "${"):
 		return nil, "it is compared with a value from another line"
 	case op == "!" && want == "":
-		return there(from, says)
+		return captureExistsCondition(from, description)
 	}
 	var ways, empty []*condition
 	for _, x := range from {
 		if x.Pattern() != "" || x.Text != "" {
 			return nil, "the value is extracted by a regular expression"
 		}
-		c, why := compared(x.Field, op, want, says)
+		c, why := comparisonCondition(x.Field, op, want, description)
 		if c == nil {
 			return nil, why
 		}
-		ways = append(ways, all(append(slices.Clone(empty), c)...))
-		empty = append(empty, not(one(filled(x.Field, says))))
+		ways = append(ways, allOf(append(slices.Clone(empty), c)...))
+		empty = append(empty, not(leafCondition(nonEmptyLeaf(x.Field, description))))
 	}
-	return some(ways...), ""
+	return anyOf(ways...), ""
 }
 
 // comparisonCondition returns the condition that field compares to want with the operator op, or the reason that op is
 // not supported.
-func compared(field, how, want, says string) (*condition, string) {
-	l := leaf{field: field, says: says}
-	switch how {
+func comparisonCondition(field, op, want, description string) (*condition, string) {
+	l := leaf{field: field, description: description}
+	switch op {
 	case "", "=", "!":
 		l.op, l.texts = rules.OpIn, strings.Split(want, "|")
 	case "~", "!~":
@@ -183,45 +183,45 @@ func compared(field, how, want, says string) (*condition, string) {
 		if _, err := strconv.ParseFloat(want, 64); err != nil {
 			return nil, "a query cannot compare durations"
 		}
-		l.op, l.text = map[string]rules.Op{"<": rules.OpLess, ">": rules.OpGreater}[how], want
+		l.op, l.text = map[string]rules.Op{"<": rules.OpLess, ">": rules.OpGreater}[op], want
 	default:
-		return nil, "the comparison " + how + " is not supported"
+		return nil, "the comparison " + op + " is not supported"
 	}
-	if strings.HasPrefix(how, "!") {
-		return not(one(l)), ""
+	if strings.HasPrefix(op, "!") {
+		return not(leafCondition(l)), ""
 	}
-	return one(l), ""
+	return leafCondition(l), ""
 }
 
 // anyText is a regular expression that matches any string that is not empty.
 const anyText = "."
 
 // nonEmptyLeaf returns a leaf that requires field to be present and not empty.
-func filled(field, says string) leaf {
-	return leaf{field: field, op: rules.OpRegex, text: anyText, says: says}
+func nonEmptyLeaf(field, description string) leaf {
+	return leaf{field: field, op: rules.OpRegex, text: anyText, description: description}
 }
 
 // captureExistsCondition returns the condition that at least one of the extractors yields a value, or the reason that
 // this cannot be expressed.
-func there(from []rules.Extract, says string) (*condition, string) {
+func captureExistsCondition(from []rules.Extract, description string) (*condition, string) {
 	var ways []*condition
 	for _, x := range from {
 		switch {
 		case x.Pattern() == "" && x.Text != "":
 			return nil, "" // a constant is always present
 		case x.Pattern() == "":
-			ways = append(ways, one(filled(x.Field, says)))
-		case x.Text == "" && !groupHolds(x.Pattern()):
+			ways = append(ways, leafCondition(nonEmptyLeaf(x.Field, description)))
+		case x.Text == "" && !groupIsNeverEmpty(x.Pattern()):
 			return nil, "its regular expression can capture an empty value"
 		default:
-			ways = append(ways, one(leaf{field: x.Field, op: rules.OpRegex, text: x.Pattern(), says: says}))
+			ways = append(ways, leafCondition(leaf{field: x.Field, op: rules.OpRegex, text: x.Pattern(), description: description}))
 		}
 	}
-	return some(ways...), ""
+	return anyOf(ways...), ""
 }
 
 // groupIsNeverEmpty reports whether the only capture group of pattern captures at least one character in every match.
-func groupHolds(pattern string) bool {
+func groupIsNeverEmpty(pattern string) bool {
 	re, err := syntax.Parse(pattern, syntax.Perl)
 	if err != nil {
 		return false
@@ -243,7 +243,7 @@ func groupHolds(pattern string) bool {
 
 // fillSummary rewrites the summary's placeholders for the values that a query provides as {node} and {count}. The
 // others are left for the reader to fill in.
-func (t *traveller) fill(st *rules.Step) {
+func (t *exportedRule) fillSummary(st *rules.Step) {
 	t.summary = rules.Fill(oneLine(t.summary), func(name string) string {
 		switch name {
 		case st.On, "nodes":
@@ -256,7 +256,7 @@ func (t *traveller) fill(st *rules.Step) {
 }
 
 // formatSteps formats remediation steps as a numbered list.
-func steps(list []diagnosis.Step) string {
+func formatSteps(list []diagnosis.Step) string {
 	var out []string
 	for i, st := range list {
 		text := fmt.Sprintf("%d. %s", i+1, oneLine(st.Says()))

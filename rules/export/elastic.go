@@ -10,18 +10,18 @@ import (
 )
 
 // unsupportedInElastic returns the reason that Elasticsearch cannot evaluate l, or "" if it can.
-func canElastic(_ *Options, l *leaf) string {
+func unsupportedInElastic(_ *Options, l *leaf) string {
 	switch {
-	case l.other() != "":
+	case l.comparedField() != "":
 		return "a query cannot compare two fields"
-	case l.element():
+	case l.indexesArray():
 		return "array elements cannot be selected by position"
 	case l.op == rules.OpRegex:
-		if _, err := lucenePattern.pattern(l.text); err != nil {
+		if _, err := luceneRegexp.translate(l.text); err != nil {
 			return err.Error()
 		}
 	}
-	return l.tooDeep()
+	return l.stackTraceReason()
 }
 
 // jsonObject is a JSON object, which is encoded with sorted keys.
@@ -30,7 +30,7 @@ type jsonObject = map[string]any
 // writeElastic writes a request body for /INDEX/_msearch, with an empty header line and a search for each rule. Every
 // hit reports the rule's name in matched_queries. The aggregation "enough" lists the affected nodes and has the rule's
 // description in its meta field. Counting windows end at the current time.
-func writeElastic(e *Options, ts []*traveller) ([]byte, error) {
+func writeElastic(e *Options, ts []*exportedRule) ([]byte, error) {
 	var b bytes.Buffer
 	enc := json.NewEncoder(&b)
 	enc.SetEscapeHTML(false)
@@ -38,33 +38,33 @@ func writeElastic(e *Options, ts []*traveller) ([]byte, error) {
 		if err := enc.Encode(jsonObject{}); err != nil {
 			return nil, err
 		}
-		if err := enc.Encode(e.search(t)); err != nil {
+		if err := enc.Encode(e.elasticSearchBody(t)); err != nil {
 			return nil, err
 		}
 	}
 	return b.Bytes(), nil
 }
 
-func (e *Options) search(t *traveller) jsonObject {
-	filter := []any{e.elastic(t.when)}
+func (e *Options) elasticSearchBody(t *exportedRule) jsonObject {
+	filter := []any{e.elasticQuery(t.when)}
 	if e.Selector != "" {
 		filter = append(filter, jsonObject{"query_string": jsonObject{"query": e.Selector}})
 	}
-	if t.often() {
-		filter = append(filter, jsonObject{"range": jsonObject{"@timestamp": jsonObject{"gte": "now-" + e.span(t).String()}}})
+	if t.needsCount() {
+		filter = append(filter, jsonObject{"range": jsonObject{"@timestamp": jsonObject{"gte": "now-" + e.timeWindow(t).String()}}})
 	}
-	for _, f := range t.by {
+	for _, f := range t.groupBy {
 		filter = append(filter, jsonObject{"exists": jsonObject{"field": f}})
 	}
 	about := jsonObject{"rule": t.name(), "title": oneLine(t.title), "severity": t.severity, "cause": t.cause, "remedy": t.remedy}
-	if t.sure != "" {
-		about["confidence"] = t.sure
+	if t.confidence != "" {
+		about["confidence"] = t.confidence
 	}
-	if r := t.remarks(); len(r) > 0 {
+	if r := t.lossComments(); len(r) > 0 {
 		about["weakened"] = r
 	}
 	body := jsonObject{"query": jsonObject{"bool": jsonObject{"_name": t.name(), "filter": filter}}, "size": 10}
-	group := e.elasticGroup(t)
+	group := e.elasticAggregation(t)
 	group["meta"] = about
 	body["aggs"] = jsonObject{"enough": group}
 	return body
@@ -72,9 +72,9 @@ func (e *Options) search(t *traveller) jsonObject {
 
 // elasticAggregation returns an aggregation with a bucket for each group (cluster, node and bound fields) that has
 // enough matches. If there is nothing to group by, it has a single bucket.
-func (e *Options) elasticGroup(t *traveller) jsonObject {
-	keys := each(e.by(t, func(f string) string { return f + e.Keyword }), func(f string) jsonObject { return jsonObject{"field": f} })
-	often := jsonObject{"min_doc_count": t.times}
+func (e *Options) elasticAggregation(t *exportedRule) jsonObject {
+	keys := mapSlice(e.groupKeys(t, func(f string) string { return f + e.Keyword }), func(f string) jsonObject { return jsonObject{"field": f} })
+	often := jsonObject{"min_doc_count": t.minMatches}
 	var group jsonObject
 	switch len(keys) {
 	case 0:
@@ -86,20 +86,20 @@ func (e *Options) elasticGroup(t *traveller) jsonObject {
 		often["terms"] = keys
 		group = jsonObject{"multi_terms": often}
 	}
-	if t.nodes > 1 || len(keys) == 0 {
+	if t.minNodes > 1 || len(keys) == 0 {
 		group["aggs"] = jsonObject{
 			"nodes": jsonObject{"cardinality": jsonObject{"field": e.Node + e.Keyword}},
 			"often": jsonObject{"bucket_selector": jsonObject{"buckets_path": jsonObject{"count": "_count", "nodes": "nodes"},
-				"script": fmt.Sprintf("params.count >= %d && params.nodes >= %d", t.times, t.nodes)}}}
+				"script": fmt.Sprintf("params.count >= %d && params.nodes >= %d", t.minMatches, t.minNodes)}}}
 	}
 	return group
 }
 
-func (e *Options) elastic(c *condition) jsonObject {
+func (e *Options) elasticQuery(c *condition) jsonObject {
 	if c.leaf != nil {
-		return e.elasticTest(c.leaf)
+		return e.elasticLeaf(c.leaf)
 	}
-	list := each(c.of, e.elastic)
+	list := mapSlice(c.operands, e.elasticQuery)
 	switch c.join {
 	case joinNot:
 		return jsonObject{"bool": jsonObject{"must_not": list}}
@@ -111,7 +111,7 @@ func (e *Options) elastic(c *condition) jsonObject {
 
 // elasticLeaf returns the query for one leaf. Strings are compared with keyword or wildcard fields, because
 // match_phrase on an analyzed field would match whole words and ignore case.
-func (e *Options) elasticTest(l *leaf) jsonObject {
+func (e *Options) elasticLeaf(l *leaf) jsonObject {
 	name := "message"
 	if l.field != wholeLine {
 		name = l.field
@@ -119,15 +119,15 @@ func (e *Options) elasticTest(l *leaf) jsonObject {
 	keyword := name + e.Keyword
 	switch l.op {
 	case rules.OpContains:
-		return jsonObject{"wildcard": jsonObject{keyword: jsonObject{"value": "*" + wildcardText(l.text) + "*"}}}
+		return jsonObject{"wildcard": jsonObject{keyword: jsonObject{"value": "*" + escapeWildcard(l.text) + "*"}}}
 	case rules.OpIs:
 		return jsonObject{"term": jsonObject{keyword: jsonObject{"value": l.text}}}
 	case rules.OpPrefix:
 		return jsonObject{"prefix": jsonObject{keyword: jsonObject{"value": l.text}}}
 	case rules.OpSuffix:
-		return jsonObject{"wildcard": jsonObject{keyword: jsonObject{"value": "*" + wildcardText(l.text)}}}
+		return jsonObject{"wildcard": jsonObject{keyword: jsonObject{"value": "*" + escapeWildcard(l.text)}}}
 	case rules.OpRegex:
-		p, _ := lucenePattern.pattern(l.text) // validated by unsupportedInElastic
+		p, _ := luceneRegexp.translate(l.text) // validated by unsupportedInElastic
 		return jsonObject{"regexp": jsonObject{keyword: jsonObject{"value": p}}}
 	case rules.OpIn:
 		if !l.fold {
@@ -145,6 +145,6 @@ func (e *Options) elasticTest(l *leaf) jsonObject {
 }
 
 // escapeWildcard escapes the characters that are special in a wildcard query.
-func wildcardText(s string) string {
+func escapeWildcard(s string) string {
 	return strings.NewReplacer(`\`, `\\`, `*`, `\*`, `?`, `\?`).Replace(s)
 }

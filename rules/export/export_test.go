@@ -22,7 +22,7 @@ import (
 var update = flag.Bool("update", false, "write the golden files anew")
 
 // loadTestRules loads the rules in testdata/rules.
-func exported(t *testing.T) *rules.Set { return load(t, "testdata/rules/rules.yaml") }
+func loadTestRules(t *testing.T) *rules.Set { return load(t, "testdata/rules/rules.yaml") }
 
 // load loads rule files and declares the facts that they refer to.
 func load(t *testing.T, names ...string) *rules.Set {
@@ -47,8 +47,8 @@ func load(t *testing.T, names ...string) *rules.Set {
 	return set
 }
 
-func TestRulesInEveryLanguage(t *testing.T) {
-	set := exported(t)
+func TestWrite_Golden(t *testing.T) {
+	set := loadTestRules(t)
 	for _, lang := range Languages {
 		t.Run(lang, func(t *testing.T) {
 			got, _, err := Write(set, Options{To: lang, Weaken: true, Skip: true}, nil)
@@ -76,8 +76,8 @@ func TestRulesInEveryLanguage(t *testing.T) {
 	}
 }
 
-func TestARuleThatWouldLoseAConditionIsRefusedByName(t *testing.T) {
-	set := exported(t)
+func TestWrite_ReportsLostConditions(t *testing.T) {
+	set := loadTestRules(t)
 	for _, c := range []struct {
 		id, to string
 		want   []string // the lost conditions; empty if the rule translates exactly
@@ -139,10 +139,10 @@ func TestARuleThatWouldLoseAConditionIsRefusedByName(t *testing.T) {
 	}
 }
 
-func TestALossWidensAndNeverNarrows(t *testing.T) {
+func TestWeaken_NeverNarrowsCondition(t *testing.T) {
 	leafs := map[string]*condition{}
 	for _, name := range []string{"can", "cannot"} {
-		leafs[name] = one(leaf{field: name, op: rules.OpExists})
+		leafs[name] = leafCondition(leaf{field: name, op: rules.OpExists})
 	}
 	can := func(l *leaf) string {
 		if l.field == "cannot" {
@@ -151,15 +151,15 @@ func TestALossWidensAndNeverNarrows(t *testing.T) {
 		return ""
 	}
 	// eval evaluates c, given the values of its two leaves.
-	var truth func(c *condition, can, cannot bool) bool
-	truth = func(c *condition, can, cannot bool) bool {
+	var eval func(c *condition, can, cannot bool) bool
+	eval = func(c *condition, can, cannot bool) bool {
 		switch c.join {
 		case joinNot:
-			return !truth(c.of[0], can, cannot)
+			return !eval(c.operands[0], can, cannot)
 		case joinAll:
-			return !slices.ContainsFunc(c.of, func(x *condition) bool { return !truth(x, can, cannot) })
-		case joinSome:
-			return slices.ContainsFunc(c.of, func(x *condition) bool { return truth(x, can, cannot) })
+			return !slices.ContainsFunc(c.operands, func(x *condition) bool { return !eval(x, can, cannot) })
+		case joinAny:
+			return slices.ContainsFunc(c.operands, func(x *condition) bool { return eval(x, can, cannot) })
 		}
 		if c.leaf.field == "can" {
 			return can
@@ -168,17 +168,17 @@ func TestALossWidensAndNeverNarrows(t *testing.T) {
 	}
 	y, n := leafs["can"], leafs["cannot"]
 	for name, c := range map[string]*condition{
-		"y and n": all(y, n), "y or n": some(y, n), "not n": not(n), "y and not n": all(y, not(n)), "y and not (y and n)": all(y, not(all(y, n))),
-		"y or not (n or not y)": some(y, not(some(n, not(y)))), "not (not n and y)": not(all(not(n), y)),
+		"y and n": allOf(y, n), "y or n": anyOf(y, n), "not n": not(n), "y and not n": allOf(y, not(n)), "y and not (y and n)": allOf(y, not(allOf(y, n))),
+		"y or not (n or not y)": anyOf(y, not(anyOf(n, not(y)))), "not (not n and y)": not(allOf(not(n), y)),
 	} {
 		lost := 0
-		bent := c.bend(can, func(*leaf, string) { lost++ }, true)
+		weakened := c.weaken(can, func(*leaf, string) { lost++ }, true)
 		if lost != 1 {
 			t.Errorf("%s: %d losses", name, lost)
 		}
 		for _, a := range []bool{false, true} {
 			for _, b := range []bool{false, true} {
-				if bent != nil && truth(c, a, b) && !truth(bent, a, b) {
+				if weakened != nil && eval(c, a, b) && !eval(weakened, a, b) {
 					t.Errorf("%s: without n it does not hold for %v, %v", name, a, b)
 				}
 			}
@@ -186,7 +186,7 @@ func TestALossWidensAndNeverNarrows(t *testing.T) {
 	}
 }
 
-func TestPatternsOfOtherDialects(t *testing.T) {
+func TestRegexpDialect_Translate(t *testing.T) {
 	for _, c := range []struct{ in, sigma, lucene string }{
 		{`no route`, `no route`, `.*no route.*`},
 		{`^panic: .*invalid`, `^panic: .*invalid`, "panic: [^\n]*invalid.*"},
@@ -197,11 +197,11 @@ func TestPatternsOfOtherDialects(t *testing.T) {
 		{`\bword`, "", ""},
 		{`x(^y)`, `x(^y)`, ""},
 	} {
-		sigma, err := sigmaPattern.pattern(c.in)
+		sigma, err := sigmaRegexp.translate(c.in)
 		if sigma != c.sigma || (err == nil) != (c.sigma != "") {
 			t.Errorf("Sigma: %s: got %q, %v", c.in, sigma, err)
 		}
-		lucene, err := lucenePattern.pattern(c.in)
+		lucene, err := luceneRegexp.translate(c.in)
 		if lucene != c.lucene || (err == nil) != (c.lucene != "") {
 			t.Errorf("Lucene: %s: got %q, %v", c.in, lucene, err)
 		}
@@ -210,7 +210,7 @@ func TestPatternsOfOtherDialects(t *testing.T) {
 
 // A translated pattern must match the same strings as the original. Both dialects are valid Go syntax once Lucene's
 // implicit anchors are added.
-func FuzzPatternsOfOtherDialects(f *testing.F) {
+func FuzzRegexpDialect_Translate(f *testing.F) {
 	for _, p := range []string{`^open \S+: (a|b)?$`, `(?i)x[^a-f]{1,3}$`, `a|b|^c`, `\d+\.\w*`, `(?s)a.b`} {
 		fuzzseed.Add(f, p, "open /x: a")
 		fuzzseed.Add(f, p, "a1.c\nb")
@@ -220,12 +220,12 @@ func FuzzPatternsOfOtherDialects(f *testing.F) {
 		if err != nil || len(pattern) > 100 || strings.ContainsRune(pattern, 0xFFFD) || strings.ContainsRune(text, 0xFFFD) {
 			return
 		}
-		for name, d := range map[string]dialect{"Sigma": sigmaPattern, "Lucene": lucenePattern} {
-			p, err := d.pattern(pattern)
+		for name, d := range map[string]regexpDialect{"Sigma": sigmaRegexp, "Lucene": luceneRegexp} {
+			p, err := d.translate(pattern)
 			if err != nil {
 				continue
 			}
-			if d.whole {
+			if d.anchored {
 				p = "^(?s:" + p + ")$"
 			}
 			other, err := regexp.Compile(p)
@@ -256,14 +256,14 @@ func sigmaSchemas(t *testing.T) (detection, correlation *jsonschema.Schema) {
 	return detection, correlation
 }
 
-func TestSigmaRulesAreValid(t *testing.T) {
+func TestWriteSigma_ConformsToSchema(t *testing.T) {
 	detection, correlation := sigmaSchemas(t)
 	pack, err := filepath.Glob("../../pack/*/*.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}
 	pack = append([]string{"../../rules.yaml"}, pack...)
-	for name, set := range map[string]*rules.Set{"made up": exported(t), "the pack": load(t, pack...)} {
+	for name, set := range map[string]*rules.Set{"made up": loadTestRules(t), "the pack": load(t, pack...)} {
 		data, _, err := Write(set, Options{To: "sigma", Weaken: true, Skip: true}, nil)
 		if err != nil {
 			t.Fatal(err)

@@ -9,46 +9,46 @@ import (
 )
 
 // unsupportedInLogQL returns the reason that Loki cannot evaluate l, or "" if it can.
-func canLogQL(_ *Options, l *leaf) string {
-	if l.other() != "" {
+func unsupportedInLogQL(_ *Options, l *leaf) string {
+	if l.comparedField() != "" {
 		return "LogQL cannot compare two fields"
 	}
-	return l.tooDeep()
+	return l.stackTraceReason()
 }
 
 // logQL returns a query for the lines that match t: a coarse line filter, followed by label filters on the extracted
 // fields. Parse errors for lines that are not JSON are dropped.
 //
 //	{app="ziti-controller"} |= "raft heartbeat" | json msg="msg" | drop __error__, __error_details__ | msg=~`…`
-func (e *Options) logQL(t *traveller) string {
+func (e *Options) logQL(t *exportedRule) string {
 	q := cmp.Or(e.Selector, `{app="ziti-controller"}`)
 	if hints := t.when.hints(); hints != nil {
-		q += " |= " + strings.Join(each(hints, rawOrQuoted), " or ")
+		q += " |= " + strings.Join(mapSlice(hints, quoteLiteral), " or ")
 	}
 	if fields := t.fields(); len(fields) > 0 {
 		label := func(f string) string { return logQLName(f) + "=" + strconv.Quote(logQLPath(f)) }
-		q += " | json " + strings.Join(each(fields, label), ", ") + " | drop __error__, __error_details__"
+		q += " | json " + strings.Join(mapSlice(fields, label), ", ") + " | drop __error__, __error_details__"
 	}
-	if t.when.looksAtLine() {
-		q += " | label_format " + logQLLine + "=`{{ __line__ }}`"
+	if t.when.testsWholeLine() {
+		q += " | label_format " + logQLLineLabel + "=`{{ __line__ }}`"
 	}
 	return q + " | " + t.when.logQL(false)
 }
 
 // logQLLineLabel is the label that holds the raw line, for conditions on wholeLine.
-const logQLLine = "line"
+const logQLLineLabel = "line"
 
 // logQLCount returns a metric query that counts the matches of t within its time window.
-func (e *Options) logQLCount(t *traveller) string {
-	by := e.by(t, logQLName)
+func (e *Options) logQLCount(t *exportedRule) string {
+	by := e.groupKeys(t, logQLName)
 	group := ""
 	if len(by) > 0 {
 		group = " by (" + strings.Join(by, ", ") + ")"
 	}
-	count := "(count_over_time(" + e.logQL(t) + " [" + e.span(t).String() + "]))"
-	q := "sum" + group + " " + count + " >= " + strconv.Itoa(t.times)
-	if t.nodes > 1 {
-		q = "(" + q + ") and (count" + group + " (sum by (" + strings.Join(append([]string{e.Node}, by...), ", ") + ") " + count + " > 0) >= " + strconv.Itoa(t.nodes) + ")"
+	count := "(count_over_time(" + e.logQL(t) + " [" + e.timeWindow(t).String() + "]))"
+	q := "sum" + group + " " + count + " >= " + strconv.Itoa(t.minMatches)
+	if t.minNodes > 1 {
+		q = "(" + q + ") and (count" + group + " (sum by (" + strings.Join(append([]string{e.Node}, by...), ", ") + ") " + count + " > 0) >= " + strconv.Itoa(t.minNodes) + ")"
 	}
 	return q
 }
@@ -60,19 +60,19 @@ func (c *condition) logQL(not bool) string {
 		return c.leaf.logQL(not)
 	}
 	if c.join == joinNot {
-		return c.of[0].logQL(!not)
+		return c.operands[0].logQL(!not)
 	}
 	word := " or "
 	if (c.join == joinAll) != not {
 		word = " and "
 	}
-	return "(" + strings.Join(each(c.of, func(x *condition) string { return x.logQL(not) }), word) + ")"
+	return "(" + strings.Join(mapSlice(c.operands, func(x *condition) string { return x.logQL(not) }), word) + ")"
 }
 
 // logQL returns l as a label comparison, negated if not is set. Loki treats a missing label as empty, and its regular
 // expressions must match the whole value.
 func (l *leaf) logQL(not bool) string {
-	name := logQLLine
+	name := logQLLineLabel
 	if l.field != wholeLine {
 		name = logQLName(l.field)
 	}
@@ -80,39 +80,39 @@ func (l *leaf) logQL(not bool) string {
 	if not {
 		equal, like = "!=", "!~"
 	}
-	if l.full() {
+	if l.testsPresenceOnly() {
 		return name + map[bool]string{false: "!=", true: "="}[not] + `""`
 	}
 	const any = `(?s).*`
 	switch l.op {
 	case rules.OpContains:
-		return name + like + rawOrQuoted(any+regexp.QuoteMeta(l.text)+".*")
+		return name + like + quoteLiteral(any+regexp.QuoteMeta(l.text)+".*")
 	case rules.OpIs:
-		return name + equal + rawOrQuoted(l.text)
+		return name + equal + quoteLiteral(l.text)
 	case rules.OpPrefix:
-		return name + like + rawOrQuoted("(?s)"+regexp.QuoteMeta(l.text)+".*")
+		return name + like + quoteLiteral("(?s)"+regexp.QuoteMeta(l.text)+".*")
 	case rules.OpSuffix:
-		return name + like + rawOrQuoted(any+regexp.QuoteMeta(l.text))
+		return name + like + quoteLiteral(any+regexp.QuoteMeta(l.text))
 	case rules.OpRegex:
-		return name + like + rawOrQuoted("(?s:.*)(?:"+l.text+")(?s:.*)")
+		return name + like + quoteLiteral("(?s:.*)(?:"+l.text+")(?s:.*)")
 	case rules.OpIn:
 		if l.fold {
-			return name + like + rawOrQuoted("(?i)"+oneOf(l.texts))
+			return name + like + quoteLiteral("(?i)"+alternation(l.texts))
 		}
-		return name + like + rawOrQuoted(oneOf(l.texts))
+		return name + like + quoteLiteral(alternation(l.texts))
 	}
-	number := name + "=~" + rawOrQuoted(strings.Trim(aNumber, "^$"))
+	number := name + "=~" + quoteLiteral(strings.Trim(numberPattern, "^$"))
 	if not {
-		return "(" + name + "!~" + rawOrQuoted(strings.Trim(aNumber, "^$")) + " or " + name + map[rules.Op]string{rules.OpGreater: "<=", rules.OpLess: ">="}[l.op] + l.text + ")"
+		return "(" + name + "!~" + quoteLiteral(strings.Trim(numberPattern, "^$")) + " or " + name + map[rules.Op]string{rules.OpGreater: "<=", rules.OpLess: ">="}[l.op] + l.text + ")"
 	}
 	return "(" + number + " and " + name + map[rules.Op]string{rules.OpGreater: ">", rules.OpLess: "<"}[l.op] + l.text + ")"
 }
 
-var noLabel = regexp.MustCompile(`[^A-Za-z0-9_]`)
+var invalidLabelChar = regexp.MustCompile(`[^A-Za-z0-9_]`)
 
 // logQLName converts a field name to a label name: peer.ID becomes peer_ID.
 func logQLName(field string) string {
-	name := noLabel.ReplaceAllString(field, "_")
+	name := invalidLabelChar.ReplaceAllString(field, "_")
 	if name[0] >= '0' && name[0] <= '9' {
 		name = "_" + name
 	}
@@ -128,7 +128,7 @@ func logQLPath(field string) string {
 		switch {
 		case err == nil && path != "":
 			path += "[" + part + "]"
-		case noLabel.MatchString(part):
+		case invalidLabelChar.MatchString(part):
 			path += "[" + strconv.Quote(part) + "]"
 		case path == "":
 			path = part

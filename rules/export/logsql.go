@@ -12,27 +12,27 @@ import (
 )
 
 // unsupportedInLogsQL returns the reason that VictoriaLogs cannot evaluate l, or "" if it can.
-func canLogsQL(_ *Options, l *leaf) string {
-	if l.element() {
+func unsupportedInLogsQL(_ *Options, l *leaf) string {
+	if l.indexesArray() {
 		return "VictoriaLogs stores an array as a single string"
 	}
-	return l.tooDeep()
+	return l.stackTraceReason()
 }
 
 // queryWriter returns a writer for queries separated by blank lines. Each query is preceded by # comments with its name
 // and its omitted conditions.
-func queries(lines, counted func(*Options, *traveller) string) writer {
-	return func(e *Options, ts []*traveller) ([]byte, error) {
+func queryWriter(lines, counted func(*Options, *exportedRule) string) writer {
+	return func(e *Options, ts []*exportedRule) ([]byte, error) {
 		var b bytes.Buffer
 		for i, t := range ts {
 			if i > 0 {
 				b.WriteByte('\n')
 			}
-			for _, line := range append([]string{t.head()}, t.remarks()...) {
+			for _, line := range append([]string{t.heading()}, t.lossComments()...) {
 				fmt.Fprintf(&b, "# %s\n", line)
 			}
 			query := lines
-			if t.often() {
+			if t.needsCount() {
 				query = counted
 			}
 			b.WriteString(query(e, t) + "\n")
@@ -42,63 +42,65 @@ func queries(lines, counted func(*Options, *traveller) string) writer {
 }
 
 // heading returns a one-line description of t: its name, severity, confidence and title.
-func (t *traveller) head() string {
+func (t *exportedRule) heading() string {
 	how := string(t.severity)
-	if t.sure != "" {
-		how += ", " + string(t.sure)
+	if t.confidence != "" {
+		how += ", " + string(t.confidence)
 	}
-	return fmt.Sprintf("%s (%s): %s", t.called(), how, oneLine(t.title))
+	return fmt.Sprintf("%s (%s): %s", t.displayName(), how, oneLine(t.title))
 }
 
 // lossComments returns one line for each condition that was omitted from t.
-func (t *traveller) remarks() []string {
-	return each(t.losses, func(l Loss) string { return "weakened: without [" + oneLine(l.Condition) + "]: " + l.Why })
+func (t *exportedRule) lossComments() []string {
+	return mapSlice(t.losses, func(l Loss) string { return "weakened: without [" + oneLine(l.Condition) + "]: " + l.Why })
 }
 
 // needsCount reports whether t requires more than one match or more than one node.
-func (t *traveller) often() bool { return t.times > 1 || t.nodes > 1 }
+func (t *exportedRule) needsCount() bool { return t.minMatches > 1 || t.minNodes > 1 }
 
 // timeWindow returns how far back t looks: its own time limit, or else the default window.
-func (e *Options) span(t *traveller) rules.Span { return rules.Span{Duration: cmp.Or(t.in, e.Window)} }
+func (e *Options) timeWindow(t *exportedRule) rules.Span {
+	return rules.Span{Duration: cmp.Or(t.window, e.Window)}
+}
 
 // logsQL returns a query for the lines that match t: a coarse filter on the raw line, followed by field filters.
 //
 //	{app="ziti-controller"} _msg:~"raft heartbeat" | unpack_json fields (msg) | filter msg:~"…"
-func (e *Options) logsQL(t *traveller) string { return e.logsQLWithin(t, "") }
+func (e *Options) logsQL(t *exportedRule) string { return e.logsQLWithin(t, "") }
 
-func (e *Options) logsQLWithin(t *traveller, within string) string {
+func (e *Options) logsQLWithin(t *exportedRule, within string) string {
 	q := cmp.Or(e.Selector, `{app="ziti-controller"}`) + within
 	if hints := t.when.hints(); hints != nil {
-		q += " _msg:" + logsQLPattern(oneOf(hints))
+		q += " _msg:" + logsQLPattern(alternation(hints))
 	}
 	if fields := t.fields(); len(fields) > 0 {
-		q += " | unpack_json fields (" + strings.Join(each(fields, logsQLName), ", ") + ")"
+		q += " | unpack_json fields (" + strings.Join(mapSlice(fields, logsQLName), ", ") + ")"
 	}
 	return q + " | filter " + t.when.logsQL(true)
 }
 
 // logsQLCount returns a query that counts the matches of t in a time window that ends now.
-func (e *Options) logsQLCount(t *traveller) string {
-	by := e.by(t, logsQLName)
-	q := e.logsQLWithin(t, " _time:"+e.span(t).String()) + " | stats "
+func (e *Options) logsQLCount(t *exportedRule) string {
+	by := e.groupKeys(t, logsQLName)
+	q := e.logsQLWithin(t, " _time:"+e.timeWindow(t).String()) + " | stats "
 	if len(by) > 0 {
 		q += "by (" + strings.Join(by, ", ") + ") "
 	}
 	q += "count() as matches"
-	if t.nodes > 1 {
+	if t.minNodes > 1 {
 		q += ", count_uniq(" + logsQLName(e.Node) + ") as nodes"
 	}
-	q += " | filter matches:>=" + strconv.Itoa(t.times)
-	if t.nodes > 1 {
-		q += " nodes:>=" + strconv.Itoa(t.nodes)
+	q += " | filter matches:>=" + strconv.Itoa(t.minMatches)
+	if t.minNodes > 1 {
+		q += " nodes:>=" + strconv.Itoa(t.minNodes)
 	}
 	return q
 }
 
 // fields returns the JSON keys that t tests or groups by.
-func (t *traveller) fields() []string {
-	fields := t.when.fields(nil)
-	for _, f := range t.by {
+func (t *exportedRule) fields() []string {
+	fields := t.when.appendFields(nil)
+	for _, f := range t.groupBy {
 		if !slices.Contains(fields, f) {
 			fields = append(fields, f)
 		}
@@ -107,16 +109,16 @@ func (t *traveller) fields() []string {
 }
 
 // alternation returns a Go regular expression that matches any of the literal texts.
-func oneOf(texts []string) string { return strings.Join(each(texts, regexp.QuoteMeta), "|") }
+func alternation(texts []string) string { return strings.Join(mapSlice(texts, regexp.QuoteMeta), "|") }
 
 func (c *condition) logsQL(outer bool) string {
 	if c.leaf != nil {
 		return c.leaf.logsQL()
 	}
 	if c.join == joinNot {
-		return "!(" + c.of[0].logsQL(true) + ")"
+		return "!(" + c.operands[0].logsQL(true) + ")"
 	}
-	list := each(c.of, func(x *condition) string { return x.logsQL(false) })
+	list := mapSlice(c.operands, func(x *condition) string { return x.logsQL(false) })
 	if c.join == joinAll {
 		text := strings.Join(list, " ")
 		if outer {
@@ -128,7 +130,7 @@ func (c *condition) logsQL(outer bool) string {
 }
 
 // numberPattern matches the field values that are treated as numbers.
-const aNumber = `^[+-]?[0-9]*\.?[0-9]+([eE][+-]?[0-9]+)?$`
+const numberPattern = `^[+-]?[0-9]*\.?[0-9]+([eE][+-]?[0-9]+)?$`
 
 // logsQL returns l as a LogsQL filter. Substrings are matched with regular expressions, because a phrase filter matches
 // only whole words.
@@ -137,30 +139,30 @@ func (l *leaf) logsQL() string {
 	if l.field != wholeLine {
 		name = logsQLName(l.field)
 	}
-	if l.full() {
+	if l.testsPresenceOnly() {
 		return name + ":*"
 	}
 	switch l.op {
 	case rules.OpContains:
 		return name + ":" + logsQLPattern(regexp.QuoteMeta(l.text))
 	case rules.OpIs:
-		return name + ":=" + rawOrQuoted(l.text)
+		return name + ":=" + quoteLiteral(l.text)
 	case rules.OpPrefix:
-		return name + ":=" + rawOrQuoted(l.text) + "*"
+		return name + ":=" + quoteLiteral(l.text) + "*"
 	case rules.OpSuffix:
 		return name + ":" + logsQLPattern(regexp.QuoteMeta(l.text)+"$")
 	case rules.OpRegex:
 		return name + ":" + logsQLPattern(l.text)
 	case rules.OpIn:
 		if l.fold {
-			return name + ":" + logsQLPattern("(?i)^("+oneOf(l.texts)+")$")
+			return name + ":" + logsQLPattern("(?i)^("+alternation(l.texts)+")$")
 		}
-		return name + ":in(" + strings.Join(each(l.texts, rawOrQuoted), ", ") + ")"
+		return name + ":in(" + strings.Join(mapSlice(l.texts, quoteLiteral), ", ") + ")"
 	}
-	number := name + ":" + logsQLPattern(aNumber) + " "
-	if other := l.other(); other != "" {
+	number := name + ":" + logsQLPattern(numberPattern) + " "
+	if other := l.comparedField(); other != "" {
 		a, b := name, logsQLName(other)
-		number += b + ":" + logsQLPattern(aNumber) + " "
+		number += b + ":" + logsQLPattern(numberPattern) + " "
 		if l.op == rules.OpGreater {
 			a, b = b, a
 		}
@@ -169,11 +171,11 @@ func (l *leaf) logsQL() string {
 	return "(" + number + name + ":" + map[rules.Op]string{rules.OpGreater: ">", rules.OpLess: "<"}[l.op] + l.text + ")"
 }
 
-func logsQLPattern(p string) string { return "~" + rawOrQuoted(p) }
+func logsQLPattern(p string) string { return "~" + quoteLiteral(p) }
 
 // quoteLiteral returns s as a string literal for LogsQL and LogQL, which both follow Go's syntax. It uses backquotes if
 // that avoids escapes.
-func rawOrQuoted(s string) string {
+func quoteLiteral(s string) string {
 	if q := strconv.Quote(s); !strings.Contains(s, "`") && strconv.CanBackquote(s) && len(q) > len(s)+2 {
 		return "`" + s + "`"
 	} else {

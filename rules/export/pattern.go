@@ -8,25 +8,25 @@ import (
 
 // regexpDialect describes the regular expression syntax of a target language. Translations use only the basic
 // operators: . [] [^] * + ? {n,m} | ().
-type dialect struct {
-	escaped string // characters that must be escaped with a backslash
-	inClass string // characters that must be escaped inside a character class
-	whole   bool   // patterns match the whole value, and there is no ^ or $
+type regexpDialect struct {
+	escaped        string // characters that must be escaped with a backslash
+	escapedInClass string // characters that must be escaped inside a character class
+	anchored       bool   // patterns match the whole value, and there is no ^ or $
 }
 
 var (
-	sigmaPattern  = dialect{escaped: `.^$*+?{}[]()|\`, inClass: `]\^-[`}
-	lucenePattern = dialect{escaped: `.?+*|{}[]()"\#@&<>~^$`, inClass: `]\^-["`, whole: true}
+	sigmaRegexp  = regexpDialect{escaped: `.^$*+?{}[]()|\`, escapedInClass: `]\^-[`}
+	luceneRegexp = regexpDialect{escaped: `.?+*|{}[]()"\#@&<>~^$`, escapedInClass: `]\^-["`, anchored: true}
 )
 
 // translate converts a Go regular expression to dialect d. It fails if d cannot express the pattern.
-func (d dialect) pattern(re string) (string, error) {
+func (d regexpDialect) translate(re string) (string, error) {
 	tree, err := syntax.Parse(re, syntax.Perl)
 	if err != nil {
 		return "", err
 	}
-	if !d.whole {
-		return d.write(tree)
+	if !d.anchored {
+		return d.format(tree)
 	}
 	ways := []*syntax.Regexp{tree}
 	if tree.Op == syntax.OpAlternate {
@@ -47,7 +47,7 @@ func (d dialect) pattern(re string) (string, error) {
 		}
 		text := ""
 		for _, sub := range list {
-			s, err := d.part(sub)
+			s, err := d.formatOperand(sub)
 			if err != nil {
 				return "", err
 			}
@@ -59,15 +59,15 @@ func (d dialect) pattern(re string) (string, error) {
 }
 
 // formatOperand formats re as an operand of a concatenation, in parentheses if necessary.
-func (d dialect) part(re *syntax.Regexp) (string, error) {
-	s, err := d.write(re)
+func (d regexpDialect) formatOperand(re *syntax.Regexp) (string, error) {
+	s, err := d.format(re)
 	if err == nil && re.Op == syntax.OpAlternate {
 		s = "(" + s + ")"
 	}
 	return s, err
 }
 
-func (d dialect) write(re *syntax.Regexp) (string, error) {
+func (d regexpDialect) format(re *syntax.Regexp) (string, error) {
 	switch re.Op {
 	case syntax.OpEmptyMatch:
 		return "", nil
@@ -82,33 +82,33 @@ func (d dialect) write(re *syntax.Regexp) (string, error) {
 		}
 		return s, nil
 	case syntax.OpCharClass:
-		return d.class(re.Rune), nil
+		return d.formatClass(re.Rune), nil
 	case syntax.OpAnyCharNotNL:
-		if d.whole {
+		if d.anchored {
 			return "[^\n]", nil
 		}
 		return ".", nil
 	case syntax.OpAnyChar:
-		if d.whole {
+		if d.anchored {
 			return ".", nil
 		}
 		return "(.|\n)", nil
 	case syntax.OpBeginText:
-		if !d.whole {
+		if !d.anchored {
 			return "^", nil
 		}
 	case syntax.OpEndText:
-		if !d.whole {
+		if !d.anchored {
 			return "$", nil
 		}
 	case syntax.OpCapture:
-		s, err := d.write(re.Sub[0])
+		s, err := d.format(re.Sub[0])
 		return "(" + s + ")", err
 	case syntax.OpConcat, syntax.OpAlternate:
 		list := make([]string, len(re.Sub))
 		for i, sub := range re.Sub {
 			var err error
-			if list[i], err = d.part(sub); err != nil {
+			if list[i], err = d.formatOperand(sub); err != nil {
 				return "", err
 			}
 		}
@@ -117,7 +117,7 @@ func (d dialect) write(re *syntax.Regexp) (string, error) {
 		}
 		return strings.Join(list, ""), nil
 	case syntax.OpStar, syntax.OpPlus, syntax.OpQuest, syntax.OpRepeat: // greediness does not affect whether it matches
-		s, err := d.write(re.Sub[0])
+		s, err := d.format(re.Sub[0])
 		if err != nil {
 			return "", err
 		}
@@ -145,7 +145,7 @@ func (d dialect) write(re *syntax.Regexp) (string, error) {
 	return "", fmt.Errorf("the target language does not support %s in this position", re)
 }
 
-func (d dialect) quote(s string) string {
+func (d regexpDialect) quote(s string) string {
 	var b strings.Builder
 	for _, r := range s {
 		if strings.ContainsRune(d.escaped, r) {
@@ -157,7 +157,7 @@ func (d dialect) quote(s string) string {
 }
 
 // formatClass formats a character class from a list of inclusive ranges, as in syntax.Regexp.Rune.
-func (d dialect) class(pairs []rune) string {
+func (d regexpDialect) formatClass(pairs []rune) string {
 	var b strings.Builder
 	b.WriteByte('[')
 	const last = 0x10FFFF
@@ -165,20 +165,20 @@ func (d dialect) class(pairs []rune) string {
 		b.WriteByte('^')
 		pairs = pairs[1 : n-1]
 		for i := 0; i < len(pairs); i += 2 {
-			d.span(&b, pairs[i]+1, pairs[i+1]-1)
+			d.writeRange(&b, pairs[i]+1, pairs[i+1]-1)
 		}
 	} else {
 		for i := 0; i < len(pairs); i += 2 {
-			d.span(&b, pairs[i], pairs[i+1])
+			d.writeRange(&b, pairs[i], pairs[i+1])
 		}
 	}
 	b.WriteByte(']')
 	return b.String()
 }
 
-func (d dialect) span(b *strings.Builder, from, to rune) {
+func (d regexpDialect) writeRange(b *strings.Builder, from, to rune) {
 	letter := func(r rune) {
-		if strings.ContainsRune(d.inClass, r) {
+		if strings.ContainsRune(d.escapedInClass, r) {
 			b.WriteByte('\\')
 		}
 		b.WriteRune(r)

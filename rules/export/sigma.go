@@ -16,26 +16,26 @@ import (
 // is case-sensitive, as in zlog. The field "message" holds the raw line.
 
 // unsupportedInSigma returns the reason that Sigma cannot express l, or "" if it can.
-func canSigma(_ *Options, l *leaf) string {
+func unsupportedInSigma(_ *Options, l *leaf) string {
 	switch {
-	case l.other() != "":
+	case l.comparedField() != "":
 		return "Sigma cannot compare two numeric fields"
-	case l.element():
+	case l.indexesArray():
 		return "Sigma cannot select array elements"
 	case l.op == rules.OpRegex:
-		if _, err := sigmaPattern.pattern(l.text); err != nil {
+		if _, err := sigmaRegexp.translate(l.text); err != nil {
 			return err.Error()
 		}
 	}
-	return l.tooDeep()
+	return l.stackTraceReason()
 }
 
 // sigmaIDPrefix is prepended to a rule's name to derive its UUID.
-const sigmaName = "zlog/rules/"
+const sigmaIDPrefix = "zlog/rules/"
 
 // writeSigma writes one YAML document per rule. The rules that a correlation refers to precede it, and each appears
 // once.
-func writeSigma(e *Options, ts []*traveller) ([]byte, error) {
+func writeSigma(e *Options, ts []*exportedRule) ([]byte, error) {
 	var docs []*yaml.Node
 	done := map[string]bool{}
 	for _, t := range ts {
@@ -44,41 +44,41 @@ func writeSigma(e *Options, ts []*traveller) ([]byte, error) {
 		}
 	}
 	for _, t := range ts {
-		if !t.often() && t.then == nil {
-			docs = append(docs, detection(t, true))
+		if !t.needsCount() && t.followedBy == nil {
+			docs = append(docs, sigmaDetection(t, true))
 			continue
 		}
 		var rules []string
-		for one := t; one != nil; one = one.then {
+		for one := t; one != nil; one = one.followedBy {
 			step := []string{}
 			for _, p := range one.parts {
 				b := fromSignature(p.sig)
 				name := b.name()
 				if p.extra || len(t.losses) > 0 {
-					b.id, b.when = t.id+"-"+strconv.Itoa(t.way)+"-"+p.sig.ID, p.when
+					b.id, b.when = t.id+"-"+strconv.Itoa(t.variant)+"-"+p.sig.ID, p.when
 					name = b.name()
 				}
 				if !done[name] {
 					done[name] = true
-					docs = append(docs, detection(b, false))
+					docs = append(docs, sigmaDetection(b, false))
 				}
 				step = append(step, name)
 			}
-			if t.then != nil && len(step) > 1 { // a step with several signatures needs one combined rule
+			if t.followedBy != nil && len(step) > 1 { // a step with several signatures needs one combined rule
 				b := fromSignature(one.parts[0].sig)
-				b.id, b.title, b.when = fmt.Sprintf("%s-%d-step-%d", t.id, t.way, len(rules)+1), "A step of "+t.title, one.when
-				docs = append(docs[:len(docs)-len(step)], detection(b, false))
+				b.id, b.title, b.when = fmt.Sprintf("%s-%d-step-%d", t.id, t.variant, len(rules)+1), "A step of "+t.title, one.when
+				docs = append(docs[:len(docs)-len(step)], sigmaDetection(b, false))
 				step = []string{b.name()}
 			}
 			rules = append(rules, step...)
 		}
-		docs = append(docs, e.correlation(t, rules))
+		docs = append(docs, e.sigmaCorrelation(t, rules))
 	}
-	return documents(docs...)
+	return encodeDocuments(docs...)
 }
 
 // uuidFromName returns a name-based UUID (RFC 9562, version 8).
-func uuid(name string) string {
+func uuidFromName(name string) string {
 	h := sha256.Sum256([]byte(name))
 	h[6], h[8] = h[6]&0x0f|0x80, h[8]&0x3f|0x80
 	return fmt.Sprintf("%x-%x-%x-%x-%x", h[:4], h[4:6], h[6:8], h[8:10], h[10:16])
@@ -88,75 +88,75 @@ var sigmaLevels = map[string]string{"info": "informational", "warning": "medium"
 
 // sigmaMetadata returns the metadata that precedes a rule's conditions. full is false for a rule that only a
 // correlation uses, which has no description.
-func about(t *traveller, named, full bool) *yaml.Node {
+func sigmaMetadata(t *exportedRule, named, full bool) *yaml.Node {
 	title := []rune(oneLine(t.title))
-	n := mapped("title", str(string(title[:min(len(title), 256)])), "id", str(uuid(sigmaName+t.name())))
+	n := yamlMap("title", yamlString(string(title[:min(len(title), 256)])), "id", yamlString(uuidFromName(sigmaIDPrefix+t.name())))
 	if named {
-		pair(n, "name", str(t.name()))
+		addPair(n, "name", yamlString(t.name()))
 	}
 	if full {
-		pair(n, "status", str("test"))
-		pair(n, "description", str(t.cause))
+		addPair(n, "status", yamlString("test"))
+		addPair(n, "description", yamlString(t.cause))
 		if len(t.links) > 0 {
-			pair(n, "references", strs(slices.Compact(slices.Sorted(slices.Values(t.links)))))
+			addPair(n, "references", yamlStrings(slices.Compact(slices.Sorted(slices.Values(t.links)))))
 		}
 	}
-	n.HeadComment = strings.Join(t.remarks(), "\n")
+	n.HeadComment = strings.Join(t.lossComments(), "\n")
 	return n
 }
 
 // addSigmaTrailer adds the keys that follow a rule's conditions to n: false positives, level and remedy.
-func ending(n *yaml.Node, t *traveller) {
-	if len(t.normal) > 1 {
-		pair(n, "falsepositives", strs([]string{t.normal}))
+func addSigmaTrailer(n *yaml.Node, t *exportedRule) {
+	if len(t.harmlessWhen) > 1 {
+		addPair(n, "falsepositives", yamlStrings([]string{t.harmlessWhen}))
 	}
-	pair(n, "level", str(sigmaLevels[string(t.severity)]))
-	pair(n, "remedy", str(t.remedy))
+	addPair(n, "level", yamlString(sigmaLevels[string(t.severity)]))
+	addPair(n, "remedy", yamlString(t.remedy))
 }
 
 // sigmaDetection returns a Sigma detection rule, which matches a single line.
-func detection(t *traveller, full bool) *yaml.Node {
-	n := about(t, true, full)
-	pair(n, "logsource", mapped("product", str("openziti"), "service", str("controller"),
-		"definition", str("Controller logs in JSON, with each key as a field and the raw line in message.")))
-	d := &searches{node: mapped()}
-	condition := d.say(t.when, true)
-	pair(d.node, "condition", str(condition))
-	pair(n, "detection", d.node)
+func sigmaDetection(t *exportedRule, full bool) *yaml.Node {
+	n := sigmaMetadata(t, true, full)
+	addPair(n, "logsource", yamlMap("product", yamlString("openziti"), "service", yamlString("controller"),
+		"definition", yamlString("Controller logs in JSON, with each key as a field and the raw line in message.")))
+	d := &sigmaSelections{node: yamlMap()}
+	condition := d.addCondition(t.when, true)
+	addPair(d.node, "condition", yamlString(condition))
+	addPair(n, "detection", d.node)
 	if full {
-		ending(n, t)
+		addSigmaTrailer(n, t)
 	}
 	return n
 }
 
 // sigmaCorrelation returns a Sigma correlation rule that counts or orders the matches of the named rules.
-func (e *Options) correlation(t *traveller, rules []string) *yaml.Node {
-	n := about(t, false, true)
-	group := e.by(t, func(f string) string { return f })
-	c := mapped("type", str("event_count"), "rules", strs(rules), "group-by", strs(group), "timespan", str(sigmaSpan(e, t)))
+func (e *Options) sigmaCorrelation(t *exportedRule, rules []string) *yaml.Node {
+	n := sigmaMetadata(t, false, true)
+	group := e.groupKeys(t, func(f string) string { return f })
+	c := yamlMap("type", yamlString("event_count"), "rules", yamlStrings(rules), "group-by", yamlStrings(group), "timespan", yamlString(sigmaTimespan(e, t)))
 	switch {
-	case t.then != nil:
+	case t.followedBy != nil:
 		c.Content[1].SetString("temporal_ordered")
-	case t.nodes > 1:
+	case t.minNodes > 1:
 		c.Content[1].SetString("value_count")
-		pair(c, "condition", mapped("field", str(e.Node), "gte", number(t.nodes)))
+		addPair(c, "condition", yamlMap("field", yamlString(e.Node), "gte", yamlInt(t.minNodes)))
 	default:
-		pair(c, "condition", mapped("gte", number(t.times)))
+		addPair(c, "condition", yamlMap("gte", yamlInt(t.minMatches)))
 	}
-	pair(n, "correlation", c)
-	ending(n, t)
+	addPair(n, "correlation", c)
+	addSigmaTrailer(n, t)
 	return n
 }
 
-func number(i int) *yaml.Node {
+func yamlInt(i int) *yaml.Node {
 	return &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!int", Value: strconv.Itoa(i)}
 }
 
 // sigmaTimespan returns the time window of t as a number with a single unit, such as 90s.
-func sigmaSpan(e *Options, t *traveller) string {
-	d := e.span(t).Duration
-	if t.then != nil {
-		d = t.then.in
+func sigmaTimespan(e *Options, t *exportedRule) string {
+	d := e.timeWindow(t).Duration
+	if t.followedBy != nil {
+		d = t.followedBy.window
 	}
 	s := int(d.Seconds())
 	for _, u := range []struct {
@@ -171,41 +171,41 @@ func sigmaSpan(e *Options, t *traveller) string {
 }
 
 // sigmaSelections collects the named selections of a detection rule.
-type searches struct {
+type sigmaSelections struct {
 	node *yaml.Node
 	n    int
 }
 
-func (d *searches) add(what *yaml.Node) string {
+func (d *sigmaSelections) add(what *yaml.Node) string {
 	d.n++
 	name := "selection_" + strconv.Itoa(d.n)
-	pair(d.node, name, what)
+	addPair(d.node, name, what)
 	return name
 }
 
 // addCondition adds the leaves of c as selections and returns the Sigma condition expression that combines them.
-func (d *searches) say(c *condition, outer bool) string {
+func (d *sigmaSelections) addCondition(c *condition, outer bool) string {
 	switch {
 	case c.leaf != nil:
-		k, v := sigmaTest(c.leaf)
-		return d.add(mapped(k, v))
+		k, v := sigmaLeaf(c.leaf)
+		return d.add(yamlMap(k, v))
 	case c.join == joinNot:
-		return "not " + d.say(c.of[0], false)
+		return "not " + d.addCondition(c.operands[0], false)
 	}
 	var words []string
-	leaves := mapped()
-	lists := list()
-	for _, x := range c.of {
+	leaves := yamlMap()
+	lists := yamlList()
+	for _, x := range c.operands {
 		if x.leaf == nil {
 			continue
 		}
-		k, v := sigmaTest(x.leaf)
-		if c.join == joinSome {
-			lists.Content = append(lists.Content, mapped(k, v))
+		k, v := sigmaLeaf(x.leaf)
+		if c.join == joinAny {
+			lists.Content = append(lists.Content, yamlMap(k, v))
 		} else if !slices.ContainsFunc(leaves.Content, func(n *yaml.Node) bool { return n.Value == k }) {
-			pair(leaves, k, v)
+			addPair(leaves, k, v)
 		} else {
-			words = append(words, d.add(mapped(k, v)))
+			words = append(words, d.add(yamlMap(k, v)))
 		}
 	}
 	switch len(lists.Content) {
@@ -218,12 +218,12 @@ func (d *searches) say(c *condition, outer bool) string {
 	if len(leaves.Content) > 0 {
 		words = append([]string{d.add(leaves)}, words...)
 	}
-	for _, x := range c.of {
+	for _, x := range c.operands {
 		if x.leaf == nil {
-			words = append(words, d.say(x, false))
+			words = append(words, d.addCondition(x, false))
 		}
 	}
-	text := strings.Join(words, map[join]string{joinAll: " and ", joinSome: " or "}[c.join])
+	text := strings.Join(words, map[joinKind]string{joinAll: " and ", joinAny: " or "}[c.join])
 	if outer || len(words) == 1 {
 		return text
 	}
@@ -231,32 +231,32 @@ func (d *searches) say(c *condition, outer bool) string {
 }
 
 // sigmaLeaf returns the key, which is a field name with modifiers, and the value that express l.
-func sigmaTest(l *leaf) (string, *yaml.Node) {
+func sigmaLeaf(l *leaf) (string, *yaml.Node) {
 	name := "message"
 	if l.field != wholeLine {
 		name = l.field
 	}
 	switch l.op {
 	case rules.OpContains:
-		return name + "|contains|cased", str(sigmaText(l.text))
+		return name + "|contains|cased", yamlString(escapeSigma(l.text))
 	case rules.OpIs:
-		return name + "|cased", str(sigmaText(l.text))
+		return name + "|cased", yamlString(escapeSigma(l.text))
 	case rules.OpPrefix:
-		return name + "|startswith|cased", str(sigmaText(l.text))
+		return name + "|startswith|cased", yamlString(escapeSigma(l.text))
 	case rules.OpSuffix:
-		return name + "|endswith|cased", str(sigmaText(l.text))
+		return name + "|endswith|cased", yamlString(escapeSigma(l.text))
 	case rules.OpRegex:
-		p, _ := sigmaPattern.pattern(l.text) // validated by unsupportedInSigma
-		n := str(p)
+		p, _ := sigmaRegexp.translate(l.text) // validated by unsupportedInSigma
+		n := yamlString(p)
 		if strings.ContainsFunc(p, unicode.IsControl) {
 			n.Style = yaml.DoubleQuotedStyle // a block scalar would not escape them
 		}
 		return name + "|re", n
 	case rules.OpIn:
 		if l.fold {
-			return name, strs(each(l.texts, sigmaText))
+			return name, yamlStrings(mapSlice(l.texts, escapeSigma))
 		}
-		return name + "|cased", strs(each(l.texts, sigmaText))
+		return name + "|cased", yamlStrings(mapSlice(l.texts, escapeSigma))
 	case rules.OpExists:
 		return name + "|exists", &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!bool", Value: "true"}
 	}
@@ -268,7 +268,7 @@ func sigmaTest(l *leaf) (string, *yaml.Node) {
 }
 
 // escapeSigma escapes the wildcards * and ?, and any backslash that could be read as an escape.
-func sigmaText(s string) string {
+func escapeSigma(s string) string {
 	var b strings.Builder
 	for i := 0; i < len(s); i++ {
 		switch c := s[i]; {

@@ -7,26 +7,26 @@ import (
 )
 
 // yamlString returns a string node, in block style if s has several lines.
-func str(s string) *yaml.Node {
+func yamlString(s string) *yaml.Node {
 	n := &yaml.Node{}
 	n.SetString(s)
 	return n
 }
 
 // yamlMap returns a mapping node from alternating keys and value nodes, preserving their order.
-func mapped(pairs ...any) *yaml.Node {
+func yamlMap(pairs ...any) *yaml.Node {
 	n := &yaml.Node{Kind: yaml.MappingNode}
 	for i := 0; i+1 < len(pairs); i += 2 {
-		pair(n, pairs[i].(string), pairs[i+1].(*yaml.Node))
+		addPair(n, pairs[i].(string), pairs[i+1].(*yaml.Node))
 	}
 	return n
 }
 
 // yamlStrings returns a sequence node of strings.
-func strs(texts []string) *yaml.Node { return list(each(texts, str)...) }
+func yamlStrings(texts []string) *yaml.Node { return yamlList(mapSlice(texts, yamlString)...) }
 
 // encodeDocuments encodes roots as a stream of YAML documents.
-func documents(roots ...*yaml.Node) ([]byte, error) {
+func encodeDocuments(roots ...*yaml.Node) ([]byte, error) {
 	var b bytes.Buffer
 	enc := yaml.NewEncoder(&b)
 	enc.SetIndent(2)
@@ -39,7 +39,9 @@ func documents(roots ...*yaml.Node) ([]byte, error) {
 	return b.Bytes(), err
 }
 
-func list(of ...*yaml.Node) *yaml.Node { return &yaml.Node{Kind: yaml.SequenceNode, Content: of} }
+func yamlList(of ...*yaml.Node) *yaml.Node { return &yaml.Node{Kind: yaml.SequenceNode, Content: of} }
 
 // addPair appends a key and its value to the mapping node m.
-func pair(m *yaml.Node, key string, v *yaml.Node) { m.Content = append(m.Content, str(key), v) }
+func addPair(m *yaml.Node, key string, v *yaml.Node) {
+	m.Content = append(m.Content, yamlString(key), v)
+}
