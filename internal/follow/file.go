@@ -24,19 +24,19 @@ type File struct {
 	At   int64       // number of bytes read
 	Head []byte      // the first bytes read, at most HeadSize
 
-	f     *os.File
-	clean string // the name as it appears in notifications
-	real  string // the name with symbolic links resolved
-	until time.Time
-	dead  bool // Sink.Data returned an error
-	told  bool // Sink.Open has been called for this pipe
+	f          *os.File
+	cleanPath  string // the name as it appears in notifications
+	realPath   string // the name with symbolic links resolved
+	drainUntil time.Time
+	rejected   bool // Sink.Data returned an error
+	announced  bool // Sink.Open has been called for this pipe
 }
 
 // rotatedFile records a file that has been rotated away.
-type past struct {
-	name string // the name under which it was followed
-	file *File
-	copy bool // the file was truncated, so a copy of it may appear
+type rotatedFile struct {
+	name       string // the name under which it was followed
+	file       *File
+	awaitsCopy bool // the file was truncated, so a copy of it may appear
 }
 
 // Peek returns up to the first n bytes of the file without affecting the read offset.
@@ -73,9 +73,9 @@ func openFile(name string) (*File, error) {
 		f.Close()
 		return nil, errors.Join(err, errors.New("open "+name+": no longer a regular file"))
 	}
-	x := &File{Name: name, f: f, Info: info, clean: filepath.Clean(name)}
-	if x.real, err = filepath.EvalSymlinks(name); err != nil {
-		x.real = x.clean
+	x := &File{Name: name, f: f, Info: info, cleanPath: filepath.Clean(name)}
+	if x.realPath, err = filepath.EvalSymlinks(name); err != nil {
+		x.realPath = x.cleanPath
 	}
 	return x, nil
 }
@@ -83,25 +83,25 @@ func openFile(name string) (*File, error) {
 // start begins following the named file. If fresh is set, meaning that the file appeared after startup, it is skipped
 // while it is empty or duplicates a file that was read under another name.
 func (f *Follower) start(name string, fresh bool) {
-	if len(f.files) >= mostFiles {
-		f.say(name, errors.New(name+": not followed, because the limit of 4,096 files has been reached"))
+	if len(f.files) >= maxFiles {
+		f.reportError(name, errors.New(name+": not followed, because the limit of 4,096 files has been reached"))
 		return
 	}
 	x, err := openFile(name)
 	if err != nil {
 		if !errors.Is(err, fs.ErrNotExist) {
-			f.say(name, err)
+			f.reportError(name, err)
 		}
 		return
 	}
-	if fresh && f.known(x) {
+	if fresh && f.isKnown(x) {
 		x.close()
 		f.waiting[filepath.Clean(name)] = true
 		return
 	}
-	delete(f.trouble, name)
+	delete(f.lastError, name)
 	f.files[name] = x
-	f.watch.folder(filepath.Dir(x.real))
+	f.watcher.add(filepath.Dir(x.realPath))
 	x.At = max(0, min(f.sink.Open(x), x.Info.Size()))
 	if x.At > 0 {
 		x.Head = x.Peek(int(min(x.At, HeadSize)))
@@ -112,29 +112,29 @@ func (f *Follower) start(name string, fresh bool) {
 // isKnown reports whether a newly appeared file is or was followed under another name, because it was renamed, linked,
 // or copied before a truncation. An empty file counts as known until it grows. A file that reuses the name of a rotated
 // file is not compared with the active files by content, because a new log may begin exactly like another node's.
-func (f *Follower) known(x *File) bool {
+func (f *Follower) isKnown(x *File) bool {
 	head := x.Peek(HeadSize)
 	if len(head) == 0 {
 		return true // it is checked again when it grows
 	}
-	again := slices.ContainsFunc(f.old, func(o past) bool { return o.name == x.Name })
+	nameReused := slices.ContainsFunc(f.rotated, func(o rotatedFile) bool { return o.name == x.Name })
 	for _, o := range f.files {
-		if o.Name != x.Name && (os.SameFile(o.Info, x.Info) || !again && len(o.Head) > 0 && alike(o.Head, head)) {
+		if o.Name != x.Name && (os.SameFile(o.Info, x.Info) || !nameReused && len(o.Head) > 0 && sharePrefix(o.Head, head)) {
 			return true
 		}
 	}
-	for i, o := range f.old {
-		if !alike(o.file.Head, head) {
+	for i, o := range f.rotated {
+		if !sharePrefix(o.file.Head, head) {
 			continue
 		}
-		if o.copy && x.Info.Size() > o.file.At && o.file.f == nil { // the copy has unread lines
+		if o.awaitsCopy && x.Info.Size() > o.file.At && o.file.f == nil { // the copy has unread lines
 			o.file.f, x.f = x.f, nil
-			o.file.Info, o.file.until = x.Info, f.now().Add(lateLines)
-			f.old[i].copy = false
-			f.late = append(f.late, o.file)
+			o.file.Info, o.file.drainUntil = x.Info, f.now().Add(drainPeriod)
+			f.rotated[i].awaitsCopy = false
+			f.draining = append(f.draining, o.file)
 			f.move(o.file, x.Name)
-		} else if o.copy && x.Info.Size() == o.file.At {
-			f.old[i].copy = false
+		} else if o.awaitsCopy && x.Info.Size() == o.file.At {
+			f.rotated[i].awaitsCopy = false
 			f.move(o.file, x.Name)
 		}
 		return true
@@ -143,20 +143,20 @@ func (f *Follower) known(x *File) bool {
 }
 
 // sharePrefix reports whether the shorter of a and b is a prefix of the other.
-func alike(a, b []byte) bool {
+func sharePrefix(a, b []byte) bool {
 	n := min(len(a), len(b))
 	return bytes.Equal(a[:n], b[:n])
 }
 
 // poll reads new data from the named file and handles rotation. It reports whether more data may be available
 // immediately.
-func (f *Follower) look(name string) (more bool) {
+func (f *Follower) poll(name string) (more bool) {
 	x := f.files[name]
-	if x.f == nil || x.dead {
+	if x.f == nil || x.rejected {
 		return false
 	}
-	if info, err := x.f.Stat(); err == nil && (info.Size() < x.At || !x.same()) {
-		f.truncated(x)
+	if info, err := x.f.Stat(); err == nil && (info.Size() < x.At || !x.headUnchanged()) {
+		f.handleTruncation(x)
 		return true
 	}
 	if f.read(x) {
@@ -166,17 +166,19 @@ func (f *Follower) look(name string) (more bool) {
 	if err != nil || os.SameFile(info, x.Info) {
 		return false
 	}
-	f.leave(x, cmp.Or(f.whereIs(x), name+".1")) // the name now refers to a different file
+	f.retire(x, cmp.Or(f.currentName(x), name+".1")) // the name now refers to a different file
 	f.start(name, false)
 	return true
 }
 
 // headUnchanged reports whether the file still starts with the bytes in x.Head.
-func (x *File) same() bool { return len(x.Head) == 0 || bytes.Equal(x.Peek(len(x.Head)), x.Head) }
+func (x *File) headUnchanged() bool {
+	return len(x.Head) == 0 || bytes.Equal(x.Peek(len(x.Head)), x.Head)
+}
 
 // read passes new data in x to the sink, up to maxBytesPerPass, and reports whether more remains.
 func (f *Follower) read(x *File) (more bool) {
-	for done := int64(0); done < passBytes; {
+	for done := int64(0); done < maxBytesPerPass; {
 		n, err := x.f.ReadAt(f.buf, x.At)
 		if n > 0 {
 			if room := HeadSize - len(x.Head); room > 0 && x.At == int64(len(x.Head)) {
@@ -185,14 +187,14 @@ func (f *Follower) read(x *File) (more bool) {
 			x.At += int64(n)
 			done += int64(n)
 			if e := f.sink.Data(x, f.buf[:n]); e != nil {
-				x.dead = true
-				f.say(x.Name, e)
+				x.rejected = true
+				f.reportError(x.Name, e)
 				return false
 			}
 		}
 		if err != nil || n == 0 {
 			if err != nil && !errors.Is(err, io.EOF) {
-				f.say(x.Name, err)
+				f.reportError(x.Name, err)
 			}
 			return false
 		}
@@ -201,27 +203,27 @@ func (f *Follower) read(x *File) (more bool) {
 }
 
 // handleTruncation treats a truncated file as rotated, and follows its new content as a new File.
-func (f *Follower) truncated(x *File) {
-	g := &File{Name: x.Name, f: x.f, Info: x.Info, clean: x.clean, real: x.real}
+func (f *Follower) handleTruncation(x *File) {
+	g := &File{Name: x.Name, f: x.f, Info: x.Info, cleanPath: x.cleanPath, realPath: x.realPath}
 	x.f = nil
-	f.moveOlder(x.Name)
-	f.remember(past{x.Name, x, true})
+	f.updateRotatedNames(x.Name)
+	f.rememberRotated(rotatedFile{x.Name, x, true})
 	f.files[x.Name] = g
 	f.move(x, x.Name+".1")
 	g.At = max(0, f.sink.Open(g))
-	f.names = true
+	f.relist = true
 }
 
 // retire stops following x under its old name and renames it to to. It is still read for drainPeriod, because its
 // writer may not have reopened the log yet.
-func (f *Follower) leave(x *File, to string) {
+func (f *Follower) retire(x *File, to string) {
 	delete(f.files, x.Name)
-	f.moveOlder(x.Name)
+	f.updateRotatedNames(x.Name)
 	name := x.Name
 	f.move(x, to)
-	x.until = f.now().Add(lateLines)
-	f.late = append(f.late, x)
-	f.remember(past{name, x, false})
+	x.drainUntil = f.now().Add(drainPeriod)
+	f.draining = append(f.draining, x)
+	f.rememberRotated(rotatedFile{name, x, false})
 }
 
 // move renames x and notifies the sink.
@@ -231,19 +233,19 @@ func (f *Follower) move(x *File, to string) {
 }
 
 // updateRotatedNames updates the names of earlier rotated files in the directory of name, oldest first.
-func (f *Follower) moveOlder(name string) {
-	for _, o := range f.old {
-		if filepath.Dir(o.file.Name) != filepath.Dir(name) || o.copy {
+func (f *Follower) updateRotatedNames(name string) {
+	for _, o := range f.rotated {
+		if filepath.Dir(o.file.Name) != filepath.Dir(name) || o.awaitsCopy {
 			continue
 		}
-		if to := f.whereIs(o.file); to != "" && to != o.file.Name && f.files[to] == nil {
+		if to := f.currentName(o.file); to != "" && to != o.file.Name && f.files[to] == nil {
 			f.move(o.file, to)
 		}
 	}
 }
 
 // currentName searches the directory of x for the file and returns its path, or "" if it is not there.
-func (f *Follower) whereIs(x *File) string {
+func (f *Follower) currentName(x *File) string {
 	dir := filepath.Dir(x.Name)
 	entries, _ := os.ReadDir(dir)
 	for _, e := range entries {
@@ -255,13 +257,13 @@ func (f *Follower) whereIs(x *File) string {
 }
 
 // drainRotated reads the recently rotated files, and closes those whose drainPeriod has passed.
-func (f *Follower) readLate() {
-	f.late = slices.DeleteFunc(f.late, func(x *File) bool {
+func (f *Follower) drainRotated() {
+	f.draining = slices.DeleteFunc(f.draining, func(x *File) bool {
 		if x.f == nil {
 			return true
 		}
 		f.read(x)
-		if f.now().Before(x.until) {
+		if f.now().Before(x.drainUntil) {
 			return false
 		}
 		x.close()
@@ -270,9 +272,9 @@ func (f *Follower) readLate() {
 	})
 }
 
-func (f *Follower) remember(p past) {
-	if len(f.old) >= mostOld {
-		f.old = f.old[1:]
+func (f *Follower) rememberRotated(p rotatedFile) {
+	if len(f.rotated) >= maxRotatedFiles {
+		f.rotated = f.rotated[1:]
 	}
-	f.old = append(f.old, p)
+	f.rotated = append(f.rotated, p)
 }

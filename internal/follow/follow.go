@@ -14,13 +14,13 @@ import (
 )
 
 const (
-	idlePoll  = 10 * time.Second       // covers missed notifications: network file systems, new subdirectories
-	blindPoll = 250 * time.Millisecond // used when notifications are unavailable
-	readSize  = 256 << 10
-	passBytes = 64 << 20 // per file, so that one file cannot starve the others
-	mostFiles = 4096
-	mostOld   = 256             // rotated files to remember
-	lateLines = 5 * time.Second // how long a rotated file is still read
+	idlePollInterval     = 10 * time.Second       // covers missed notifications: network file systems, new subdirectories
+	fallbackPollInterval = 250 * time.Millisecond // used when notifications are unavailable
+	readSize             = 256 << 10
+	maxBytesPerPass      = 64 << 20 // per file, so that one file cannot starve the others
+	maxFiles             = 4096
+	maxRotatedFiles      = 256             // rotated files to remember
+	drainPeriod          = 5 * time.Second // how long a rotated file is still read
 )
 
 // Options configures a Follower.
@@ -60,113 +60,113 @@ type Sink struct {
 
 // Follower reads files and pipes as they grow. Wait and Read must be called from a single goroutine.
 type Follower struct {
-	opt     Options
-	sink    Sink
-	watch   *watch
-	files   map[string]*File // by name
-	late    []*File          // recently renamed files that may still be written to
-	old     []past
-	pipes   chan piece
-	open    int // pipes that have not ended
-	ready   []piece
-	dirty   map[string]bool
-	waiting map[string]bool // files that exist but are not yet known to be new
-	begun   bool
-	all     bool // the next Read checks every file
-	names   bool // the next Read calls Options.Names
-	trouble map[string]string
-	buf     []byte
-	now     func() time.Time
+	opt       Options
+	sink      Sink
+	watcher   *dirWatcher
+	files     map[string]*File // by name
+	draining  []*File          // recently renamed files that may still be written to
+	rotated   []rotatedFile
+	pipes     chan pipeChunk
+	openPipes int // pipes that have not ended
+	ready     []pipeChunk
+	dirty     map[string]bool
+	waiting   map[string]bool // files that exist but are not yet known to be new
+	listed    bool
+	checkAll  bool // the next Read checks every file
+	relist    bool // the next Read calls Options.Names
+	lastError map[string]string
+	buf       []byte
+	now       func() time.Time
 }
 
 // New returns a Follower and starts reading its pipes. Files are opened by the first call to Read.
 func New(ctx context.Context, opt Options, sink Sink) *Follower {
-	f := &Follower{opt: opt, sink: sink, files: map[string]*File{}, dirty: map[string]bool{}, waiting: map[string]bool{}, trouble: map[string]string{},
-		pipes: make(chan piece), all: true, names: true, buf: make([]byte, readSize), now: time.Now}
-	f.watch = newWatch(opt.Names != nil)
+	f := &Follower{opt: opt, sink: sink, files: map[string]*File{}, dirty: map[string]bool{}, waiting: map[string]bool{}, lastError: map[string]string{},
+		pipes: make(chan pipeChunk), checkAll: true, relist: true, buf: make([]byte, readSize), now: time.Now}
+	f.watcher = newDirWatcher(opt.Names != nil)
 	f.startPipes(ctx)
 	return f
 }
 
 // PollingReason returns the reason that f polls for changes, or "" if it receives file system notifications.
-func (f *Follower) Blind() string { return f.watch.blind }
+func (f *Follower) Blind() string { return f.watcher.failure }
 
 // Close closes all files and stops watching directories.
 func (f *Follower) Close() {
 	for _, x := range f.files {
 		x.close()
 	}
-	for _, x := range f.late {
+	for _, x := range f.draining {
 		x.close()
 	}
-	f.watch.close()
+	f.watcher.close()
 }
 
 // Ended reports whether all inputs are pipes and all of them have ended.
-func (f *Follower) Ended() bool { return f.opt.Names == nil && f.open == 0 && len(f.ready) == 0 }
+func (f *Follower) Ended() bool { return f.opt.Names == nil && f.openPipes == 0 && len(f.ready) == 0 }
 
 // Wait blocks until there may be something to read, ctx is done or the timeout expires. A zero timeout means no limit.
-func (f *Follower) Wait(ctx context.Context, atMost time.Duration) {
+func (f *Follower) Wait(ctx context.Context, timeout time.Duration) {
 	poll := time.Duration(0)
 	switch {
 	case f.opt.Names == nil:
-	case f.watch.blind != "":
-		poll = blindPoll
+	case f.watcher.failure != "":
+		poll = fallbackPollInterval
 	default:
-		poll = idlePoll
-		if len(f.late) > 0 {
-			poll = lateLines
+		poll = idlePollInterval
+		if len(f.draining) > 0 {
+			poll = drainPeriod
 		}
 	}
-	polls := poll > 0 && (atMost == 0 || poll <= atMost)
+	polls := poll > 0 && (timeout == 0 || poll <= timeout)
 	var timer <-chan time.Time
 	if polls {
-		atMost = poll
+		timeout = poll
 	}
-	if atMost > 0 {
-		t := time.NewTimer(atMost)
+	if timeout > 0 {
+		t := time.NewTimer(timeout)
 		defer t.Stop()
 		timer = t.C
 	}
-	for len(f.ready) == 0 && len(f.dirty) == 0 && !f.all {
+	for len(f.ready) == 0 && len(f.dirty) == 0 && !f.checkAll {
 		select {
 		case <-ctx.Done():
 			return
 		case p := <-f.pipes:
 			f.ready = append(f.ready, p)
-		case e, ok := <-f.watch.events():
+		case e, ok := <-f.watcher.events():
 			if !ok {
-				f.watch.fail("the notification channel was closed")
-				f.all = true
+				f.watcher.fail("the notification channel was closed")
+				f.checkAll = true
 				return
 			}
-			f.noticed(e)
-		case err, ok := <-f.watch.errors():
+			f.handleNotification(e)
+		case err, ok := <-f.watcher.errors():
 			if !ok {
-				f.watch.fail("the notification channel was closed")
+				f.watcher.fail("the notification channel was closed")
 			} else if err != nil {
-				f.all, f.names = true, true // notifications were lost
+				f.checkAll, f.relist = true, true // notifications were lost
 			}
 		case <-timer:
-			f.all, f.names = f.all || polls, f.names || polls
+			f.checkAll, f.relist = f.checkAll || polls, f.relist || polls
 			return
 		}
 	}
-	f.drain()
+	f.drainNotifications()
 }
 
 // Rescan makes the next Read list and check all files, regardless of notifications.
-func (f *Follower) All() { f.all, f.names = true, true }
+func (f *Follower) All() { f.checkAll, f.relist = true, true }
 
 // drainNotifications processes all pending notifications, so that many writes result in a single read.
-func (f *Follower) drain() {
+func (f *Follower) drainNotifications() {
 	for range 1000 {
 		select {
-		case e, ok := <-f.watch.events():
+		case e, ok := <-f.watcher.events():
 			if !ok {
 				return
 			}
-			f.noticed(e)
+			f.handleNotification(e)
 		default:
 			return
 		}
@@ -176,36 +176,36 @@ func (f *Follower) drain() {
 // Read passes new data to the sink and reports whether more is available immediately.
 func (f *Follower) Read() (more bool) {
 	for _, p := range f.ready {
-		f.take(p)
+		f.deliverChunk(p)
 	}
 	f.ready = f.ready[:0]
-	if f.names && f.opt.Names != nil {
-		f.expand()
+	if f.relist && f.opt.Names != nil {
+		f.refreshFiles()
 	}
-	f.names = false
+	f.relist = false
 	var names []string
 	for name := range f.files {
-		if f.all || f.dirty[name] {
+		if f.checkAll || f.dirty[name] {
 			names = append(names, name)
 		}
 	}
-	f.all = false
+	f.checkAll = false
 	clear(f.dirty)
 	sort.Strings(names)
 	for _, name := range names {
-		if f.look(name) {
+		if f.poll(name) {
 			f.dirty[name] = true
 			more = true
 		}
 	}
-	f.readLate()
+	f.drainRotated()
 	return more
 }
 
 // reportError passes err to the sink, unless it repeats the previous error for name.
-func (f *Follower) say(name string, err error) {
-	if f.trouble[name] != err.Error() {
-		f.trouble[name] = err.Error()
+func (f *Follower) reportError(name string, err error) {
+	if f.lastError[name] != err.Error() {
+		f.lastError[name] = err.Error()
 		f.sink.Trouble(name, err)
 	}
 }

@@ -13,16 +13,16 @@ import (
 )
 
 // recorder is a Follower together with the data and errors that it has delivered.
-type watched struct {
-	f       *Follower
-	text    map[*File]*strings.Builder
-	trouble []string
-	names   []string
+type recorder struct {
+	f      *Follower
+	text   map[*File]*strings.Builder
+	errors []string
+	names  []string
 }
 
-func newWatched(t *testing.T, opt Options) *watched {
+func newRecorder(t *testing.T, opt Options) *recorder {
 	t.Helper()
-	w := &watched{text: map[*File]*strings.Builder{}}
+	w := &recorder{text: map[*File]*strings.Builder{}}
 	if opt.Pipes == nil {
 		opt.Names = func() []string { return w.names }
 	}
@@ -31,32 +31,32 @@ func newWatched(t *testing.T, opt Options) *watched {
 		Data:    func(f *File, p []byte) error { w.text[f].Write(p); return nil },
 		Moved:   func(*File, string) {},
 		Ended:   func(*File) {},
-		Trouble: func(name string, err error) { w.trouble = append(w.trouble, name+": "+err.Error()) },
+		Trouble: func(name string, err error) { w.errors = append(w.errors, name+": "+err.Error()) },
 	})
 	t.Cleanup(w.f.Close)
 	return w
 }
 
 // read rescans and reads all files to their end.
-func (w *watched) read() {
+func (w *recorder) read() {
 	for w.f.All(); w.f.Read(); {
 	}
 }
 
 // readUntil waits for notifications and reads until done returns true.
-func (w *watched) until(t *testing.T, what string, so func() bool) {
+func (w *recorder) readUntil(t *testing.T, what string, done func() bool) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
 	defer cancel()
-	for !so() {
+	for !done() {
 		if w.f.Wait(ctx, 0); ctx.Err() != nil {
-			t.Fatalf("never: %s; trouble %q", what, w.trouble)
+			t.Fatalf("never: %s; trouble %q", what, w.errors)
 		}
 		w.f.Read()
 	}
 }
 
-func (w *watched) all() string {
+func (w *recorder) all() string {
 	var s string
 	for _, b := range w.text {
 		s += b.String()
@@ -64,7 +64,7 @@ func (w *watched) all() string {
 	return s
 }
 
-func put(t *testing.T, name, text string) {
+func appendToFile(t *testing.T, name, text string) {
 	t.Helper()
 	f, err := os.OpenFile(name, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600)
 	if err != nil {
@@ -76,21 +76,21 @@ func put(t *testing.T, name, text string) {
 	}
 }
 
-func TestAWriteWakes(t *testing.T) {
+func TestFollower_WriteEndsWait(t *testing.T) {
 	dir := t.TempDir()
 	log := filepath.Join(dir, "a.log")
-	put(t, log, "one\n")
+	appendToFile(t, log, "one\n")
 	for name, blind := range map[string]string{"notified": "", "polled": "no notifications here"} {
 		t.Run(name, func(t *testing.T) {
-			w := newWatched(t, Options{})
+			w := newRecorder(t, Options{})
 			w.names = []string{log}
 			if blind != "" {
-				w.f.watch.fail(blind)
+				w.f.watcher.fail(blind)
 			}
 			w.read()
 			before := len(w.all())
-			put(t, log, "two\n")
-			w.until(t, "the second line", func() bool { return len(w.all()) == before+4 })
+			appendToFile(t, log, "two\n")
+			w.readUntil(t, "the second line", func() bool { return len(w.all()) == before+4 })
 			if (w.f.Blind() != "") != (blind != "") {
 				t.Errorf("blind: %q", w.f.Blind())
 			}
@@ -98,24 +98,24 @@ func TestAWriteWakes(t *testing.T) {
 	}
 }
 
-func TestALinkIsFollowedToItsFile(t *testing.T) {
+func TestFollower_FollowsSymlink(t *testing.T) {
 	dir, elsewhere := t.TempDir(), t.TempDir()
 	link, log := filepath.Join(dir, "a.log"), filepath.Join(elsewhere, "real.log")
-	put(t, log, "one\n")
+	appendToFile(t, log, "one\n")
 	if err := os.Symlink(log, link); err != nil {
 		t.Skipf("NOT TESTED: no links here: %v", err)
 	}
-	w := newWatched(t, Options{})
+	w := newRecorder(t, Options{})
 	w.names = []string{link}
 	w.read()
-	put(t, log, "two\n")
-	w.until(t, "the second line", func() bool { return w.all() == "one\ntwo\n" })
+	appendToFile(t, log, "two\n")
+	w.readUntil(t, "the second line", func() bool { return w.all() == "one\ntwo\n" })
 }
 
-func TestAFileThatShrinksAndGrowsAtOnceIsReadAnew(t *testing.T) {
+func TestFollower_RereadsOverwrittenFile(t *testing.T) {
 	log := filepath.Join(t.TempDir(), "a.log")
-	put(t, log, "one\ntwo\n")
-	w := newWatched(t, Options{})
+	appendToFile(t, log, "one\ntwo\n")
+	w := newRecorder(t, Options{})
 	w.names = []string{log}
 	w.read()
 	if err := os.WriteFile(log, []byte("three\nfour\nfive\n"), 0o600); err != nil {
@@ -127,39 +127,39 @@ func TestAFileThatShrinksAndGrowsAtOnceIsReadAnew(t *testing.T) {
 	}
 }
 
-func TestWhatCannotBeReadIsSaidOnce(t *testing.T) {
+func TestFollower_ReportsErrorOnce(t *testing.T) {
 	dir := t.TempDir()
-	w := newWatched(t, Options{})
+	w := newRecorder(t, Options{})
 	w.names = []string{dir, filepath.Join(dir, "none")}
 	w.read()
 	w.read()
-	if len(w.trouble) != 1 || !strings.Contains(w.trouble[0], "no longer a regular file") {
-		t.Errorf("%q", w.trouble)
+	if len(w.errors) != 1 || !strings.Contains(w.errors[0], "no longer a regular file") {
+		t.Errorf("%q", w.errors)
 	}
 }
 
-func TestPipesEndWithTheirErrors(t *testing.T) {
+func TestFollower_ReportsPipeErrors(t *testing.T) {
 	broken := io.MultiReader(strings.NewReader("two\n"), iotest.ErrReader(errors.New("the disk is on fire")))
-	w := newWatched(t, Options{Pipes: []Pipe{{"a", strings.NewReader("one\n")}, {"b", iotest.OneByteReader(broken)}, {Name: filepath.Join(t.TempDir(), "none")}}})
-	w.until(t, "the end", w.f.Ended)
-	if got := w.all(); len(got) != 8 || len(w.trouble) != 2 || !strings.Contains(strings.Join(w.trouble, " "), "on fire") {
-		t.Errorf("%q, %q", got, w.trouble)
+	w := newRecorder(t, Options{Pipes: []Pipe{{"a", strings.NewReader("one\n")}, {"b", iotest.OneByteReader(broken)}, {Name: filepath.Join(t.TempDir(), "none")}}})
+	w.readUntil(t, "the end", w.f.Ended)
+	if got := w.all(); len(got) != 8 || len(w.errors) != 2 || !strings.Contains(strings.Join(w.errors, " "), "on fire") {
+		t.Errorf("%q, %q", got, w.errors)
 	}
 }
 
-func TestALogThatComesBackIsNewThoughItBeginsAsAnotherDoes(t *testing.T) {
+func TestFollower_RecreatedFileIsNewDespiteSharedPrefix(t *testing.T) {
 	dir := t.TempDir()
 	log, other := filepath.Join(dir, "a.log"), filepath.Join(dir, "b.log")
-	put(t, log, "one\n")
-	put(t, other, "full\n")
-	w := newWatched(t, Options{})
+	appendToFile(t, log, "one\n")
+	appendToFile(t, other, "full\n")
+	w := newRecorder(t, Options{})
 	w.names = []string{log, other}
 	w.read()
 	if err := os.Remove(log); err != nil {
 		t.Fatal(err)
 	}
 	w.read() // notice the removal before the new file exists
-	put(t, log, "full\n")
+	appendToFile(t, log, "full\n")
 	w.read()
 	if len(w.text) != 3 || len(w.all()) != len("one\nfull\nfull\n") {
 		t.Errorf("%d files, %q", len(w.text), w.all())

@@ -26,7 +26,7 @@ type Event struct {
 
 // retractionDelay is how long a diagnosis must be absent before it is retracted. A line that has not yet arrived from
 // another node may bring it back.
-const gone = 250 * time.Millisecond
+const retractionDelay = 250 * time.Millisecond
 
 // Ledger turns the results of successive evaluations into incidents. An incident is opened once, updated when something
 // significant changes, and resolved once, either because it recovered or because its diagnosis was retracted.
@@ -44,7 +44,7 @@ type Incident struct {
 	Newest  diagnosis.Time      `json:"newest"` // time of the latest evidence, by the node's clock
 	Tenfold int                 `json:"tenfold"`
 
-	missing time.Time
+	missingSince time.Time
 }
 
 // NewLedger returns an empty Ledger.
@@ -53,7 +53,7 @@ func NewLedger() *Ledger { return &Ledger{Incidents: map[string]*Incident{}} }
 // Observe records the diagnoses of one evaluation and returns the resulting events. resolution describes how a
 // diagnosis was resolved, or returns "" if it is ongoing. now may come from any monotonic clock. If recheckAfter is not
 // zero, Observe must be called again after that duration.
-func (l *Ledger) Observe(ds []diagnosis.Diagnosis, over func(*diagnosis.Diagnosis) string, now time.Time) (events []Event, again time.Duration) {
+func (l *Ledger) Observe(ds []diagnosis.Diagnosis, resolution func(*diagnosis.Diagnosis) string, now time.Time) (events []Event, recheckAfter time.Duration) {
 	present := map[string]bool{}
 	for i := range ds {
 		present[ds[i].ID] = true
@@ -61,56 +61,56 @@ func (l *Ledger) Observe(ds []diagnosis.Diagnosis, over func(*diagnosis.Diagnosi
 	for i := range ds {
 		d := &ds[i]
 		x := l.Incidents[d.ID]
-		folded := d.Role == diagnosis.Consequence && present[d.ExplainedBy]
+		explained := d.Role == diagnosis.Consequence && present[d.ExplainedBy]
 		switch {
-		case x == nil && folded:
+		case x == nil && explained:
 			continue
 		case x == nil:
 			x = &Incident{}
 			l.Incidents[d.ID] = x
-			events = append(events, x.opened(d))
-		case !x.Open && (folded || !newest(d).After(x.Newest.Time)):
+			events = append(events, x.markOpen(d))
+		case !x.Open && (explained || !latestEvidenceTime(d).After(x.Newest.Time)):
 			continue
-		case !x.Open && d.Role == diagnosis.Transient && !x.again(d):
-			x.take(d)
-			x.Newest.Time = newest(d)
+		case !x.Open && d.Role == diagnosis.Transient && !x.hasRecurred(d):
+			x.update(d)
+			x.Newest.Time = latestEvidenceTime(d)
 			continue
 		case !x.Open:
-			events = append(events, x.opened(d))
+			events = append(events, x.markOpen(d))
 		default:
 			if why := x.changed(d); why != "" {
 				events = append(events, Event{Update, why, *d})
-				x.take(d)
+				x.update(d)
 			}
-			x.Newest.Time = later(x.Newest.Time, newest(d))
+			x.Newest.Time = later(x.Newest.Time, latestEvidenceTime(d))
 		}
-		x.missing = time.Time{}
-		if why := over(d); why != "" {
+		x.missingSince = time.Time{}
+		if why := resolution(d); why != "" {
 			x.Open = false
-			x.take(d)
+			x.update(d)
 			events = append(events, Event{Resolved, why, *d})
 		}
 	}
-	for _, id := range l.open() {
+	for _, id := range l.openIDs() {
 		x := l.Incidents[id]
 		if present[id] {
 			continue
 		}
-		if x.missing.IsZero() {
-			x.missing = now
+		if x.missingSince.IsZero() {
+			x.missingSince = now
 		}
-		if wait := x.missing.Add(gone).Sub(now); wait > 0 {
-			again = max(again, wait)
+		if wait := x.missingSince.Add(retractionDelay).Sub(now); wait > 0 {
+			recheckAfter = max(recheckAfter, wait)
 			continue
 		}
 		x.Open = false
 		events = append(events, Event{Resolved, "no longer supported by the logs", x.Last})
 	}
-	return events, again
+	return events, recheckAfter
 }
 
 // AnyOpen reports whether any incident is open.
-func (l *Ledger) AnyOpen() bool { return len(l.open()) > 0 }
+func (l *Ledger) AnyOpen() bool { return len(l.openIDs()) > 0 }
 
 // Clean removes nil incidents, which a manually edited state file may contain.
 func (l *Ledger) Clean() {
@@ -118,16 +118,16 @@ func (l *Ledger) Clean() {
 }
 
 // Rename moves an incident from the ID that its rule had in an earlier version to the current ID.
-func (l *Ledger) Rename(was, now string) {
-	if x := l.Incidents[was]; x != nil && l.Incidents[now] == nil {
-		x.Last.ID = now
-		l.Incidents[now] = x
-		delete(l.Incidents, was)
+func (l *Ledger) Rename(oldID, newID string) {
+	if x := l.Incidents[oldID]; x != nil && l.Incidents[newID] == nil {
+		x.Last.ID = newID
+		l.Incidents[newID] = x
+		delete(l.Incidents, oldID)
 	}
 }
 
 // openIDs returns the sorted IDs of the open incidents.
-func (l *Ledger) open() []string {
+func (l *Ledger) openIDs() []string {
 	var ids []string
 	for id, x := range l.Incidents {
 		if x.Open {
@@ -155,16 +155,16 @@ func (l *Ledger) Holds() func(source string, line int) bool {
 	return func(source string, line int) bool { return held[place{source, line}] }
 }
 
-func (x *Incident) opened(d *diagnosis.Diagnosis) Event {
+func (x *Incident) markOpen(d *diagnosis.Diagnosis) Event {
 	x.Open = true
-	x.take(d)
-	x.Newest.Time = later(x.Newest.Time, newest(d))
+	x.update(d)
+	x.Newest.Time = later(x.Newest.Time, latestEvidenceTime(d))
 	return Event{Event: Open, Diagnosis: *d}
 }
 
 // hasRecurred reports whether d has a newer line for a signature that was already evidence for x. Lines of other
 // signatures are only follow-ups, such as the former leader returning after a failover.
-func (x *Incident) again(d *diagnosis.Diagnosis) bool {
+func (x *Incident) hasRecurred(d *diagnosis.Diagnosis) bool {
 	showed := map[string]bool{}
 	for i := range x.Last.Evidence {
 		showed[x.Last.Evidence[i].Signature] = true
@@ -178,8 +178,8 @@ func (x *Incident) again(d *diagnosis.Diagnosis) bool {
 	return false
 }
 
-func (x *Incident) take(d *diagnosis.Diagnosis) {
-	x.Last, x.Tenfold = *d, tenfold(d.Count)
+func (x *Incident) update(d *diagnosis.Diagnosis) {
+	x.Last, x.Tenfold = *d, countDigits(d.Count)
 }
 
 // changed describes the changes to a finding that an operator may act on. It returns "" if there are none.
@@ -202,14 +202,14 @@ func (x *Incident) changed(d *diagnosis.Diagnosis) string {
 			why = append(why, "no longer attributed to "+was.ExplainedBy)
 		}
 	}
-	if tenfold(d.Count) > x.Tenfold {
+	if countDigits(d.Count) > x.Tenfold {
 		why = append(why, "ongoing, seen "+textutil.Thousands(d.Count)+" times")
 	}
 	return strings.Join(why, "; ")
 }
 
 // countDigits returns the number of decimal digits in n.
-func tenfold(n int) int {
+func countDigits(n int) int {
 	digits := 1
 	for ; n >= 10; n /= 10 {
 		digits++
@@ -219,7 +219,7 @@ func tenfold(n int) int {
 
 // latestEvidenceTime returns the time of the latest evidence for d. It uses the node's own clock, because corrected
 // times can change as more lines arrive.
-func newest(d *diagnosis.Diagnosis) time.Time {
+func latestEvidenceTime(d *diagnosis.Diagnosis) time.Time {
 	var t time.Time
 	for i := range d.Evidence {
 		t = later(t, later(d.Evidence[i].Time.Time, d.Evidence[i].Last.Time))

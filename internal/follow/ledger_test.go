@@ -13,42 +13,42 @@ import (
 func at(seconds int) time.Time { return time.Date(2026, 11, 22, 19, 0, seconds, 0, time.UTC) }
 
 // diagnosisAt returns a diagnosis whose latest evidence is at the given second.
-func shown(id string, newest int, nodes ...string) diagnosis.Diagnosis {
+func diagnosisAt(id string, second int, nodes ...string) diagnosis.Diagnosis {
 	return diagnosis.Diagnosis{ID: id, Role: diagnosis.RootCause, Severity: diagnosis.Error, Confidence: diagnosis.Likely, Nodes: nodes, Count: 1,
-		Evidence: []diagnosis.Evidence{{Source: "a.log", Line: newest, Time: diagnosis.Time{Time: at(newest)}, Last: diagnosis.Time{Time: at(newest)}}}}
+		Evidence: []diagnosis.Evidence{{Source: "a.log", Line: second, Time: diagnosis.Time{Time: at(second)}, Last: diagnosis.Time{Time: at(second)}}}}
 }
 
 // evaluation is the input to one call of Observe and the events that it should produce.
-type look struct {
-	ds   []diagnosis.Diagnosis
-	over string // ID of the diagnosis that is resolved
-	now  int    // milliseconds
-	want string
+type evaluation struct {
+	ds       []diagnosis.Diagnosis
+	resolved string // ID of the diagnosis that is resolved
+	now      int    // milliseconds
+	want     string
 }
 
-func TestAnIncidentIsToldOnceEachWay(t *testing.T) {
-	ctrl1, both := shown("a", 1, "ctrl1"), shown("a", 2, "ctrl1", "ctrl2")
+func TestLedger_Observe(t *testing.T) {
+	ctrl1, both := diagnosisAt("a", 1, "ctrl1"), diagnosisAt("a", 2, "ctrl1", "ctrl2")
 	sure := both
 	sure.Confidence = diagnosis.Certain
 	often := sure
 	often.Count = 10
-	folded := shown("b", 3)
+	folded := diagnosisAt("b", 3)
 	folded.Role, folded.ExplainedBy = diagnosis.Consequence, "a"
-	turned := shown("b", 3)
-	healed := shown("a", 1)
+	turned := diagnosisAt("b", 3)
+	healed := diagnosisAt("a", 1)
 	healed.Role = diagnosis.Transient
-	back, twice := healed, shown("a", 9)
-	back.Evidence = append(slices.Clone(back.Evidence), shown("a", 5).Evidence...)
+	back, twice := healed, diagnosisAt("a", 9)
+	back.Evidence = append(slices.Clone(back.Evidence), diagnosisAt("a", 5).Evidence...)
 	back.Evidence[1].Signature = "node-is-back"
 	twice.Role = diagnosis.Transient
-	for name, looks := range map[string][]look{
-		"the same again says nothing": {{ds: one(ctrl1), want: "open a"}, {ds: one(ctrl1)}, {ds: one(shown("a", 2, "ctrl1"))}},
+	for name, looks := range map[string][]evaluation{
+		"the same again says nothing": {{ds: one(ctrl1), want: "open a"}, {ds: one(ctrl1)}, {ds: one(diagnosisAt("a", 2, "ctrl1"))}},
 		"what matters is an update":   {{ds: one(ctrl1), want: "open a"}, {ds: one(both), want: "update a"}, {ds: one(sure), want: "update a"}, {ds: one(often), want: "update a"}, {ds: one(often)}},
-		"over is said once":           {{ds: one(ctrl1), want: "open a"}, {ds: one(ctrl1), over: "a", want: "resolved a"}, {ds: one(ctrl1), over: "a"}, {ds: one(ctrl1)}},
-		"over when it is first seen":  {{ds: one(ctrl1), over: "a", want: "open a, resolved a"}, {ds: one(ctrl1), over: "a"}},
-		"a new line opens it again":   {{ds: one(ctrl1), over: "a", want: "open a, resolved a"}, {ds: one(shown("a", 9)), want: "open a"}},
-		"what goes along later is not it again": {{ds: one(healed), over: "a", want: "open a, resolved a"}, {ds: one(back), over: "a"},
-			{ds: one(twice), over: "a", want: "open a, resolved a"}},
+		"over is said once":           {{ds: one(ctrl1), want: "open a"}, {ds: one(ctrl1), resolved: "a", want: "resolved a"}, {ds: one(ctrl1), resolved: "a"}, {ds: one(ctrl1)}},
+		"over when it is first seen":  {{ds: one(ctrl1), resolved: "a", want: "open a, resolved a"}, {ds: one(ctrl1), resolved: "a"}},
+		"a new line opens it again":   {{ds: one(ctrl1), resolved: "a", want: "open a, resolved a"}, {ds: one(diagnosisAt("a", 9)), want: "open a"}},
+		"what goes along later is not it again": {{ds: one(healed), resolved: "a", want: "open a, resolved a"}, {ds: one(back), resolved: "a"},
+			{ds: one(twice), resolved: "a", want: "open a, resolved a"}},
 		"taken back, but not at once":        {{ds: one(ctrl1), want: "open a"}, {now: 10}, {ds: one(ctrl1), now: 20}, {now: 30}, {now: 279}, {now: 280, want: "resolved a"}, {now: 900}},
 		"a consequence is told by its cause": {{ds: []diagnosis.Diagnosis{ctrl1, folded}, want: "open a"}, {ds: []diagnosis.Diagnosis{ctrl1, folded}}},
 		"what turns out a consequence":       {{ds: one(turned), want: "open b"}, {ds: []diagnosis.Diagnosis{ctrl1, folded}, want: "open a, update b"}},
@@ -58,7 +58,7 @@ func TestAnIncidentIsToldOnceEachWay(t *testing.T) {
 			l := NewLedger()
 			for i, k := range looks {
 				events, again := l.Observe(k.ds, func(d *diagnosis.Diagnosis) string {
-					if d.ID == k.over {
+					if d.ID == k.resolved {
 						return "because"
 					}
 					return ""
@@ -80,26 +80,26 @@ func TestAnIncidentIsToldOnceEachWay(t *testing.T) {
 
 func one(d diagnosis.Diagnosis) []diagnosis.Diagnosis { return []diagnosis.Diagnosis{d} }
 
-func TestTheLinesOfOpenIncidentsAreHeld(t *testing.T) {
+func TestLedger_CitedLines(t *testing.T) {
 	l := NewLedger()
 	none := func(*diagnosis.Diagnosis) string { return "" }
-	l.Observe(one(shown("a", 7)), none, at(0))
+	l.Observe(one(diagnosisAt("a", 7)), none, at(0))
 	if !l.Holds()("a.log", 7) || l.Holds()("a.log", 8) || l.Holds()("b.log", 7) {
 		t.Error("not the lines of the open incident")
 	}
-	l.Observe(one(shown("a", 7)), func(*diagnosis.Diagnosis) string { return "over" }, at(1))
+	l.Observe(one(diagnosisAt("a", 7)), func(*diagnosis.Diagnosis) string { return "over" }, at(1))
 	if l.Holds()("a.log", 7) {
 		t.Error("the line of an incident that is over is held")
 	}
 }
 
 // An incident that was open under a former rule ID must not be reported again.
-func TestAnIncidentGoesOnUnderItsNewID(t *testing.T) {
+func TestLedger_RenameKeepsIncidentOpen(t *testing.T) {
 	l := NewLedger()
 	nobody := func(*diagnosis.Diagnosis) string { return "" }
-	l.Observe([]diagnosis.Diagnosis{shown("old", 1)}, nobody, at(1))
+	l.Observe([]diagnosis.Diagnosis{diagnosisAt("old", 1)}, nobody, at(1))
 	l.Rename("old", "new")
-	events, _ := l.Observe([]diagnosis.Diagnosis{shown("new", 1)}, nobody, at(2))
+	events, _ := l.Observe([]diagnosis.Diagnosis{diagnosisAt("new", 1)}, nobody, at(2))
 	if len(events) > 0 || l.Incidents["new"] == nil || l.Incidents["old"] != nil {
 		t.Errorf("said %+v", events)
 	}

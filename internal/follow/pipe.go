@@ -8,26 +8,26 @@ import (
 )
 
 // pipeChunk is the result of one read from a pipe.
-type piece struct {
-	f   *File
-	p   []byte
-	err error
+type pipeChunk struct {
+	file *File
+	data []byte
+	err  error
 }
 
 // startPipes starts one goroutine per pipe, because reads block and cannot be multiplexed. A goroutine that is blocked
 // in a read is abandoned when ctx is done.
 func (f *Follower) startPipes(ctx context.Context) {
-	f.open = len(f.opt.Pipes)
+	f.openPipes = len(f.opt.Pipes)
 	for _, p := range f.opt.Pipes {
-		go f.pump(ctx, p)
+		go f.readPipe(ctx, p)
 	}
 }
 
-func (f *Follower) pump(ctx context.Context, p Pipe) {
+func (f *Follower) readPipe(ctx context.Context, p Pipe) {
 	x := &File{Name: p.Name, Pipe: true}
 	send := func(b []byte, err error) bool {
 		select {
-		case f.pipes <- piece{x, b, err}:
+		case f.pipes <- pipeChunk{x, b, err}:
 			return true
 		case <-ctx.Done():
 			return false
@@ -53,24 +53,24 @@ func (f *Follower) pump(ctx context.Context, p Pipe) {
 }
 
 // deliverChunk passes data, an error or the end of a pipe to the sink.
-func (f *Follower) take(p piece) {
-	if !p.f.told {
-		p.f.told = true
-		f.sink.Open(p.f)
+func (f *Follower) deliverChunk(p pipeChunk) {
+	if !p.file.announced {
+		p.file.announced = true
+		f.sink.Open(p.file)
 	}
-	if len(p.p) > 0 && !p.f.dead {
-		p.f.At += int64(len(p.p))
-		if err := f.sink.Data(p.f, p.p); err != nil {
-			p.f.dead = true
-			f.say(p.f.Name, err)
+	if len(p.data) > 0 && !p.file.rejected {
+		p.file.At += int64(len(p.data))
+		if err := f.sink.Data(p.file, p.data); err != nil {
+			p.file.rejected = true
+			f.reportError(p.file.Name, err)
 		}
 	}
 	if p.err == nil {
 		return
 	}
-	if !errors.Is(p.err, io.EOF) && !p.f.dead {
-		f.say(p.f.Name, p.err)
+	if !errors.Is(p.err, io.EOF) && !p.file.rejected {
+		f.reportError(p.file.Name, p.err)
 	}
-	f.open--
-	f.sink.Ended(p.f)
+	f.openPipes--
+	f.sink.Ended(p.file)
 }

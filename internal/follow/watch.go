@@ -11,98 +11,98 @@ import (
 )
 
 // maxWatchedDirs limits the number of watched directories. Changes in the others are found by polling.
-const mostFolders = 1024
+const maxWatchedDirs = 1024
 
 // dirWatcher receives file system notifications. It watches directories rather than files, because rotation creates and
 // removes files. If notifications are unsupported or a system limit is reached, the Follower polls instead.
-type watch struct {
-	w       *fsnotify.Watcher
-	blind   string // why notifications are unavailable; empty if they work
-	folders map[string]bool
+type dirWatcher struct {
+	notify  *fsnotify.Watcher
+	failure string // why notifications are unavailable; empty if they work
+	dirs    map[string]bool
 }
 
 // newDirWatcher returns a dirWatcher. It is inactive if there are no files to follow.
-func newWatch(files bool) *watch {
-	w := &watch{folders: map[string]bool{}}
+func newDirWatcher(files bool) *dirWatcher {
+	w := &dirWatcher{dirs: map[string]bool{}}
 	if !files {
 		return w
 	}
 	var err error
-	if w.w, err = fsnotify.NewBufferedWatcher(256); err != nil {
-		w.w = nil
+	if w.notify, err = fsnotify.NewBufferedWatcher(256); err != nil {
+		w.notify = nil
 		w.fail(err.Error())
 	}
 	return w
 }
 
-func (w *watch) fail(why string) {
-	if w.blind == "" {
-		w.blind = why
+func (w *dirWatcher) fail(why string) {
+	if w.failure == "" {
+		w.failure = why
 	}
 	w.close()
 }
 
-func (w *watch) close() {
-	if w.w != nil {
-		_ = w.w.Close()
-		w.w = nil
+func (w *dirWatcher) close() {
+	if w.notify != nil {
+		_ = w.notify.Close()
+		w.notify = nil
 	}
 }
 
 // events returns the channel of notifications. If w is inactive, it returns nil, which blocks forever.
-func (w *watch) events() chan fsnotify.Event {
-	if w.w == nil {
+func (w *dirWatcher) events() chan fsnotify.Event {
+	if w.notify == nil {
 		return nil
 	}
-	return w.w.Events
+	return w.notify.Events
 }
 
-func (w *watch) errors() chan error {
-	if w.w == nil {
+func (w *dirWatcher) errors() chan error {
+	if w.notify == nil {
 		return nil
 	}
-	return w.w.Errors
+	return w.notify.Errors
 }
 
 // add starts watching a directory. It ignores a directory that does not exist, which can be added again later.
-func (w *watch) folder(name string) {
+func (w *dirWatcher) add(name string) {
 	name = filepath.Clean(name)
-	if w.w == nil || w.folders[name] || len(w.folders) >= mostFolders {
+	if w.notify == nil || w.dirs[name] || len(w.dirs) >= maxWatchedDirs {
 		return
 	}
 	if info, err := os.Stat(name); err != nil || !info.IsDir() {
 		return
 	}
-	if err := w.w.Add(name); err != nil {
+	if err := w.notify.Add(name); err != nil {
 		w.fail(fmt.Sprintf("watch %s: %v", name, err))
 		return
 	}
-	w.folders[name] = true
+	w.dirs[name] = true
 }
 
 // handleNotification schedules the reads and the rescan that e calls for.
-func (f *Follower) noticed(e fsnotify.Event) {
+func (f *Follower) handleNotification(e fsnotify.Event) {
 	path := filepath.Clean(e.Name)
-	followed := f.byPath(path)
+	followed := f.markDirty(path)
 	switch {
 	case e.Op == fsnotify.Chmod:
 	case e.Op == fsnotify.Write:
 		if f.waiting[path] {
-			f.names = true
+			f.relist = true
 			f.dirty[path] = true
 		}
 	default: // created, renamed, removed
-		delete(f.watch.folders, path)
+		delete(f.watcher.dirs, path)
 		if followed || f.opt.Wants == nil || f.opt.Wants(path) {
-			f.names, f.all = true, true
+			f.relist, f.checkAll = true, true
 		}
 	}
 }
 
 // markDirty schedules a read of the followed file with the given path, and reports whether there is one.
-func (f *Follower) byPath(path string) bool {
+func (f *Follower) markDirty(path string) bool {
 	for name, x := range f.files {
-		if x.clean == path || x.real == path {
+		if x.cleanPath == path || x.realPath == path {
 			f.dirty[name] = true
 			return true
 		}
@@ -111,24 +111,24 @@ func (f *Follower) byPath(path string) bool {
 }
 
 // refreshFiles lists the files again, starts following new ones and retires those that were deleted.
-func (f *Follower) expand() {
+func (f *Follower) refreshFiles() {
 	if f.opt.Folders != nil {
 		for _, dir := range f.opt.Folders() {
-			f.watch.folder(dir)
+			f.watcher.add(dir)
 		}
 	}
-	first := !f.begun
-	f.begun = true
+	first := !f.listed
+	f.listed = true
 	clear(f.waiting)
 	for _, name := range f.opt.Names() {
-		f.watch.folder(filepath.Dir(name))
+		f.watcher.add(filepath.Dir(name))
 		if f.files[name] == nil {
 			f.start(name, !first)
 		}
 	}
 	for name, x := range f.files {
-		if _, err := os.Stat(name); errors.Is(err, fs.ErrNotExist) && x.f != nil && f.whereIs(x) == "" {
-			f.leave(x, name+".1") // keeping it open would keep its disk space allocated
+		if _, err := os.Stat(name); errors.Is(err, fs.ErrNotExist) && x.f != nil && f.currentName(x) == "" {
+			f.retire(x, name+".1") // keeping it open would keep its disk space allocated
 		}
 	}
 }
