@@ -126,16 +126,16 @@ func Sleep(ctx context.Context, d time.Duration) error {
 }
 
 // errResponseTooLarge means that a response exceeded the size limit. A shorter time range may succeed.
-var errTooMuch = errors.New("response too large")
+var errResponseTooLarge = errors.New("response too large")
 
 // statusError is an HTTP response with a status other than 2xx.
-type refused struct {
-	status int
-	after  time.Duration // from the Retry-After header
-	text   string        // the server's message, without the echoed query
+type statusError struct {
+	status     int
+	retryAfter time.Duration // from the Retry-After header
+	text       string        // the server's message, without the echoed query
 }
 
-func (r *refused) Error() string {
+func (r *statusError) Error() string {
 	s := fmt.Sprintf("status %d", r.status)
 	switch {
 	case r.status == http.StatusUnauthorized && strings.Contains(r.text, "no org id"): // Loki with auth_enabled
@@ -153,21 +153,21 @@ func (r *refused) Error() string {
 
 // storageNodeDown matches the status 400 errors with which a VictoriaLogs cluster before 1.34 reports an unavailable
 // storage node.
-var lostPart = regexp.MustCompile(`connection refused|unexpected status code|cannot connect to storage node`)
+var storageNodeDown = regexp.MustCompile(`connection refused|unexpected status code|cannot connect to storage node`)
 
 // isRetryable reports whether err may be temporary.
-func passing(err error) bool {
-	var r *refused
+func isRetryable(err error) bool {
+	var r *statusError
 	if errors.As(err, &r) {
 		return r.status == http.StatusTooManyRequests || r.status == http.StatusRequestTimeout || r.status >= 500 && r.status != http.StatusNotImplemented ||
-			r.status == http.StatusBadRequest && lostPart.MatchString(r.text)
+			r.status == http.StatusBadRequest && storageNodeDown.MatchString(r.text)
 	}
 	var cert *tls.CertificateVerificationError
 	var unknown x509.UnknownAuthorityError
 	switch {
-	case errors.Is(err, errTooMuch), errors.As(err, &cert), errors.As(err, &unknown):
+	case errors.Is(err, errResponseTooLarge), errors.As(err, &cert), errors.As(err, &unknown):
 		return false
-	case errors.Is(err, context.DeadlineExceeded), errors.Is(err, io.ErrUnexpectedEOF), errors.Is(err, errTorn):
+	case errors.Is(err, context.DeadlineExceeded), errors.Is(err, io.ErrUnexpectedEOF), errors.Is(err, errIncomplete):
 		return true
 	}
 	var ue *url.Error // unwrap it, because it always implements net.Error
@@ -183,23 +183,23 @@ func passing(err error) bool {
 }
 
 // isDialError reports whether err is a failure to connect to the server.
-func unreached(err error) bool {
+func isDialError(err error) bool {
 	var op *net.OpError
 	return errors.As(err, &op) && op.Op == "dial"
 }
 
 // maxDialAttempts limits the attempts to reach a server that does not accept connections.
-const mostDials = 4
+const maxDialAttempts = 4
 
 // maxSlowAttempts limits the attempts for a response that is truncated or times out. After that, the caller can request
 // a shorter time range.
-const mostSlow = 2
+const maxSlowAttempts = 2
 
 // errIncomplete means that a response was truncated, partial or malformed.
-var errTorn = errors.New("incomplete response")
+var errIncomplete = errors.New("incomplete response")
 
 // request describes one HTTP request. It is a POST unless get is set.
-type question struct {
+type request struct {
 	path string
 	form url.Values // the body, or the query string if get or json is set
 	json []byte     // the body, if not nil
@@ -208,25 +208,25 @@ type question struct {
 
 // do sends q and passes the response body to read, retrying until it succeeds or the retry budget is spent. read is
 // called for each attempt and must discard the data from earlier ones.
-func (c *client) ask(ctx context.Context, q question, read func(io.Reader) error) error {
+func (c *client) do(ctx context.Context, q request, read func(io.Reader) error) error {
 	end := c.opt.Now().Add(c.opt.Patience)
 	for try := 0; ; try++ {
-		if err := c.pace(ctx); err != nil {
+		if err := c.waitForRateLimit(ctx); err != nil {
 			return err
 		}
-		err := c.once(ctx, q, read)
+		err := c.attempt(ctx, q, read)
 		if err == nil {
 			return nil
 		}
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
-		if !passing(err) {
-			return c.named(err)
+		if !isRetryable(err) {
+			return c.wrapError(err)
 		}
-		wait := c.backOff(try, err)
-		if c.opt.Now().Add(wait).After(end) || unreached(err) && try+1 >= mostDials || halve(err) && try+1 >= mostSlow {
-			return fmt.Errorf("%w (gave up after %d attempts)", c.named(err), try+1)
+		wait := c.retryDelay(try, err)
+		if c.opt.Now().Add(wait).After(end) || isDialError(err) && try+1 >= maxDialAttempts || shouldSplit(err) && try+1 >= maxSlowAttempts {
+			return fmt.Errorf("%w (gave up after %d attempts)", c.wrapError(err), try+1)
 		}
 		if err := c.opt.Sleep(ctx, wait); err != nil {
 			return err
@@ -235,14 +235,14 @@ func (c *client) ask(ctx context.Context, q question, read func(io.Reader) error
 }
 
 // doJSON is like do for a response that is a single JSON value.
-func (c *client) json(ctx context.Context, q question, read func(gjson.Result) error) error {
-	return c.ask(ctx, q, func(r io.Reader) error {
+func (c *client) doJSON(ctx context.Context, q request, read func(gjson.Result) error) error {
+	return c.do(ctx, q, func(r io.Reader) error {
 		data, err := io.ReadAll(r)
 		if err != nil {
 			return err
 		}
 		if !event.IsJSONBytes(data) {
-			return fmt.Errorf("%w: %d bytes of invalid JSON", errTorn, len(data))
+			return fmt.Errorf("%w: %d bytes of invalid JSON", errIncomplete, len(data))
 		}
 		return read(gjson.ParseBytes(data))
 	})
@@ -250,18 +250,18 @@ func (c *client) json(ctx context.Context, q question, read func(gjson.Result) e
 
 // retryDelay returns how long to wait after a failed attempt. The delay doubles from 250 ms to 15 s, and jitter reduces
 // it by up to half. A longer Retry-After takes precedence.
-func (c *client) backOff(try int, err error) time.Duration {
+func (c *client) retryDelay(try int, err error) time.Duration {
 	d := min(250*time.Millisecond<<min(try, 10), 15*time.Second)
 	d -= time.Duration(float64(d) / 2 * c.opt.Jitter())
-	var r *refused
-	if errors.As(err, &r) && r.after > d {
-		return r.after
+	var r *statusError
+	if errors.As(err, &r) && r.retryAfter > d {
+		return r.retryAfter
 	}
 	return d
 }
 
 // waitForRateLimit blocks until the rate limit allows another request.
-func (c *client) pace(ctx context.Context) error {
+func (c *client) waitForRateLimit(ctx context.Context) error {
 	if c.opt.Rate <= 0 {
 		return ctx.Err()
 	}
@@ -280,7 +280,7 @@ func (c *client) pace(ctx context.Context) error {
 }
 
 // newHTTPRequest builds the HTTP request for q, including credentials.
-func (c *client) request(ctx context.Context, q question) (*http.Request, error) {
+func (c *client) newHTTPRequest(ctx context.Context, q request) (*http.Request, error) {
 	u := *c.base
 	u.Path += q.path
 	method, body, kind := http.MethodPost, io.Reader(nil), ""
@@ -306,30 +306,30 @@ func (c *client) request(ctx context.Context, q question) (*http.Request, error)
 	return r, nil
 }
 
-func (c *client) once(ctx context.Context, q question, read func(io.Reader) error) error {
+func (c *client) attempt(ctx context.Context, q request, read func(io.Reader) error) error {
 	ctx, cancel := context.WithTimeout(ctx, c.opt.Timeout)
 	defer cancel()
-	r, err := c.request(ctx, q)
+	r, err := c.newHTTPRequest(ctx, q)
 	if err != nil {
 		return err
 	}
-	c.tenant(r)
+	c.setTenant(r)
 	resp, err := c.http.Do(r)
 	if err != nil {
 		return err
 	}
 	defer resp.Body.Close()
 	if resp.StatusCode/100 != 2 {
-		return refusal(resp)
+		return newStatusError(resp)
 	}
-	return read(&answer{r: resp.Body, left: c.opt.Answer, read: c.opt.Read})
+	return read(&limitedBody{r: resp.Body, left: c.opt.Answer, onRead: c.opt.Read})
 }
 
 // echoedQuery matches the copy of the query that VictoriaLogs and Loki put before or after an error message.
-var repeated = regexp.MustCompile(`(?s)cannot execute query \[.*\]: |; query=.*`)
+var echoedQuery = regexp.MustCompile(`(?s)cannot execute query \[.*\]: |; query=.*`)
 
 // newStatusError returns a statusError with the message from an unsuccessful response.
-func refusal(resp *http.Response) error {
+func newStatusError(resp *http.Response) error {
 	text, _ := io.ReadAll(io.LimitReader(resp.Body, 64<<10))
 	// Elasticsearch; omit the chain of causes
 	if why := gjson.GetBytes(text, "error.reason"); why.Type == gjson.String {
@@ -338,15 +338,15 @@ func refusal(resp *http.Response) error {
 			text = append(append(text, ' '), root...)
 		}
 	}
-	r := &refused{status: resp.StatusCode, text: oneLine(repeated.ReplaceAllString(string(text), ""))}
+	r := &statusError{status: resp.StatusCode, text: sanitize(echoedQuery.ReplaceAllString(string(text), ""))}
 	if n, err := strconv.Atoi(resp.Header.Get("Retry-After")); err == nil && n > 0 {
-		r.after = time.Duration(n) * time.Second
+		r.retryAfter = time.Duration(n) * time.Second
 	}
 	return r
 }
 
 // sanitize makes a server's message safe to display: one line of about 300 bytes at most, without control characters.
-func oneLine(s string) string {
+func sanitize(s string) string {
 	s = strings.Map(func(r rune) rune {
 		if r < ' ' || r >= 0x7f && r < 0xa0 || r == 0xfffd {
 			return ' '
@@ -362,7 +362,7 @@ func oneLine(s string) string {
 
 // setTenant adds the tenant headers to r: the account and project (0 by default) for VictoriaLogs, or the organization
 // for Loki.
-func (c *client) tenant(r *http.Request) {
+func (c *client) setTenant(r *http.Request) {
 	switch {
 	case c.opt.Tenant == "":
 	case c.opt.kind == "victorialogs":
@@ -375,47 +375,47 @@ func (c *client) tenant(r *http.Request) {
 }
 
 // wrapError adds the server's address to err and removes the URL that net/http adds, which contains the whole query.
-func (c *client) named(err error) error {
+func (c *client) wrapError(err error) error {
 	var ue *url.Error
 	if errors.As(err, &ue) {
 		err = ue.Err
 	}
-	if unreached(err) {
+	if isDialError(err) {
 		return fmt.Errorf("cannot connect to %s; check that the store is running and the address is correct: %w", c.base.Host, err)
 	}
 	if errors.Is(err, context.DeadlineExceeded) {
-		err = late(c.opt.Timeout)
+		err = timeoutError(c.opt.Timeout)
 	}
 	return fmt.Errorf("%s: %w", c.base.Host, err)
 }
 
 // timeoutError reports that a request exceeded the given timeout.
-type late time.Duration
+type timeoutError time.Duration
 
-func (l late) Error() string {
+func (l timeoutError) Error() string {
 	return fmt.Sprintf("request timed out after %s; use a shorter time range or retry later", time.Duration(l))
 }
 
-func (l late) Unwrap() error { return context.DeadlineExceeded }
+func (l timeoutError) Unwrap() error { return context.DeadlineExceeded }
 
 // limitedBody reads a response body and fails with errResponseTooLarge at the size limit.
-type answer struct {
-	r    io.Reader
-	left int64
-	read func(int64)
+type limitedBody struct {
+	r      io.Reader
+	left   int64
+	onRead func(int64)
 }
 
-func (a *answer) Read(p []byte) (int, error) {
+func (a *limitedBody) Read(p []byte) (int, error) {
 	if a.left <= 0 {
-		return 0, errTooMuch
+		return 0, errResponseTooLarge
 	}
 	if int64(len(p)) > a.left {
 		p = p[:a.left]
 	}
 	n, err := a.r.Read(p)
 	a.left -= int64(n)
-	if a.read != nil && n > 0 {
-		a.read(int64(n))
+	if a.onRead != nil && n > 0 {
+		a.onRead(int64(n))
 	}
 	return n, err
 }

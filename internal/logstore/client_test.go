@@ -17,13 +17,13 @@ import (
 )
 
 // fakeClock advances only when Sleep is called.
-type clock struct {
+type fakeClock struct {
 	mu    sync.Mutex
 	now   time.Time
 	slept []time.Duration
 }
 
-func (c *clock) options() Options {
+func (c *fakeClock) options() Options {
 	c.now = time.Unix(1_700_000_000, 0)
 	return Options{Agent: "zlog/test", Patience: 20 * time.Second,
 		Now: func() time.Time { c.mu.Lock(); defer c.mu.Unlock(); return c.now },
@@ -37,14 +37,14 @@ func (c *clock) options() Options {
 }
 
 // requestFromHandler starts a server with handle, sends it one request and returns the response body.
-func asked(t *testing.T, opt Options, handle http.HandlerFunc) (string, error) {
+func requestFromHandler(t *testing.T, opt Options, handle http.HandlerFunc) (string, error) {
 	t.Helper()
 	srv := httptest.NewServer(handle)
 	t.Cleanup(srv.Close)
-	return askedOf(t, opt, srv.URL)
+	return requestFromURL(t, opt, srv.URL)
 }
 
-func askedOf(t *testing.T, opt Options, base string) (string, error) {
+func requestFromURL(t *testing.T, opt Options, base string) (string, error) {
 	t.Helper()
 	u, err := url.Parse(base)
 	if err != nil {
@@ -55,7 +55,7 @@ func askedOf(t *testing.T, opt Options, base string) (string, error) {
 		return "", err
 	}
 	got := ""
-	err = c.ask(t.Context(), question{path: "/q", form: url.Values{"query": {"x"}}}, func(r io.Reader) error {
+	err = c.do(t.Context(), request{path: "/q", form: url.Values{"query": {"x"}}}, func(r io.Reader) error {
 		b, err := io.ReadAll(r)
 		got = string(b)
 		return err
@@ -63,10 +63,10 @@ func askedOf(t *testing.T, opt Options, base string) (string, error) {
 	return got, err
 }
 
-func TestABusyStoreIsAskedAgainWithBackOff(t *testing.T) {
-	c := &clock{}
+func TestClient_RetriesWithBackoff(t *testing.T) {
+	c := &fakeClock{}
 	n := 0
-	got, err := asked(t, c.options(), func(w http.ResponseWriter, _ *http.Request) {
+	got, err := requestFromHandler(t, c.options(), func(w http.ResponseWriter, _ *http.Request) {
 		switch n++; n {
 		case 1:
 			http.Error(w, "busy", http.StatusServiceUnavailable)
@@ -88,12 +88,12 @@ func TestABusyStoreIsAskedAgainWithBackOff(t *testing.T) {
 	}
 }
 
-func TestPatienceEnds(t *testing.T) {
-	c := &clock{}
-	_, err := asked(t, c.options(), func(w http.ResponseWriter, _ *http.Request) {
+func TestClient_StopsAtRetryBudget(t *testing.T) {
+	c := &fakeClock{}
+	_, err := requestFromHandler(t, c.options(), func(w http.ResponseWriter, _ *http.Request) {
 		http.Error(w, "no \x1b[31mway", http.StatusServiceUnavailable)
 	})
-	var r *refused
+	var r *statusError
 	if !errors.As(err, &r) || r.status != 503 || !strings.Contains(err.Error(), "gave up after") || strings.Contains(err.Error(), "\x1b") {
 		t.Fatalf("%v", err)
 	}
@@ -106,19 +106,19 @@ func TestPatienceEnds(t *testing.T) {
 	}
 }
 
-func TestAMistakeIsNotAskedAgain(t *testing.T) {
+func TestClient_DoesNotRetryPermanentErrors(t *testing.T) {
 	for _, status := range []int{400, 401, 403, 404, 501} {
 		n := 0
-		_, err := asked(t, (&clock{}).options(), func(w http.ResponseWriter, _ *http.Request) { n++; http.Error(w, "no", status) })
+		_, err := requestFromHandler(t, (&fakeClock{}).options(), func(w http.ResponseWriter, _ *http.Request) { n++; http.Error(w, "no", status) })
 		if err == nil || n != 1 {
 			t.Errorf("status %d: asked %d times, %v", status, n, err)
 		}
 	}
 }
 
-func TestAnAnswerThatBreaksOffIsAskedForOnceMore(t *testing.T) {
+func TestClient_RetriesTruncatedResponse(t *testing.T) {
 	n := 0
-	got, err := asked(t, (&clock{}).options(), func(w http.ResponseWriter, _ *http.Request) {
+	got, err := requestFromHandler(t, (&fakeClock{}).options(), func(w http.ResponseWriter, _ *http.Request) {
 		if n++; n == 1 {
 			w.Header().Set("Content-Length", "1000")
 			fmt.Fprint(w, "half")
@@ -131,39 +131,39 @@ func TestAnAnswerThatBreaksOffIsAskedForOnceMore(t *testing.T) {
 	}
 }
 
-func TestASlowAnswerIsGivenUp(t *testing.T) {
-	c := &clock{}
+func TestClient_GivesUpAfterTimeouts(t *testing.T) {
+	c := &fakeClock{}
 	opt := c.options()
 	opt.Timeout = 20 * time.Millisecond
 	done := make(chan struct{})
 	defer close(done)
-	_, err := asked(t, opt, func(_ http.ResponseWriter, r *http.Request) {
+	_, err := requestFromHandler(t, opt, func(_ http.ResponseWriter, r *http.Request) {
 		select {
 		case <-r.Context().Done():
 		case <-done:
 		}
 	})
-	if !errors.Is(err, context.DeadlineExceeded) || len(c.slept) != mostSlow-1 || !halve(err) {
+	if !errors.Is(err, context.DeadlineExceeded) || len(c.slept) != maxSlowAttempts-1 || !shouldSplit(err) {
 		t.Errorf("waited %v, %v", c.slept, err)
 	}
 }
 
-func TestALargeAnswerIsRefused(t *testing.T) {
-	opt := (&clock{}).options()
+func TestClient_RejectsLargeResponse(t *testing.T) {
+	opt := (&fakeClock{}).options()
 	opt.Answer = 1000
-	_, err := asked(t, opt, func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, strings.Repeat("x", 2000)) })
-	if !errors.Is(err, errTooMuch) || !halve(err) {
+	_, err := requestFromHandler(t, opt, func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, strings.Repeat("x", 2000)) })
+	if !errors.Is(err, errResponseTooLarge) || !shouldSplit(err) {
 		t.Errorf("%v", err)
 	}
 }
 
-func TestARedirectToAnotherHostGetsNothing(t *testing.T) {
+func TestClient_RejectsRedirectToOtherHost(t *testing.T) {
 	var seen []string
 	other := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { seen = append(seen, r.Header.Get("Authorization")) }))
 	defer other.Close()
-	opt := (&clock{}).options()
+	opt := (&fakeClock{}).options()
 	opt.Credential, opt.Tenant = Bearer("s3cret"), "team"
-	_, err := asked(t, opt, func(w http.ResponseWriter, r *http.Request) {
+	_, err := requestFromHandler(t, opt, func(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, other.URL+"/q", http.StatusTemporaryRedirect)
 	})
 	if err == nil || !strings.Contains(err.Error(), "refusing redirect to") || len(seen) > 0 {
@@ -174,12 +174,12 @@ func TestARedirectToAnotherHostGetsNothing(t *testing.T) {
 	}
 }
 
-func TestCredentialsGoWithEachQuestionAndIntoNoText(t *testing.T) {
+func TestCredential_IsSentButNeverPrinted(t *testing.T) {
 	for want, c := range map[string]Credential{"Bearer t0ken": Bearer("t0ken"), "Basic dTpw": Basic("u", "p"), "ApiKey aTpr": APIKey("i:k"), "": {}} {
-		opt := (&clock{}).options()
+		opt := (&fakeClock{}).options()
 		opt.Credential, opt.Tenant, opt.kind = c, "7", "victorialogs"
 		var got, agent, account string
-		if _, err := asked(t, opt, func(_ http.ResponseWriter, r *http.Request) {
+		if _, err := requestFromHandler(t, opt, func(_ http.ResponseWriter, r *http.Request) {
 			got, agent, account = r.Header.Get("Authorization"), r.UserAgent(), r.Header.Get("AccountID")
 		}); err != nil || got != want || agent != "zlog/test" || account != "7" {
 			t.Errorf("%q %q %q, %v; want %q", got, agent, account, err, want)
@@ -190,17 +190,17 @@ func TestCredentialsGoWithEachQuestionAndIntoNoText(t *testing.T) {
 	}
 }
 
-func TestTheCertificateIsVerified(t *testing.T) {
+func TestClient_VerifiesServerCertificate(t *testing.T) {
 	srv := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, "fine") }))
 	defer srv.Close()
-	c := &clock{}
-	if _, err := askedOf(t, c.options(), srv.URL); err == nil || !strings.Contains(err.Error(), "certificate") || len(c.slept) > 0 {
+	c := &fakeClock{}
+	if _, err := requestFromURL(t, c.options(), srv.URL); err == nil || !strings.Contains(err.Error(), "certificate") || len(c.slept) > 0 {
 		t.Errorf("a certificate that nobody vouches for: %v, waited %v", err, c.slept)
 	}
 }
 
-func TestTheRateIsKept(t *testing.T) {
-	c := &clock{}
+func TestClient_RateLimit(t *testing.T) {
+	c := &fakeClock{}
 	opt := c.options()
 	opt.Rate = 2
 	srv := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
@@ -211,7 +211,7 @@ func TestTheRateIsKept(t *testing.T) {
 		t.Fatal(err)
 	}
 	for range 4 {
-		if err := cl.ask(t.Context(), question{path: "/"}, func(io.Reader) error { return nil }); err != nil {
+		if err := cl.do(t.Context(), request{path: "/"}, func(io.Reader) error { return nil }); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -220,7 +220,7 @@ func TestTheRateIsKept(t *testing.T) {
 	}
 }
 
-func TestURLsOfStores(t *testing.T) {
+func TestParseURL(t *testing.T) {
 	for raw, want := range map[string]string{
 		"victorialogs+http://h:9428": "", "loki+https://h/loki/": "", "http://h:9428": "invalid store URL", "mysql+http://h": "invalid store URL",
 		"loki+ftp://h": "invalid store URL", "loki+http://u:hunter2@h": "can see credentials", "loki+http://h?x=1": "cannot contain ?", "loki+http://": "invalid store URL"} {

@@ -42,19 +42,19 @@ func (t fieldTypes) has(field string) bool { return len(t[field])+len(t[field+".
 
 // mapsRecordFields reports whether the index maps every field of a log record, in which case it rejects records with a
 // conflicting type. Only such a mapping has a func field.
-func (t fieldTypes) strict() bool { return t.has("func") || t.has("json.func") }
+func (t fieldTypes) mapsRecordFields() bool { return t.has("func") || t.has("json.func") }
 
 const (
-	elasticPage   = 5000   // documents per response
-	elasticMost   = 10_000 // index.max_result_window
-	elasticNodes  = 1000   // maximum number of nodes to count
-	elasticValues = 10_000 // maximum number of values of a label, such as clusters
+	elasticPageSize    = 5000   // documents per response
+	elasticMaxPageSize = 10_000 // index.max_result_window
+	elasticMaxNodes    = 1000   // maximum number of nodes to count
+	elasticMaxValues   = 10_000 // maximum number of values of a label, such as clusters
 )
 
 type dict = map[string]any
 
 // allowNoIndices holds the parameters that let an index pattern match nothing.
-var lenient = url.Values{"ignore_unavailable": {"true"}, "allow_no_indices": {"true"}}
+var allowNoIndices = url.Values{"ignore_unavailable": {"true"}, "allow_no_indices": {"true"}}
 
 // post sends a JSON request and returns the response. A partial response is an error.
 func (k *elastic) post(ctx context.Context, path string, form url.Values, body any) (out gjson.Result, err error) {
@@ -62,8 +62,8 @@ func (k *elastic) post(ctx context.Context, path string, form url.Values, body a
 	if err != nil {
 		return out, err
 	}
-	q := question{path: "/" + cmp.Or(k.c.opt.Index, "_all") + path, form: form, json: data}
-	err = k.c.json(ctx, q, func(response gjson.Result) error {
+	q := request{path: "/" + cmp.Or(k.c.opt.Index, "_all") + path, form: form, json: data}
+	err = k.c.doJSON(ctx, q, func(response gjson.Result) error {
 		out = response
 		return checkComplete(response)
 	})
@@ -82,12 +82,12 @@ func checkComplete(response gjson.Result) error {
 	}
 	switch {
 	case missing > 0:
-		reason := cmp.Or(oneLine(shards.Get("failures.0.reason.reason").String()), "check for unassigned shards")
-		return fmt.Errorf("%w: %d of %d shards did not respond: %s", errTorn, missing, total, reason)
+		reason := cmp.Or(sanitize(shards.Get("failures.0.reason.reason").String()), "check for unassigned shards")
+		return fmt.Errorf("%w: %d of %d shards did not respond: %s", errIncomplete, missing, total, reason)
 	case response.Get("timed_out").Bool():
-		return fmt.Errorf("%w: the search timed out", errTorn)
+		return fmt.Errorf("%w: the search timed out", errIncomplete)
 	case clusters.Get("skipped").Int()+clusters.Get("partial").Int()+clusters.Get("failed").Int() > 0:
-		return fmt.Errorf("%w: not all %d clusters responded", errTorn, clusters.Get("total").Int())
+		return fmt.Errorf("%w: not all %d clusters responded", errIncomplete, clusters.Get("total").Int())
 	}
 	return nil
 }
@@ -96,13 +96,13 @@ func checkComplete(response gjson.Result) error {
 func (k *elastic) search(ctx context.Context, body dict) (gjson.Result, error) {
 	body["track_total_hits"] = false
 	form := url.Values{"allow_partial_search_results": {"false"}}
-	maps.Copy(form, lenient)
+	maps.Copy(form, allowNoIndices)
 	return k.post(ctx, "/_search", form, body)
 }
 
 // ceilMillis returns t as Unix milliseconds, rounded up. Rounding both ends of a half-open span up keeps the same whole
 // milliseconds inside it.
-func millis(t time.Time) int64 {
+func ceilMillis(t time.Time) int64 {
 	ns := t.UnixNano()
 	ms := ns / 1e6
 	if ns > ms*1e6 {
@@ -112,13 +112,13 @@ func millis(t time.Time) int64 {
 }
 
 // rangeFilter returns the filter that matches the time range s.
-func (k *elastic) span(s Span) dict {
-	return dict{"range": dict{"@timestamp": dict{"gte": millis(s.From), "lt": millis(s.To), "format": "epoch_millis"}}}
+func (k *elastic) rangeFilter(s Span) dict {
+	return dict{"range": dict{"@timestamp": dict{"gte": ceilMillis(s.From), "lt": ceilMillis(s.To), "format": "epoch_millis"}}}
 }
 
 // filters returns the filters that match sel, using label as the node field.
-func (k *elastic) base(sel Selection, label string) []any {
-	filter := []any{k.span(sel.Span)}
+func (k *elastic) filters(sel Selection, label string) []any {
+	filter := []any{k.rangeFilter(sel.Span)}
 	if sel.Query != "" {
 		filter = append(filter, dict{"query_string": dict{"query": sel.Query}})
 	}
@@ -128,11 +128,11 @@ func (k *elastic) base(sel Selection, label string) []any {
 	return append(filter, dict{"exists": dict{"field": label}})
 }
 
-func filtered(filter []any) dict { return dict{"bool": dict{"filter": filter}} }
+func boolQuery(filter []any) dict { return dict{"bool": dict{"filter": filter}} }
 
 // loadFieldTypes returns the types of the fields that may identify the nodes of sel. It requests the fields of all
 // common shippers together and caches the result.
-func (k *elastic) types(ctx context.Context, sel Selection) (fieldTypes, error) {
+func (k *elastic) loadFieldTypes(ctx context.Context, sel Selection) (fieldTypes, error) {
 	names := event.ShipperNode
 	if !slices.Contains(names, sel.Label) {
 		names = []string{sel.Label}
@@ -145,8 +145,8 @@ func (k *elastic) types(ctx context.Context, sel Selection) (fieldTypes, error) 
 		return known, nil
 	}
 	form := url.Values{"fields": {strings.Join(names, ",") + "," + strings.Join(names, ".keyword,") + ".keyword,func,json.func"}}
-	maps.Copy(form, lenient)
-	caps, err := k.post(ctx, "/_field_caps", form, dict{"index_filter": k.span(sel.Span)})
+	maps.Copy(form, allowNoIndices)
+	caps, err := k.post(ctx, "/_field_caps", form, dict{"index_filter": k.rangeFilter(sel.Span)})
 	if err != nil {
 		return nil, err
 	}
@@ -175,12 +175,12 @@ func (k *elastic) types(ctx context.Context, sel Selection) (fieldTypes, error) 
 }
 
 // aggregationField returns the name under which the node label of sel can be aggregated.
-func (k *elastic) counted(ctx context.Context, sel Selection) (string, error) {
-	types, err := k.types(ctx, sel)
+func (k *elastic) aggregationField(ctx context.Context, sel Selection) (string, error) {
+	types, err := k.loadFieldTypes(ctx, sel)
 	if err != nil {
 		return "", err
 	}
-	label, err := countable(sel.Label, types)
+	label, err := aggregatableName(sel.Label, types)
 	if err != nil {
 		return "", fmt.Errorf("%s: %w", k.c.base.Host, err)
 	}
@@ -188,10 +188,10 @@ func (k *elastic) counted(ctx context.Context, sel Selection) (string, error) {
 }
 
 // errUnusableLabel means that a field cannot be used to distinguish nodes.
-var errNoLabel = errors.New("choose another field with --node-label")
+var errUnusableLabel = errors.New("choose another field with --node-label")
 
 // aggregatableName returns label, or its keyword subfield if label is a text field.
-func countable(label string, types fieldTypes) (string, error) {
+func aggregatableName(label string, types fieldTypes) (string, error) {
 	text, ok := types[label]["text"]
 	switch {
 	case !ok:
@@ -200,37 +200,37 @@ func countable(label string, types fieldTypes) (string, error) {
 		return "", fmt.Errorf("field %q has type text in %s but another type in other indices; narrow --index",
 			label, Some(text, 3))
 	case len(types[label+".keyword"]) == 0:
-		return "", fmt.Errorf("field %q has type text and no keyword subfield, so it cannot be aggregated; %w", label, errNoLabel)
+		return "", fmt.Errorf("field %q has type text and no keyword subfield, so it cannot be aggregated; %w", label, errUnusableLabel)
 	}
 	return label + ".keyword", nil
 }
 
 // JoinFirst joins up to limit names with commas, and summarizes the rest as "and N more".
-func Some(names []string, most int) string {
-	if len(names) > most {
-		return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
+func Some(names []string, limit int) string {
+	if len(names) > limit {
+		return fmt.Sprintf("%s and %d more", strings.Join(names[:limit], ", "), len(names)-limit)
 	}
 	return strings.Join(names, ", ")
 }
 
 // Histogram implements Store.
 func (k *elastic) Presence(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
-	label, err := k.counted(ctx, sel)
+	label, err := k.aggregationField(ctx, sel)
 	if err != nil {
 		return nil, err
 	}
 	ends := dict{"first": dict{"min": dict{"field": "@timestamp"}}, "last": dict{"max": dict{"field": "@timestamp"}}}
-	answer, err := k.search(ctx, dict{"size": 0, "query": filtered(k.base(sel, label)), "aggs": dict{"nodes": dict{
-		"terms": dict{"field": label, "size": elasticNodes}, "aggs": dict{"times": dict{
+	response, err := k.search(ctx, dict{"size": 0, "query": boolQuery(k.filters(sel, label)), "aggs": dict{"nodes": dict{
+		"terms": dict{"field": label, "size": elasticMaxNodes}, "aggs": dict{"times": dict{
 			"date_histogram": dict{"field": "@timestamp", "fixed_interval": fmt.Sprintf("%ds", max(1, int64(width/time.Second))), "min_doc_count": 1}, "aggs": ends}}}}})
 	if err != nil {
 		return nil, err
 	}
-	if answer.Get("aggregations.nodes.sum_other_doc_count").Int() > 0 {
-		return nil, fmt.Errorf("more than %d nodes; select one cluster with --query", elasticNodes)
+	if response.Get("aggregations.nodes.sum_other_doc_count").Int() > 0 {
+		return nil, fmt.Errorf("more than %d nodes; select one cluster with --query", elasticMaxNodes)
 	}
 	var out []Bucket
-	answer.Get("aggregations.nodes.buckets").ForEach(func(_, node gjson.Result) bool {
+	response.Get("aggregations.nodes.buckets").ForEach(func(_, node gjson.Result) bool {
 		node.Get("times.buckets").ForEach(func(_, b gjson.Result) bool {
 			out = append(out, Bucket{Node: node.Get("key").String(), Count: b.Get("doc_count").Int(),
 				First: time.UnixMilli(int64(b.Get("first.value").Float())), Last: time.UnixMilli(int64(b.Get("last.value").Float()))})
@@ -244,19 +244,19 @@ func (k *elastic) Presence(ctx context.Context, sel Selection, width time.Durati
 
 // Lines implements Store. The last millisecond of a full page may be incomplete, so it is fetched with the next page.
 func (k *elastic) Lines(ctx context.Context, sel Selection) ([]Line, error) {
-	label, err := k.counted(ctx, sel)
+	label, err := k.aggregationField(ctx, sel)
 	if err != nil {
 		return nil, err
 	}
 	var out []Line
-	for size := elasticPage; ; {
-		answer, err := k.search(ctx, dict{"size": size, "query": filtered(k.base(sel, label)), "sort": asWritten})
+	for size := elasticPageSize; ; {
+		response, err := k.search(ctx, dict{"size": size, "query": boolQuery(k.filters(sel, label)), "sort": writeOrder})
 		if err != nil {
 			return out, err
 		}
 		page := len(out)
-		for _, h := range answer.Get("hits.hits").Array() {
-			l, err := k.line(sel, h)
+		for _, h := range response.Get("hits.hits").Array() {
+			l, err := k.parseHit(sel, h)
 			if err != nil {
 				return out, err
 			}
@@ -269,25 +269,25 @@ func (k *elastic) Lines(ctx context.Context, sel Selection) ([]Line, error) {
 		from := page + slices.IndexFunc(out[page:], func(l Line) bool { return l.Time == last })
 		switch out = out[:from]; {
 		case from > page:
-			sel.Span.From, size = time.Unix(0, last), elasticPage
-		case size < elasticMost:
-			size = elasticMost
+			sel.Span.From, size = time.Unix(0, last), elasticPageSize
+		case size < elasticMaxPageSize:
+			size = elasticMaxPageSize
 		default:
-			return out, fmt.Errorf("%w: more than %d lines at %s", errCrowd, elasticMost, stamp(last))
+			return out, fmt.Errorf("%w: more than %d lines at %s", errTimestampOverflow, elasticMaxPageSize, formatNanos(last))
 		}
 	}
 }
 
 // writeOrder sorts documents by time, and then in the order in which they were written.
-var asWritten = []any{dict{"@timestamp": dict{"order": "asc", "numeric_type": "date_nanos", "unmapped_type": "date"}},
+var writeOrder = []any{dict{"@timestamp": dict{"order": "asc", "numeric_type": "date_nanos", "unmapped_type": "date"}},
 	dict{"log.offset": dict{"order": "asc", "unmapped_type": "long"}}, dict{"_seq_no": dict{"order": "asc", "unmapped_type": "long"}}}
 
 // parseHit converts a search hit to a Line.
-func (k *elastic) line(sel Selection, h gjson.Result) (Line, error) {
+func (k *elastic) parseHit(sel Selection, h gjson.Result) (Line, error) {
 	source := h.Get("_source")
 	at := h.Get("sort.0")
 	if !source.IsObject() || at.Type != gjson.Number {
-		return Line{}, torn(fmt.Errorf("document without _source or timestamp: %s", oneLine(h.Raw)))
+		return Line{}, wrapIncomplete(fmt.Errorf("document without _source or timestamp: %s", sanitize(h.Raw)))
 	}
 	fields := flatten(source, "", nil)
 	node, stamp := "", ""
@@ -299,30 +299,30 @@ func (k *elastic) line(sel Selection, h gjson.Result) (Line, error) {
 			stamp = f.value.String()
 		}
 	}
-	return Line{Node: node, Time: at.Int() / 1e6 * 1e6, Text: lineOf(fields, []string{sel.Label}, stamp)}, nil
+	return Line{Node: node, Time: at.Int() / 1e6 * 1e6, Text: originalLine(fields, []string{sel.Label}, stamp)}, nil
 }
 
 // Values implements Store.
 func (k *elastic) Values(ctx context.Context, sel Selection, label string) ([]string, error) {
 	probe := sel
 	probe.Label = label
-	if types, err := k.types(ctx, probe); err != nil || !types.has(label) {
+	if types, err := k.loadFieldTypes(ctx, probe); err != nil || !types.has(label) {
 		return nil, err
 	}
-	by, err := k.counted(ctx, probe)
+	by, err := k.aggregationField(ctx, probe)
 	if err != nil {
 		return nil, err
 	}
-	answer, err := k.search(ctx, dict{"size": 0, "query": filtered(k.base(sel, sel.Label)),
-		"aggs": dict{"values": dict{"terms": dict{"field": by, "size": elasticValues}}}})
+	response, err := k.search(ctx, dict{"size": 0, "query": boolQuery(k.filters(sel, sel.Label)),
+		"aggs": dict{"values": dict{"terms": dict{"field": by, "size": elasticMaxValues}}}})
 	if err != nil {
 		return nil, err
 	}
-	if answer.Get("aggregations.values.sum_other_doc_count").Int() > 0 {
-		return nil, fmt.Errorf("more than %d values of %q; select fewer with --query", elasticValues, label)
+	if response.Get("aggregations.values.sum_other_doc_count").Int() > 0 {
+		return nil, fmt.Errorf("more than %d values of %q; select fewer with --query", elasticMaxValues, label)
 	}
 	var out []string
-	for _, b := range answer.Get("aggregations.values.buckets").Array() {
+	for _, b := range response.Get("aggregations.values.buckets").Array() {
 		out = append(out, b.Get("key").String())
 	}
 	slices.Sort(out)
@@ -331,7 +331,7 @@ func (k *elastic) Values(ctx context.Context, sel Selection, label string) ([]st
 
 // AddFilter implements Store.
 func (k *elastic) Within(query, label, value string) string {
-	is := queryName.Replace(label) + `:"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`).Replace(value) + `"`
+	is := fieldNameEscaper.Replace(label) + `:"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`).Replace(value) + `"`
 	if query == "" {
 		return is
 	}
@@ -339,10 +339,10 @@ func (k *elastic) Within(query, label, value string) string {
 }
 
 // fieldNameEscaper escapes the characters that are special in a field name of a query string.
-var queryName = strings.NewReplacer(" ", `\ `, ":", `\:`, "(", `\(`, ")", `\)`, `"`, `\"`, "*", `\*`)
+var fieldNameEscaper = strings.NewReplacer(" ", `\ `, ":", `\:`, "(", `\(`, ")", `\)`, `"`, `\"`, "*", `\*`)
 
 // Explain implements Store.
 func (k *elastic) Explain(sel Selection) string {
-	text, _ := json.Marshal(filtered(k.base(sel, sel.Label))) // cannot fail for maps of strings and numbers
+	text, _ := json.Marshal(boolQuery(k.filters(sel, sel.Label))) // cannot fail for maps of strings and numbers
 	return string(text)
 }

@@ -23,10 +23,10 @@ type elasticServer struct {
 	t    *testing.T
 	docs []elasticDoc
 
-	mu      sync.Mutex
-	asked   []string
-	queries []gjson.Result
-	fail    func(path string, n int) (status int, body string) // may be nil; n is the number of the request
+	mu       sync.Mutex
+	requests []string
+	queries  []gjson.Result
+	fail     func(path string, n int) (status int, body string) // may be nil; n is the number of the request
 }
 
 type elasticDoc struct {
@@ -39,9 +39,9 @@ func (s *elasticServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	body := gjson.ParseBytes(data)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.asked = append(s.asked, r.Method+" "+r.URL.Path)
+	s.requests = append(s.requests, r.Method+" "+r.URL.Path)
 	if s.fail != nil {
-		if status, text := s.fail(r.URL.Path, len(s.asked)); status != 0 {
+		if status, text := s.fail(r.URL.Path, len(s.requests)); status != 0 {
 			w.Header().Set("Retry-After", "1")
 			w.WriteHeader(status)
 			fmt.Fprint(w, text)
@@ -68,7 +68,7 @@ func (s *elasticServer) search(w http.ResponseWriter, body gjson.Result) {
 	s.queries = append(s.queries, body)
 	var found []int
 	for i, d := range s.docs {
-		if s.holds(body.Get("query"), d) {
+		if s.matches(body.Get("query"), d) {
 			found = append(found, i)
 		}
 	}
@@ -120,10 +120,10 @@ func (s *elasticServer) count(w http.ResponseWriter, body gjson.Result, found []
 }
 
 // matches reports whether d matches the query q.
-func (s *elasticServer) holds(q gjson.Result, d elasticDoc) bool {
+func (s *elasticServer) matches(q gjson.Result, d elasticDoc) bool {
 	each := func(list gjson.Result, want bool) bool { // reports whether all clauses evaluate to want
 		for _, x := range list.Array() {
-			if s.holds(x, d) != want {
+			if s.matches(x, d) != want {
 				return false
 			}
 		}
@@ -169,7 +169,7 @@ func (s *elasticServer) holds(q gjson.Result, d elasticDoc) bool {
 
 // newElasticFixture starts a server with n JSON records from two nodes, in groups of three with the same time, followed
 // by one line of plain text.
-func elasticCase(t *testing.T, kind string, n int) (*elasticServer, Store, Selection) {
+func newElasticFixture(t *testing.T, kind string, n int) (*elasticServer, Store, Selection) {
 	t.Helper()
 	s := &elasticServer{t: t}
 	start := time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
@@ -203,11 +203,11 @@ func elasticLines(t *testing.T, st Store, sel Selection) []Line {
 	return out
 }
 
-func TestElasticsearchPagesThroughOneTimeAndMore(t *testing.T) {
+func TestElasticLines_PagesAcrossEqualTimestamps(t *testing.T) {
 	for _, kind := range []string{"elasticsearch", "opensearch"} {
 		t.Run(kind, func(t *testing.T) {
-			n := 2*elasticPage + 7
-			s, st, sel := elasticCase(t, kind, n)
+			n := 2*elasticPageSize + 7
+			s, st, sel := newElasticFixture(t, kind, n)
 			got := elasticLines(t, st, sel)
 			if len(got) != n+1 {
 				t.Fatalf("%d lines of %d", len(got), n+1)
@@ -221,8 +221,8 @@ func TestElasticsearchPagesThroughOneTimeAndMore(t *testing.T) {
 	}
 }
 
-func TestElasticsearchCountsAndLooksAround(t *testing.T) {
-	_, st, sel := elasticCase(t, "opensearch", 3000)
+func TestElasticHistogram(t *testing.T) {
+	_, st, sel := newElasticFixture(t, "opensearch", 3000)
 	buckets, err := st.Presence(t.Context(), sel, 2*time.Second)
 	if err != nil {
 		t.Fatal(err)
@@ -239,9 +239,9 @@ func TestElasticsearchCountsAndLooksAround(t *testing.T) {
 	}
 }
 
-func TestElasticsearchThatFailsIsAskedAgainAndNeverTakenForWhole(t *testing.T) {
+func TestElasticLines_RetriesAndRejectsPartialResults(t *testing.T) {
 	t.Run("busy once", func(t *testing.T) {
-		s, st, sel := elasticCase(t, "elasticsearch", 10)
+		s, st, sel := newElasticFixture(t, "elasticsearch", 10)
 		s.fail = func(_ string, n int) (int, string) {
 			if n%2 == 1 {
 				return http.StatusTooManyRequests, "busy"
@@ -254,7 +254,7 @@ func TestElasticsearchThatFailsIsAskedAgainAndNeverTakenForWhole(t *testing.T) {
 	})
 	for name, answer := range map[string]string{"a shard that failed": `{"_shards":{"total":1,"failed":1,"failures":[{"reason":{"reason":"disk gone"}}]},"hits":{"hits":[]}}`, "timed out": `{"timed_out":true}`} {
 		t.Run(name, func(t *testing.T) {
-			s, st, sel := elasticCase(t, "elasticsearch", 10)
+			s, st, sel := newElasticFixture(t, "elasticsearch", 10)
 			s.fail = func(path string, _ int) (int, string) {
 				if strings.HasSuffix(path, "/_search") {
 					return http.StatusOK, answer
@@ -270,7 +270,7 @@ func TestElasticsearchThatFailsIsAskedAgainAndNeverTakenForWhole(t *testing.T) {
 		})
 	}
 	t.Run("a cluster that was left out", func(t *testing.T) {
-		s, st, sel := elasticCase(t, "elasticsearch", 10)
+		s, st, sel := newElasticFixture(t, "elasticsearch", 10)
 		s.fail = func(string, int) (int, string) {
 			return http.StatusOK, `{"_clusters":{"total":2,"skipped":1},"hits":{"hits":[]}}`
 		}
@@ -282,7 +282,7 @@ func TestElasticsearchThatFailsIsAskedAgainAndNeverTakenForWhole(t *testing.T) {
 
 // Dynamic mapping gives a text field a keyword subfield. Indices with conflicting types must be named in the error,
 // because their lines would otherwise be missing.
-func TestTheNodesFieldIsOneThatCanBeCounted(t *testing.T) {
+func TestAggregatableName(t *testing.T) {
 	text, keyword := map[string][]string{"text": {"a"}}, map[string][]string{"keyword": {}}
 	for _, c := range []struct {
 		types map[string]map[string][]string
@@ -294,7 +294,7 @@ func TestTheNodesFieldIsOneThatCanBeCounted(t *testing.T) {
 		{map[string]map[string][]string{"node": text}, "choose another field"},
 		{map[string]map[string][]string{"node": {"text": {"a"}, "keyword": {"b"}}, "node.keyword": keyword}, "has type text in a but"},
 	} {
-		got, err := countable("node", c.types)
+		got, err := aggregatableName("node", c.types)
 		if err != nil {
 			got = err.Error()
 		}

@@ -31,8 +31,8 @@ type Fetch struct {
 	// Progress receives the number of lines done and the total. It may be nil.
 	Progress func(done, all int64)
 
-	Written []Bucket           // the histogram of the selection, in time order; set by Run
-	twice   map[string][]twice // by node, in time order; set by Run
+	Written    []Bucket                    // the histogram of the selection, in time order; set by Run
+	duplicates map[string][]duplicateRange // by node, in time order; set by Run
 }
 
 // Node holds the statistics of one node after a Fetch.
@@ -50,30 +50,30 @@ type Missing struct {
 }
 
 const (
-	workers      = 4               // concurrent requests
-	defaultChunk = 10_000          // about 3 MB; several chunks are in memory at once
-	fewLines     = 1               // a chunk this small is not split
-	longSilence  = 5 * time.Minute // keeps long gaps visible in the histogram
-	mostLate     = 6               // after this many in a row, remaining chunks are skipped
+	workers           = 4               // concurrent requests
+	defaultChunkLines = 10_000          // about 3 MB; several chunks are in memory at once
+	minChunkLines     = 1               // a chunk this small is not split
+	maxBucketWidth    = 5 * time.Minute // keeps long gaps visible in the histogram
+	maxTimeouts       = 6               // after this many in a row, remaining chunks are skipped
 )
 
 // fetchRun is the state of one call to Fetch.Run.
-type run struct {
+type fetchRun struct {
 	*Fetch
-	nodes   map[string]*Node
-	missing []Missing
-	small   atomic.Bool  // even the smallest chunk failed
-	late    atomic.Int32 // consecutive requests that timed out
+	nodes         map[string]*Node
+	missing       []Missing
+	stopSplitting atomic.Bool  // even the smallest chunk failed
+	timeouts      atomic.Int32 // consecutive requests that timed out
 }
 
 // Run downloads the lines and passes them to Emit. It returns statistics for each node and the time ranges that could
 // not be fetched. It fails if the lines cannot be counted, Emit fails or ctx is done.
 func (f *Fetch) Run(ctx context.Context) ([]Node, []Missing, error) {
-	f.Chunk = cmp.Or(f.Chunk, defaultChunk)
-	f.twice = map[string][]twice{}
-	r := &run{Fetch: f, nodes: map[string]*Node{}}
+	f.Chunk = cmp.Or(f.Chunk, defaultChunkLines)
+	f.duplicates = map[string][]duplicateRange{}
+	r := &fetchRun{Fetch: f, nodes: map[string]*Node{}}
 	first := max(2*time.Second, (f.Sel.Span.To.Sub(f.Sel.Span.From) / 600).Truncate(time.Second))
-	all, err := r.presence(ctx, f.Sel, first)
+	all, err := r.histogram(ctx, f.Sel, first)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -85,8 +85,8 @@ func (f *Fetch) Run(ctx context.Context) ([]Node, []Missing, error) {
 			narrow.Span.From, narrow.Span.To = earlier(narrow.Span.From, b.First), later(narrow.Span.To, b.Last)
 		}
 		narrow.Span.From, narrow.Span.To = later(narrow.Span.From.Add(-time.Microsecond), f.Sel.Span.From), earlier(narrow.Span.To.Add(time.Microsecond), f.Sel.Span.To)
-		if w := width(narrow.Span); w < first {
-			if all, err = r.presence(ctx, narrow, w); err != nil {
+		if w := bucketWidth(narrow.Span); w < first {
+			if all, err = r.histogram(ctx, narrow, w); err != nil {
 				return nil, nil, err
 			}
 		}
@@ -106,9 +106,9 @@ func (f *Fetch) Run(ctx context.Context) ([]Node, []Missing, error) {
 	if err := f.Keep.begin(f.Sel, all); err != nil {
 		return nil, nil, err
 	}
-	err = r.chunks(ctx, chunks(f.Sel.Span, all, f.Chunk), stored)
+	err = r.fetchAll(ctx, splitIntoChunks(f.Sel.Span, all, f.Chunk), stored)
 	if err == nil && len(r.missing) == 0 {
-		f.Keep.done()
+		f.Keep.removeAll()
 	}
 	var nodes []Node
 	for _, n := range r.nodes {
@@ -119,35 +119,35 @@ func (f *Fetch) Run(ctx context.Context) ([]Node, []Missing, error) {
 }
 
 // histogram calls Store.Histogram, and splits the span at a bucket boundary if it is too large for the store.
-func (r *run) presence(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
+func (r *fetchRun) histogram(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
 	all, err := r.Store.Presence(ctx, sel, width)
 	mid := sel.Span.From.Add(sel.Span.To.Sub(sel.Span.From) / 2).Truncate(width)
-	if r.isLate(err) > 1 || !halve(err) || !mid.After(sel.Span.From) {
+	if r.countTimeout(err) > 1 || !shouldSplit(err) || !mid.After(sel.Span.From) {
 		return all, err
 	}
 	a, b := sel, sel
 	a.Span.To, b.Span.From = mid, mid
-	if all, err = r.presence(ctx, a, width); err != nil {
+	if all, err = r.histogram(ctx, a, width); err != nil {
 		return nil, err
 	}
-	rest, err := r.presence(ctx, b, width)
+	rest, err := r.histogram(ctx, b, width)
 	return append(all, rest...), err
 }
 
 // countTimeout records the outcome of a request and returns the number of consecutive timeouts. Each timeout takes
 // minutes, and splitting the span rarely helps, so callers give up early.
-func (r *run) isLate(err error) int32 {
+func (r *fetchRun) countTimeout(err error) int32 {
 	if !errors.Is(err, context.DeadlineExceeded) {
-		r.late.Store(0)
+		r.timeouts.Store(0)
 		return 0
 	}
-	return r.late.Add(1)
+	return r.timeouts.Add(1)
 }
 
 // bucketWidth returns the width that divides s into 600 buckets, limited to between two seconds and maxBucketWidth.
-func width(s Span) time.Duration {
+func bucketWidth(s Span) time.Duration {
 	d := s.To.Sub(s.From) / 600
-	return max(2*time.Second, min(d.Truncate(time.Second), longSilence))
+	return max(2*time.Second, min(d.Truncate(time.Second), maxBucketWidth))
 }
 
 func earlier(a, b time.Time) time.Time { return slices.MinFunc([]time.Time{a, b}, time.Time.Compare) }
@@ -161,11 +161,11 @@ type chunk struct {
 }
 
 // splitIntoChunks divides s into chunks of about maxLines lines each, according to the histogram.
-func chunks(s Span, all []Bucket, most int64) []chunk {
+func splitIntoChunks(s Span, buckets []Bucket, maxLines int64) []chunk {
 	var out []chunk
 	c := chunk{span: Span{From: s.From}}
-	for _, b := range all {
-		if c.lines > 0 && c.lines+b.Count > most && b.First.After(c.span.From) {
+	for _, b := range buckets {
+		if c.lines > 0 && c.lines+b.Count > maxLines && b.First.After(c.span.From) {
 			c.span.To = b.First
 			out = append(out, c)
 			c = chunk{span: Span{From: b.First}}
@@ -180,39 +180,39 @@ func chunks(s Span, all []Bucket, most int64) []chunk {
 }
 
 // chunkResult is the outcome of fetching a chunk.
-type got struct {
+type chunkResult struct {
 	chunk
 	lines []Line
 	err   error
 }
 
 // fetchAll fetches the chunks concurrently and emits their lines in order.
-func (r *run) chunks(ctx context.Context, cs []chunk, stored int64) error {
+func (r *fetchRun) fetchAll(ctx context.Context, cs []chunk, stored int64) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	queue := make(chan chan got, workers)
+	queue := make(chan chan chunkResult, workers)
 	go func() {
 		defer close(queue)
 		for _, c := range cs {
-			answer := make(chan got, 1)
+			result := make(chan chunkResult, 1)
 			select {
-			case queue <- answer: // bounds the chunks that are in flight or waiting to be emitted
+			case queue <- result: // bounds the chunks that are in flight or waiting to be emitted
 			case <-ctx.Done():
 				return
 			}
-			go func() { answer <- r.kept(ctx, c) }()
+			go func() { result <- r.fetchCached(ctx, c) }()
 		}
 	}()
 	var done int64
-	for answer := range queue {
-		g := <-answer
+	for result := range queue {
+		g := <-result
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
 		if g.err != nil {
-			r.miss(g.span, g.err)
+			r.addMissing(g.span, g.err)
 		}
-		g.lines = r.once(g.lines)
+		g.lines = r.dedupe(g.lines)
 		for _, l := range g.lines {
 			if err := r.Emit(l); err != nil {
 				return err
@@ -227,7 +227,7 @@ func (r *run) chunks(ctx context.Context, cs []chunk, stored int64) error {
 }
 
 // addMissing records a range that was not fetched, merging it with an adjacent one that failed for the same reason.
-func (r *run) miss(s Span, why error) {
+func (r *fetchRun) addMissing(s Span, why error) {
 	if n := len(r.missing); n > 0 && !s.From.After(r.missing[n-1].Span.To) && r.missing[n-1].Why.Error() == why.Error() {
 		r.missing[n-1].Span.To = s.To
 		return
@@ -237,11 +237,11 @@ func (r *run) miss(s Span, why error) {
 
 // fetchCached returns a chunk from the cache if possible. Otherwise it fetches the chunk, and caches it if it is
 // complete.
-func (r *run) kept(ctx context.Context, c chunk) got {
+func (r *fetchRun) fetchCached(ctx context.Context, c chunk) chunkResult {
 	if ls, ok := r.Keep.load(c.span); ok {
-		return got{chunk: c, lines: ls}
+		return chunkResult{chunk: c, lines: ls}
 	}
-	g := r.chunk(ctx, c)
+	g := r.fetchChunk(ctx, c)
 	if g.err == nil {
 		r.Keep.save(c.span, g.lines)
 	}
@@ -249,56 +249,56 @@ func (r *run) kept(ctx context.Context, c chunk) got {
 }
 
 // fetchChunk fetches the lines of c in time order. If c is too large for the store, it is split in half.
-func (r *run) chunk(ctx context.Context, c chunk) got {
-	g := got{chunk: c}
+func (r *fetchRun) fetchChunk(ctx context.Context, c chunk) chunkResult {
+	g := chunkResult{chunk: c}
 	sel := r.Sel
 	sel.Span = c.span
-	if r.late.Load() >= mostLate {
-		g.err = fmt.Errorf("skipped after %d consecutive requests timed out", mostLate)
+	if r.timeouts.Load() >= maxTimeouts {
+		g.err = fmt.Errorf("skipped after %d consecutive requests timed out", maxTimeouts)
 		return g
 	}
 	g.lines, g.err = r.Store.Lines(ctx, sel)
-	r.isLate(g.err)
-	if halve(g.err) && !r.small.Load() {
-		if c.lines > fewLines && c.span.To.Sub(c.span.From) > time.Second {
-			return r.halves(ctx, c)
+	r.countTimeout(g.err)
+	if shouldSplit(g.err) && !r.stopSplitting.Load() {
+		if c.lines > minChunkLines && c.span.To.Sub(c.span.From) > time.Second {
+			return r.fetchHalves(ctx, c)
 		}
-		r.small.Store(true)
+		r.stopSplitting.Store(true)
 	}
-	order(g.lines)
+	sortByTime(g.lines)
 	return g
 }
 
 // shouldSplit reports whether a request for a shorter time range might avoid err. VictoriaLogs returns status 503 both
 // for a slow query and for a full queue, so the message decides.
-func halve(err error) bool {
-	var no *refused
-	if errors.As(err, &no) {
-		switch no.status {
+func shouldSplit(err error) bool {
+	var rejected *statusError
+	if errors.As(err, &rejected) {
+		switch rejected.status {
 		case http.StatusRequestEntityTooLarge, http.StatusUnprocessableEntity, http.StatusGatewayTimeout:
 			return true
 		case http.StatusServiceUnavailable:
-			return strings.Contains(no.text, "couldn't be executed in") || strings.Contains(no.text, "too_many_buckets")
+			return strings.Contains(rejected.text, "couldn't be executed in") || strings.Contains(rejected.text, "too_many_buckets")
 		case http.StatusBadRequest:
-			return tooLarge.MatchString(no.text)
+			return queryTooLarge.MatchString(rejected.text)
 		}
 		return false
 	}
-	return errors.Is(err, errTooMuch) || errors.Is(err, errTorn) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, context.DeadlineExceeded)
+	return errors.Is(err, errResponseTooLarge) || errors.Is(err, errIncomplete) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, context.DeadlineExceeded)
 }
 
 // queryTooLarge matches the errors with which Loki, Elasticsearch and VictoriaLogs (-search.maxQueryTimeRange) reject a
 // query that covers too much data.
-var tooLarge = regexp.MustCompile(`limit|[Tt]oo many buckets|too big time range`)
+var queryTooLarge = regexp.MustCompile(`limit|[Tt]oo many buckets|too big time range`)
 
-func (r *run) halves(ctx context.Context, c chunk) got {
+func (r *fetchRun) fetchHalves(ctx context.Context, c chunk) chunkResult {
 	mid := c.span.From.Add(c.span.To.Sub(c.span.From) / 2)
-	a := r.chunk(ctx, chunk{Span{c.span.From, mid}, c.lines / 2})
-	b := r.chunk(ctx, chunk{Span{mid, c.span.To}, c.lines / 2})
-	return got{chunk: c, lines: append(a.lines, b.lines...), err: cmp.Or(a.err, b.err)}
+	a := r.fetchChunk(ctx, chunk{Span{c.span.From, mid}, c.lines / 2})
+	b := r.fetchChunk(ctx, chunk{Span{mid, c.span.To}, c.lines / 2})
+	return chunkResult{chunk: c, lines: append(a.lines, b.lines...), err: cmp.Or(a.err, b.err)}
 }
 
 // sortByTime sorts lines by time, keeping the order of lines with the same time.
-func order(ls []Line) {
+func sortByTime(ls []Line) {
 	slices.SortStableFunc(ls, func(a, b Line) int { return cmp.Compare(a.Time, b.Time) })
 }

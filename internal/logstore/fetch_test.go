@@ -12,16 +12,16 @@ import (
 )
 
 // memoryStore is an in-memory Store with optional failure injection.
-type memory struct {
-	lines []Line
-	fail  func(sel Selection) error
-	mu    sync.Mutex
-	asked int
+type memoryStore struct {
+	lines    []Line
+	fail     func(sel Selection) error
+	mu       sync.Mutex
+	requests int
 }
 
-var began = time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
+var testStart = time.Date(2026, 11, 22, 19, 0, 0, 0, time.UTC)
 
-func (m *memory) of(sel Selection) []Line {
+func (m *memoryStore) selectLines(sel Selection) []Line {
 	var out []Line
 	for _, l := range m.lines {
 		if at := time.Unix(0, l.Time); !at.Before(sel.Span.From) && at.Before(sel.Span.To) && (sel.Node == "" || sel.Node == l.Node) {
@@ -31,10 +31,10 @@ func (m *memory) of(sel Selection) []Line {
 	return out
 }
 
-func (m *memory) Presence(_ context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
+func (m *memoryStore) Presence(_ context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
 	var out []Bucket
 	open := map[string]int{}
-	for _, l := range m.of(sel) {
+	for _, l := range m.selectLines(sel) {
 		at := time.Unix(0, l.Time)
 		if i := open[l.Node]; i > 0 && at.Truncate(width).Equal(out[i-1].First.Truncate(width)) {
 			out[i-1].Count++
@@ -47,33 +47,35 @@ func (m *memory) Presence(_ context.Context, sel Selection, width time.Duration)
 	return out, nil
 }
 
-func (m *memory) Lines(_ context.Context, sel Selection) ([]Line, error) {
+func (m *memoryStore) Lines(_ context.Context, sel Selection) ([]Line, error) {
 	m.mu.Lock()
-	m.asked++
+	m.requests++
 	m.mu.Unlock()
 	if m.fail != nil {
 		if err := m.fail(sel); err != nil {
 			return nil, err
 		}
 	}
-	return m.of(sel), nil
+	return m.selectLines(sel), nil
 }
 
-func (m *memory) Values(context.Context, Selection, string) ([]string, error) { return nil, nil }
-func (m *memory) Within(query, _, _ string) string                            { return query }
-func (m *memory) Explain(Selection) string                                    { return "" }
-func at(node string, after time.Duration, text string) Line {
-	return Line{node, began.Add(after).UnixNano(), text}
+func (m *memoryStore) Values(context.Context, Selection, string) ([]string, error) { return nil, nil }
+func (m *memoryStore) Within(query, _, _ string) string                            { return query }
+func (m *memoryStore) Explain(Selection) string                                    { return "" }
+func lineAt(node string, after time.Duration, text string) Line {
+	return Line{node, testStart.Add(after).UnixNano(), text}
 }
-func hour() Selection           { return Selection{Label: "node", Span: Span{began, began.Add(time.Hour)}} }
-func record(text string) string { return `{"msg":"` + text + `"}` }
+func firstHour() Selection {
+	return Selection{Label: "node", Span: Span{testStart, testStart.Add(time.Hour)}}
+}
+func jsonRecord(text string) string { return `{"msg":"` + text + `"}` }
 
 // runFetch runs f and formats each line as "node +seconds text".
-func fetched(t *testing.T, f *Fetch) ([]string, []Node, []Missing) {
+func runFetch(t *testing.T, f *Fetch) ([]string, []Node, []Missing) {
 	t.Helper()
 	var out []string
 	f.Emit = func(l Line) error {
-		out = append(out, fmt.Sprintf("%s +%g %s", l.Node, time.Unix(0, l.Time).Sub(began).Seconds(), l.Text))
+		out = append(out, fmt.Sprintf("%s +%g %s", l.Node, time.Unix(0, l.Time).Sub(testStart).Seconds(), l.Text))
 		return nil
 	}
 	nodes, missing, err := f.Run(t.Context())
@@ -83,14 +85,14 @@ func fetched(t *testing.T, f *Fetch) ([]string, []Node, []Missing) {
 	return out, nodes, missing
 }
 
-func TestChunksComeInOrderAndWhatFailsIsNamed(t *testing.T) {
-	m := &memory{}
+func TestFetch_EmitsInOrderAndReportsMissingRanges(t *testing.T) {
+	m := &memoryStore{}
 	for i := range 100 {
-		m.lines = append(m.lines, at("a", time.Duration(i)*time.Second, record(fmt.Sprint(i))), at("b", time.Duration(i)*time.Second, record(fmt.Sprint(i))))
+		m.lines = append(m.lines, lineAt("a", time.Duration(i)*time.Second, jsonRecord(fmt.Sprint(i))), lineAt("b", time.Duration(i)*time.Second, jsonRecord(fmt.Sprint(i))))
 	}
-	got, _, missing := fetched(t, &Fetch{Store: m, Sel: hour(), Chunk: 20})
-	if len(got) != 200 || len(missing) > 0 || m.asked < 10 {
-		t.Fatalf("%d lines, %v, asked %d times", len(got), missing, m.asked)
+	got, _, missing := runFetch(t, &Fetch{Store: m, Sel: firstHour(), Chunk: 20})
+	if len(got) != 200 || len(missing) > 0 || m.requests < 10 {
+		t.Fatalf("%d lines, %v, asked %d times", len(got), missing, m.requests)
 	}
 	for i, l := range got {
 		if !strings.Contains(l, fmt.Sprintf(" +%d ", i/2)) {
@@ -98,66 +100,66 @@ func TestChunksComeInOrderAndWhatFailsIsNamed(t *testing.T) {
 		}
 	}
 	m.fail = func(sel Selection) error {
-		if sel.Span.From.Before(began.Add(55*time.Second)) && sel.Span.To.After(began.Add(55*time.Second)) {
+		if sel.Span.From.Before(testStart.Add(55*time.Second)) && sel.Span.To.After(testStart.Add(55*time.Second)) {
 			return errors.New("no")
 		}
 		return nil
 	}
-	got, _, missing = fetched(t, &Fetch{Store: m, Sel: hour(), Chunk: 20})
-	if len(missing) != 1 || len(got) >= 200 || len(got) < 170 || missing[0].Span.From.After(began.Add(55*time.Second)) || missing[0].Span.To.Before(began.Add(55*time.Second)) {
+	got, _, missing = runFetch(t, &Fetch{Store: m, Sel: firstHour(), Chunk: 20})
+	if len(missing) != 1 || len(got) >= 200 || len(got) < 170 || missing[0].Span.From.After(testStart.Add(55*time.Second)) || missing[0].Span.To.Before(testStart.Add(55*time.Second)) {
 		t.Errorf("%d lines, missing %v", len(got), missing)
 	}
 }
 
-func TestAQuestionThatIsTooMuchIsHalved(t *testing.T) {
-	m := &memory{}
+func TestFetch_SplitsOversizedChunk(t *testing.T) {
+	m := &memoryStore{}
 	for i := range 64 {
-		m.lines = append(m.lines, at("a", time.Duration(i)*time.Second, record(fmt.Sprint(i))))
+		m.lines = append(m.lines, lineAt("a", time.Duration(i)*time.Second, jsonRecord(fmt.Sprint(i))))
 	}
 	m.fail = func(sel Selection) error {
 		if sel.Span.To.Sub(sel.Span.From) > 10*time.Second {
-			return errTooMuch
+			return errResponseTooLarge
 		}
 		return nil
 	}
-	got, _, missing := fetched(t, &Fetch{Store: m, Sel: hour()})
+	got, _, missing := runFetch(t, &Fetch{Store: m, Sel: firstHour()})
 	if len(got) != 64 || len(missing) > 0 || !strings.HasPrefix(got[63], "a +63 ") {
 		t.Errorf("%d lines, missing %v", len(got), missing)
 	}
 }
 
 // timeoutStore times out on every request for lines and, unless counts is set, on histograms too.
-type slow struct {
-	*memory
-	counts bool
-	asked  atomic.Int32
+type timeoutStore struct {
+	*memoryStore
+	counts   bool
+	requests atomic.Int32
 }
 
-func (s *slow) Presence(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
-	if s.asked.Add(1); s.counts {
-		return s.memory.Presence(ctx, sel, width)
+func (s *timeoutStore) Presence(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
+	if s.requests.Add(1); s.counts {
+		return s.memoryStore.Presence(ctx, sel, width)
 	}
-	return nil, late(time.Minute)
+	return nil, timeoutError(time.Minute)
 }
 
-func (s *slow) Lines(context.Context, Selection) ([]Line, error) {
-	s.asked.Add(1)
-	return nil, late(time.Minute)
+func (s *timeoutStore) Lines(context.Context, Selection) ([]Line, error) {
+	s.requests.Add(1)
+	return nil, timeoutError(time.Minute)
 }
 
 // Each timeout can take minutes, so Fetch must stop after a few.
-func TestAStoreThatIsTooSlowIsNotAskedForHours(t *testing.T) {
-	m := &memory{}
+func TestFetch_GivesUpAfterConsecutiveTimeouts(t *testing.T) {
+	m := &memoryStore{}
 	for i := range 3000 {
-		m.lines = append(m.lines, at("a", time.Duration(i)*time.Second, record("leader")))
+		m.lines = append(m.lines, lineAt("a", time.Duration(i)*time.Second, jsonRecord("leader")))
 	}
-	f := &Fetch{Store: &slow{memory: m}, Sel: hour()}
-	if _, _, err := f.Run(t.Context()); !errors.Is(err, context.DeadlineExceeded) || f.Store.(*slow).asked.Load() > 2 {
-		t.Errorf("%v after %d questions", err, f.Store.(*slow).asked.Load())
+	f := &Fetch{Store: &timeoutStore{memoryStore: m}, Sel: firstHour()}
+	if _, _, err := f.Run(t.Context()); !errors.Is(err, context.DeadlineExceeded) || f.Store.(*timeoutStore).requests.Load() > 2 {
+		t.Errorf("%v after %d questions", err, f.Store.(*timeoutStore).requests.Load())
 	}
-	s := &slow{memory: m, counts: true}
-	lines, _, missing := fetched(t, &Fetch{Store: s, Sel: hour(), Chunk: 10})
-	if len(lines) > 0 || len(missing) == 0 || len(missing) > 12 || s.asked.Load() > 20 {
-		t.Errorf("%d lines, %d gaps after %d questions", len(lines), len(missing), s.asked.Load())
+	s := &timeoutStore{memoryStore: m, counts: true}
+	lines, _, missing := runFetch(t, &Fetch{Store: s, Sel: firstHour(), Chunk: 10})
+	if len(lines) > 0 || len(missing) == 0 || len(missing) > 12 || s.requests.Load() > 20 {
+		t.Errorf("%d lines, %d gaps after %d questions", len(lines), len(missing), s.requests.Load())
 	}
 }

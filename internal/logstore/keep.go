@@ -25,9 +25,9 @@ type Keep struct {
 	Dir string
 	Of  string // identifies the server and tenant
 
-	mu    sync.Mutex
-	about string   // hash of the query and its histogram
-	files []string // written or reused by this run
+	mu        sync.Mutex
+	queryHash string   // hash of the query and its histogram
+	files     []string // written or reused by this run
 
 	Failed error // the first error from saving a chunk; valid after Run
 }
@@ -40,34 +40,34 @@ func (k *Keep) begin(sel Selection, all []Bucket) error {
 	if err := os.MkdirAll(k.Dir, 0o700); err != nil {
 		return fmt.Errorf("create download cache: %w", err)
 	}
-	k.tidy(time.Now().Add(-keptFor), mostKept)
+	k.prune(time.Now().Add(-maxCacheAge), maxCacheBytes)
 	h := sha256.New()
 	fmt.Fprintf(h, "%q %q %q %q %d %d\n", k.Of, sel.Query, sel.Label, sel.Node, sel.Span.From.UnixNano(), sel.Span.To.UnixNano())
 	for _, b := range all {
 		fmt.Fprintf(h, "%q %d %d %d %d\n", b.Node, b.Count, b.Bytes, b.First.UnixNano(), b.Last.UnixNano())
 	}
-	k.about, k.files = hex.EncodeToString(h.Sum(nil)[:12]), nil
+	k.queryHash, k.files = hex.EncodeToString(h.Sum(nil)[:12]), nil
 	return nil
 }
 
 const (
-	keptFor  = 7 * 24 * time.Hour
-	mostKept = 4 << 30 // enforced at the start of a run
+	maxCacheAge   = 7 * 24 * time.Hour
+	maxCacheBytes = 4 << 30 // enforced at the start of a run
 )
 
 // cacheFileName matches the files that a ChunkCache creates: chunks, and temporary files left by a killed run.
-var ours = regexp.MustCompile(`^(?:[0-9a-f]{24}-\d+-\d+\.chunk|new-\d+)$`)
+var cacheFileName = regexp.MustCompile(`^(?:[0-9a-f]{24}-\d+-\d+\.chunk|new-\d+)$`)
 
 // prune deletes the cache files that are older than before, and then the oldest ones until at most maxBytes remain. It
 // leaves other files alone. A concurrent run fetches a deleted chunk again.
-func (k *Keep) tidy(before time.Time, most int64) {
+func (k *Keep) prune(before time.Time, maxBytes int64) {
 	entries, err := os.ReadDir(k.Dir)
 	if err != nil {
 		return
 	}
 	var files []fs.FileInfo
 	for _, e := range entries {
-		if info, err := e.Info(); err == nil && info.Mode().IsRegular() && ours.MatchString(e.Name()) {
+		if info, err := e.Info(); err == nil && info.Mode().IsRegular() && cacheFileName.MatchString(e.Name()) {
 			files = append(files, info)
 		}
 	}
@@ -76,14 +76,14 @@ func (k *Keep) tidy(before time.Time, most int64) {
 	})
 	var sum int64
 	for _, f := range files {
-		if sum += f.Size(); sum > most || f.ModTime().Before(before) {
+		if sum += f.Size(); sum > maxBytes || f.ModTime().Before(before) {
 			_ = os.Remove(filepath.Join(k.Dir, f.Name()))
 		}
 	}
 }
 
-func (k *Keep) file(s Span) string {
-	return filepath.Join(k.Dir, fmt.Sprintf("%s-%d-%d.chunk", k.about, s.From.UnixNano(), s.To.UnixNano()))
+func (k *Keep) chunkPath(s Span) string {
+	return filepath.Join(k.Dir, fmt.Sprintf("%s-%d-%d.chunk", k.queryHash, s.From.UnixNano(), s.To.UnixNano()))
 }
 
 // load returns the cached lines for s, and reports whether they were found intact.
@@ -91,7 +91,7 @@ func (k *Keep) load(s Span) ([]Line, bool) {
 	if k == nil {
 		return nil, false
 	}
-	f, err := os.Open(k.file(s))
+	f, err := os.Open(k.chunkPath(s))
 	if err != nil {
 		return nil, false
 	}
@@ -114,7 +114,7 @@ func (k *Keep) save(s Span, ls []Line) {
 	f, err := os.CreateTemp(k.Dir, "new-*") // mode 0600
 	if err == nil {
 		if err = errors.Join(gob.NewEncoder(f).Encode(ls), f.Close()); err == nil {
-			err = os.Rename(f.Name(), k.file(s))
+			err = os.Rename(f.Name(), k.chunkPath(s))
 		}
 		if err != nil {
 			_ = os.Remove(f.Name())
@@ -123,11 +123,11 @@ func (k *Keep) save(s Span, ls []Line) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.Failed = cmp.Or(k.Failed, err)
-	k.files = append(k.files, k.file(s))
+	k.files = append(k.files, k.chunkPath(s))
 }
 
 // removeAll deletes the files of the current run, once it has completed.
-func (k *Keep) done() {
+func (k *Keep) removeAll() {
 	if k == nil {
 		return
 	}

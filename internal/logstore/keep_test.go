@@ -12,21 +12,21 @@ import (
 )
 
 // Cached chunks are not requested again, unless the query or the content of the store has changed.
-func TestAnInterruptedFetchGoesOn(t *testing.T) {
-	m := &memory{}
+func TestChunkCache_ResumesInterruptedFetch(t *testing.T) {
+	m := &memoryStore{}
 	for i := range 100 {
-		m.lines = append(m.lines, at("a", time.Duration(i)*time.Second, record(fmt.Sprint(i))))
+		m.lines = append(m.lines, lineAt("a", time.Duration(i)*time.Second, jsonRecord(fmt.Sprint(i))))
 	}
 	dir := filepath.Join(t.TempDir(), "kept")
 	read := func(query string) ([]string, int, int) {
-		before, keep := m.asked, &Keep{Dir: dir, Of: "here"}
-		sel := hour()
+		before, keep := m.requests, &Keep{Dir: dir, Of: "here"}
+		sel := firstHour()
 		sel.Query = query
-		got, _, missing := fetched(t, &Fetch{Store: m, Sel: sel, Chunk: 10, Keep: keep})
+		got, _, missing := runFetch(t, &Fetch{Store: m, Sel: sel, Chunk: 10, Keep: keep})
 		if keep.Failed != nil {
 			t.Error(keep.Failed)
 		}
-		return got, len(missing), m.asked - before
+		return got, len(missing), m.requests - before
 	}
 	left := func() int {
 		names, err := os.ReadDir(dir)
@@ -45,7 +45,7 @@ func TestAnInterruptedFetchGoesOn(t *testing.T) {
 		t.Fatalf("%d lines, %d chunks are left of a run that is whole", len(whole), left())
 	}
 	broken := func(sel Selection) error {
-		if sel.Span.To.After(began.Add(55 * time.Second)) {
+		if sel.Span.To.After(testStart.Add(55 * time.Second)) {
 			return errors.New("no")
 		}
 		return nil
@@ -65,14 +65,14 @@ func TestAnInterruptedFetchGoesOn(t *testing.T) {
 	m.fail = broken
 	read("")
 	m.fail = nil
-	m.lines = append(m.lines, at("a", 99*time.Second, record("more")))
+	m.lines = append(m.lines, lineAt("a", 99*time.Second, jsonRecord("more")))
 	if got, _, asked := read(""); len(got) != 101 || asked < all {
 		t.Errorf("a store that has more: %d lines, %d asked", len(got), asked)
 	}
 }
 
 // Files older than a week are deleted, and so are the oldest beyond the size limit. Unrelated files are kept.
-func TestWhatWasKeptForNobodyGoes(t *testing.T) {
+func TestChunkCache_PrunesOldFiles(t *testing.T) {
 	dir := t.TempDir()
 	put := func(name string, age time.Duration, size int) {
 		path := filepath.Join(dir, name)
@@ -106,13 +106,13 @@ func TestWhatWasKeptForNobodyGoes(t *testing.T) {
 		return strings.Join(names, " ")
 	}
 	k := &Keep{Dir: dir}
-	if err := k.begin(hour(), nil); err != nil {
+	if err := k.begin(firstHour(), nil); err != nil {
 		t.Fatal(err)
 	}
 	if got, want := left(), "q-2-3.chunk q-3-4.chunk q-4-5.chunk my.chunk new-456 new-born.log"; got != want {
 		t.Errorf("left %s, want %s", got, want)
 	}
-	k.tidy(time.Now().Add(-keptFor), 25)
+	k.prune(time.Now().Add(-maxCacheAge), 25)
 	if got, want := left(), "q-4-5.chunk my.chunk new-456 new-born.log"; got != want {
 		t.Errorf("of too many left %s, want %s", got, want)
 	}

@@ -21,10 +21,10 @@ func NodeLabel(ctx context.Context, s Store, sel Selection) (string, []string, e
 		}
 		sel.Label, sel.Node = label, ""
 		values, err := s.Values(ctx, sel, label)
-		var no *refused
+		var rejected *statusError
 		switch {
 		// not a valid label in this store
-		case errors.Is(err, errNoLabel), errors.As(err, &no) && no.status == http.StatusBadRequest:
+		case errors.Is(err, errUnusableLabel), errors.As(err, &rejected) && rejected.status == http.StatusBadRequest:
 		case err != nil:
 			return "", nil, err
 		case len(values) > 0:

@@ -22,43 +22,43 @@ import (
 type loki struct {
 	c *client
 
-	mu   sync.Mutex
-	page int // lines per request; lowered if the server rejects it
+	mu       sync.Mutex
+	pageSize int // lines per request; lowered if the server rejects it
 
-	beside map[string]bool // labels that are structured metadata rather than stream labels
+	metadataLabels map[string]bool // labels that are structured metadata rather than stream labels
 }
 
 // Values that stay within Loki's default limits, and the path of its API.
 const (
-	lokiPage   = 5000            // max_entries_limit_per_query
-	lokiLength = 720 * time.Hour // max_query_length is 721 h
-	lokiPoints = 10_000          // points per metric query; the limit is 11,000
-	lokiBefore = "/loki/api/v1/"
+	lokiPageSize  = 5000            // max_entries_limit_per_query
+	lokiMaxSpan   = 720 * time.Hour // max_query_length is 721 h
+	lokiMaxPoints = 10_000          // points per metric query; the limit is 11,000
+	lokiAPIPrefix = "/loki/api/v1/"
 )
 
 // logQuery returns the LogQL query for sel, which is sel.Query with a matcher for the node added.
-func (k *loki) stream(sel Selection) string {
+func (k *loki) logQuery(sel Selection) string {
 	q := cmp.Or(strings.TrimSpace(sel.Query), "{}")
 	m := sel.Label + `=~".+"`
 	if sel.Node != "" {
 		m = sel.Label + "=" + strconv.Quote(sel.Node)
 	}
 	k.mu.Lock()
-	beside := k.beside[sel.Label]
+	isMetadata := k.metadataLabels[sel.Label]
 	k.mu.Unlock()
-	if !beside {
-		return matching(q, m)
+	if !isMetadata {
+		return addMatcher(q, m)
 	}
 	if q == "{}" {
 		q = `{service_name=~".+"}` // Loki requires a stream matcher, and every stream has this label
 	}
-	end := closing(q) + 1
+	end := selectorEnd(q) + 1
 	return q[:end] + " | " + m + q[end:]
 }
 
 // addMatcher adds the label matcher m to the stream selector of the query q.
-func matching(q, m string) string {
-	end := closing(q)
+func addMatcher(q, m string) string {
+	end := selectorEnd(q)
 	if end < 0 {
 		return "{" + m + "} " + q // q is only a pipeline
 	}
@@ -70,7 +70,7 @@ func matching(q, m string) string {
 }
 
 // selectorEnd returns the index of the brace that closes the stream selector of q, or -1 if q has no selector.
-func closing(q string) int {
+func selectorEnd(q string) int {
 	if !strings.HasPrefix(q, "{") {
 		return -1
 	}
@@ -91,24 +91,24 @@ func closing(q string) int {
 }
 
 // Explain implements Store.
-func (k *loki) Explain(sel Selection) string { return k.stream(sel) + apart(sel) }
+func (k *loki) Explain(sel Selection) string { return k.logQuery(sel) + streamPerTimestamp(sel) }
 
 // AddFilter implements Store.
 func (k *loki) Within(query, label, value string) string {
-	return matching(cmp.Or(strings.TrimSpace(query), "{}"), label+"="+strconv.Quote(value))
+	return addMatcher(cmp.Or(strings.TrimSpace(query), "{}"), label+"="+strconv.Quote(value))
 }
 
 // Values implements Store.
 func (k *loki) Values(ctx context.Context, sel Selection, label string) ([]string, error) {
-	q := k.stream(sel)
-	if end := closing(q); end > 0 {
+	q := k.logQuery(sel)
+	if end := selectorEnd(q); end > 0 {
 		q = q[:end+1] // the label API accepts only a stream selector
 	}
 	seen := map[string]bool{}
-	for _, s := range pieces(sel.Span, lokiLength) {
+	for _, s := range splitSpan(sel.Span, lokiMaxSpan) {
 		form := url.Values{"query": {q}, "start": {strconv.FormatInt(s.From.UnixNano(), 10)}, "end": {strconv.FormatInt(s.To.UnixNano(), 10)}}
-		err := k.c.json(ctx, question{path: lokiBefore + "label/" + url.PathEscape(label) + "/values", form: form, get: true}, func(answer gjson.Result) error {
-			for _, v := range answer.Get("data").Array() {
+		err := k.c.doJSON(ctx, request{path: lokiAPIPrefix + "label/" + url.PathEscape(label) + "/values", form: form, get: true}, func(response gjson.Result) error {
+			for _, v := range response.Get("data").Array() {
 				seen[v.String()] = true
 			}
 			return nil
@@ -117,20 +117,20 @@ func (k *loki) Values(ctx context.Context, sel Selection, label string) ([]strin
 			return nil, err
 		}
 	}
-	if len(seen) == 0 && slices.Contains(openTelemetry, label) {
-		return k.besides(ctx, sel, label)
+	if len(seen) == 0 && slices.Contains(otelNodeLabels, label) {
+		return k.metadataValues(ctx, sel, label)
 	}
 	return slices.Sorted(maps.Keys(seen)), nil
 }
 
 // otelNodeLabels are the node labels that Loki stores as structured metadata for logs ingested through OpenTelemetry.
-var openTelemetry = []string{"k8s_pod_name", "host_name"}
+var otelNodeLabels = []string{"k8s_pod_name", "host_name"}
 
 // metadataValues returns the values of a label that is structured metadata. If there are any, later queries treat the
 // label as metadata too.
-func (k *loki) besides(ctx context.Context, sel Selection, label string) ([]string, error) {
+func (k *loki) metadataValues(ctx context.Context, sel Selection, label string) ([]string, error) {
 	k.mu.Lock()
-	k.beside[label] = true
+	k.metadataLabels[label] = true
 	k.mu.Unlock()
 	sel.Label, sel.Node = label, ""
 	buckets, err := k.Presence(ctx, sel, min(sel.Span.To.Sub(sel.Span.From)/2, 12*time.Hour))
@@ -140,7 +140,7 @@ func (k *loki) besides(ctx context.Context, sel Selection, label string) ([]stri
 	}
 	if len(seen) == 0 {
 		k.mu.Lock()
-		delete(k.beside, label)
+		delete(k.metadataLabels, label)
 		k.mu.Unlock()
 	}
 	return slices.Sorted(maps.Keys(seen)), err
@@ -149,9 +149,9 @@ func (k *loki) besides(ctx context.Context, sel Selection, label string) ([]stri
 // Lines implements Store.
 func (k *loki) Lines(ctx context.Context, sel Selection) ([]Line, error) {
 	var out []Line
-	for _, s := range pieces(sel.Span, lokiLength) {
+	for _, s := range splitSpan(sel.Span, lokiMaxSpan) {
 		sel.Span = s
-		ls, err := k.pages(ctx, sel)
+		ls, err := k.fetchPages(ctx, sel)
 		if out = append(out, ls...); err != nil {
 			return out, err
 		}
@@ -160,32 +160,32 @@ func (k *loki) Lines(ctx context.Context, sel Selection) ([]Line, error) {
 }
 
 // splitSpan divides s into consecutive spans of at most maxLength.
-func pieces(s Span, most time.Duration) []Span {
+func splitSpan(s Span, maxLength time.Duration) []Span {
 	var out []Span
-	for from := s.From; from.Before(s.To); from = from.Add(most) {
-		out = append(out, Span{from, earlier(from.Add(most), s.To)})
+	for from := s.From; from.Before(s.To); from = from.Add(maxLength) {
+		out = append(out, Span{from, earlier(from.Add(maxLength), s.To)})
 	}
 	return out
 }
 
 // queryRange runs a range query and calls visit with the node, timestamp and value of each entry. It calls reset before
-// each attempt.
-func (k *loki) each(ctx context.Context, sel Selection, form url.Values, again func(), take func(node string, at gjson.Result, text string) error) error {
-	return k.c.json(ctx, question{path: lokiBefore + "query_range", form: form}, func(answer gjson.Result) error {
-		again()
-		if s := answer.Get("status").String(); s != "success" {
-			return fmt.Errorf("%w: status %s", errTorn, oneLine(s))
+// queryRange attempt.
+func (k *loki) queryRange(ctx context.Context, sel Selection, form url.Values, reset func(), visit func(node string, at gjson.Result, text string) error) error {
+	return k.c.doJSON(ctx, request{path: lokiAPIPrefix + "query_range", form: form}, func(response gjson.Result) error {
+		reset()
+		if s := response.Get("status").String(); s != "success" {
+			return fmt.Errorf("%w: status %s", errIncomplete, sanitize(s))
 		}
-		for _, s := range answer.Get("data.result").Array() {
-			label := pathOf(sel.Label)
-			node := nodeName(cmp.Or(s.Get("stream."+label).String(), s.Get("metric."+label).String()))
+		for _, s := range response.Get("data.result").Array() {
+			label := escapeGJSON(sel.Label)
+			node := internNodeName(cmp.Or(s.Get("stream."+label).String(), s.Get("metric."+label).String()))
 			for _, v := range s.Get("values").Array() {
 				pair := v.Array()
 				if len(pair) < 2 {
-					return torn(fmt.Errorf("entry without timestamp and line: %s", v.Raw))
+					return wrapIncomplete(fmt.Errorf("entry without timestamp and line: %s", v.Raw))
 				}
-				if err := take(node, pair[0], pair[1].String()); err != nil {
-					return torn(err)
+				if err := visit(node, pair[0], pair[1].String()); err != nil {
+					return wrapIncomplete(err)
 				}
 			}
 		}

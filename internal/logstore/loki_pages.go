@@ -25,23 +25,23 @@ import (
 // again.
 
 const (
-	lokiSettled = 12  // sort.Slice keeps this many equal entries in order
-	leastPage   = 100 // a lower server limit would make paging too slow
+	lokiStableSortLen = 12  // sort.Slice keeps this many equal entries in order
+	minPageSize       = 100 // a lower server limit would make paging too slow
 )
 
 // streamPerTimestamp returns a LogQL pipeline that puts the lines of each node and timestamp in their own stream. It
 // drops the labels that Loki adds, such as detected_level.
-func apart(sel Selection) string {
+func streamPerTimestamp(sel Selection) string {
 	return ` | label_format zlog_ts="{{ __timestamp__ | unixEpochNanos }}" | keep ` + sel.Label + `, zlog_ts`
 }
 
 // fetchPages returns the lines of sel in time order, using as many requests as needed.
-func (k *loki) pages(ctx context.Context, sel Selection) (out []Line, err error) {
+func (k *loki) fetchPages(ctx context.Context, sel Selection) (out []Line, err error) {
 	from, to := sel.Span.From.UnixNano(), sel.Span.To.UnixNano()
 	for from < to {
-		limit := k.limit()
-		ls, full, err := k.some(ctx, sel, from, to, limit, "forward")
-		if k.lower(err, limit) {
+		limit := k.currentPageSize()
+		ls, full, err := k.fetchPage(ctx, sel, from, to, limit, "forward")
+		if k.lowerPageSize(err, limit) {
 			continue
 		}
 		if err != nil {
@@ -50,17 +50,17 @@ func (k *loki) pages(ctx context.Context, sel Selection) (out []Line, err error)
 		next := to
 		if full {
 			if len(ls) == 0 {
-				return out, fmt.Errorf("%w: more than %d lines at %s", errCrowd, limit, stamp(from-1))
+				return out, fmt.Errorf("%w: more than %d lines at %s", errTimestampOverflow, limit, formatNanos(from-1))
 			}
 			if next = ls[len(ls)-1].Time; next == from {
-				if ls, err = k.crowd(ctx, sel, from, ls); err != nil {
+				if ls, err = k.fetchTimestamp(ctx, sel, from, ls); err != nil {
 					return out, err
 				}
 				next = from + 1
 			}
 			ls = slices.DeleteFunc(ls, func(l Line) bool { return l.Time >= next })
 		}
-		if err := k.settle(ctx, sel, ls); err != nil {
+		if err := k.restoreOrder(ctx, sel, ls); err != nil {
 			return out, err
 		}
 		out, from = append(out, ls...), next
@@ -70,26 +70,26 @@ func (k *loki) pages(ctx context.Context, sel Selection) (out []Line, err error)
 
 // fetchTimestamp returns all lines of a timestamp that fills the page first. It combines that page with one from the
 // end or, if they do not overlap, tries a larger limit. It fails if lines may be missing.
-func (k *loki) crowd(ctx context.Context, sel Selection, at int64, first []Line) ([]Line, error) {
-	last, _, err := k.some(ctx, sel, at, at+1, len(first), "backward")
+func (k *loki) fetchTimestamp(ctx context.Context, sel Selection, at int64, first []Line) ([]Line, error) {
+	last, _, err := k.fetchPage(ctx, sel, at, at+1, len(first), "backward")
 	if err != nil {
 		return nil, err
 	}
 	if ls, met := union(first, last); met {
 		return ls, nil
 	}
-	ls, full, err := k.some(ctx, sel, at, at+1, 20*len(first), "forward")
+	ls, full, err := k.fetchPage(ctx, sel, at, at+1, 20*len(first), "forward")
 	if err == nil && !full {
 		return ls, nil
 	}
-	crowd := fmt.Errorf("%w: more than %d lines at %s", errCrowd, 2*len(first), stamp(at))
-	return nil, errors.Join(crowd, err)
+	overflow := fmt.Errorf("%w: more than %d lines at %s", errTimestampOverflow, 2*len(first), formatNanos(at))
+	return nil, errors.Join(overflow, err)
 }
 
-func stamp(at int64) string { return time.Unix(0, at).UTC().Format(time.RFC3339Nano) }
+func formatNanos(at int64) string { return time.Unix(0, at).UTC().Format(time.RFC3339Nano) }
 
 // errTimestampOverflow means that one timestamp has more lines than the store returns for a request.
-var errCrowd = errors.New("lines with the same timestamp exceed the page size")
+var errTimestampOverflow = errors.New("lines with the same timestamp exceed the page size")
 
 // union merges the first and last lines of a timestamp and reports whether they overlap. If they do not, there may be
 // more lines between them.
@@ -111,7 +111,7 @@ func union(first, last []Line) ([]Line, bool) {
 
 // restoreOrder repairs the order of lines with the same node and timestamp, which Loki may have shuffled. It is exact
 // for up to 24 such lines. Beyond that, the middle ones stay as they were received.
-func (k *loki) settle(ctx context.Context, sel Selection, ls []Line) error {
+func (k *loki) restoreOrder(ctx context.Context, sel Selection, ls []Line) error {
 	for i := 0; i < len(ls); {
 		n := i
 		for n < len(ls) && ls[n].Time == ls[i].Time {
@@ -123,18 +123,18 @@ func (k *loki) settle(ctx context.Context, sel Selection, ls []Line) error {
 			for end < n && ls[end].Node == ls[i].Node {
 				end++
 			}
-			if end-i > lokiSettled {
+			if end-i > lokiStableSortLen {
 				one := sel
 				one.Node = ls[i].Node
-				first, _, err := k.some(ctx, one, ls[i].Time, ls[i].Time+1, lokiSettled, "forward")
+				first, _, err := k.fetchPage(ctx, one, ls[i].Time, ls[i].Time+1, lokiStableSortLen, "forward")
 				if err != nil {
 					return err
 				}
-				last, _, err := k.some(ctx, one, ls[i].Time, ls[i].Time+1, min(lokiSettled, end-i-lokiSettled), "backward")
+				last, _, err := k.fetchPage(ctx, one, ls[i].Time, ls[i].Time+1, min(lokiStableSortLen, end-i-lokiStableSortLen), "backward")
 				if err != nil {
 					return err
 				}
-				settle(ls[i:end], first, last)
+				reorderEnds(ls[i:end], first, last)
 			}
 			i = end
 		}
@@ -143,7 +143,7 @@ func (k *loki) settle(ctx context.Context, sel Selection, ls []Line) error {
 }
 
 // reorderEnds rearranges ls, which share a timestamp, so that they start with first and end with last.
-func settle(ls, first, last []Line) {
+func reorderEnds(ls, first, last []Line) {
 	left := map[Line]int{}
 	for _, l := range ls {
 		left[l]++
@@ -163,35 +163,35 @@ func settle(ls, first, last []Line) {
 	copy(ls, slices.Concat(first, middle, last))
 }
 
-func (k *loki) limit() int {
+func (k *loki) currentPageSize() int {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	return k.page
+	return k.pageSize
 }
 
 // entriesLimitError matches Loki's error for a page size that is too high:
 //
 //	max entries limit per query exceeded, limit > max_entries_limit_per_query (5000 > 1000)
-var tooMany = regexp.MustCompile(`max.entries.limit.*\((\d+) > (\d+)\)`)
+var entriesLimitError = regexp.MustCompile(`max.entries.limit.*\((\d+) > (\d+)\)`)
 
 // lowerPageSize adopts the page size that the server names in err, if any, and reports whether the request should be
 // retried.
-func (k *loki) lower(err error, asked int) bool {
-	var no *refused
-	if !errors.As(err, &no) || no.status != 400 {
+func (k *loki) lowerPageSize(err error, requested int) bool {
+	var rejected *statusError
+	if !errors.As(err, &rejected) || rejected.status != 400 {
 		return false
 	}
-	m := tooMany.FindStringSubmatch(no.text)
+	m := entriesLimitError.FindStringSubmatch(rejected.text)
 	if m == nil {
 		return false
 	}
-	most, err := strconv.Atoi(m[2])
-	if err != nil || most >= asked || most < leastPage {
+	allowed, err := strconv.Atoi(m[2])
+	if err != nil || allowed >= requested || allowed < minPageSize {
 		return false
 	}
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	k.page = most
+	k.pageSize = allowed
 	return true
 }
 
@@ -202,12 +202,12 @@ func (k *loki) lower(err error, asked int) bool {
 //
 //	chunk    a@…4.354  b@…4.355
 //	start              ├─►        misses b
-func (k *loki) some(ctx context.Context, sel Selection, from, to int64, limit int, direction string) (ls []Line, full bool, err error) {
+func (k *loki) fetchPage(ctx context.Context, sel Selection, from, to int64, limit int, direction string) (ls []Line, full bool, err error) {
 	start := from
 	if from%int64(time.Millisecond) == 0 {
 		start--
 	}
-	ls, err = k.between(ctx, sel, start, to, limit, direction)
+	ls, err = k.queryLines(ctx, sel, start, to, limit, direction)
 	full = len(ls) >= limit
 	for len(ls) > 0 && ls[0].Time < from {
 		ls = ls[1:]
@@ -216,17 +216,17 @@ func (k *loki) some(ctx context.Context, sel Selection, from, to int64, limit in
 }
 
 // queryLines sends one log query and returns its lines in time order.
-func (k *loki) between(ctx context.Context, sel Selection, from, to int64, limit int, direction string) ([]Line, error) {
+func (k *loki) queryLines(ctx context.Context, sel Selection, from, to int64, limit int, direction string) ([]Line, error) {
 	var out []Line
-	form := url.Values{"query": {k.stream(sel) + apart(sel)}, "start": {strconv.FormatInt(from, 10)}, "end": {strconv.FormatInt(to, 10)}, "limit": {strconv.Itoa(limit)}, "direction": {direction}}
-	err := k.each(ctx, sel, form, func() { out = nil }, func(node string, at gjson.Result, text string) error {
+	form := url.Values{"query": {k.logQuery(sel) + streamPerTimestamp(sel)}, "start": {strconv.FormatInt(from, 10)}, "end": {strconv.FormatInt(to, 10)}, "limit": {strconv.Itoa(limit)}, "direction": {direction}}
+	err := k.queryRange(ctx, sel, form, func() { out = nil }, func(node string, at gjson.Result, text string) error {
 		ns, err := strconv.ParseInt(at.String(), 10, 64)
-		out = append(out, Line{Node: node, Time: ns, Text: unfold(text)})
+		out = append(out, Line{Node: node, Time: ns, Text: trimNewline(text)})
 		return err
 	})
 	if direction == "backward" {
 		slices.Reverse(out)
 	}
-	order(out)
+	sortByTime(out)
 	return out, err
 }

@@ -17,10 +17,10 @@ import (
 
 // lokiHistogramWorkers is the number of parts of a long span that are counted concurrently. Most parts are empty, but
 // each still takes the server seconds.
-const lokiPieces = 4
+const lokiHistogramWorkers = 4
 
 // bucketKey identifies a histogram bucket by its node and end time.
-type counted struct {
+type bucketKey struct {
 	node string
 	at   int64
 }
@@ -31,20 +31,20 @@ func (k *loki) Presence(ctx context.Context, sel Selection, width time.Duration)
 	// Align the points to multiples of the step, as Loki does. The outermost buckets may include lines beyond the span.
 	step := max(1, int64(width/time.Second))
 	wide := step * int64(time.Second)
-	end := upTo(sel.Span.To.UnixNano()-1, wide)
-	length := max(1, min(lokiPoints, int64(lokiLength)/wide-1)) * wide // leave room for the first point's range
+	end := roundUp(sel.Span.To.UnixNano()-1, wide)
+	length := max(1, min(lokiMaxPoints, int64(lokiMaxSpan)/wide-1)) * wide // leave room for the first point's range
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	var wg sync.WaitGroup
 	var mu sync.Mutex
-	found := map[counted]*Bucket{}
-	slots := make(chan struct{}, lokiPieces)
-	for from := upTo(sel.Span.From.UnixNano(), wide); from <= end; from += length + wide {
+	found := map[bucketKey]*Bucket{}
+	slots := make(chan struct{}, lokiHistogramWorkers)
+	for from := roundUp(sel.Span.From.UnixNano(), wide); from <= end; from += length + wide {
 		to := max(min(from+length, end), from+wide) // at least two points, because Loki rejects an empty range
 		wg.Go(func() {
 			slots <- struct{}{}
 			defer func() { <-slots }()
-			some, err := k.counts(ctx, sel, step, from, to)
+			some, err := k.queryBuckets(ctx, sel, step, from, to)
 			if err != nil {
 				cancel(err) // the first error wins
 			}
@@ -63,14 +63,14 @@ func (k *loki) Presence(ctx context.Context, sel Selection, width time.Duration)
 		}
 	}
 	slices.SortFunc(out, func(a, b Bucket) int { return cmp.Or(a.First.Compare(b.First), cmp.Compare(a.Node, b.Node)) })
-	return k.clip(ctx, sel, out)
+	return k.clipToSpan(ctx, sel, out)
 }
 
 // queryBuckets returns the buckets between from and to. It requests line counts first, and sizes and times only if
 // there are lines.
-func (k *loki) counts(ctx context.Context, sel Selection, step, from, to int64) (map[counted]*Bucket, error) {
-	found := map[counted]*Bucket{}
-	base, span, by := k.stream(sel), fmt.Sprintf("%ds", step), " by ("+sel.Label+") ("
+func (k *loki) queryBuckets(ctx context.Context, sel Selection, step, from, to int64) (map[bucketKey]*Bucket, error) {
+	found := map[bucketKey]*Bucket{}
+	base, span, by := k.logQuery(sel), fmt.Sprintf("%ds", step), " by ("+sel.Label+") ("
 	stamp := ` | label_format zlog_ts="{{ __timestamp__ | unixEpochNanos }}" | keep ` + sel.Label + `, zlog_ts | unwrap zlog_ts [`
 	for _, ask := range []struct {
 		q   string
@@ -81,7 +81,7 @@ func (k *loki) counts(ctx context.Context, sel Selection, step, from, to int64) 
 		{"min" + by + "min_over_time(" + base + stamp + span + "]))", func(b *Bucket, n float64) { b.First = time.Unix(0, int64(n)).Round(time.Microsecond) }},
 		{"max" + by + "max_over_time(" + base + stamp + span + "]))", func(b *Bucket, n float64) { b.Last = time.Unix(0, int64(n)).Round(time.Microsecond) }},
 	} {
-		err := k.points(ctx, sel, ask.q, step, from, to, func(at counted, n float64) {
+		err := k.queryMetric(ctx, sel, ask.q, step, from, to, func(at bucketKey, n float64) {
 			b := found[at]
 			if b == nil {
 				b = &Bucket{Node: at.node}
@@ -97,19 +97,19 @@ func (k *loki) counts(ctx context.Context, sel Selection, step, from, to int64) 
 }
 
 // queryMetric runs a metric query and calls set for each data point.
-func (k *loki) points(ctx context.Context, sel Selection, q string, step, from, to int64, set func(counted, float64)) error {
+func (k *loki) queryMetric(ctx context.Context, sel Selection, q string, step, from, to int64, set func(bucketKey, float64)) error {
 	form := url.Values{"query": {q}, "start": {strconv.FormatInt(from, 10)}, "end": {strconv.FormatInt(to, 10)}, "step": {strconv.FormatInt(step, 10)}}
-	return k.each(ctx, sel, form, func() {}, func(node string, at gjson.Result, text string) error {
+	return k.queryRange(ctx, sel, form, func() {}, func(node string, at gjson.Result, text string) error {
 		n, err := strconv.ParseFloat(text, 64)
 		if err == nil {
-			set(counted{node, int64(math.Round(at.Float() * 1000))}, n)
+			set(bucketKey{node, int64(math.Round(at.Float() * 1000))}, n)
 		}
 		return err
 	})
 }
 
 // clipToSpan removes the buckets that start after the end of the span, and corrects Last in those that cross it.
-func (k *loki) clip(ctx context.Context, sel Selection, all []Bucket) ([]Bucket, error) {
+func (k *loki) clipToSpan(ctx context.Context, sel Selection, all []Bucket) ([]Bucket, error) {
 	out := all[:0]
 	for _, b := range all {
 		if !b.First.Before(sel.Span.To) {
@@ -118,9 +118,9 @@ func (k *loki) clip(ctx context.Context, sel Selection, all []Bucket) ([]Bucket,
 		if !b.Last.Before(sel.Span.To) {
 			sel.Node = b.Node
 			var last []Line
-			for _, p := range slices.Backward(pieces(Span{b.First.Add(-time.Microsecond), sel.Span.To}, lokiLength)) {
+			for _, p := range slices.Backward(splitSpan(Span{b.First.Add(-time.Microsecond), sel.Span.To}, lokiMaxSpan)) {
 				var err error
-				if last, _, err = k.some(ctx, sel, p.From.UnixNano(), p.To.UnixNano(), 1, "backward"); err != nil {
+				if last, _, err = k.fetchPage(ctx, sel, p.From.UnixNano(), p.To.UnixNano(), 1, "backward"); err != nil {
 					return nil, err
 				}
 				if len(last) > 0 {
@@ -138,4 +138,4 @@ func (k *loki) clip(ctx context.Context, sel Selection, all []Bucket) ([]Bucket,
 }
 
 // roundUp rounds at up to a multiple of width.
-func upTo(at, width int64) int64 { return (at + width - 1) / width * width }
+func roundUp(at, width int64) int64 { return (at + width - 1) / width * width }

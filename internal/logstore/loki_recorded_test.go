@@ -14,7 +14,7 @@ import (
 
 // replayLoki serves responses recorded from Loki (main branch of November 2026), without their statistics. answer
 // chooses the status and file for each request.
-func answeringLoki(t *testing.T, answer func(r *http.Request) (status int, file string)) *loki {
+func replayLoki(t *testing.T, answer func(r *http.Request) (status int, file string)) *loki {
 	t.Helper()
 	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		status, file := answer(r)
@@ -26,7 +26,7 @@ func answeringLoki(t *testing.T, answer func(r *http.Request) (status int, file 
 		_, _ = w.Write(data)
 	}))
 	t.Cleanup(srv.Close)
-	s, err := Open("loki+"+srv.URL, (&clock{}).options())
+	s, err := Open("loki+"+srv.URL, (&fakeClock{}).options())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -37,7 +37,7 @@ func answeringLoki(t *testing.T, answer func(r *http.Request) (status int, file 
 func recordedLoki(t *testing.T) (*loki, *[]string) {
 	t.Helper()
 	var asked []string
-	return answeringLoki(t, func(r *http.Request) (int, string) {
+	return replayLoki(t, func(r *http.Request) (int, string) {
 		q := r.FormValue("query")
 		asked = append(asked, q+" "+r.FormValue("start")+" "+r.FormValue("end"))
 		if r.FormValue("limit") == "50000" {
@@ -55,7 +55,7 @@ func recordedLoki(t *testing.T) (*loki, *[]string) {
 // recordedSpan is the time range of the recorded responses.
 var recordedSpan = Span{time.Date(2026, 11, 22, 19, 53, 14, 0, time.UTC), time.Date(2026, 11, 22, 19, 53, 39, 0, time.UTC)}
 
-func TestLokiCounts(t *testing.T) {
+func TestLokiHistogram(t *testing.T) {
 	k, asked := recordedLoki(t)
 	sel := Selection{Query: `{case="x"}`, Label: "node", Span: Span{recordedSpan.From, recordedSpan.To.Add(time.Second)}}
 	got, err := k.Presence(t.Context(), sel, 10*time.Second)
@@ -102,19 +102,19 @@ func TestLokiLines(t *testing.T) {
 	}
 }
 
-func TestLokiRefusesTooHighALimit(t *testing.T) {
+func TestLokiFetchPage_LimitTooHigh(t *testing.T) {
 	k, _ := recordedLoki(t)
-	_, _, err := k.some(t.Context(), Selection{Label: "node"}, 1, 2, 50_000, "forward")
-	if err == nil || !strings.Contains(err.Error(), "max entries limit per query exceeded") || !halve(err) {
+	_, _, err := k.fetchPage(t.Context(), Selection{Label: "node"}, 1, 2, 50_000, "forward")
+	if err == nil || !strings.Contains(err.Error(), "max entries limit per query exceeded") || !shouldSplit(err) {
 		t.Errorf("%v", err)
 	}
 }
 
 // In these recorded responses, Loki shuffled thirteen lines with the same timestamp, but returned the first twelve and
 // the last one in order when asked separately. The result must match the original file.
-func TestLokiThatMovesLinesOfOneTimeIsSetRight(t *testing.T) {
+func TestLokiLines_RestoresOrderWithinTimestamp(t *testing.T) {
 	var asked []string
-	s := answeringLoki(t, func(r *http.Request) (int, string) {
+	s := replayLoki(t, func(r *http.Request) (int, string) {
 		asked = append(asked, r.FormValue("start")+" "+r.FormValue("end")+" "+r.FormValue("limit")+" "+r.FormValue("direction"))
 		return http.StatusOK, map[string]string{"forward 5000": "crowd.json", "forward 12": "crowd-first.json", "backward 1": "crowd-last.json"}[r.FormValue("direction")+" "+r.FormValue("limit")]
 	})

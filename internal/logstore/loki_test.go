@@ -16,7 +16,7 @@ import (
 // fakeLoki serves lines as Loki does when it shards queries (pkg/logql/accumulator.go, November 2026). It returns one
 // stream per node, or per node and timestamp if the query labels them, and sorts each with an unstable sort. It rejects
 // limits above maxLimit.
-func standIn(t *testing.T, lines []Line, most int) (*loki, *int) {
+func fakeLoki(t *testing.T, lines []Line, maxLimit int) (*loki, *int) {
 	t.Helper()
 	asked := 0
 	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -24,9 +24,9 @@ func standIn(t *testing.T, lines []Line, most int) (*loki, *int) {
 		from, _ := strconv.ParseInt(r.FormValue("start"), 10, 64)
 		to, _ := strconv.ParseInt(r.FormValue("end"), 10, 64)
 		limit, _ := strconv.Atoi(r.FormValue("limit"))
-		if limit > most {
+		if limit > maxLimit {
 			w.WriteHeader(http.StatusBadRequest)
-			_, _ = fmt.Fprintf(w, "max entries limit per query exceeded, limit > max_entries_limit_per_query (%d > %d)", limit, most)
+			_, _ = fmt.Fprintf(w, "max entries limit per query exceeded, limit > max_entries_limit_per_query (%d > %d)", limit, maxLimit)
 			return
 		}
 		var found []Line
@@ -71,7 +71,7 @@ func standIn(t *testing.T, lines []Line, most int) (*loki, *int) {
 		_ = json.NewEncoder(w).Encode(map[string]any{"status": "success", "data": map[string]any{"resultType": "streams", "result": result}})
 	}))
 	t.Cleanup(srv.Close)
-	s, err := Open("loki+"+srv.URL, (&clock{}).options())
+	s, err := Open("loki+"+srv.URL, (&fakeClock{}).options())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -79,7 +79,7 @@ func standIn(t *testing.T, lines []Line, most int) (*loki, *int) {
 }
 
 // Many of the lines share a timestamp, and the pages are small.
-func TestLokiGivesEachLineOnceAndInOrder(t *testing.T) {
+func TestLokiFetchPages_ReturnsEachLineOnceInOrder(t *testing.T) {
 	var lines []Line
 	for i, n := range []int{1, 2, 4, 1, 7, 13, 24, 1, 3, 12} { // lines per timestamp
 		for range n {
@@ -88,10 +88,10 @@ func TestLokiGivesEachLineOnceAndInOrder(t *testing.T) {
 		lines = append(lines, Line{"b", int64(i + 1), fmt.Sprintf("line %d", len(lines))})
 	}
 	for _, page := range []int{2, 3, 4, 5, 12, 25, 26, 100} {
-		k, _ := standIn(t, lines, 1000)
-		k.page = page
+		k, _ := fakeLoki(t, lines, 1000)
+		k.pageSize = page
 		var got, want []string
-		found, err := k.pages(t.Context(), Selection{Label: "node", Span: Span{time.Unix(0, 1), time.Unix(0, 11)}})
+		found, err := k.fetchPages(t.Context(), Selection{Label: "node", Span: Span{time.Unix(0, 1), time.Unix(0, 11)}})
 		for _, l := range found {
 			got = append(got, l.Node+" "+l.Text)
 		}
@@ -104,32 +104,32 @@ func TestLokiGivesEachLineOnceAndInOrder(t *testing.T) {
 	}
 }
 
-func TestLokiThatAllowsFewerLinesIsAskedForFewer(t *testing.T) {
+func TestLokiFetchPages_AdoptsServerLimit(t *testing.T) {
 	var lines []Line
 	for i := range 1000 {
 		lines = append(lines, Line{"a", int64(i + 1), fmt.Sprintf("line %d", i)})
 	}
-	k, asked := standIn(t, lines, 300)
-	got, err := k.pages(t.Context(), Selection{Label: "node", Span: Span{time.Unix(0, 1), time.Unix(0, 2000)}})
-	if err != nil || len(got) != 1000 || k.limit() != 300 || *asked > 6 {
-		t.Errorf("%d lines, %v, pages of %d, %d questions", len(got), err, k.limit(), *asked)
+	k, asked := fakeLoki(t, lines, 300)
+	got, err := k.fetchPages(t.Context(), Selection{Label: "node", Span: Span{time.Unix(0, 1), time.Unix(0, 2000)}})
+	if err != nil || len(got) != 1000 || k.currentPageSize() != 300 || *asked > 6 {
+		t.Errorf("%d lines, %v, pages of %d, %d questions", len(got), err, k.currentPageSize(), *asked)
 	}
 }
 
 // Lines between the first and last page of a timestamp must not be dropped silently.
-func TestLokiSaysThatOneTimeHasTooManyLines(t *testing.T) {
+func TestLokiFetchPages_ReportsTimestampOverflow(t *testing.T) {
 	var lines []Line
 	for i := range 900 {
 		lines = append(lines, Line{"a", 5, fmt.Sprintf("line %d", i)})
 	}
-	k, _ := standIn(t, lines, 300)
-	_, err := k.pages(t.Context(), Selection{Label: "node", Span: Span{time.Unix(0, 1), time.Unix(0, 9)}})
+	k, _ := fakeLoki(t, lines, 300)
+	_, err := k.fetchPages(t.Context(), Selection{Label: "node", Span: Span{time.Unix(0, 1), time.Unix(0, 9)}})
 	if err == nil || !strings.Contains(err.Error(), "more than 600 lines at 1970-01-01T00:00:00.000000005Z") {
 		t.Errorf("%v", err)
 	}
 }
 
-func TestLokiPutsItsMatcherIntoTheBraces(t *testing.T) {
+func TestLokiLogQuery_AddsNodeMatcher(t *testing.T) {
 	k := &loki{}
 	for q, want := range map[string]string{
 		``:                            `{node=~".+"}`,
@@ -138,7 +138,7 @@ func TestLokiPutsItsMatcherIntoTheBraces(t *testing.T) {
 		"{app=~`a}\\`, b=\"\\\"}\",}": "{app=~`a}\\`, b=\"\\\"}\", node=~\".+\"}",
 		`|= "y"`:                      `{node=~".+"} |= "y"`,
 	} {
-		if got := k.stream(Selection{Query: q, Label: "node"}); got != want {
+		if got := k.logQuery(Selection{Query: q, Label: "node"}); got != want {
 			t.Errorf("%s: %s, want %s", q, got, want)
 		}
 	}
@@ -146,30 +146,30 @@ func TestLokiPutsItsMatcherIntoTheBraces(t *testing.T) {
 
 // With OpenTelemetry ingestion, the host name is structured metadata, which neither stream selectors nor the label API
 // can see. The responses follow Loki's documentation.
-func TestLokiFindsNodesThatStandBesideLines(t *testing.T) {
+func TestNodeLabel_LokiStructuredMetadata(t *testing.T) {
 	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		q := r.FormValue("query")
 		switch {
 		case strings.Contains(r.URL.Path, "/label/"):
 			_, _ = fmt.Fprint(w, `{"status":"success","data":[]}`)
 		case strings.Contains(q, `{service_name=~".+"} | host_name=~".+"`):
-			_, _ = fmt.Fprintf(w, `{"status":"success","data":{"result":[{"metric":{"host_name":"ctrl1"},"values":[[%d,"7"]]}]}}`, began.Unix())
+			_, _ = fmt.Fprintf(w, `{"status":"success","data":{"result":[{"metric":{"host_name":"ctrl1"},"values":[[%d,"7"]]}]}}`, testStart.Unix())
 		default:
 			_, _ = fmt.Fprint(w, `{"status":"success","data":{"result":[]}}`)
 		}
 	}))
 	defer srv.Close()
-	s, err := Open("loki+"+srv.URL, (&clock{}).options())
+	s, err := Open("loki+"+srv.URL, (&fakeClock{}).options())
 	if err != nil {
 		t.Fatal(err)
 	}
-	label, values, err := NodeLabel(t.Context(), s, hour())
+	label, values, err := NodeLabel(t.Context(), s, firstHour())
 	if label != "host_name" || !slices.Equal(values, []string{"ctrl1"}) || err != nil {
 		t.Errorf("%q %v, %v", label, values, err)
 	}
-	sel := hour()
+	sel := firstHour()
 	sel.Label, sel.Node, sel.Query = label, "ctrl1", `{app="ziti"} |= "x"`
-	if got, want := s.(*loki).stream(sel), `{app="ziti"} | host_name="ctrl1" |= "x"`; got != want {
+	if got, want := s.(*loki).logQuery(sel), `{app="ziti"} | host_name="ctrl1" |= "x"`; got != want {
 		t.Errorf("asks %s, want %s", got, want)
 	}
 }

@@ -26,7 +26,7 @@ func (s halfAvailable) Lines(_ context.Context, sel Selection) ([]Line, error) {
 	return []Line{{"ctrl1", s.second.UnixNano(), "second"}}, nil
 }
 
-func TestKeep_ReadsCacheOfEarlierRelease(t *testing.T) {
+func TestChunkCache_ReadsCacheOfEarlierRelease(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.CopyFS(dir, os.DirFS("../../testdata/released/a5a221d/store-cache")); err != nil {
 		t.Fatal(err)

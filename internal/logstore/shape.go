@@ -27,18 +27,18 @@ import (
 var lineFields = append(slices.Clone(event.ShipperLine), "msg")
 
 // originalFieldNames maps the names that shippers give to fields back to the names in the log record.
-var renamed = map[string]string{"log.level": "level", "severity": "level", "lvl": "level", "log.origin.file.name": "file", "log.origin.function": "func",
+var originalFieldNames = map[string]string{"log.level": "level", "severity": "level", "lvl": "level", "log.origin.file.name": "file", "log.origin.function": "func",
 	"error.message": "error"}
 
 // levelFields are the fields that distinguish a parsed record from a line of text with labels.
-var recordFields = []string{"level", "log.level", "severity", "lvl"}
+var levelFields = []string{"level", "log.level", "severity", "lvl"}
 
 // isParsedRecord reports whether a document is a log record that was split into fields. VictoriaLogs adds a level to
 // every journal entry, so for those a level alone is not enough.
-func parsed(fields []field) bool {
+func isParsedRecord(fields []field) bool {
 	level, journal, more := false, false, false
 	for _, f := range fields {
-		level = level || slices.Contains(recordFields, f.key)
+		level = level || slices.Contains(levelFields, f.key)
 		journal = journal || f.key == "PRIORITY"
 		more = more || f.key == "msg" || f.key == "file" || f.key == "func"
 	}
@@ -46,7 +46,7 @@ func parsed(fields []field) bool {
 }
 
 // isShipperField reports whether key is added by a shipper or store rather than logged by the application.
-func own(key string) bool {
+func isShipperField(key string) bool {
 	return strings.HasPrefix(key, "_") && key != "_context" || strings.HasPrefix(key, "kubernetes.") || strings.HasPrefix(key, "host.") ||
 		strings.HasPrefix(key, "agent.") || strings.HasPrefix(key, "ecs.") || strings.HasPrefix(key, "container.") || strings.HasPrefix(key, "cloud.") ||
 		strings.HasPrefix(key, "log.") || strings.HasPrefix(key, "input.") || strings.HasPrefix(key, "data_stream.") ||
@@ -75,40 +75,40 @@ func flatten(doc gjson.Result, prefix string, out []field) []field {
 
 // originalLine reconstructs the log line that a document was created from. labels are fields to leave out. at is the
 // document's timestamp, which is used if the record has none.
-func lineOf(fields []field, labels []string, at string) string {
+func originalLine(fields []field, labels []string, at string) string {
 	first, msg := "", ""
 	for _, key := range lineFields {
-		v, ok := get(fields, key)
+		v, ok := lookupField(fields, key)
 		if !ok || v.Type != gjson.String {
 			continue
 		}
-		if whole(v.Str) {
-			return unfold(v.Str)
+		if isJSONRecord(v.Str) {
+			return trimNewline(v.Str)
 		}
 		if msg == "" && v.Str != "" {
 			first, msg = key, v.Str
 		}
 	}
-	if below := beneath(fields); below != nil {
-		text, _ := get(below, "msg")
-		return rebuild(below, text.Str, at)
+	if below := nestedRecord(fields); below != nil {
+		text, _ := lookupField(below, "msg")
+		return encodeRecord(below, text.Str, at)
 	}
-	if !parsed(fields) {
-		return unfold(msg)
+	if !isParsedRecord(fields) {
+		return trimNewline(msg)
 	}
 	// Prefer the record's own msg to VictoriaLogs' placeholder, "missing _msg field".
-	if v, ok := get(fields, "msg"); ok && v.Type == gjson.String {
+	if v, ok := lookupField(fields, "msg"); ok && v.Type == gjson.String {
 		first, msg = "msg", v.Str
 	}
-	return rebuild(slices.DeleteFunc(fields, func(f field) bool {
-		return f.key == first || renamed[f.key] == "" && own(f.key) || slices.Contains(labels, f.key)
+	return encodeRecord(slices.DeleteFunc(fields, func(f field) bool {
+		return f.key == first || originalFieldNames[f.key] == "" && isShipperField(f.key) || slices.Contains(labels, f.key)
 	}), msg, at)
 }
 
 // internNodeName returns a shared copy of s, so that a Line does not keep the whole response in memory.
-func nodeName(s string) string { return unique.Make(s).Value() }
+func internNodeName(s string) string { return unique.Make(s).Value() }
 
-func get(fields []field, key string) (gjson.Result, bool) {
+func lookupField(fields []field, key string) (gjson.Result, bool) {
 	for i := range fields {
 		if fields[i].key == key {
 			return fields[i].value, true
@@ -119,8 +119,8 @@ func get(fields []field, key string) (gjson.Result, bool) {
 
 // nestedRecord returns the fields of a record that the shipper nested under a key, as Filebeat does with "json". It
 // returns nil if there is no such record.
-func beneath(fields []field) []field {
-	if _, ok := get(fields, "msg"); ok {
+func nestedRecord(fields []field) []field {
+	if _, ok := lookupField(fields, "msg"); ok {
 		return nil
 	}
 	for _, f := range fields {
@@ -129,7 +129,7 @@ func beneath(fields []field) []field {
 			continue
 		}
 		prefix += "."
-		if _, ok := get(fields, prefix+"level"); !ok {
+		if _, ok := lookupField(fields, prefix+"level"); !ok {
 			continue
 		}
 		var out []field
@@ -144,19 +144,19 @@ func beneath(fields []field) []field {
 }
 
 // isJSONRecord reports whether s is a complete JSON object.
-func whole(s string) bool {
+func isJSONRecord(s string) bool {
 	s = strings.TrimSpace(s)
 	return strings.HasPrefix(s, `{"`) && strings.HasSuffix(s, "}") && event.IsJSON(s)
 }
 
 // trimNewline removes the line ending that some shippers keep.
-func unfold(s string) string { return strings.TrimRight(s, "\r\n") }
+func trimNewline(s string) string { return strings.TrimRight(s, "\r\n") }
 
 // encodeRecord encodes fields as a JSON record. Keys are sorted, so that a document always yields the same line.
-func rebuild(fields []field, msg, at string) string {
+func encodeRecord(fields []field, msg, at string) string {
 	m := map[string]json.RawMessage{}
 	for _, f := range fields {
-		m[cmp.Or(renamed[f.key], f.key)] = json.RawMessage(f.value.Raw)
+		m[cmp.Or(originalFieldNames[f.key], f.key)] = json.RawMessage(f.value.Raw)
 	}
 	put := func(key, v string) {
 		var b bytes.Buffer

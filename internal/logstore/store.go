@@ -77,7 +77,7 @@ func Open(raw string, opt Options) (Store, error) {
 	}
 	switch kind {
 	case "loki":
-		return &loki{c: c, page: lokiPage, beside: map[string]bool{}}, nil
+		return &loki{c: c, pageSize: lokiPageSize, metadataLabels: map[string]bool{}}, nil
 	case "victorialogs":
 		return &victoriaLogs{c: c}, nil
 	}
@@ -94,7 +94,7 @@ func Refuses(s Store) bool {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	for _, types := range k.fields {
-		if types.strict() {
+		if types.mapsRecordFields() {
 			return true
 		}
 	}

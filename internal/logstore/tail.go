@@ -30,30 +30,30 @@ type Tail struct {
 	Twice   func(node string)          // called once for a node whose lines are stored repeatedly
 	Past    func()                     // called once the existing lines have been emitted
 
-	times map[string]int // by node, how many times each line is stored
+	copies map[string]int // by node, how many times each line is stored
 }
 
 // Run emits lines until ctx is done or Emit fails.
 func (t *Tail) Run(ctx context.Context) error {
-	t.times = map[string]int{}
-	from, had, err := t.past(ctx)
+	t.copies = map[string]int{}
+	from, emitted, err := t.readBacklog(ctx)
 	if err != nil {
 		return err
 	}
 	t.Past()
 	for t.Sleep(ctx, t.Every) == nil {
-		ls, err := t.ask(ctx, Span{from, t.Now().Add(t.Ahead)})
+		ls, err := t.poll(ctx, Span{from, t.Now().Add(t.Ahead)})
 		if err != nil {
 			if ctx.Err() == nil {
 				t.Trouble(err, false)
 			}
 			continue
 		}
-		ls = t.once(ls)
-		before := had
-		had = map[Line]int{}
+		ls = t.dedupe(ls)
+		before := emitted
+		emitted = map[Line]int{}
 		for _, l := range ls {
-			had[l]++
+			emitted[l]++
 			if before[l] > 0 {
 				before[l]--
 			} else if err := t.Emit(l); err != nil {
@@ -63,61 +63,61 @@ func (t *Tail) Run(ctx context.Context) error {
 		if n := len(ls); n > 0 {
 			from = later(from, earlier(time.Unix(0, ls[n-1].Time), t.Now()).Add(-t.Late))
 		}
-		maps.DeleteFunc(had, func(l Line, _ int) bool { return l.Time < from.UnixNano() })
+		maps.DeleteFunc(emitted, func(l Line, _ int) bool { return l.Time < from.UnixNano() })
 	}
 	return ctx.Err()
 }
 
 // readBacklog emits the lines that are already in the store. It returns the time at which polling must start, and the
 // lines since then that were emitted.
-func (t *Tail) past(ctx context.Context) (time.Time, map[Line]int, error) {
+func (t *Tail) readBacklog(ctx context.Context) (time.Time, map[Line]int, error) {
 	now := t.Now()
-	from, had := later(t.Sel.Span.From, now.Add(-t.Late)), map[Line]int{}
+	from, emitted := later(t.Sel.Span.From, now.Add(-t.Late)), map[Line]int{}
 	f := &Fetch{Store: t.Store, Sel: t.Sel, Emit: func(l Line) error {
 		if l.Time >= from.UnixNano() {
-			had[l]++
+			emitted[l]++
 		}
 		return t.Emit(l)
 	}}
 	f.Sel.Span.To = now.Add(t.Ahead)
 	_, missing, err := f.Run(ctx)
-	for _, node := range slices.Sorted(maps.Keys(f.twice)) {
-		t.doubled(node, f.twice[node])
+	for _, node := range slices.Sorted(maps.Keys(f.duplicates)) {
+		t.recordDuplicates(node, f.duplicates[node])
 	}
 	for _, m := range missing {
 		t.Trouble(fmt.Errorf("%s to %s: %w", m.Span.From.UTC().Format(time.RFC3339), m.Span.To.UTC().Format(time.RFC3339), m.Why), true)
 	}
-	return from, had, err
+	return from, emitted, err
 }
 
 // dedupe removes duplicate lines. Once a node's lines have been found duplicated, every later pair counts as one line.
 // Deciding again for each response would be inconsistent, because the polled range keeps moving.
-func (t *Tail) once(ls []Line) []Line {
-	return perNode(ls, func(node string, own []Line) []Line {
-		if t.times[node] == 0 {
-			t.doubled(node, stretchesTwice(own))
+func (t *Tail) dedupe(ls []Line) []Line {
+	return transformPerNode(ls, func(node string, own []Line) []Line {
+		if t.copies[node] == 0 {
+			t.recordDuplicates(node, findDuplicateRanges(own))
 		}
-		if n := t.times[node]; n > 0 {
-			own, _ = once(own, []twice{{Span{time.Unix(0, own[0].Time), time.Unix(0, own[len(own)-1].Time+1)}, n}})
+		if n := t.copies[node]; n > 0 {
+			own, _ = removeDuplicates(own, []duplicateRange{{Span{time.Unix(0, own[0].Time), time.Unix(0, own[len(own)-1].Time+1)}, n}})
 		}
 		return own
 	})
 }
 
 // recordDuplicates remembers that the lines of node are stored more than once, and reports it the first time.
-func (t *Tail) doubled(node string, found []twice) {
-	if len(found) == 0 || t.times[node] > 0 {
+func (t *Tail) recordDuplicates(node string, found []duplicateRange) {
+	if len(found) == 0 || t.copies[node] > 0 {
 		return
 	}
-	t.times[node] = found[0].times
+	t.copies[node] = found[0].copies
 	t.Twice(node)
 }
 
 // poll returns the lines in s in time order. A partial response is an error.
-func (t *Tail) ask(ctx context.Context, s Span) ([]Line, error) {
+func (t *Tail) poll(ctx context.Context, s Span) ([]Line, error) {
 	sel := t.Sel
 	sel.Span = s
 	out, err := t.Store.Lines(ctx, sel)
-	order(out)
+	sortByTime(out)
 	return out, err
 }

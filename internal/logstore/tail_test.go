@@ -10,25 +10,25 @@ import (
 )
 
 // The store receives late, simultaneous and identical lines, and one request fails. Each step takes ten seconds.
-func TestATailHasEachLineOnce(t *testing.T) {
-	m := &memory{lines: []Line{at("a", time.Second, record("old")), at("b", 95*time.Second, record("recent"))}}
-	now := began.Add(100 * time.Second)
+func TestTail_EmitsEachLineOnce(t *testing.T) {
+	m := &memoryStore{lines: []Line{lineAt("a", time.Second, jsonRecord("old")), lineAt("b", 95*time.Second, jsonRecord("recent"))}}
+	now := testStart.Add(100 * time.Second)
 	steps := []func(){
-		func() { m.lines = append(m.lines, at("a", 101*time.Second, record("new"))) },
+		func() { m.lines = append(m.lines, lineAt("a", 101*time.Second, jsonRecord("new"))) },
 		func() { // a late line, two identical lines, and a line from a clock that is ahead
-			m.lines = append(m.lines, at("b", 90*time.Second, record("late")), at("a", 110*time.Second, record("twice")), at("a", 110*time.Second, record("twice")),
-				at("b", 140*time.Second, record("ahead")))
+			m.lines = append(m.lines, lineAt("b", 90*time.Second, jsonRecord("late")), lineAt("a", 110*time.Second, jsonRecord("twice")), lineAt("a", 110*time.Second, jsonRecord("twice")),
+				lineAt("b", 140*time.Second, jsonRecord("ahead")))
 			m.fail = func(Selection) error { return errors.New("busy") }
 		},
 		func() { m.fail = nil },
 		func() {},
 		func() {
-			m.lines = append(m.lines, at("a", 120*time.Second, record("later")), at("a", 50*time.Second, record("too late")))
+			m.lines = append(m.lines, lineAt("a", 120*time.Second, jsonRecord("later")), lineAt("a", 50*time.Second, jsonRecord("too late")))
 		},
 		func() {},
 	}
 	var got, said []string
-	tail := &Tail{Store: m, Sel: Selection{Label: "node", Span: Span{From: began}}, Every: 10 * time.Second, Late: 30 * time.Second, Ahead: time.Minute, Past: func() {},
+	tail := &Tail{Store: m, Sel: Selection{Label: "node", Span: Span{From: testStart}}, Every: 10 * time.Second, Late: 30 * time.Second, Ahead: time.Minute, Past: func() {},
 		Now: func() time.Time { return now },
 		Sleep: func(_ context.Context, d time.Duration) error {
 			if len(steps) == 0 {
@@ -53,10 +53,10 @@ func TestATailHasEachLineOnce(t *testing.T) {
 }
 
 // Existing lines that cannot be fetched are reported as lost rather than retried.
-func TestATailSaysWhatOfThePastIsLost(t *testing.T) {
-	m := &memory{lines: []Line{at("a", time.Second, record("old"))}, fail: func(Selection) error { return errors.New("no") }}
+func TestTail_ReportsLostBacklog(t *testing.T) {
+	m := &memoryStore{lines: []Line{lineAt("a", time.Second, jsonRecord("old"))}, fail: func(Selection) error { return errors.New("no") }}
 	lost := 0
-	tail := &Tail{Store: m, Sel: hour(), Past: func() {}, Now: func() time.Time { return began.Add(time.Minute) }, Sleep: func(context.Context, time.Duration) error { return context.Canceled },
+	tail := &Tail{Store: m, Sel: firstHour(), Past: func() {}, Now: func() time.Time { return testStart.Add(time.Minute) }, Sleep: func(context.Context, time.Duration) error { return context.Canceled },
 		Trouble: func(_ error, l bool) {
 			if l {
 				lost++

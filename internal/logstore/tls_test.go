@@ -68,7 +68,7 @@ func (a *authority) issue(name string, from *authority) (cert *x509.Certificate,
 }
 
 // The server has a certificate from a private CA and requires a client certificate from the same CA.
-func TestAPrivateAuthorityAndAClientsCertificate(t *testing.T) {
+func TestClient_MutualTLS(t *testing.T) {
 	ours, others := newAuthority(t), newAuthority(t)
 	_, _, serverCert, serverKey := ours.issue("server", ours)
 	_, _, cert, key := ours.issue("client", ours)
@@ -100,9 +100,9 @@ func TestAPrivateAuthorityAndAClientsCertificate(t *testing.T) {
 		"a file without certificates":   {Options{CA: key}, "no PEM certificates"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			opt := (&clock{}).options()
+			opt := (&fakeClock{}).options()
 			opt.CA, opt.Cert, opt.Key = c.opt.CA, c.opt.Cert, c.opt.Key
-			got, err := askedOf(t, opt, srv.URL)
+			got, err := requestFromURL(t, opt, srv.URL)
 			if err != nil {
 				got = err.Error()
 			}

@@ -9,9 +9,9 @@ import (
 )
 
 // A range in which every line is repeated was shipped twice. Isolated pairs were logged twice and must be kept.
-func TestWhatAStoreHasTwiceCountsOnce(t *testing.T) {
+func TestFetch_RemovesDuplicates(t *testing.T) {
 	second := func(i int) time.Duration { return time.Duration(i) * time.Second }
-	text := func(i int) string { return record(fmt.Sprint("leader ", i)) }
+	text := func(i int) string { return jsonRecord(fmt.Sprint("leader ", i)) }
 	between := func(i, from, to int) int { // 2 inside the range, 1 outside
 		if from <= i && i < to {
 			return 2
@@ -27,19 +27,19 @@ func TestWhatAStoreHasTwiceCountsOnce(t *testing.T) {
 		"each twice, and some written so": {func(i int) int { return 2 + 2*(i%10/9) }, 110, 110},
 		"a batch":                         {func(i int) int { return between(i, 60, 90) }, 100, 30},
 		"pairs":                           {func(i int) int { return 1 + i%2 }, 150, 0},
-		"a short row":                     {func(i int) int { return between(i, 60, 60+twiceRow-1) }, 100 + twiceRow - 1, 0},
+		"a short row":                     {func(i int) int { return between(i, 60, 60+minDuplicateRun-1) }, 100 + minDuplicateRun - 1, 0},
 		"once":                            {func(int) int { return 1 }, 100, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
-			m := &memory{}
+			m := &memoryStore{}
 			for i := range 100 {
 				for range c.times(i) {
-					m.lines = append(m.lines, at("a", second(i), text(i)))
+					m.lines = append(m.lines, lineAt("a", second(i), text(i)))
 				}
-				m.lines = append(m.lines, at("b", second(i), text(i))) // same text from another node
+				m.lines = append(m.lines, lineAt("b", second(i), text(i))) // same text from another node
 			}
-			f := &Fetch{Store: m, Sel: hour()}
-			got, nodes, _ := fetched(t, f)
+			f := &Fetch{Store: m, Sel: firstHour()}
+			got, nodes, _ := runFetch(t, f)
 			own := slices.DeleteFunc(slices.Clone(got), func(s string) bool { return s[0] != 'a' })
 			if len(own) != c.want || nodes[0].Copies != int64(c.copies) || len(got)-len(own) != 100 || nodes[1].Copies != 0 {
 				t.Errorf("%d lines and %d copies, want %d and %d; of the other %d", len(own), nodes[0].Copies, c.want, c.copies, len(got)-len(own))
@@ -49,21 +49,21 @@ func TestWhatAStoreHasTwiceCountsOnce(t *testing.T) {
 }
 
 // Once duplicates have been detected, a pair counts as one line even if its second copy arrives in a later poll.
-func TestAFollowedStoreThatHasLinesTwice(t *testing.T) {
-	m := &memory{}
-	now := began.Add(10 * time.Second)
+func TestTail_RemovesDuplicates(t *testing.T) {
+	m := &memoryStore{}
+	now := testStart.Add(10 * time.Second)
 	var got, said []string
 	ctx, cancel := context.WithCancel(t.Context())
 	put := func(after time.Duration, text string, times int) {
 		for range times {
-			m.lines = append(m.lines, at("a", after, text))
+			m.lines = append(m.lines, lineAt("a", after, text))
 		}
 	}
 	for i := range 40 {
 		put(time.Duration(i)*100*time.Millisecond, fmt.Sprint("line ", i), 2)
 	}
 	step := 0
-	tail := &Tail{Store: m, Sel: hour(), Every: time.Second, Late: 5 * time.Second, Ahead: time.Second, Now: func() time.Time { return now }, Past: func() {},
+	tail := &Tail{Store: m, Sel: firstHour(), Every: time.Second, Late: 5 * time.Second, Ahead: time.Second, Now: func() time.Time { return now }, Past: func() {},
 		Emit:  func(l Line) error { got = append(got, l.Text); return nil },
 		Twice: func(node string) { said = append(said, node) },
 		Sleep: func(context.Context, time.Duration) error {

@@ -27,10 +27,10 @@ type victoriaLogs struct {
 	c *client
 }
 
-const vlQuery = "/select/logsql/query"
+const victoriaLogsQueryPath = "/select/logsql/query"
 
 // filter returns the LogsQL filter that matches sel.
-func (v *victoriaLogs) base(sel Selection) string {
+func (v *victoriaLogs) filter(sel Selection) string {
 	q := "_time:[" + sel.Span.From.UTC().Format(time.RFC3339Nano) + ", " + sel.Span.To.UTC().Format(time.RFC3339Nano) + ")"
 	if sel.Query != "" {
 		q += " (" + sel.Query + ")"
@@ -43,15 +43,15 @@ func (v *victoriaLogs) base(sel Selection) string {
 
 // Histogram implements Store.
 func (v *victoriaLogs) Presence(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
-	q := fmt.Sprintf("%s | stats by (_time:%ds, %s) count() n, sum_len(_msg) b, min(_time) lo, max(_time) hi", v.base(sel), max(1, int64(width/time.Second)), strconv.Quote(sel.Label))
+	q := fmt.Sprintf("%s | stats by (_time:%ds, %s) count() n, sum_len(_msg) b, min(_time) lo, max(_time) hi", v.filter(sel), max(1, int64(width/time.Second)), strconv.Quote(sel.Label))
 	var out []Bucket
-	err := v.rows(ctx, q, func() { out = nil }, func(row gjson.Result) error {
-		b := Bucket{Node: row.Get(pathOf(sel.Label)).String(), Count: row.Get("n").Int(), Bytes: row.Get("b").Int()}
+	err := v.queryRows(ctx, q, func() { out = nil }, func(row gjson.Result) error {
+		b := Bucket{Node: row.Get(escapeGJSON(sel.Label)).String(), Count: row.Get("n").Int(), Bytes: row.Get("b").Int()}
 		var err1, err2 error
 		b.First, err1 = time.Parse(time.RFC3339Nano, row.Get("lo").String())
 		b.Last, err2 = time.Parse(time.RFC3339Nano, row.Get("hi").String())
 		out = append(out, b)
-		return torn(err1, err2)
+		return wrapIncomplete(err1, err2)
 	})
 	slices.SortFunc(out, func(a, b Bucket) int { return cmp.Or(a.First.Compare(b.First), cmp.Compare(a.Node, b.Node)) })
 	return out, err
@@ -60,8 +60,8 @@ func (v *victoriaLogs) Presence(ctx context.Context, sel Selection, width time.D
 // Lines implements Store.
 func (v *victoriaLogs) Lines(ctx context.Context, sel Selection) ([]Line, error) {
 	var out []Line
-	err := v.rows(ctx, v.base(sel)+" | delete _stream, _stream_id", func() { out = nil }, func(row gjson.Result) error {
-		l, err := v.line(sel, row)
+	err := v.queryRows(ctx, v.filter(sel)+" | delete _stream, _stream_id", func() { out = nil }, func(row gjson.Result) error {
+		l, err := v.parseRow(sel, row)
 		if err == nil {
 			out = append(out, l)
 		}
@@ -71,20 +71,20 @@ func (v *victoriaLogs) Lines(ctx context.Context, sel Selection) ([]Line, error)
 }
 
 // parseRow converts a row of a response to a Line.
-func (v *victoriaLogs) line(sel Selection, row gjson.Result) (Line, error) {
+func (v *victoriaLogs) parseRow(sel Selection, row gjson.Result) (Line, error) {
 	at := row.Get("_time").String()
 	t, err := time.Parse(time.RFC3339Nano, at)
 	if err != nil {
-		return Line{}, torn(err)
+		return Line{}, wrapIncomplete(err)
 	}
-	return Line{Node: nodeName(row.Get(pathOf(sel.Label)).String()), Time: t.UnixNano(), Text: lineOf(flatten(row, "", nil), []string{sel.Label}, at)}, nil
+	return Line{Node: internNodeName(row.Get(escapeGJSON(sel.Label)).String()), Time: t.UnixNano(), Text: originalLine(flatten(row, "", nil), []string{sel.Label}, at)}, nil
 }
 
 // Values implements Store.
 func (v *victoriaLogs) Values(ctx context.Context, sel Selection, label string) ([]string, error) {
 	var out []string
-	err := v.rows(ctx, v.base(sel)+" "+strconv.Quote(label)+":* | stats by ("+strconv.Quote(label)+") count() n", func() { out = nil }, func(row gjson.Result) error {
-		out = append(out, row.Get(pathOf(label)).String())
+	err := v.queryRows(ctx, v.filter(sel)+" "+strconv.Quote(label)+":* | stats by ("+strconv.Quote(label)+") count() n", func() { out = nil }, func(row gjson.Result) error {
+		out = append(out, row.Get(escapeGJSON(label)).String())
 		return nil
 	})
 	slices.Sort(out)
@@ -101,56 +101,56 @@ func (v *victoriaLogs) Within(query, label, value string) string {
 }
 
 // Explain implements Store.
-func (v *victoriaLogs) Explain(sel Selection) string { return v.base(sel) }
+func (v *victoriaLogs) Explain(sel Selection) string { return v.filter(sel) }
 
 // queryRows runs a query and calls visit for each row. It calls reset before each attempt.
-func (v *victoriaLogs) rows(ctx context.Context, q string, reset func(), visit func(gjson.Result) error) error {
+func (v *victoriaLogs) queryRows(ctx context.Context, q string, reset func(), visit func(gjson.Result) error) error {
 	form := url.Values{"query": {q}, "allow_partial_response": {"0"}}
-	err := v.c.ask(ctx, question{path: vlQuery, form: form}, func(r io.Reader) error {
+	err := v.c.do(ctx, request{path: victoriaLogsQueryPath, form: form}, func(r io.Reader) error {
 		reset()
-		return rows(r, visit)
+		return scanRows(r, visit)
 	})
 	// --query is wrapped in parentheses, inside which the parser reports a pipe as "missing ')'".
-	if r, ok := errors.AsType[*refused](err); ok && strings.Contains(r.text, "missing ')'") {
+	if r, ok := errors.AsType[*statusError](err); ok && strings.Contains(r.text, "missing ')'") {
 		return fmt.Errorf("--query accepts only LogsQL filters, without pipes (|): %w", err)
 	}
 	return err
 }
 
 // maxRowBytes is the longest row that is accepted. It fits a line of 1 MiB in which every character is escaped.
-const mostRow = 8 << 20
+const maxRowBytes = 8 << 20
 
 // scanRows calls visit for each row of newline-delimited JSON.
-func rows(r io.Reader, take func(gjson.Result) error) error {
+func scanRows(r io.Reader, visit func(gjson.Result) error) error {
 	s := bufio.NewScanner(r)
-	s.Buffer(make([]byte, 64<<10), mostRow)
+	s.Buffer(make([]byte, 64<<10), maxRowBytes)
 	for s.Scan() {
 		row := bytes.TrimSpace(s.Bytes())
 		if len(row) == 0 {
 			continue
 		}
 		if !event.IsJSONBytes(row) {
-			return fmt.Errorf("%w: invalid JSON %q", errTorn, oneLine(string(row[:min(len(row), 60)])))
+			return fmt.Errorf("%w: invalid JSON %q", errIncomplete, sanitize(string(row[:min(len(row), 60)])))
 		}
-		if err := take(gjson.Parse(string(row))); err != nil {
+		if err := visit(gjson.Parse(string(row))); err != nil {
 			return err
 		}
 	}
 	if errors.Is(s.Err(), bufio.ErrTooLong) {
-		return fmt.Errorf("%w: a line of more than %d MiB", errTooMuch, mostRow>>20)
+		return fmt.Errorf("%w: a line of more than %d MiB", errResponseTooLarge, maxRowBytes>>20)
 	}
 	return s.Err()
 }
 
 // wrapIncomplete wraps errs in errIncomplete. It returns nil if all of them are nil.
-func torn(errs ...error) error {
+func wrapIncomplete(errs ...error) error {
 	if err := errors.Join(errs...); err != nil {
-		return fmt.Errorf("%w: %s", errTorn, oneLine(err.Error()))
+		return fmt.Errorf("%w: %s", errIncomplete, sanitize(err.Error()))
 	}
 	return nil
 }
 
 // escapeGJSON escapes a field name for use as a gjson path.
-func pathOf(key string) string { return pathSigns.Replace(key) }
+func escapeGJSON(key string) string { return gjsonEscaper.Replace(key) }
 
-var pathSigns = strings.NewReplacer(".", `\.`, "*", `\*`, "?", `\?`, "|", `\|`, "#", `\#`, "@", `\@`)
+var gjsonEscaper = strings.NewReplacer(".", `\.`, "*", `\*`, "?", `\?`, "|", `\|`, "#", `\#`, "@", `\@`)

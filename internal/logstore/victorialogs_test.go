@@ -13,7 +13,7 @@ import (
 
 // replayVictoriaLogs serves responses recorded from VictoriaLogs 1.26, chosen by a substring of the query. It records
 // the queries.
-func recorded(t *testing.T, files map[string]string) (*victoriaLogs, *[]string) {
+func replayVictoriaLogs(t *testing.T, files map[string]string) (*victoriaLogs, *[]string) {
 	t.Helper()
 	var asked []string
 	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -32,16 +32,16 @@ func recorded(t *testing.T, files map[string]string) (*victoriaLogs, *[]string) 
 		http.Error(w, "cannot parse query: unexpected pipe", http.StatusBadRequest)
 	}))
 	t.Cleanup(srv.Close)
-	s, err := Open("victorialogs+"+srv.URL, (&clock{}).options())
+	s, err := Open("victorialogs+"+srv.URL, (&fakeClock{}).options())
 	if err != nil {
 		t.Fatal(err)
 	}
 	return s.(*victoriaLogs), &asked
 }
 
-func TestVictoriaLogsCounts(t *testing.T) {
-	v, asked := recorded(t, map[string]string{"stats by": "presence.ndjson"})
-	sel := hour()
+func TestVictoriaLogsHistogram(t *testing.T) {
+	v, asked := replayVictoriaLogs(t, map[string]string{"stats by": "presence.ndjson"})
+	sel := firstHour()
 	sel.Query = `{case="x"}`
 	got, err := v.Presence(t.Context(), sel, 10*time.Second)
 	if err != nil {
@@ -64,13 +64,13 @@ func TestVictoriaLogsCounts(t *testing.T) {
 }
 
 func TestVictoriaLogsLines(t *testing.T) {
-	v, asked := recorded(t, map[string]string{"_time": "lines.ndjson"})
-	got, err := v.Lines(t.Context(), hour())
+	v, asked := replayVictoriaLogs(t, map[string]string{"_time": "lines.ndjson"})
+	got, err := v.Lines(t.Context(), firstHour())
 	if err != nil || len(got) != 8 {
 		t.Fatalf("%d lines, %v", len(got), err)
 	}
 	for _, l := range got {
-		if !strings.HasPrefix(l.Text, `{"`) || !strings.HasSuffix(l.Text, "}") || l.Node != "ctrl1" && l.Node != "ctrl2" || l.Time < began.UnixNano() {
+		if !strings.HasPrefix(l.Text, `{"`) || !strings.HasSuffix(l.Text, "}") || l.Node != "ctrl1" && l.Node != "ctrl2" || l.Time < testStart.UnixNano() {
 			t.Errorf("%+v", l)
 		}
 	}
@@ -79,34 +79,34 @@ func TestVictoriaLogsLines(t *testing.T) {
 	}
 }
 
-func TestVictoriaLogsSaysWhatIsWrong(t *testing.T) {
-	v, _ := recorded(t, nil)
-	_, err := v.Presence(t.Context(), hour(), time.Second)
+func TestVictoriaLogs_ReportsServerError(t *testing.T) {
+	v, _ := replayVictoriaLogs(t, nil)
+	_, err := v.Presence(t.Context(), firstHour(), time.Second)
 	if err == nil || !strings.Contains(err.Error(), "status 400: cannot parse query") {
 		t.Errorf("%v", err)
 	}
 }
 
 // linesFromRow returns the lines read from a server that responds to every query with row, and the queries.
-func answered(t *testing.T, row string) (got []Line, asked []string) {
+func linesFromRow(t *testing.T, row string) (got []Line, asked []string) {
 	t.Helper()
 	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		asked = append(asked, r.FormValue("query"))
 		fmt.Fprintln(w, row)
 	}))
 	defer srv.Close()
-	s, err := Open("victorialogs+"+srv.URL, (&clock{}).options())
+	s, err := Open("victorialogs+"+srv.URL, (&fakeClock{}).options())
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, err = s.Lines(t.Context(), hour()); err != nil {
+	if got, err = s.Lines(t.Context(), firstHour()); err != nil {
 		t.Fatal(err)
 	}
 	return got, asked
 }
 
-func TestWhatWasParsedIsFetchedWholeAndPutTogether(t *testing.T) {
-	got, asked := answered(t, `{"_time":"2026-11-22T19:00:01.5Z","_stream":"{}","_msg":"hello \"you\"","node":"a","level":"info","file":"x.go:1","term":"2"}`)
+func TestVictoriaLogsLines_RebuildsParsedRecord(t *testing.T) {
+	got, asked := linesFromRow(t, `{"_time":"2026-11-22T19:00:01.5Z","_stream":"{}","_msg":"hello \"you\"","node":"a","level":"info","file":"x.go:1","term":"2"}`)
 	want := `{"file":"x.go:1","level":"info","msg":"hello \"you\"","term":"2","time":"2026-11-22T19:00:01.5Z"}`
 	if len(got) != 1 || got[0].Text != want || strings.Contains(asked[0], "other") {
 		t.Errorf("%+v, asked %s", got, asked)
@@ -115,8 +115,8 @@ func TestWhatWasParsedIsFetchedWholeAndPutTogether(t *testing.T) {
 
 // VictoriaLogs stores a placeholder if the shipper sets no _msg. This row from version 1.26 has the line in Fluent
 // Bit's log field.
-func TestALineInAnotherFieldIsFetchedFromThere(t *testing.T) {
-	got, asked := answered(t, `{"_time":"2026-11-22T19:42:18.625Z","_stream_id":"0000000000000000a4531e8c74313e45","_stream":"{node=\"ctrl1\"}","_msg":"missing _msg field; see https://docs.victoriametrics.com/victorialogs/keyconcepts/#message-field","kubernetes.pod_name":"ctrl1","node":"ctrl1","stream":"stderr","log":"{\"level\":\"warning\",\"msg\":\"x\"}\n"}`)
+func TestVictoriaLogsLines_ReadsShipperField(t *testing.T) {
+	got, asked := linesFromRow(t, `{"_time":"2026-11-22T19:42:18.625Z","_stream_id":"0000000000000000a4531e8c74313e45","_stream":"{node=\"ctrl1\"}","_msg":"missing _msg field; see https://docs.victoriametrics.com/victorialogs/keyconcepts/#message-field","kubernetes.pod_name":"ctrl1","node":"ctrl1","stream":"stderr","log":"{\"level\":\"warning\",\"msg\":\"x\"}\n"}`)
 	if len(got) != 1 || got[0].Text != `{"level":"warning","msg":"x"}` || strings.Contains(asked[0], "other") || strings.Contains(asked[0], "| fields") {
 		t.Errorf("%+v, asked %q", got, asked)
 	}
@@ -124,8 +124,8 @@ func TestALineInAnotherFieldIsFetchedFromThere(t *testing.T) {
 
 // VictoriaLogs adds a level to every journal entry, as in this row that systemd-journal-upload sent to version 1.26. A
 // line of a goroutine dump must still be returned as plain text.
-func TestALineOfAJournalIsNoParsedRecord(t *testing.T) {
-	got, asked := answered(t, `{"_time":"2026-11-27T12:31:25.929017Z","_stream_id":"000000000000000087d3fb4d2096f5d39cdb5fb9beb4d1fc","_stream":"{_HOSTNAME=\"ctrl2\",_SYSTEMD_UNIT=\"ziti-controller.service\"}","_msg":"goroutine 1 gp=0x2c0e8d2941e0 m=nil [select]:","PRIORITY":"6","SYSLOG_IDENTIFIER":"ziti","_HOSTNAME":"ctrl2","_SYSTEMD_UNIT":"ziti-controller.service","_TRANSPORT":"stdout","level":"info"}`)
+func TestVictoriaLogsLines_JournalEntryStaysText(t *testing.T) {
+	got, asked := linesFromRow(t, `{"_time":"2026-11-27T12:31:25.929017Z","_stream_id":"000000000000000087d3fb4d2096f5d39cdb5fb9beb4d1fc","_stream":"{_HOSTNAME=\"ctrl2\",_SYSTEMD_UNIT=\"ziti-controller.service\"}","_msg":"goroutine 1 gp=0x2c0e8d2941e0 m=nil [select]:","PRIORITY":"6","SYSLOG_IDENTIFIER":"ziti","_HOSTNAME":"ctrl2","_SYSTEMD_UNIT":"ziti-controller.service","_TRANSPORT":"stdout","level":"info"}`)
 	if len(got) != 1 || got[0].Text != "goroutine 1 gp=0x2c0e8d2941e0 m=nil [select]:" {
 		t.Errorf("%+v, asked %q", got, asked)
 	}
