@@ -46,6 +46,9 @@ type Options struct {
 
 	// Progress is called with a line of text about a host or pod. Calls are serialized. It may be nil.
 	Progress func(target, message string)
+
+	// withTimeout derives the context of a command. Tests set it to control when a command times out.
+	withTimeout func(context.Context, command) (context.Context, context.CancelFunc)
 }
 
 // Result is a finished collection. Call Close to release its temporary files.
@@ -150,6 +153,11 @@ func Plan(ctx context.Context, opt Options) ([]string, error) {
 func newCollector(opt Options) *collector {
 	manifest := evidence.Collection{
 		Schema: evidence.CollectionSchema, Time: opt.Time.UTC().Truncate(time.Second), Versions: map[string]string{},
+	}
+	if opt.withTimeout == nil {
+		opt.withTimeout = func(ctx context.Context, _ command) (context.Context, context.CancelFunc) {
+			return context.WithTimeoutCause(ctx, opt.Timeout, errTimeout)
+		}
 	}
 	return &collector{Options: opt, result: &Result{Manifest: manifest}}
 }

@@ -3,9 +3,11 @@
 package collect
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"syscall"
@@ -134,17 +136,38 @@ func TestRun_SudoAndPrivateAgentSocket(t *testing.T) {
 
 func TestRun_HungCommandDoesNotStopTheRest(t *testing.T) {
 	if testing.Short() {
-		t.Skip("waits for a timeout")
+		t.Skip("waits for SIGKILL to follow SIGTERM")
 	}
 	m := newMachine(t).local()
 	m.controller(packageConfig, "ctrl1")
-	m.program("journalctl", `case "$1" in *controller*) trap "" TERM; printf 'complete\npartial'; `+require(t,
-		"sleep")+` 1000 ;; esac`)
-	c := collect(t, Options{Timeout: 3 * time.Second})
+	// The command times out only after it has written its output and signaled that by opening a FIFO.
+	hung := filepath.Join(m.root, "hung")
+	if err := syscall.Mkfifo(hung, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	m.program("journalctl", `case "$1" in *controller*) trap "" TERM; printf 'complete\npartial'; : >"$ROOT/hung"; `+
+		require(t, "sleep")+` 1000 ;; esac`)
+	c := collect(t, Options{withTimeout: func(ctx context.Context, cmd command) (context.Context, context.CancelFunc) {
+		ctx, cancel := context.WithCancelCause(ctx)
+		if slices.Contains(cmd.args, "--unit=ziti-controller.service") {
+			go func() {
+				_, _ = os.ReadFile(hung)
+				cancel(errTimeout)
+			}()
+		}
+		return ctx, func() { cancel(nil) }
+	}})
 	c.wantMissed(t, "the log", "timed out", true)
 	c.file(t, "config.yml")
 	if got := c.file(t, "ziti-controller.log"); got != "complete\n" {
 		t.Errorf("log = %q", got)
+	}
+}
+
+func TestCollectorOutput_AppliesTimeout(t *testing.T) {
+	c := newCollector(Options{Timeout: time.Millisecond})
+	if _, err := c.output(t.Context(), []string{require(t, "sleep"), "1000"}, 1); !errors.Is(err, errTimeout) {
+		t.Errorf("error = %v, want a timeout", err)
 	}
 }
 

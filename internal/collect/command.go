@@ -55,7 +55,7 @@ func (c *collector) run(ctx context.Context, cmd command, w io.Writer, limit int
 	}
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	ctx, cancel := context.WithTimeoutCause(ctx, c.Timeout, errTimeout)
+	ctx, cancel := c.withTimeout(ctx, cmd)
 	defer cancel()
 
 	var messages tailBuffer
