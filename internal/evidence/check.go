@@ -243,7 +243,7 @@ func (n *Node) cite(s Setting) Citation {
 
 // set adds values, given as alternating names and values.
 func (o *Outcome) set(pairs ...string) {
-	for i := 0; i < len(pairs); i += 2 {
+	for i := 0; i+1 < len(pairs); i += 2 {
 		o.Values = append(o.Values, event.Field{Key: pairs[i], Value: pairs[i+1]})
 	}
 }
