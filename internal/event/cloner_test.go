@@ -20,7 +20,7 @@ func TestMatchCloner_CopiesAreIndependent(t *testing.T) {
 		want = append(want, &same)
 		kept = append(kept, k.Keep(original))
 		if c := kept[i].Captures; c == nil || cap(c) != len(c) {
-			t.Fatalf("match %d has room for %d captures of %d, which are the next one's", i, cap(c), len(c))
+			t.Fatalf("match %d: captures have capacity %d and length %d, so an append would overwrite the next match", i, cap(c), len(c))
 		}
 		for j := range original.Captures {
 			original.Captures[j].Value = "overwritten"

@@ -15,22 +15,22 @@ func TestIsJSON_RejectsExcessiveNesting(t *testing.T) {
 		text string
 		want bool
 	}{
-		"an object":               {`{"a":[1,{"b":"]}"}]}`, true},
-		"none":                    {`{"a":`, false},
-		"as deep as is read":      {nested(`{"a":`, "1", "}", maxJSONDepth), true},
-		"one deeper":              {nested(`{"a":`, "1", "}", maxJSONDepth+1), false},
-		"lists":                   {nested("[", "", "]", maxJSONDepth+1), false},
-		"never closed":            {strings.Repeat("[", 64<<20), false},
-		"many beside each other":  {"[" + strings.Repeat("[],", 2*maxJSONDepth) + "[]]", true},
-		"brackets in a string":    {`{"a":"` + strings.Repeat(`[\"{`, maxJSONDepth) + `"}`, true},
-		"a string is never ended": {`{"a":"` + strings.Repeat(`[`, 2*maxJSONDepth) + `\`, false},
+		"an object":            {`{"a":[1,{"b":"]}"}]}`, true},
+		"invalid":              {`{"a":`, false},
+		"at the limit":         {nested(`{"a":`, "1", "}", maxJSONDepth), true},
+		"over the limit":       {nested(`{"a":`, "1", "}", maxJSONDepth+1), false},
+		"arrays":               {nested("[", "", "]", maxJSONDepth+1), false},
+		"unclosed":             {strings.Repeat("[", 64<<20), false},
+		"many siblings":        {"[" + strings.Repeat("[],", 2*maxJSONDepth) + "[]]", true},
+		"brackets in a string": {`{"a":"` + strings.Repeat(`[\"{`, maxJSONDepth) + `"}`, true},
+		"unterminated string":  {`{"a":"` + strings.Repeat(`[`, 2*maxJSONDepth) + `\`, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if got := IsJSON(c.text); got != c.want || IsJSONBytes([]byte(c.text)) != got {
-				t.Errorf("%v, want %v, of a string or of bytes", got, c.want)
+				t.Errorf("IsJSON = %v, want %v from both IsJSON and IsJSONBytes", got, c.want)
 			}
 			if len(c.text) < 1<<20 && !nestsTooDeeply(c.text) && gjson.Valid(c.text) != c.want {
-				t.Error("gjson does not think so")
+				t.Error("gjson.Valid disagrees")
 			}
 		})
 	}

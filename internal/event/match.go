@@ -3,6 +3,7 @@ package event
 import (
 	"strings"
 	"time"
+
 	"zlog/internal/event/effect"
 )
 

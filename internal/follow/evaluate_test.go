@@ -17,7 +17,7 @@ func TestSession_Resolution(t *testing.T) {
 		after      time.Duration
 	}{
 		{"a line shows it", "recovered at 19:00:20 on ctrl1 (a.log:6)", diagnosis.Diagnosis{Status: diagnosis.Over, Until: at, Evidence: []diagnosis.Evidence{line}}, 6 * time.Second},
-		{"only just", "", diagnosis.Diagnosis{Status: diagnosis.Over, Until: at, Evidence: []diagnosis.Evidence{line}}, 4 * time.Second},
+		{"too recent", "", diagnosis.Diagnosis{Status: diagnosis.Over, Until: at, Evidence: []diagnosis.Evidence{line}}, 4 * time.Second},
 		{"no line has that time", "recovered at 19:00:20", diagnosis.Diagnosis{Status: diagnosis.Over, Until: at}, time.Minute},
 		{"ongoing", "", diagnosis.Diagnosis{Status: diagnosis.Ongoing, Evidence: []diagnosis.Evidence{line}}, time.Hour},
 		{"silence proves nothing", "", diagnosis.Diagnosis{Status: diagnosis.UnknownStatus, Evidence: []diagnosis.Evidence{line}}, 24 * time.Hour},

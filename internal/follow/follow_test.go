@@ -50,7 +50,7 @@ func (w *recorder) readUntil(t *testing.T, what string, done func() bool) {
 	defer cancel()
 	for !done() {
 		if w.f.Wait(ctx, 0); ctx.Err() != nil {
-			t.Fatalf("never: %s; trouble %q", what, w.errors)
+			t.Fatalf("timed out waiting for %s; errors: %q", what, w.errors)
 		}
 		w.f.Read()
 	}
@@ -80,19 +80,19 @@ func TestFollower_WriteEndsWait(t *testing.T) {
 	dir := t.TempDir()
 	log := filepath.Join(dir, "a.log")
 	appendToFile(t, log, "one\n")
-	for name, blind := range map[string]string{"notified": "", "polled": "no notifications here"} {
+	for name, failure := range map[string]string{"notified": "", "polled": "no notifications here"} {
 		t.Run(name, func(t *testing.T) {
 			w := newRecorder(t, Options{})
 			w.names = []string{log}
-			if blind != "" {
-				w.f.watcher.fail(blind)
+			if failure != "" {
+				w.f.watcher.fail(failure)
 			}
 			w.read()
 			before := len(w.all())
 			appendToFile(t, log, "two\n")
 			w.readUntil(t, "the second line", func() bool { return len(w.all()) == before+4 })
-			if (w.f.Blind() != "") != (blind != "") {
-				t.Errorf("blind: %q", w.f.Blind())
+			if (w.f.Blind() != "") != (failure != "") {
+				t.Errorf("polling reason = %q", w.f.Blind())
 			}
 		})
 	}
@@ -103,7 +103,7 @@ func TestFollower_FollowsSymlink(t *testing.T) {
 	link, log := filepath.Join(dir, "a.log"), filepath.Join(elsewhere, "real.log")
 	appendToFile(t, log, "one\n")
 	if err := os.Symlink(log, link); err != nil {
-		t.Skipf("NOT TESTED: no links here: %v", err)
+		t.Skipf("symbolic links are unsupported: %v", err)
 	}
 	w := newRecorder(t, Options{})
 	w.names = []string{link}

@@ -41,22 +41,22 @@ func TestLedger_Observe(t *testing.T) {
 	back.Evidence = append(slices.Clone(back.Evidence), diagnosisAt("a", 5).Evidence...)
 	back.Evidence[1].Signature = "node-is-back"
 	twice.Role = diagnosis.Transient
-	for name, looks := range map[string][]evaluation{
-		"the same again says nothing": {{ds: one(ctrl1), want: "open a"}, {ds: one(ctrl1)}, {ds: one(diagnosisAt("a", 2, "ctrl1"))}},
-		"what matters is an update":   {{ds: one(ctrl1), want: "open a"}, {ds: one(both), want: "update a"}, {ds: one(sure), want: "update a"}, {ds: one(often), want: "update a"}, {ds: one(often)}},
-		"over is said once":           {{ds: one(ctrl1), want: "open a"}, {ds: one(ctrl1), resolved: "a", want: "resolved a"}, {ds: one(ctrl1), resolved: "a"}, {ds: one(ctrl1)}},
-		"over when it is first seen":  {{ds: one(ctrl1), resolved: "a", want: "open a, resolved a"}, {ds: one(ctrl1), resolved: "a"}},
-		"a new line opens it again":   {{ds: one(ctrl1), resolved: "a", want: "open a, resolved a"}, {ds: one(diagnosisAt("a", 9)), want: "open a"}},
-		"what goes along later is not it again": {{ds: one(healed), resolved: "a", want: "open a, resolved a"}, {ds: one(back), resolved: "a"},
+	for name, evaluations := range map[string][]evaluation{
+		"repeats produce no event":        {{ds: one(ctrl1), want: "open a"}, {ds: one(ctrl1)}, {ds: one(diagnosisAt("a", 2, "ctrl1"))}},
+		"significant changes are updates": {{ds: one(ctrl1), want: "open a"}, {ds: one(both), want: "update a"}, {ds: one(sure), want: "update a"}, {ds: one(often), want: "update a"}, {ds: one(often)}},
+		"resolved only once":              {{ds: one(ctrl1), want: "open a"}, {ds: one(ctrl1), resolved: "a", want: "resolved a"}, {ds: one(ctrl1), resolved: "a"}, {ds: one(ctrl1)}},
+		"resolved when first seen":        {{ds: one(ctrl1), resolved: "a", want: "open a, resolved a"}, {ds: one(ctrl1), resolved: "a"}},
+		"a new line reopens it":           {{ds: one(ctrl1), resolved: "a", want: "open a, resolved a"}, {ds: one(diagnosisAt("a", 9)), want: "open a"}},
+		"follow-up lines are not a recurrence": {{ds: one(healed), resolved: "a", want: "open a, resolved a"}, {ds: one(back), resolved: "a"},
 			{ds: one(twice), resolved: "a", want: "open a, resolved a"}},
-		"taken back, but not at once":        {{ds: one(ctrl1), want: "open a"}, {now: 10}, {ds: one(ctrl1), now: 20}, {now: 30}, {now: 279}, {now: 280, want: "resolved a"}, {now: 900}},
-		"a consequence is told by its cause": {{ds: []diagnosis.Diagnosis{ctrl1, folded}, want: "open a"}, {ds: []diagnosis.Diagnosis{ctrl1, folded}}},
-		"what turns out a consequence":       {{ds: one(turned), want: "open b"}, {ds: []diagnosis.Diagnosis{ctrl1, folded}, want: "open a, update b"}},
-		"a consequence without its cause":    {{ds: one(folded), want: "open b"}},
+		"retracted after a delay":         {{ds: one(ctrl1), want: "open a"}, {now: 10}, {ds: one(ctrl1), now: 20}, {now: 30}, {now: 279}, {now: 280, want: "resolved a"}, {now: 900}},
+		"a consequence is not reported":   {{ds: []diagnosis.Diagnosis{ctrl1, folded}, want: "open a"}, {ds: []diagnosis.Diagnosis{ctrl1, folded}}},
+		"a finding becomes a consequence": {{ds: one(turned), want: "open b"}, {ds: []diagnosis.Diagnosis{ctrl1, folded}, want: "open a, update b"}},
+		"a consequence without its cause": {{ds: one(folded), want: "open b"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			l := NewLedger()
-			for i, k := range looks {
+			for i, k := range evaluations {
 				events, again := l.Observe(k.ds, func(d *diagnosis.Diagnosis) string {
 					if d.ID == k.resolved {
 						return "because"
@@ -68,10 +68,10 @@ func TestLedger_Observe(t *testing.T) {
 					got = append(got, e.Event+" "+e.Diagnosis.ID)
 				}
 				if s := strings.Join(got, ", "); s != k.want {
-					t.Errorf("look %d: %q, want %q", i, s, k.want)
+					t.Errorf("evaluation %d: %q, want %q", i, s, k.want)
 				}
 				if again > 0 && !l.AnyOpen() {
-					t.Errorf("look %d: to be asked again with nothing open", i)
+					t.Errorf("evaluation %d: recheck requested with no open incident", i)
 				}
 			}
 		})
@@ -85,22 +85,22 @@ func TestLedger_CitedLines(t *testing.T) {
 	none := func(*diagnosis.Diagnosis) string { return "" }
 	l.Observe(one(diagnosisAt("a", 7)), none, at(0))
 	if !l.Holds()("a.log", 7) || l.Holds()("a.log", 8) || l.Holds()("b.log", 7) {
-		t.Error("not the lines of the open incident")
+		t.Error("cited lines differ from the evidence of the open incident")
 	}
 	l.Observe(one(diagnosisAt("a", 7)), func(*diagnosis.Diagnosis) string { return "over" }, at(1))
 	if l.Holds()("a.log", 7) {
-		t.Error("the line of an incident that is over is held")
+		t.Error("the evidence of a resolved incident is still cited")
 	}
 }
 
 // An incident that was open under a former rule ID must not be reported again.
 func TestLedger_RenameKeepsIncidentOpen(t *testing.T) {
 	l := NewLedger()
-	nobody := func(*diagnosis.Diagnosis) string { return "" }
-	l.Observe([]diagnosis.Diagnosis{diagnosisAt("old", 1)}, nobody, at(1))
+	unresolved := func(*diagnosis.Diagnosis) string { return "" }
+	l.Observe([]diagnosis.Diagnosis{diagnosisAt("old", 1)}, unresolved, at(1))
 	l.Rename("old", "new")
-	events, _ := l.Observe([]diagnosis.Diagnosis{diagnosisAt("new", 1)}, nobody, at(2))
+	events, _ := l.Observe([]diagnosis.Diagnosis{diagnosisAt("new", 1)}, unresolved, at(2))
 	if len(events) > 0 || l.Incidents["new"] == nil || l.Incidents["old"] != nil {
-		t.Errorf("said %+v", events)
+		t.Errorf("unexpected events: %+v", events)
 	}
 }

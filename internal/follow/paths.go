@@ -84,12 +84,6 @@ func rotatedName(name string) string {
 	return name + ".1"
 }
 
-// isStream reports whether name is a named pipe or a character device.
-func isStream(name string) bool {
-	info, err := os.Stat(name)
-	return err == nil && info.Mode()&(os.ModeNamedPipe|os.ModeCharDevice) != 0
-}
-
 func absPath(name string) string {
 	if abs, err := filepath.Abs(name); err == nil {
 		return abs

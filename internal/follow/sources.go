@@ -12,6 +12,7 @@ import (
 	"zlog/internal/analysis"
 	"zlog/internal/diagnosis"
 	"zlog/internal/event"
+	"zlog/internal/fileio"
 	"zlog/parser"
 )
 
@@ -59,7 +60,7 @@ func newSourceSet(cfg Config, reading *analysis.Reading, emit func(*event.Event)
 		switch {
 		case p == "-":
 			set.pipes = append(set.pipes, Pipe{Name: p, Reader: cfg.Stdin})
-		case isStream(p):
+		case fileio.IsPipe(p):
 			set.pipes = append(set.pipes, Pipe{Name: p})
 		default:
 			set.paths = append(set.paths, p)
@@ -94,7 +95,7 @@ func (set *sourceSet) listFiles(ctx context.Context) []string {
 		}
 		for _, s := range sources {
 			switch {
-			case isStream(s.Name), set.isOutput(s.Name):
+			case fileio.IsPipe(s.Name), set.isOutput(s.Name):
 			case s.Plain():
 				names = append(names, s.Name)
 			case !set.listed && !archives[s.Name] && !set.isFinished(s.Name):

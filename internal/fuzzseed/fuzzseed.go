@@ -21,7 +21,7 @@ func Add(f *testing.F, seed ...any) {
 	f.Add(seed...)
 	sum := fnv.New64a()
 	fmt.Fprintf(sum, "%v", seed)
-	r := rand.New(rand.NewPCG(sum.Sum64(), 1)) //nolint:gosec // the same changes at every run, and no secret
+	r := rand.New(rand.NewPCG(sum.Sum64(), 1)) //nolint:gosec // must be reproducible, and is not secret
 	for range mutationsPerSeed {
 		changed := make([]any, len(seed))
 		for i, v := range seed {
@@ -35,7 +35,7 @@ func Add(f *testing.F, seed ...any) {
 			case uint8:
 				changed[i] = uint8(r.UintN(256))
 			default:
-				f.Fatalf("no changed copies of a %T", v)
+				f.Fatalf("cannot mutate a seed of type %T", v)
 			}
 		}
 		f.Add(changed...)

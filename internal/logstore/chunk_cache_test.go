@@ -42,7 +42,7 @@ func TestChunkCache_ResumesInterruptedFetch(t *testing.T) {
 	}
 	whole, _, all := read("")
 	if len(whole) != 100 || left() != 0 {
-		t.Fatalf("%d lines, %d chunks are left of a run that is whole", len(whole), left())
+		t.Fatalf("%d lines, %d chunks remain after a complete run", len(whole), left())
 	}
 	broken := func(sel Selection) error {
 		if sel.Span.To.After(testStart.Add(55 * time.Second)) {
@@ -56,18 +56,18 @@ func TestChunkCache_ResumesInterruptedFetch(t *testing.T) {
 	}
 	kept := left()
 	m.fail = nil
-	if _, _, asked := read("another"); asked < all || left() != kept {
-		t.Errorf("another question took what was kept: %d of %d asked, %d of %d left", asked, all, left(), kept)
+	if _, _, requests := read("another"); requests < all || left() != kept {
+		t.Errorf("a different query used the cache: %d of %d requested, %d of %d left", requests, all, left(), kept)
 	}
-	if got, missing, asked := read(""); !slices.Equal(got, whole) || missing != 0 || asked != all-kept || left() != 0 {
-		t.Errorf("%d lines, %d missing, %d asked, want %d; %d left", len(got), missing, asked, all-kept, left())
+	if got, missing, requests := read(""); !slices.Equal(got, whole) || missing != 0 || requests != all-kept || left() != 0 {
+		t.Errorf("%d lines, %d missing, %d requests, want %d; %d left", len(got), missing, requests, all-kept, left())
 	}
 	m.fail = broken
 	read("")
 	m.fail = nil
 	m.lines = append(m.lines, lineAt("a", 99*time.Second, jsonRecord("more")))
-	if got, _, asked := read(""); len(got) != 101 || asked < all {
-		t.Errorf("a store that has more: %d lines, %d asked", len(got), asked)
+	if got, _, requests := read(""); len(got) != 101 || requests < all {
+		t.Errorf("after the store changed: %d lines, %d requests", len(got), requests)
 	}
 }
 
@@ -85,11 +85,11 @@ func TestChunkCache_PrunesOldFiles(t *testing.T) {
 		}
 	}
 	const day = 24 * time.Hour
-	question := strings.Repeat("0f", 12)
-	put(question+"-1-2.chunk", 8*day, 10)
-	put(question+"-2-3.chunk", 6*day, 10)
-	put(question+"-3-4.chunk", 2*day, 10)
-	put(question+"-4-5.chunk", day, 10)
+	hash := strings.Repeat("0f", 12)
+	put(hash+"-1-2.chunk", 8*day, 10)
+	put(hash+"-2-3.chunk", 6*day, 10)
+	put(hash+"-3-4.chunk", 2*day, 10)
+	put(hash+"-4-5.chunk", day, 10)
 	put("new-123", 9*day, 10)
 	put("new-456", time.Hour, 10)
 	put("new-born.log", 100*day, 10)
@@ -101,7 +101,7 @@ func TestChunkCache_PrunesOldFiles(t *testing.T) {
 		}
 		var names []string
 		for _, e := range entries {
-			names = append(names, strings.ReplaceAll(e.Name(), question, "q"))
+			names = append(names, strings.ReplaceAll(e.Name(), hash, "q"))
 		}
 		return strings.Join(names, " ")
 	}
@@ -114,6 +114,6 @@ func TestChunkCache_PrunesOldFiles(t *testing.T) {
 	}
 	k.prune(time.Now().Add(-maxCacheAge), 25)
 	if got, want := left(), "q-4-5.chunk my.chunk new-456 new-born.log"; got != want {
-		t.Errorf("of too many left %s, want %s", got, want)
+		t.Errorf("over the size limit: left %s, want %s", got, want)
 	}
 }

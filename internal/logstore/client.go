@@ -19,9 +19,10 @@ import (
 	"strings"
 	"sync"
 	"time"
-	"zlog/internal/event"
 
 	"github.com/tidwall/gjson"
+
+	"zlog/internal/event"
 )
 
 // Options configures the connection to a store. The zero value sends no credentials and has no rate limit.

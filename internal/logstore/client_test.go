@@ -102,7 +102,7 @@ func TestClient_StopsAtRetryBudget(t *testing.T) {
 		sum += d
 	}
 	if sum > 20*time.Second || sum < 10*time.Second {
-		t.Errorf("waited %s in all, with a patience of 20 s", sum)
+		t.Errorf("waited %s in all, with a retry budget of 20s", sum)
 	}
 }
 
@@ -111,7 +111,7 @@ func TestClient_DoesNotRetryPermanentErrors(t *testing.T) {
 		n := 0
 		_, err := requestFromHandler(t, (&fakeClock{}).options(), func(w http.ResponseWriter, _ *http.Request) { n++; http.Error(w, "no", status) })
 		if err == nil || n != 1 {
-			t.Errorf("status %d: asked %d times, %v", status, n, err)
+			t.Errorf("status %d: %d requests, %v", status, n, err)
 		}
 	}
 }
@@ -167,10 +167,10 @@ func TestClient_RejectsRedirectToOtherHost(t *testing.T) {
 		http.Redirect(w, r, other.URL+"/q", http.StatusTemporaryRedirect)
 	})
 	if err == nil || !strings.Contains(err.Error(), "refusing redirect to") || len(seen) > 0 {
-		t.Errorf("%v; the other host was asked %q", err, seen)
+		t.Errorf("%v; the other host received %q", err, seen)
 	}
 	if err != nil && strings.Contains(err.Error(), "s3cret") {
-		t.Error("the error holds the credential")
+		t.Error("the error contains the credential")
 	}
 }
 
@@ -195,7 +195,7 @@ func TestClient_VerifiesServerCertificate(t *testing.T) {
 	defer srv.Close()
 	c := &fakeClock{}
 	if _, err := requestFromURL(t, c.options(), srv.URL); err == nil || !strings.Contains(err.Error(), "certificate") || len(c.slept) > 0 {
-		t.Errorf("a certificate that nobody vouches for: %v, waited %v", err, c.slept)
+		t.Errorf("untrusted certificate: %v, waited %v", err, c.slept)
 	}
 }
 
@@ -216,7 +216,7 @@ func TestClient_RateLimit(t *testing.T) {
 		}
 	}
 	if got := c.now.Sub(time.Unix(1_700_000_000, 0)); got != 1500*time.Millisecond {
-		t.Errorf("four questions at two a second took %s", got)
+		t.Errorf("four requests at two per second took %s", got)
 	}
 }
 
@@ -249,7 +249,7 @@ func TestNetrc(t *testing.T) {
 		t.Fatal(err)
 	}
 	if got, err := Netrc(name, "unknown"); err != nil || got != Basic("any", "one") {
-		t.Errorf("a host that is not named: %v", err)
+		t.Errorf("default entry: %v", err)
 	}
 	if err := os.Chmod(name, 0o644); err != nil {
 		t.Fatal(err)

@@ -3,6 +3,7 @@ package logstore
 import (
 	"cmp"
 	"encoding/base64"
+	"errors"
 	"fmt"
 	"net/http"
 	"os"
@@ -53,7 +54,7 @@ func (c Credential) apply(r *http.Request) {
 func ParseCredential(text string) (Credential, error) {
 	text = strings.TrimSpace(text)
 	if text == "" || strings.ContainsAny(text, "\n\r") {
-		return Credential{}, fmt.Errorf("expected one line with a token, USER:PASSWORD or ApiKey KEY")
+		return Credential{}, errors.New("expected one line with a token, USER:PASSWORD or ApiKey KEY")
 	}
 	if key, ok := strings.CutPrefix(text, "ApiKey "); ok {
 		return APIKey(key), nil

@@ -47,11 +47,19 @@ func isParsedRecord(fields []field) bool {
 
 // isShipperField reports whether key is added by a shipper or store rather than logged by the application.
 func isShipperField(key string) bool {
-	return strings.HasPrefix(key, "_") && key != "_context" || strings.HasPrefix(key, "kubernetes.") || strings.HasPrefix(key, "host.") ||
-		strings.HasPrefix(key, "agent.") || strings.HasPrefix(key, "ecs.") || strings.HasPrefix(key, "container.") || strings.HasPrefix(key, "cloud.") ||
-		strings.HasPrefix(key, "log.") || strings.HasPrefix(key, "input.") || strings.HasPrefix(key, "data_stream.") ||
-		slices.Contains([]string{"@timestamp", "@version", "stream", "tags", "type", "service.name", "event.dataset", "event.ingested"}, key)
+	if prefix, _, dotted := strings.Cut(key, "."); dotted && slices.Contains(shipperObjects, prefix) {
+		return true
+	}
+	return strings.HasPrefix(key, "_") && key != "_context" || slices.Contains(shipperFields, key)
 }
+
+// The objects and fields that shippers add to a document.
+var (
+	shipperObjects = []string{"kubernetes", "host", "agent", "ecs", "container", "cloud", "log", "input", "data_stream"}
+	shipperFields  = []string{
+		"@timestamp", "@version", "stream", "tags", "type", "service.name", "event.dataset", "event.ingested",
+	}
+)
 
 // field is one flattened field of a document.
 type field struct {

@@ -22,13 +22,13 @@ func TestFetch_RemovesDuplicates(t *testing.T) {
 		times        func(i int) int // copies of line i, out of 100 lines
 		want, copies int
 	}{
-		"each twice":                      {func(int) int { return 2 }, 100, 100},
-		"each three times":                {func(int) int { return 3 }, 100, 200},
-		"each twice, and some written so": {func(i int) int { return 2 + 2*(i%10/9) }, 110, 110},
-		"a batch":                         {func(i int) int { return between(i, 60, 90) }, 100, 30},
-		"pairs":                           {func(i int) int { return 1 + i%2 }, 150, 0},
-		"a short row":                     {func(i int) int { return between(i, 60, 60+minDuplicateRun-1) }, 100 + minDuplicateRun - 1, 0},
-		"once":                            {func(int) int { return 1 }, 100, 0},
+		"each twice":                    {func(int) int { return 2 }, 100, 100},
+		"each three times":              {func(int) int { return 3 }, 100, 200},
+		"each twice, some logged twice": {func(i int) int { return 2 + 2*(i%10/9) }, 110, 110},
+		"a batch":                       {func(i int) int { return between(i, 60, 90) }, 100, 30},
+		"pairs":                         {func(i int) int { return 1 + i%2 }, 150, 0},
+		"a short run":                   {func(i int) int { return between(i, 60, 60+minDuplicateRun-1) }, 100 + minDuplicateRun - 1, 0},
+		"once":                          {func(int) int { return 1 }, 100, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			m := &memoryStore{}
@@ -42,7 +42,7 @@ func TestFetch_RemovesDuplicates(t *testing.T) {
 			got, nodes, _ := runFetch(t, f)
 			own := slices.DeleteFunc(slices.Clone(got), func(s string) bool { return s[0] != 'a' })
 			if len(own) != c.want || nodes[0].Copies != int64(c.copies) || len(got)-len(own) != 100 || nodes[1].Copies != 0 {
-				t.Errorf("%d lines and %d copies, want %d and %d; of the other %d", len(own), nodes[0].Copies, c.want, c.copies, len(got)-len(own))
+				t.Errorf("%d lines and %d copies, want %d and %d; the other node has %d", len(own), nodes[0].Copies, c.want, c.copies, len(got)-len(own))
 			}
 		})
 	}
@@ -52,7 +52,7 @@ func TestFetch_RemovesDuplicates(t *testing.T) {
 func TestTail_RemovesDuplicates(t *testing.T) {
 	m := &memoryStore{}
 	now := testStart.Add(10 * time.Second)
-	var got, said []string
+	var got, reported []string
 	ctx, cancel := context.WithCancel(t.Context())
 	put := func(after time.Duration, text string, times int) {
 		for range times {
@@ -65,7 +65,7 @@ func TestTail_RemovesDuplicates(t *testing.T) {
 	step := 0
 	tail := &Tail{Store: m, Sel: firstHour(), Every: time.Second, Late: 5 * time.Second, Ahead: time.Second, Now: func() time.Time { return now }, Past: func() {},
 		Emit:  func(l Line) error { got = append(got, l.Text); return nil },
-		Twice: func(node string) { said = append(said, node) },
+		Twice: func(node string) { reported = append(reported, node) },
 		Sleep: func(context.Context, time.Duration) error {
 			now = now.Add(time.Second)
 			switch step++; step {
@@ -80,7 +80,7 @@ func TestTail_RemovesDuplicates(t *testing.T) {
 			return ctx.Err()
 		}}
 	_ = tail.Run(ctx)
-	if len(got) != 42 || got[40] != "new" || got[41] != "newer" || !slices.Equal(said, []string{"a"}) {
-		t.Errorf("got %d lines, at the end %v, and said %v", len(got), got[max(0, len(got)-4):], said)
+	if len(got) != 42 || got[40] != "new" || got[41] != "newer" || !slices.Equal(reported, []string{"a"}) {
+		t.Errorf("got %d lines, at the end %v, and duplicates reported for %v", len(got), got[max(0, len(got)-4):], reported)
 	}
 }

@@ -54,13 +54,13 @@ func (s *elasticServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch {
 	case r.URL.Path == "/logs-*/_field_caps":
 		if !body.Get("index_filter.range").Exists() {
-			s.t.Error("fields of indices outside the span")
+			s.t.Error("the field request has no time filter")
 		}
 		fmt.Fprintf(w, `{"fields":{"node":{"text":{"searchable":true,"aggregatable":false}},"node.keyword":{"keyword":{"searchable":true,"aggregatable":true}}}}`)
 	case strings.HasSuffix(r.URL.Path, "/_search"):
 		s.search(w, body)
 	default:
-		s.t.Errorf("asked %s %s", r.Method, r.URL)
+		s.t.Errorf("unexpected request %s %s", r.Method, r.URL)
 	}
 }
 
@@ -265,17 +265,17 @@ func TestElasticLines_RetriesAndRejectsPartialResults(t *testing.T) {
 			st.(*elastic).c.opt.Now = func() time.Time { now = now.Add(20 * time.Second); return now }
 			_, err := st.Lines(t.Context(), sel)
 			if err == nil || !strings.Contains(err.Error(), "incomplete response") {
-				t.Errorf("said %v", err)
+				t.Errorf("error = %v", err)
 			}
 		})
 	}
-	t.Run("a cluster that was left out", func(t *testing.T) {
+	t.Run("a skipped cluster", func(t *testing.T) {
 		s, st, sel := newElasticFixture(t, "elasticsearch", 10)
 		s.fail = func(string, int) (int, string) {
 			return http.StatusOK, `{"_clusters":{"total":2,"skipped":1},"hits":{"hits":[]}}`
 		}
 		if _, err := st.Lines(t.Context(), sel); err == nil || !strings.Contains(err.Error(), "not all 2 clusters") {
-			t.Errorf("said %v", err)
+			t.Errorf("error = %v", err)
 		}
 	})
 }

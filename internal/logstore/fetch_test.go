@@ -92,7 +92,7 @@ func TestFetch_EmitsInOrderAndReportsMissingRanges(t *testing.T) {
 	}
 	got, _, missing := runFetch(t, &Fetch{Store: m, Sel: firstHour(), Chunk: 20})
 	if len(got) != 200 || len(missing) > 0 || m.requests < 10 {
-		t.Fatalf("%d lines, %v, asked %d times", len(got), missing, m.requests)
+		t.Fatalf("%d lines, %v, %d requests", len(got), missing, m.requests)
 	}
 	for i, l := range got {
 		if !strings.Contains(l, fmt.Sprintf(" +%d ", i/2)) {
@@ -155,11 +155,11 @@ func TestFetch_GivesUpAfterConsecutiveTimeouts(t *testing.T) {
 	}
 	f := &Fetch{Store: &timeoutStore{memoryStore: m}, Sel: firstHour()}
 	if _, _, err := f.Run(t.Context()); !errors.Is(err, context.DeadlineExceeded) || f.Store.(*timeoutStore).requests.Load() > 2 {
-		t.Errorf("%v after %d questions", err, f.Store.(*timeoutStore).requests.Load())
+		t.Errorf("%v after %d requests", err, f.Store.(*timeoutStore).requests.Load())
 	}
 	s := &timeoutStore{memoryStore: m, counts: true}
 	lines, _, missing := runFetch(t, &Fetch{Store: s, Sel: firstHour(), Chunk: 10})
 	if len(lines) > 0 || len(missing) == 0 || len(missing) > 12 || s.requests.Load() > 20 {
-		t.Errorf("%d lines, %d gaps after %d questions", len(lines), len(missing), s.requests.Load())
+		t.Errorf("%d lines, %d gaps after %d requests", len(lines), len(missing), s.requests.Load())
 	}
 }

@@ -44,13 +44,13 @@ func (k *loki) Presence(ctx context.Context, sel Selection, width time.Duration)
 		wg.Go(func() {
 			slots <- struct{}{}
 			defer func() { <-slots }()
-			some, err := k.queryBuckets(ctx, sel, step, from, to)
+			buckets, err := k.queryBuckets(ctx, sel, step, from, to)
 			if err != nil {
 				cancel(err) // the first error wins
 			}
 			mu.Lock()
 			defer mu.Unlock()
-			maps.Copy(found, some) // a part that was extended to two points overlaps the next one
+			maps.Copy(found, buckets) // a part that was extended to two points overlaps the next one
 		})
 	}
 	if wg.Wait(); ctx.Err() != nil {
@@ -71,8 +71,8 @@ func (k *loki) Presence(ctx context.Context, sel Selection, width time.Duration)
 func (k *loki) queryBuckets(ctx context.Context, sel Selection, step, from, to int64) (map[bucketKey]*Bucket, error) {
 	found := map[bucketKey]*Bucket{}
 	base, span, by := k.logQuery(sel), fmt.Sprintf("%ds", step), " by ("+sel.Label+") ("
-	stamp := ` | label_format zlog_ts="{{ __timestamp__ | unixEpochNanos }}" | keep ` + sel.Label + `, zlog_ts | unwrap zlog_ts [`
-	for _, ask := range []struct {
+	stamp := streamPerTimestamp(sel) + " | unwrap zlog_ts ["
+	for _, query := range []struct {
 		q   string
 		set func(*Bucket, float64)
 	}{
@@ -81,13 +81,13 @@ func (k *loki) queryBuckets(ctx context.Context, sel Selection, step, from, to i
 		{"min" + by + "min_over_time(" + base + stamp + span + "]))", func(b *Bucket, n float64) { b.First = time.Unix(0, int64(n)).Round(time.Microsecond) }},
 		{"max" + by + "max_over_time(" + base + stamp + span + "]))", func(b *Bucket, n float64) { b.Last = time.Unix(0, int64(n)).Round(time.Microsecond) }},
 	} {
-		err := k.queryMetric(ctx, sel, ask.q, step, from, to, func(at bucketKey, n float64) {
+		err := k.queryMetric(ctx, sel, query.q, step, from, to, func(at bucketKey, n float64) {
 			b := found[at]
 			if b == nil {
 				b = &Bucket{Node: at.node}
 				found[at] = b
 			}
-			ask.set(b, n)
+			query.set(b, n)
 		})
 		if err != nil || len(found) == 0 {
 			return nil, err

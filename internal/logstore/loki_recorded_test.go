@@ -36,10 +36,10 @@ func replayLoki(t *testing.T, answer func(r *http.Request) (status int, file str
 // recordedLoki replays the response that corresponds to the function in each query, and records the queries.
 func recordedLoki(t *testing.T) (*loki, *[]string) {
 	t.Helper()
-	var asked []string
+	var requests []string
 	return replayLoki(t, func(r *http.Request) (int, string) {
 		q := r.FormValue("query")
-		asked = append(asked, q+" "+r.FormValue("start")+" "+r.FormValue("end"))
+		requests = append(requests, q+" "+r.FormValue("start")+" "+r.FormValue("end"))
 		if r.FormValue("limit") == "50000" {
 			return http.StatusBadRequest, "limit.txt"
 		}
@@ -49,14 +49,14 @@ func recordedLoki(t *testing.T) (*loki, *[]string) {
 			}
 		}
 		return http.StatusOK, "lines.json"
-	}), &asked
+	}), &requests
 }
 
 // recordedSpan is the time range of the recorded responses.
 var recordedSpan = Span{time.Date(2026, 11, 22, 19, 53, 14, 0, time.UTC), time.Date(2026, 11, 22, 19, 53, 39, 0, time.UTC)}
 
 func TestLokiHistogram(t *testing.T) {
-	k, asked := recordedLoki(t)
+	k, requests := recordedLoki(t)
 	sel := Selection{Query: `{case="x"}`, Label: "node", Span: Span{recordedSpan.From, recordedSpan.To.Add(time.Second)}}
 	got, err := k.Presence(t.Context(), sel, 10*time.Second)
 	if err != nil || len(got) != 9 {
@@ -74,19 +74,19 @@ func TestLokiHistogram(t *testing.T) {
 	}
 	// The points are at multiples of ten seconds and cover both ends of the span.
 	want := `sum by (node) (count_over_time({case="x", node=~".+"} [10s])) 1795377200000000000 1795377220000000000`
-	if (*asked)[0] != want {
-		t.Errorf("asked %s\nwant  %s", (*asked)[0], want)
+	if (*requests)[0] != want {
+		t.Errorf("requested %s\nwant  %s", (*requests)[0], want)
 	}
 	// A bucket that crosses the end triggers a query for its last line within the span. Here there is none.
 	sel.Span = recordedSpan
 	within, err := k.Presence(t.Context(), sel, 10*time.Second)
-	if last := (*asked)[len(*asked)-1]; err != nil || len(within) != 8 || !strings.HasPrefix(last, `{case="x", node="ctrl`) || !strings.HasSuffix(last, " 1795377219000000000") {
-		t.Errorf("%d buckets, asked %s, %v", len(within), last, err)
+	if last := (*requests)[len(*requests)-1]; err != nil || len(within) != 8 || !strings.HasPrefix(last, `{case="x", node="ctrl`) || !strings.HasSuffix(last, " 1795377219000000000") {
+		t.Errorf("%d buckets, requested %s, %v", len(within), last, err)
 	}
 }
 
 func TestLokiLines(t *testing.T) {
-	k, asked := recordedLoki(t)
+	k, requests := recordedLoki(t)
 	got, err := k.Lines(t.Context(), Selection{Label: "node", Span: recordedSpan})
 	if err != nil || len(got) != 8 {
 		t.Fatalf("%d lines, %v", len(got), err)
@@ -97,8 +97,8 @@ func TestLokiLines(t *testing.T) {
 		}
 	}
 	// The level label that Loki adds would split a node's lines into several streams.
-	if !strings.Contains((*asked)[0], `{node=~".+"} | label_format zlog_ts="{{ __timestamp__ | unixEpochNanos }}" | keep node, zlog_ts `) {
-		t.Errorf("asked %s", (*asked)[0])
+	if !strings.Contains((*requests)[0], `{node=~".+"} | label_format zlog_ts="{{ __timestamp__ | unixEpochNanos }}" | keep node, zlog_ts `) {
+		t.Errorf("requested %s", (*requests)[0])
 	}
 }
 
@@ -111,11 +111,11 @@ func TestLokiFetchPage_LimitTooHigh(t *testing.T) {
 }
 
 // In these recorded responses, Loki shuffled thirteen lines with the same timestamp, but returned the first twelve and
-// the last one in order when asked separately. The result must match the original file.
+// the last one in order when requests separately. The result must match the original file.
 func TestLokiLines_RestoresOrderWithinTimestamp(t *testing.T) {
-	var asked []string
+	var requests []string
 	s := replayLoki(t, func(r *http.Request) (int, string) {
-		asked = append(asked, r.FormValue("start")+" "+r.FormValue("end")+" "+r.FormValue("limit")+" "+r.FormValue("direction"))
+		requests = append(requests, r.FormValue("start")+" "+r.FormValue("end")+" "+r.FormValue("limit")+" "+r.FormValue("direction"))
 		return http.StatusOK, map[string]string{"forward 5000": "crowd.json", "forward 12": "crowd-first.json", "backward 1": "crowd-last.json"}[r.FormValue("direction")+" "+r.FormValue("limit")]
 	})
 	from := time.Unix(0, 1795376318378000000)
@@ -132,7 +132,7 @@ func TestLokiLines_RestoresOrderWithinTimestamp(t *testing.T) {
 		t.Errorf("%v\n%s", err, strings.Join(order, "\n"))
 	}
 	// Queries start one nanosecond before a whole millisecond. Otherwise Loki skips a chunk that ends on it.
-	if strings.Join(asked, "|") != "1795376318377999999 1795376318380000000 5000 forward|1795376318377999999 1795376318378000001 12 forward|1795376318377999999 1795376318378000001 1 backward" {
-		t.Errorf("asked %q", asked)
+	if strings.Join(requests, "|") != "1795376318377999999 1795376318380000000 5000 forward|1795376318377999999 1795376318378000001 12 forward|1795376318377999999 1795376318378000001 1 backward" {
+		t.Errorf("requested %q", requests)
 	}
 }

@@ -18,9 +18,9 @@ import (
 // limits above maxLimit.
 func fakeLoki(t *testing.T, lines []Line, maxLimit int) (*loki, *int) {
 	t.Helper()
-	asked := 0
+	requests := 0
 	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		asked++
+		requests++
 		from, _ := strconv.ParseInt(r.FormValue("start"), 10, 64)
 		to, _ := strconv.ParseInt(r.FormValue("end"), 10, 64)
 		limit, _ := strconv.Atoi(r.FormValue("limit"))
@@ -75,7 +75,7 @@ func fakeLoki(t *testing.T, lines []Line, maxLimit int) (*loki, *int) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return s.(*loki), &asked
+	return s.(*loki), &requests
 }
 
 // Many of the lines share a timestamp, and the pages are small.
@@ -109,10 +109,10 @@ func TestLokiFetchPages_AdoptsServerLimit(t *testing.T) {
 	for i := range 1000 {
 		lines = append(lines, Line{"a", int64(i + 1), fmt.Sprintf("line %d", i)})
 	}
-	k, asked := fakeLoki(t, lines, 300)
+	k, requests := fakeLoki(t, lines, 300)
 	got, err := k.fetchPages(t.Context(), Selection{Label: "node", Span: Span{time.Unix(0, 1), time.Unix(0, 2000)}})
-	if err != nil || len(got) != 1000 || k.currentPageSize() != 300 || *asked > 6 {
-		t.Errorf("%d lines, %v, pages of %d, %d questions", len(got), err, k.currentPageSize(), *asked)
+	if err != nil || len(got) != 1000 || k.currentPageSize() != 300 || *requests > 6 {
+		t.Errorf("%d lines, %v, pages of %d, %d requests", len(got), err, k.currentPageSize(), *requests)
 	}
 }
 
@@ -170,6 +170,6 @@ func TestNodeLabel_LokiStructuredMetadata(t *testing.T) {
 	sel := firstHour()
 	sel.Label, sel.Node, sel.Query = label, "ctrl1", `{app="ziti"} |= "x"`
 	if got, want := s.(*loki).logQuery(sel), `{app="ziti"} | host_name="ctrl1" |= "x"`; got != want {
-		t.Errorf("asks %s, want %s", got, want)
+		t.Errorf("query is %s, want %s", got, want)
 	}
 }

@@ -37,11 +37,11 @@ func TestSilentSince(t *testing.T) {
 		after   time.Duration // since the last line
 		silent  bool
 	}{
-		"a busy log stops":     {every(time.Minute, 60), 11 * time.Minute, true},
-		"a busy log pauses":    {every(time.Minute, 60), 9 * time.Minute, false},
-		"a seldom line":        {every(20*time.Minute, 60), 50 * time.Minute, false},
-		"a program that idles": {every(time.Second, 5), 5 * time.Hour, false},
-		"nothing":              {nil, 0, false},
+		"a busy log stops":   {every(time.Minute, 60), 11 * time.Minute, true},
+		"a busy log pauses":  {every(time.Minute, 60), 9 * time.Minute, false},
+		"an infrequent log":  {every(20*time.Minute, 60), 50 * time.Minute, false},
+		"too little history": {every(time.Second, 5), 5 * time.Hour, false},
+		"nothing":            {nil, 0, false},
 	} {
 		var last time.Time
 		if n := len(c.written); n > 0 {

@@ -85,7 +85,7 @@ func (t *Tail) readBacklog(ctx context.Context) (time.Time, map[Line]int, error)
 		t.recordDuplicates(node, f.duplicates[node])
 	}
 	for _, m := range missing {
-		t.Trouble(fmt.Errorf("%s to %s: %w", m.Span.From.UTC().Format(time.RFC3339), m.Span.To.UTC().Format(time.RFC3339), m.Why), true)
+		t.Trouble(fmt.Errorf("%s: %w", m.Span, m.Why), true)
 	}
 	return from, emitted, err
 }

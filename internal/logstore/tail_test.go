@@ -27,7 +27,7 @@ func TestTail_EmitsEachLineOnce(t *testing.T) {
 		},
 		func() {},
 	}
-	var got, said []string
+	var got, reported []string
 	tail := &Tail{Store: m, Sel: Selection{Label: "node", Span: Span{From: testStart}}, Every: 10 * time.Second, Late: 30 * time.Second, Ahead: time.Minute, Past: func() {},
 		Now: func() time.Time { return now },
 		Sleep: func(_ context.Context, d time.Duration) error {
@@ -40,15 +40,15 @@ func TestTail_EmitsEachLineOnce(t *testing.T) {
 			return nil
 		},
 		Emit:    func(l Line) error { got = append(got, l.Text[8:len(l.Text)-2]); return nil },
-		Trouble: func(err error, lost bool) { said = append(said, fmt.Sprint(err, " ", lost)) }}
+		Trouble: func(err error, lost bool) { reported = append(reported, fmt.Sprint(err, " ", lost)) }}
 	if err := tail.Run(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	if want := []string{"old", "recent", "new", "late", "twice", "twice", "ahead", "later"}; !slices.Equal(got, want) {
 		t.Errorf("got  %q\nwant %q", got, want)
 	}
-	if want := []string{"busy false"}; !slices.Equal(said, want) {
-		t.Errorf("said %q", said)
+	if want := []string{"busy false"}; !slices.Equal(reported, want) {
+		t.Errorf("errors = %q", reported)
 	}
 }
 

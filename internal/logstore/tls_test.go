@@ -90,13 +90,13 @@ func TestClient_MutualTLS(t *testing.T) {
 		opt  Options
 		want string // in the response or the error
 	}{
-		"all as it should be":           {Options{CA: ours.file, Cert: cert, Key: key}, "hello client"},
+		"valid":                         {Options{CA: ours.file, Cert: cert, Key: key}, "hello client"},
 		"no authority":                  {Options{Cert: cert, Key: key}, "certificate signed by unknown authority"},
 		"another authority":             {Options{CA: others.file, Cert: cert, Key: key}, "certificate signed by unknown authority"},
 		"no certificate":                {Options{CA: ours.file}, "certificate required"},
-		"a certificate of others":       {Options{CA: ours.file, Cert: wrongCert, Key: wrongKey}, "tls:"},
+		"a certificate from another CA": {Options{CA: ours.file, Cert: wrongCert, Key: wrongKey}, "tls:"},
 		"a certificate without its key": {Options{CA: ours.file, Cert: cert}, "must be used together"},
-		"a key of another":              {Options{CA: ours.file, Cert: cert, Key: wrongKey}, "does not match"},
+		"a mismatched key":              {Options{CA: ours.file, Cert: cert, Key: wrongKey}, "does not match"},
 		"a file without certificates":   {Options{CA: key}, "no PEM certificates"},
 	} {
 		t.Run(name, func(t *testing.T) {

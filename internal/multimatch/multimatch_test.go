@@ -3,6 +3,7 @@ package multimatch
 import (
 	"strings"
 	"testing"
+
 	"zlog/internal/fuzzseed"
 )
 
@@ -17,7 +18,7 @@ func FuzzCandidates_NoFalseNegatives(f *testing.F) {
 		for i, w := range texts {
 			for at := range min(8, len(text)+1) {
 				if in := text[:at] + w + text[at:]; s != nil && !isCandidate(s, i, at, in) {
-					t.Errorf("%q is in %q, and does not go through there", w, in)
+					t.Errorf("%q occurs in %q but is not a candidate at that offset", w, in)
 				}
 			}
 		}
@@ -39,7 +40,7 @@ func TestCandidates_RejectsUnrelatedText(t *testing.T) {
 	s := New([]string{"broken pipe", " with id ", " with name "})
 	for _, text := range []string{"", "dial tcp 10.0.0.1:6262: i/o timeout", "channel closed", "timeout waiting for message reply", "log not found"} {
 		for i := range Through(s, text) {
-			t.Errorf("%q goes through as %d", text, i)
+			t.Errorf("%q is a candidate for literal %d", text, i)
 		}
 	}
 }

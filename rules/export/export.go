@@ -2,6 +2,7 @@ package export
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -176,7 +177,7 @@ func Write(set *rules.Set, e Options, choose func(kind, id string) bool) ([]byte
 		return nil, nil, refused
 	}
 	if len(out) == 0 {
-		return nil, accepted, fmt.Errorf("no rules are left to export")
+		return nil, accepted, errors.New("no rules are left to export")
 	}
 	data, err := lang.write(&e, out)
 	return data, accepted, err
@@ -233,9 +234,9 @@ func (t *exportedRule) adaptTo(e *Options, lang language) (lost Losses, left boo
 			lost = append(lost, t.newLoss(l.description, why))
 		}
 	}
-	for one := t; one != nil; one = one.followedBy {
-		for i := range one.parts {
-			when := &one.parts[i].when
+	for r := t; r != nil; r = r.followedBy {
+		for i := range r.parts {
+			when := &r.parts[i].when
 			nothing := t.newLoss("remaining conditions", "there are none, so every line would match")
 			if *when == nil {
 				nothing = t.newLoss("stack trace", "a log store keeps each line separately")
@@ -244,8 +245,8 @@ func (t *exportedRule) adaptTo(e *Options, lang language) (lost Losses, left boo
 				return append(lost, nothing), false
 			}
 		}
-		one.when = anyOfParts(one.parts)
-		if len(one.parts) == 0 {
+		r.when = anyOfParts(r.parts)
+		if len(r.parts) == 0 {
 			return lost, false
 		}
 	}

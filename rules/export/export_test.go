@@ -12,14 +12,15 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"zlog/internal/fuzzseed"
-	"zlog/rules"
 
 	"github.com/santhosh-tekuri/jsonschema/v6"
 	"go.yaml.in/yaml/v3"
+
+	"zlog/internal/fuzzseed"
+	"zlog/rules"
 )
 
-var update = flag.Bool("update", false, "write the golden files anew")
+var update = flag.Bool("update", false, "update the golden files")
 
 // loadTestRules loads the rules in testdata/rules.
 func loadTestRules(t *testing.T) *rules.Set { return load(t, "testdata/rules/rules.yaml") }
@@ -57,7 +58,7 @@ func TestWrite_Golden(t *testing.T) {
 			}
 			again, _, err := Write(set, Options{To: lang, Weaken: true, Skip: true}, nil)
 			if err != nil || !bytes.Equal(got, again) {
-				t.Fatalf("not the same twice: %v", err)
+				t.Fatalf("output is not deterministic: %v", err)
 			}
 			golden := filepath.Join("testdata", "rules", lang+".golden")
 			if *update {
@@ -108,7 +109,7 @@ func TestWrite_ReportsLostConditions(t *testing.T) {
 			data, _, err := Write(set, Options{To: c.to}, choose)
 			var losses Losses
 			if !errors.As(err, &losses) && len(c.want) > 0 {
-				t.Fatalf("not refused: %v\n%s", err, data)
+				t.Fatalf("want an error that lists the losses, got %v\n%s", err, data)
 			}
 			var got []string
 			for _, l := range losses {
@@ -116,11 +117,11 @@ func TestWrite_ReportsLostConditions(t *testing.T) {
 					got = append(got, l.Condition)
 				}
 				if !strings.HasSuffix(strings.Split(l.Rule, ",")[0], " "+c.id) || l.Why == "" {
-					t.Errorf("which rule, and why? %+v", l)
+					t.Errorf("loss does not name its rule and reason: %+v", l)
 				}
 			}
 			if !slices.Equal(got, c.want) {
-				t.Errorf("refused for %q, want %q (%v)", got, c.want, err)
+				t.Errorf("lost conditions are %q, want %q (%v)", got, c.want, err)
 			}
 			data, accepted, err := Write(set, Options{To: c.to, Weaken: true}, choose)
 			if (err == nil) != c.weaker {
@@ -140,9 +141,9 @@ func TestWrite_ReportsLostConditions(t *testing.T) {
 }
 
 func TestWeaken_NeverNarrowsCondition(t *testing.T) {
-	leafs := map[string]*condition{}
+	leaves := map[string]*condition{}
 	for _, name := range []string{"can", "cannot"} {
-		leafs[name] = leafCondition(leaf{field: name, op: rules.OpExists})
+		leaves[name] = leafCondition(leaf{field: name, op: rules.OpExists})
 	}
 	can := func(l *leaf) string {
 		if l.field == "cannot" {
@@ -166,7 +167,7 @@ func TestWeaken_NeverNarrowsCondition(t *testing.T) {
 		}
 		return cannot
 	}
-	y, n := leafs["can"], leafs["cannot"]
+	y, n := leaves["can"], leaves["cannot"]
 	for name, c := range map[string]*condition{
 		"y and n": allOf(y, n), "y or n": anyOf(y, n), "not n": not(n), "y and not n": allOf(y, not(n)), "y and not (y and n)": allOf(y, not(allOf(y, n))),
 		"y or not (n or not y)": anyOf(y, not(anyOf(n, not(y)))), "not (not n and y)": not(allOf(not(n), y)),
@@ -179,7 +180,7 @@ func TestWeaken_NeverNarrowsCondition(t *testing.T) {
 		for _, a := range []bool{false, true} {
 			for _, b := range []bool{false, true} {
 				if weakened != nil && eval(c, a, b) && !eval(weakened, a, b) {
-					t.Errorf("%s: without n it does not hold for %v, %v", name, a, b)
+					t.Errorf("%s: the weakened condition rejects %v, %v", name, a, b)
 				}
 			}
 		}
@@ -263,7 +264,7 @@ func TestWriteSigma_ConformsToSchema(t *testing.T) {
 		t.Fatal(err)
 	}
 	pack = append([]string{"../../rules.yaml"}, pack...)
-	for name, set := range map[string]*rules.Set{"made up": loadTestRules(t), "the pack": load(t, pack...)} {
+	for name, set := range map[string]*rules.Set{"test rules": loadTestRules(t), "the pack": load(t, pack...)} {
 		data, _, err := Write(set, Options{To: "sigma", Weaken: true, Skip: true}, nil)
 		if err != nil {
 			t.Fatal(err)
@@ -296,7 +297,7 @@ func TestWriteSigma_ConformsToSchema(t *testing.T) {
 				rules++
 				err = detection.Validate(value)
 				if names[doc["name"].(string)] {
-					t.Errorf("%s: two rules are called %s", name, doc["name"])
+					t.Errorf("%s: two rules are named %s", name, doc["name"])
 				}
 				names[doc["name"].(string)] = true
 			}
@@ -310,7 +311,7 @@ func TestWriteSigma_ConformsToSchema(t *testing.T) {
 		}
 		for _, n := range needed {
 			if !names[n] {
-				t.Errorf("%s: a correlation names %s, which is not there", name, n)
+				t.Errorf("%s: a correlation refers to the missing rule %s", name, n)
 			}
 		}
 		if rules < 5 || counts < 3 {

@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+
 	"zlog/rules"
 )
 
@@ -83,16 +84,16 @@ func (l *leaf) logQL(not bool) string {
 	if l.testsPresenceOnly() {
 		return name + map[bool]string{false: "!=", true: "="}[not] + `""`
 	}
-	const any = `(?s).*`
+	const anyPrefix = `(?s).*`
 	switch l.op {
 	case rules.OpContains:
-		return name + like + quoteLiteral(any+regexp.QuoteMeta(l.text)+".*")
+		return name + like + quoteLiteral(anyPrefix+regexp.QuoteMeta(l.text)+".*")
 	case rules.OpIs:
 		return name + equal + quoteLiteral(l.text)
 	case rules.OpPrefix:
 		return name + like + quoteLiteral("(?s)"+regexp.QuoteMeta(l.text)+".*")
 	case rules.OpSuffix:
-		return name + like + quoteLiteral(any+regexp.QuoteMeta(l.text))
+		return name + like + quoteLiteral(anyPrefix+regexp.QuoteMeta(l.text))
 	case rules.OpRegex:
 		return name + like + quoteLiteral("(?s:.*)(?:"+l.text+")(?s:.*)")
 	case rules.OpIn:

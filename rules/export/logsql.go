@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
 	"zlog/rules"
 )
 
@@ -176,11 +177,11 @@ func logsQLPattern(p string) string { return "~" + quoteLiteral(p) }
 // quoteLiteral returns s as a string literal for LogsQL and LogQL, which both follow Go's syntax. It uses backquotes if
 // that avoids escapes.
 func quoteLiteral(s string) string {
-	if q := strconv.Quote(s); !strings.Contains(s, "`") && strconv.CanBackquote(s) && len(q) > len(s)+2 {
+	quoted := strconv.Quote(s)
+	if strconv.CanBackquote(s) && len(quoted) > len(s)+2 {
 		return "`" + s + "`"
-	} else {
-		return q
 	}
+	return quoted
 }
 
 var plainName = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_.]*$`)

@@ -7,9 +7,10 @@ import (
 	"strconv"
 	"strings"
 	"unicode"
-	"zlog/rules"
 
 	"go.yaml.in/yaml/v3"
+
+	"zlog/rules"
 )
 
 // The output follows version 2.1 of the Sigma specification (https://github.com/SigmaHQ/sigma-specification). Matching
@@ -49,9 +50,9 @@ func writeSigma(e *Options, ts []*exportedRule) ([]byte, error) {
 			continue
 		}
 		var rules []string
-		for one := t; one != nil; one = one.followedBy {
+		for r := t; r != nil; r = r.followedBy {
 			step := []string{}
-			for _, p := range one.parts {
+			for _, p := range r.parts {
 				b := fromSignature(p.sig)
 				name := b.name()
 				if p.extra || len(t.losses) > 0 {
@@ -65,8 +66,8 @@ func writeSigma(e *Options, ts []*exportedRule) ([]byte, error) {
 				step = append(step, name)
 			}
 			if t.followedBy != nil && len(step) > 1 { // a step with several signatures needs one combined rule
-				b := fromSignature(one.parts[0].sig)
-				b.id, b.title, b.when = fmt.Sprintf("%s-%d-step-%d", t.id, t.variant, len(rules)+1), "A step of "+t.title, one.when
+				b := fromSignature(r.parts[0].sig)
+				b.id, b.title, b.when = fmt.Sprintf("%s-%d-step-%d", t.id, t.variant, len(rules)+1), "A step of "+t.title, r.when
 				docs = append(docs[:len(docs)-len(step)], sigmaDetection(b, false))
 				step = []string{b.name()}
 			}

@@ -56,9 +56,9 @@ func newTestIndex(t testing.TB, files, lines int) (*Index, []string) {
 		for i := range lines {
 			switch {
 			case i%50 == 49:
-				b.WriteString(" goes on Needle\n")
+				b.WriteString(" continued Needle\n")
 			case i%97 == 96:
-				b.WriteString("not understood Needle\n")
+				b.WriteString("unparsed text Needle\n")
 			default:
 				fmt.Fprintf(&b, "%d %s line%d-%d%s\n", i*10+f, []string{"info", "warn", "error"}[i%3], f, i, map[bool]string{true: " NEEDLE"}[i%13 == 0])
 			}
@@ -97,7 +97,7 @@ func TestMerge_OrdersRowsByTime(t *testing.T) {
 		}
 		at := x.Moment(x.At(x.Len() / 2))
 		if row := x.Near(at); !x.Moment(x.At(row)).Equal(at) || row > 0 && !x.Moment(x.At(row-1)).Before(at) {
-			t.Errorf("%d files: near %s is row %d", files, at, row)
+			t.Errorf("%d files: the row at %s is %d", files, at, row)
 		}
 	}
 }
@@ -112,7 +112,7 @@ func TestMerge_CorrectsClockOffset(t *testing.T) {
 	})
 	x.Order()
 	if first := x.Head(x.At(0)); first.Source != names[1] {
-		t.Errorf("the file whose clock is an hour fast does not come first")
+		t.Errorf("the file whose clock is an hour ahead is not sorted first")
 	}
 }
 
@@ -130,7 +130,7 @@ func TestEvents_RereadsRecords(t *testing.T) {
 		}
 	}
 	if _, ok := x.Find(names[1], 97); ok {
-		t.Error("a line that is no record's is found")
+		t.Error("found a line that belongs to no record")
 	}
 	var all []uint32
 	for row := range x.Len() {
@@ -178,7 +178,7 @@ func TestScan_AgreesWithNaiveScan(t *testing.T) {
 					t.Fatal(err)
 				}
 				if n := len(got); n != len(x.Arrange(got)) {
-					t.Errorf("%s, %q %s: a record comes twice", name, word, way)
+					t.Errorf("%s, %q %s: a record was found twice", name, word, way)
 				}
 				if !slices.Equal(x.Arrange(got), want) {
 					t.Errorf("%s, %q %s: %d records, want %d", name, word, way, len(got), len(want))
@@ -192,7 +192,7 @@ func TestScan_AgreesWithNaiveScan(t *testing.T) {
 	n := 0
 	_ = x.Scan(context.Background(), Query{Keep: errors}, func(ids []uint32, _, _ int64) { n += len(ids) })
 	if want := len(naiveScan(x, errors, "")); n != want {
-		t.Errorf("by heads alone: %d records, want %d", n, want)
+		t.Errorf("with Keep only: %d records, want %d", n, want)
 	}
 }
 
@@ -225,10 +225,10 @@ func TestSpool_KeepsSourceLineNumbers(t *testing.T) {
 	x.Turn("a.tgz/1", 400) // as if read in reverse
 	id, ok = x.Find("a.tgz/1", 401-187)
 	if !ok {
-		t.Fatal("not found from the end")
+		t.Fatal("not found after reversal")
 	}
 	if e := x.Events([]uint32{id})[0]; e.Msg != "a.tgz/1-60" || e.Line != 401-187 {
-		t.Errorf("from the end: %s:%d %q", e.Source, e.Line, e.Msg)
+		t.Errorf("after reversal: %s:%d %q", e.Source, e.Line, e.Msg)
 	}
 }
 
