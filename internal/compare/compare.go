@@ -44,7 +44,8 @@ func FollowUp(set *rules.Set, earlier *diagnosis.Result, current *analysis.Outco
 		f.Findings = append(f.Findings, c.outcome(d))
 	}
 	for _, d := range summary.Findings(current.Result) {
-		known := slices.ContainsFunc(earlier.Diagnoses, func(e diagnosis.Diagnosis) bool { return c.sameProblem(&e, d) })
+		same := func(e diagnosis.Diagnosis) bool { return c.sameProblem(&e, d) }
+		known := slices.ContainsFunc(earlier.Diagnoses, same)
 		if !known && d.Last.After(c.earlierEnd) && d.Status != diagnosis.Over {
 			f.New = append(f.New, diagnosis.Outcome{
 				ID: d.ID, Title: summary.Title(d), Nodes: d.Nodes, Fate: diagnosis.IsNew, Line: latestEvidence(d),

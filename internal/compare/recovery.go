@@ -72,7 +72,8 @@ func (c *comparison) mentionedBy(d *diagnosis.Diagnosis) func(string) bool {
 func (c *comparison) endingLine(d *diagnosis.Diagnosis) *diagnosis.Evidence {
 	var first *event.Match
 	for _, m := range c.current.Story.Matches {
-		if slices.Contains(d.Nodes, m.Node) && !m.Time.Before(d.Until.Time) && (first == nil || m.Time.Before(first.Time)) {
+		if slices.Contains(d.Nodes, m.Node) && !m.Time.Before(d.Until.Time) &&
+			(first == nil || m.Time.Before(first.Time)) {
 			first = m
 		}
 	}
@@ -111,15 +112,19 @@ func (c *comparison) nextStep(d *diagnosis.Diagnosis, nodes, expected []string) 
 	case !c.currentEnd.After(c.earlierEnd):
 		return "These logs end no later than the earlier report. Export the current logs."
 	case len(missing) > 0 && (len(nodes) == 0 || !anyNode):
-		return fmt.Sprintf("Include the %s from %s.", textutil.Plural(len(missing), "log", "logs"), textutil.And(missing))
+		logs := textutil.Plural(len(missing), "log", "logs")
+		return fmt.Sprintf("Include the %s from %s.", logs, textutil.And(missing))
 	case len(expected) > 0 && anyNode:
 		return fmt.Sprintf("Not seen again. Wait for a message that shows recovery: %s.", examples)
 	case len(expected) > 0:
 		return fmt.Sprintf("Not seen again. Wait for a message from %s that shows recovery: %s.",
 			textutil.And(nodes), examples)
 	case len(d.Confirm) > 0:
-		return fmt.Sprintf("Not seen again, but nothing shows a recovery. Run `%s`. If the problem persists, expect: %s",
-			d.Confirm[0].Command, d.Confirm[0].Expect)
+		return fmt.Sprintf(
+			"Not seen again, but nothing shows a recovery. Run `%s`. If the problem persists, expect: %s",
+			d.Confirm[0].Command,
+			d.Confirm[0].Expect,
+		)
 	}
 	return "Not seen again, but nothing shows a recovery. Retry the operation that failed, then check again."
 }

@@ -112,7 +112,8 @@ func (e *Event) Field(name string) (string, bool) {
 		return "", false
 	}
 	for i := range e.Fields {
-		if e.Fields[i].Key == head && (strings.HasPrefix(e.Fields[i].Value, "{") || strings.HasPrefix(e.Fields[i].Value, "[")) {
+		if e.Fields[i].Key == head &&
+			(strings.HasPrefix(e.Fields[i].Value, "{") || strings.HasPrefix(e.Fields[i].Value, "[")) {
 			if r := gjson.Get(e.Fields[i].Value, rest); r.Exists() {
 				return r.String(), true
 			}

@@ -119,7 +119,8 @@ func (f *Follower) isKnown(x *File) bool {
 	}
 	nameReused := slices.ContainsFunc(f.rotated, func(o rotatedFile) bool { return o.name == x.Name })
 	for _, o := range f.files {
-		if o.Name != x.Name && (os.SameFile(o.Info, x.Info) || !nameReused && len(o.Head) > 0 && sharePrefix(o.Head, head)) {
+		if o.Name != x.Name &&
+			(os.SameFile(o.Info, x.Info) || !nameReused && len(o.Head) > 0 && sharePrefix(o.Head, head)) {
 			return true
 		}
 	}

@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	idlePollInterval     = 10 * time.Second       // covers missed notifications: network file systems, new subdirectories
+	idlePollInterval     = 10 * time.Second       // for missed notifications, as on network file systems
 	fallbackPollInterval = 250 * time.Millisecond // used when notifications are unavailable
 	readSize             = 256 << 10
 	maxBytesPerPass      = 64 << 20 // per file, so that one file cannot starve the others
@@ -81,8 +81,19 @@ type Follower struct {
 
 // New returns a Follower and starts reading its pipes. Files are opened by the first call to Read.
 func New(ctx context.Context, opt Options, sink Sink) *Follower {
-	f := &Follower{opt: opt, sink: sink, files: map[string]*File{}, dirty: map[string]bool{}, waiting: map[string]bool{}, lastError: map[string]string{},
-		pipes: make(chan pipeChunk), checkAll: true, relist: true, buf: make([]byte, readSize), now: time.Now}
+	f := &Follower{
+		opt:       opt,
+		sink:      sink,
+		files:     map[string]*File{},
+		dirty:     map[string]bool{},
+		waiting:   map[string]bool{},
+		lastError: map[string]string{},
+		pipes:     make(chan pipeChunk),
+		checkAll:  true,
+		relist:    true,
+		buf:       make([]byte, readSize),
+		now:       time.Now,
+	}
 	f.watcher = newDirWatcher(opt.Names != nil)
 	f.startPipes(ctx)
 	return f

@@ -43,7 +43,8 @@ func (h *Hook) Run(ctx context.Context, ev Event) error {
 	ctx, cancel := context.WithTimeout(ctx, h.timeout)
 	defer cancel()
 	var stderr headBuffer
-	c := exec.CommandContext(ctx, h.argv[0], h.argv[1:]...) //nolint:gosec // the operator's command; logs cannot alter it
+	//nolint:gosec // the operator's command; logs cannot alter it
+	c := exec.CommandContext(ctx, h.argv[0], h.argv[1:]...)
 	c.Stdin, c.Stderr = bytes.NewReader(append(data, '\n')), &stderr
 	c.WaitDelay = time.Second
 	useProcessGroup(c)

@@ -53,7 +53,11 @@ func NewLedger() *Ledger { return &Ledger{Incidents: map[string]*Incident{}} }
 // Observe records the diagnoses of one evaluation and returns the resulting events. resolution describes how a
 // diagnosis was resolved, or returns "" if it is ongoing. now may come from any monotonic clock. If recheckAfter is not
 // zero, Observe must be called again after that duration.
-func (l *Ledger) Observe(ds []diagnosis.Diagnosis, resolution func(*diagnosis.Diagnosis) string, now time.Time) (events []Event, recheckAfter time.Duration) {
+func (l *Ledger) Observe(
+	ds []diagnosis.Diagnosis,
+	resolution func(*diagnosis.Diagnosis) string,
+	now time.Time,
+) (events []Event, recheckAfter time.Duration) {
 	present := map[string]bool{}
 	for i := range ds {
 		present[ds[i].ID] = true
@@ -186,7 +190,8 @@ func (x *Incident) update(d *diagnosis.Diagnosis) {
 func (x *Incident) changed(d *diagnosis.Diagnosis) string {
 	was := &x.Last
 	var why []string
-	if fresh := slices.DeleteFunc(slices.Clone(d.Nodes), func(n string) bool { return slices.Contains(was.Nodes, n) }); len(fresh) > 0 {
+	fresh := slices.DeleteFunc(slices.Clone(d.Nodes), func(n string) bool { return slices.Contains(was.Nodes, n) })
+	if len(fresh) > 0 {
 		why = append(why, "also affects "+strings.Join(fresh, ", "))
 	}
 	if d.Severity != was.Severity {

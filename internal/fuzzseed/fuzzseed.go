@@ -12,7 +12,10 @@ import (
 const mutationsPerSeed = 8
 
 // trickyFragments are strings that commonly break log parsers.
-var trickyFragments = []string{"\n", "\r\n", "\x00", "\xff", "\\", `\u00`, `"`, "{", "}", "[", "]", ":", "=", " ", "\t", "\x1b[31m", "\ufeff", "é", "0", "-1", "99999999999999999999"}
+var trickyFragments = []string{
+	"\n", "\r\n", "\x00", "\xff", "\\", `\u00`, `"`, "{", "}", "[", "]", ":", "=", " ", "\t", "\x1b[31m",
+	"\ufeff", "é", "0", "-1", "99999999999999999999",
+}
 
 // Add adds seed and several mutations of it to f's corpus. The mutations depend only on the seed's content, not on the
 // order of calls.

@@ -42,7 +42,8 @@ func (k *Keep) begin(sel Selection, all []Bucket) error {
 	}
 	k.prune(time.Now().Add(-maxCacheAge), maxCacheBytes)
 	h := sha256.New()
-	fmt.Fprintf(h, "%q %q %q %q %d %d\n", k.Of, sel.Query, sel.Label, sel.Node, sel.Span.From.UnixNano(), sel.Span.To.UnixNano())
+	fmt.Fprintf(h, "%q %q %q %q %d %d\n",
+		k.Of, sel.Query, sel.Label, sel.Node, sel.Span.From.UnixNano(), sel.Span.To.UnixNano())
 	for _, b := range all {
 		fmt.Fprintf(h, "%q %d %d %d %d\n", b.Node, b.Count, b.Bytes, b.First.UnixNano(), b.Last.UnixNano())
 	}

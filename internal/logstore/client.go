@@ -65,7 +65,9 @@ type client struct {
 func newClient(base *url.URL, opt Options) (*client, error) {
 	c := &client{base: base, opt: opt}
 	o := &c.opt
-	o.Patience, o.Timeout, o.Answer = cmp.Or(o.Patience, 2*time.Minute), cmp.Or(o.Timeout, time.Minute), cmp.Or(o.Answer, 256<<20)
+	o.Patience = cmp.Or(o.Patience, 2*time.Minute)
+	o.Timeout = cmp.Or(o.Timeout, time.Minute)
+	o.Answer = cmp.Or(o.Answer, 256<<20)
 	if o.Now == nil {
 		o.Now = time.Now
 	}
@@ -99,11 +101,22 @@ func newClient(base *url.URL, opt Options) (*client, error) {
 		conf.Certificates = []tls.Certificate{pair}
 	}
 	c.http = &http.Client{
-		Transport: &http.Transport{Proxy: http.ProxyFromEnvironment, TLSClientConfig: conf, MaxIdleConnsPerHost: 16, IdleConnTimeout: 90 * time.Second,
-			TLSHandshakeTimeout: 10 * time.Second, DialContext: (&net.Dialer{Timeout: 10 * time.Second}).DialContext, ForceAttemptHTTP2: true},
+		Transport: &http.Transport{
+			Proxy:               http.ProxyFromEnvironment,
+			TLSClientConfig:     conf,
+			MaxIdleConnsPerHost: 16,
+			IdleConnTimeout:     90 * time.Second,
+			TLSHandshakeTimeout: 10 * time.Second,
+			DialContext:         (&net.Dialer{Timeout: 10 * time.Second}).DialContext,
+			ForceAttemptHTTP2:   true,
+		},
 		CheckRedirect: func(r *http.Request, via []*http.Request) error {
 			if r.URL.Host != base.Host || r.URL.Scheme != base.Scheme {
-				return fmt.Errorf("refusing redirect to %s://%s; if you trust that server, use it in --from", r.URL.Scheme, r.URL.Host)
+				return fmt.Errorf(
+					"refusing redirect to %s://%s; if you trust that server, use it in --from",
+					r.URL.Scheme,
+					r.URL.Host,
+				)
 			}
 			if len(via) >= 5 {
 				return errors.New("too many redirects")
@@ -160,7 +173,8 @@ var storageNodeDown = regexp.MustCompile(`connection refused|unexpected status c
 func isRetryable(err error) bool {
 	var r *statusError
 	if errors.As(err, &r) {
-		return r.status == http.StatusTooManyRequests || r.status == http.StatusRequestTimeout || r.status >= 500 && r.status != http.StatusNotImplemented ||
+		return r.status == http.StatusTooManyRequests || r.status == http.StatusRequestTimeout ||
+			r.status >= 500 && r.status != http.StatusNotImplemented ||
 			r.status == http.StatusBadRequest && storageNodeDown.MatchString(r.text)
 	}
 	var cert *tls.CertificateVerificationError
@@ -226,7 +240,8 @@ func (c *client) do(ctx context.Context, q request, read func(io.Reader) error) 
 			return c.wrapError(err)
 		}
 		wait := c.retryDelay(try, err)
-		if c.opt.Now().Add(wait).After(end) || isDialError(err) && try+1 >= maxDialAttempts || shouldSplit(err) && try+1 >= maxSlowAttempts {
+		if c.opt.Now().Add(wait).After(end) || isDialError(err) && try+1 >= maxDialAttempts ||
+			shouldSplit(err) && try+1 >= maxSlowAttempts {
 			return fmt.Errorf("%w (gave up after %d attempts)", c.wrapError(err), try+1)
 		}
 		if err := c.opt.Sleep(ctx, wait); err != nil {
@@ -382,7 +397,11 @@ func (c *client) wrapError(err error) error {
 		err = ue.Err
 	}
 	if isDialError(err) {
-		return fmt.Errorf("cannot connect to %s; check that the store is running and the address is correct: %w", c.base.Host, err)
+		return fmt.Errorf(
+			"cannot connect to %s; check that the store is running and the address is correct: %w",
+			c.base.Host,
+			err,
+		)
 	}
 	if errors.Is(err, context.DeadlineExceeded) {
 		err = timeoutError(c.opt.Timeout)

@@ -27,8 +27,14 @@ import (
 var lineFields = append(slices.Clone(event.ShipperLine), "msg")
 
 // originalFieldNames maps the names that shippers give to fields back to the names in the log record.
-var originalFieldNames = map[string]string{"log.level": "level", "severity": "level", "lvl": "level", "log.origin.file.name": "file", "log.origin.function": "func",
-	"error.message": "error"}
+var originalFieldNames = map[string]string{
+	"log.level":            "level",
+	"severity":             "level",
+	"lvl":                  "level",
+	"log.origin.file.name": "file",
+	"log.origin.function":  "func",
+	"error.message":        "error",
+}
 
 // levelFields are the fields that distinguish a parsed record from a line of text with labels.
 var levelFields = []string{"level", "log.level", "severity", "lvl"}
@@ -109,7 +115,8 @@ func originalLine(fields []field, labels []string, at string) string {
 		first, msg = "msg", v.Str
 	}
 	return encodeRecord(slices.DeleteFunc(fields, func(f field) bool {
-		return f.key == first || originalFieldNames[f.key] == "" && isShipperField(f.key) || slices.Contains(labels, f.key)
+		return f.key == first || originalFieldNames[f.key] == "" && isShipperField(f.key) ||
+			slices.Contains(labels, f.key)
 	}), msg, at)
 }
 

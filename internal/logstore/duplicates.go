@@ -61,7 +61,8 @@ func findDuplicateRanges(ls []Line) []duplicateRange {
 			texts, least = texts+all[k].distinct, min(least, all[k].minCopies)
 		}
 		if texts >= minDuplicateRun || texts >= minWholeChunkRun && k-i == len(all) {
-			out = append(out, duplicateRange{Span{time.Unix(0, ls[all[i].from].Time), time.Unix(0, ls[all[k-1].from].Time+1)}, least})
+			span := Span{time.Unix(0, ls[all[i].from].Time), time.Unix(0, ls[all[k-1].from].Time+1)}
+			out = append(out, duplicateRange{span, least})
 		}
 		i = max(k, i+1)
 	}

@@ -113,7 +113,9 @@ func ceilMillis(t time.Time) int64 {
 
 // rangeFilter returns the filter that matches the time range s.
 func (k *elastic) rangeFilter(s Span) dict {
-	return dict{"range": dict{"@timestamp": dict{"gte": ceilMillis(s.From), "lt": ceilMillis(s.To), "format": "epoch_millis"}}}
+	return dict{
+		"range": dict{"@timestamp": dict{"gte": ceilMillis(s.From), "lt": ceilMillis(s.To), "format": "epoch_millis"}},
+	}
 }
 
 // filters returns the filters that match sel, using label as the node field.
@@ -144,7 +146,9 @@ func (k *elastic) loadFieldTypes(ctx context.Context, sel Selection) (fieldTypes
 	if known != nil {
 		return known, nil
 	}
-	form := url.Values{"fields": {strings.Join(names, ",") + "," + strings.Join(names, ".keyword,") + ".keyword,func,json.func"}}
+	form := url.Values{
+		"fields": {strings.Join(names, ",") + "," + strings.Join(names, ".keyword,") + ".keyword,func,json.func"},
+	}
 	maps.Copy(form, allowNoIndices)
 	caps, err := k.post(ctx, "/_field_caps", form, dict{"index_filter": k.rangeFilter(sel.Span)})
 	if err != nil {
@@ -200,7 +204,11 @@ func aggregatableName(label string, types fieldTypes) (string, error) {
 		return "", fmt.Errorf("field %q has type text in %s but another type in other indices; narrow --index",
 			label, Some(text, 3))
 	case len(types[label+".keyword"]) == 0:
-		return "", fmt.Errorf("field %q has type text and no keyword subfield, so it cannot be aggregated; %w", label, errUnusableLabel)
+		return "", fmt.Errorf(
+			"field %q has type text and no keyword subfield, so it cannot be aggregated; %w",
+			label,
+			errUnusableLabel,
+		)
 	}
 	return label + ".keyword", nil
 }
@@ -220,9 +228,14 @@ func (k *elastic) Presence(ctx context.Context, sel Selection, width time.Durati
 		return nil, err
 	}
 	ends := dict{"first": dict{"min": dict{"field": "@timestamp"}}, "last": dict{"max": dict{"field": "@timestamp"}}}
-	response, err := k.search(ctx, dict{"size": 0, "query": boolQuery(k.filters(sel, label)), "aggs": dict{"nodes": dict{
-		"terms": dict{"field": label, "size": elasticMaxNodes}, "aggs": dict{"times": dict{
-			"date_histogram": dict{"field": "@timestamp", "fixed_interval": fmt.Sprintf("%ds", max(1, int64(width/time.Second))), "min_doc_count": 1}, "aggs": ends}}}}})
+	interval := fmt.Sprintf("%ds", max(1, int64(width/time.Second)))
+	times := dict{
+		"date_histogram": dict{"field": "@timestamp", "fixed_interval": interval, "min_doc_count": 1},
+		"aggs":           ends,
+	}
+	nodes := dict{"terms": dict{"field": label, "size": elasticMaxNodes}, "aggs": dict{"times": times}}
+	query := boolQuery(k.filters(sel, label))
+	response, err := k.search(ctx, dict{"size": 0, "query": query, "aggs": dict{"nodes": nodes}})
 	if err != nil {
 		return nil, err
 	}
@@ -232,8 +245,12 @@ func (k *elastic) Presence(ctx context.Context, sel Selection, width time.Durati
 	var out []Bucket
 	response.Get("aggregations.nodes.buckets").ForEach(func(_, node gjson.Result) bool {
 		node.Get("times.buckets").ForEach(func(_, b gjson.Result) bool {
-			out = append(out, Bucket{Node: node.Get("key").String(), Count: b.Get("doc_count").Int(),
-				First: time.UnixMilli(int64(b.Get("first.value").Float())), Last: time.UnixMilli(int64(b.Get("last.value").Float()))})
+			out = append(out, Bucket{
+				Node:  node.Get("key").String(),
+				Count: b.Get("doc_count").Int(),
+				First: time.UnixMilli(int64(b.Get("first.value").Float())),
+				Last:  time.UnixMilli(int64(b.Get("last.value").Float())),
+			})
 			return true
 		})
 		return true
@@ -250,7 +267,8 @@ func (k *elastic) Lines(ctx context.Context, sel Selection) ([]Line, error) {
 	}
 	var out []Line
 	for size := elasticPageSize; ; {
-		response, err := k.search(ctx, dict{"size": size, "query": boolQuery(k.filters(sel, label)), "sort": writeOrder})
+		query := boolQuery(k.filters(sel, label))
+		response, err := k.search(ctx, dict{"size": size, "query": query, "sort": writeOrder})
 		if err != nil {
 			return out, err
 		}
@@ -273,14 +291,22 @@ func (k *elastic) Lines(ctx context.Context, sel Selection) ([]Line, error) {
 		case size < elasticMaxPageSize:
 			size = elasticMaxPageSize
 		default:
-			return out, fmt.Errorf("%w: more than %d lines at %s", errTimestampOverflow, elasticMaxPageSize, formatNanos(last))
+			return out, fmt.Errorf(
+				"%w: more than %d lines at %s",
+				errTimestampOverflow,
+				elasticMaxPageSize,
+				formatNanos(last),
+			)
 		}
 	}
 }
 
 // writeOrder sorts documents by time, and then in the order in which they were written.
-var writeOrder = []any{dict{"@timestamp": dict{"order": "asc", "numeric_type": "date_nanos", "unmapped_type": "date"}},
-	dict{"log.offset": dict{"order": "asc", "unmapped_type": "long"}}, dict{"_seq_no": dict{"order": "asc", "unmapped_type": "long"}}}
+var writeOrder = []any{
+	dict{"@timestamp": dict{"order": "asc", "numeric_type": "date_nanos", "unmapped_type": "date"}},
+	dict{"log.offset": dict{"order": "asc", "unmapped_type": "long"}},
+	dict{"_seq_no": dict{"order": "asc", "unmapped_type": "long"}},
+}
 
 // parseHit converts a search hit to a Line.
 func (k *elastic) parseHit(sel Selection, h gjson.Result) (Line, error) {

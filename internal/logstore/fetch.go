@@ -84,7 +84,8 @@ func (f *Fetch) Run(ctx context.Context) ([]Node, []Missing, error) {
 		for _, b := range all {
 			narrow.Span.From, narrow.Span.To = earlier(narrow.Span.From, b.First), later(narrow.Span.To, b.Last)
 		}
-		narrow.Span.From, narrow.Span.To = later(narrow.Span.From.Add(-time.Microsecond), f.Sel.Span.From), earlier(narrow.Span.To.Add(time.Microsecond), f.Sel.Span.To)
+		narrow.Span.From = later(narrow.Span.From.Add(-time.Microsecond), f.Sel.Span.From)
+		narrow.Span.To = earlier(narrow.Span.To.Add(time.Microsecond), f.Sel.Span.To)
 		if w := bucketWidth(narrow.Span); w < first {
 			if all, err = r.histogram(ctx, narrow, w); err != nil {
 				return nil, nil, err
@@ -228,7 +229,8 @@ func (r *fetchRun) fetchAll(ctx context.Context, cs []chunk, stored int64) error
 
 // addMissing records a range that was not fetched, merging it with an adjacent one that failed for the same reason.
 func (r *fetchRun) addMissing(s Span, why error) {
-	if n := len(r.missing); n > 0 && !s.From.After(r.missing[n-1].Span.To) && r.missing[n-1].Why.Error() == why.Error() {
+	n := len(r.missing)
+	if n > 0 && !s.From.After(r.missing[n-1].Span.To) && r.missing[n-1].Why.Error() == why.Error() {
 		r.missing[n-1].Span.To = s.To
 		return
 	}
@@ -278,13 +280,15 @@ func shouldSplit(err error) bool {
 		case http.StatusRequestEntityTooLarge, http.StatusUnprocessableEntity, http.StatusGatewayTimeout:
 			return true
 		case http.StatusServiceUnavailable:
-			return strings.Contains(rejected.text, "couldn't be executed in") || strings.Contains(rejected.text, "too_many_buckets")
+			return strings.Contains(rejected.text, "couldn't be executed in") ||
+				strings.Contains(rejected.text, "too_many_buckets")
 		case http.StatusBadRequest:
 			return queryTooLarge.MatchString(rejected.text)
 		}
 		return false
 	}
-	return errors.Is(err, errResponseTooLarge) || errors.Is(err, errIncomplete) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, context.DeadlineExceeded)
+	return errors.Is(err, errResponseTooLarge) || errors.Is(err, errIncomplete) ||
+		errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, context.DeadlineExceeded)
 }
 
 // queryTooLarge matches the errors with which Loki, Elasticsearch and VictoriaLogs (-search.maxQueryTimeRange) reject a

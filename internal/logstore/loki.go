@@ -106,8 +106,13 @@ func (k *loki) Values(ctx context.Context, sel Selection, label string) ([]strin
 	}
 	seen := map[string]bool{}
 	for _, s := range splitSpan(sel.Span, lokiMaxSpan) {
-		form := url.Values{"query": {q}, "start": {strconv.FormatInt(s.From.UnixNano(), 10)}, "end": {strconv.FormatInt(s.To.UnixNano(), 10)}}
-		err := k.c.doJSON(ctx, request{path: lokiAPIPrefix + "label/" + url.PathEscape(label) + "/values", form: form, get: true}, func(response gjson.Result) error {
+		form := url.Values{
+			"query": {q},
+			"start": {strconv.FormatInt(s.From.UnixNano(), 10)},
+			"end":   {strconv.FormatInt(s.To.UnixNano(), 10)},
+		}
+		path := lokiAPIPrefix + "label/" + url.PathEscape(label) + "/values"
+		err := k.c.doJSON(ctx, request{path: path, form: form, get: true}, func(response gjson.Result) error {
 			for _, v := range response.Get("data").Array() {
 				seen[v.String()] = true
 			}
@@ -169,8 +174,14 @@ func splitSpan(s Span, maxLength time.Duration) []Span {
 }
 
 // queryRange runs a range query and calls visit with the node, timestamp and value of each entry. It calls reset before
-// queryRange attempt.
-func (k *loki) queryRange(ctx context.Context, sel Selection, form url.Values, reset func(), visit func(node string, at gjson.Result, text string) error) error {
+// each attempt.
+func (k *loki) queryRange(
+	ctx context.Context,
+	sel Selection,
+	form url.Values,
+	reset func(),
+	visit func(node string, at gjson.Result, text string) error,
+) error {
 	return k.c.doJSON(ctx, request{path: lokiAPIPrefix + "query_range", form: form}, func(response gjson.Result) error {
 		reset()
 		if s := response.Get("status").String(); s != "success" {

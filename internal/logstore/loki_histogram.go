@@ -72,14 +72,27 @@ func (k *loki) queryBuckets(ctx context.Context, sel Selection, step, from, to i
 	found := map[bucketKey]*Bucket{}
 	base, span, by := k.logQuery(sel), fmt.Sprintf("%ds", step), " by ("+sel.Label+") ("
 	stamp := streamPerTimestamp(sel) + " | unwrap zlog_ts ["
+	toTime := func(nanos float64) time.Time { return time.Unix(0, int64(nanos)).Round(time.Microsecond) }
 	for _, query := range []struct {
 		q   string
 		set func(*Bucket, float64)
 	}{
-		{"sum" + by + "count_over_time(" + base + " [" + span + "]))", func(b *Bucket, n float64) { b.Count = int64(n) }},
-		{"sum" + by + "bytes_over_time(" + base + " [" + span + "]))", func(b *Bucket, n float64) { b.Bytes = int64(n) }},
-		{"min" + by + "min_over_time(" + base + stamp + span + "]))", func(b *Bucket, n float64) { b.First = time.Unix(0, int64(n)).Round(time.Microsecond) }},
-		{"max" + by + "max_over_time(" + base + stamp + span + "]))", func(b *Bucket, n float64) { b.Last = time.Unix(0, int64(n)).Round(time.Microsecond) }},
+		{
+			"sum" + by + "count_over_time(" + base + " [" + span + "]))",
+			func(b *Bucket, n float64) { b.Count = int64(n) },
+		},
+		{
+			"sum" + by + "bytes_over_time(" + base + " [" + span + "]))",
+			func(b *Bucket, n float64) { b.Bytes = int64(n) },
+		},
+		{
+			"min" + by + "min_over_time(" + base + stamp + span + "]))",
+			func(b *Bucket, n float64) { b.First = toTime(n) },
+		},
+		{
+			"max" + by + "max_over_time(" + base + stamp + span + "]))",
+			func(b *Bucket, n float64) { b.Last = toTime(n) },
+		},
 	} {
 		err := k.queryMetric(ctx, sel, query.q, step, from, to, func(at bucketKey, n float64) {
 			b := found[at]
@@ -97,8 +110,19 @@ func (k *loki) queryBuckets(ctx context.Context, sel Selection, step, from, to i
 }
 
 // queryMetric runs a metric query and calls set for each data point.
-func (k *loki) queryMetric(ctx context.Context, sel Selection, q string, step, from, to int64, set func(bucketKey, float64)) error {
-	form := url.Values{"query": {q}, "start": {strconv.FormatInt(from, 10)}, "end": {strconv.FormatInt(to, 10)}, "step": {strconv.FormatInt(step, 10)}}
+func (k *loki) queryMetric(
+	ctx context.Context,
+	sel Selection,
+	q string,
+	step, from, to int64,
+	set func(bucketKey, float64),
+) error {
+	form := url.Values{
+		"query": {q},
+		"start": {strconv.FormatInt(from, 10)},
+		"end":   {strconv.FormatInt(to, 10)},
+		"step":  {strconv.FormatInt(step, 10)},
+	}
 	return k.queryRange(ctx, sel, form, func() {}, func(node string, at gjson.Result, text string) error {
 		n, err := strconv.ParseFloat(text, 64)
 		if err == nil {
@@ -118,7 +142,8 @@ func (k *loki) clipToSpan(ctx context.Context, sel Selection, all []Bucket) ([]B
 		if !b.Last.Before(sel.Span.To) {
 			sel.Node = b.Node
 			var last []Line
-			for _, p := range slices.Backward(splitSpan(Span{b.First.Add(-time.Microsecond), sel.Span.To}, lokiMaxSpan)) {
+			within := Span{b.First.Add(-time.Microsecond), sel.Span.To}
+			for _, p := range slices.Backward(splitSpan(within, lokiMaxSpan)) {
 				var err error
 				if last, _, err = k.fetchPage(ctx, sel, p.From.UnixNano(), p.To.UnixNano(), 1, "backward"); err != nil {
 					return nil, err

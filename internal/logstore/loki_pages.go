@@ -130,7 +130,8 @@ func (k *loki) restoreOrder(ctx context.Context, sel Selection, ls []Line) error
 				if err != nil {
 					return err
 				}
-				last, _, err := k.fetchPage(ctx, one, ls[i].Time, ls[i].Time+1, min(lokiStableSortLen, end-i-lokiStableSortLen), "backward")
+				remaining := min(lokiStableSortLen, end-i-lokiStableSortLen)
+				last, _, err := k.fetchPage(ctx, one, ls[i].Time, ls[i].Time+1, remaining, "backward")
 				if err != nil {
 					return err
 				}
@@ -202,7 +203,13 @@ func (k *loki) lowerPageSize(err error, requested int) bool {
 //
 //	chunk    a@…4.354  b@…4.355
 //	start              ├─►        misses b
-func (k *loki) fetchPage(ctx context.Context, sel Selection, from, to int64, limit int, direction string) (ls []Line, full bool, err error) {
+func (k *loki) fetchPage(
+	ctx context.Context,
+	sel Selection,
+	from, to int64,
+	limit int,
+	direction string,
+) (ls []Line, full bool, err error) {
 	start := from
 	if from%int64(time.Millisecond) == 0 {
 		start--
@@ -216,9 +223,21 @@ func (k *loki) fetchPage(ctx context.Context, sel Selection, from, to int64, lim
 }
 
 // queryLines sends one log query and returns its lines in time order.
-func (k *loki) queryLines(ctx context.Context, sel Selection, from, to int64, limit int, direction string) ([]Line, error) {
+func (k *loki) queryLines(
+	ctx context.Context,
+	sel Selection,
+	from, to int64,
+	limit int,
+	direction string,
+) ([]Line, error) {
 	var out []Line
-	form := url.Values{"query": {k.logQuery(sel) + streamPerTimestamp(sel)}, "start": {strconv.FormatInt(from, 10)}, "end": {strconv.FormatInt(to, 10)}, "limit": {strconv.Itoa(limit)}, "direction": {direction}}
+	form := url.Values{
+		"query":     {k.logQuery(sel) + streamPerTimestamp(sel)},
+		"start":     {strconv.FormatInt(from, 10)},
+		"end":       {strconv.FormatInt(to, 10)},
+		"limit":     {strconv.Itoa(limit)},
+		"direction": {direction},
+	}
 	err := k.queryRange(ctx, sel, form, func() { out = nil }, func(node string, at gjson.Result, text string) error {
 		ns, err := strconv.ParseInt(at.String(), 10, 64)
 		out = append(out, Line{Node: node, Time: ns, Text: trimNewline(text)})

@@ -61,8 +61,13 @@ func (q *Query) Try(ctx context.Context, request func(Selection) (int, error)) e
 func (q *Query) checkNodeCount(n int) error {
 	switch {
 	case n == 0 && q.Query != "":
-		return fmt.Errorf("%s has no logs matching %s with the label %q from %s; check --query, --node-label and --since",
-			q.URL, q.Query, q.Label, q.Span)
+		return fmt.Errorf(
+			"%s has no logs matching %s with the label %q from %s; check --query, --node-label and --since",
+			q.URL,
+			q.Query,
+			q.Label,
+			q.Span,
+		)
 	case n == 0:
 		return fmt.Errorf("%s has no logs with the label %q from %s; check --node-label and --since",
 			q.URL, q.Label, q.Span)

@@ -98,7 +98,8 @@ func (t *Tail) dedupe(ls []Line) []Line {
 			t.recordDuplicates(node, findDuplicateRanges(own))
 		}
 		if n := t.copies[node]; n > 0 {
-			own, _ = removeDuplicates(own, []duplicateRange{{Span{time.Unix(0, own[0].Time), time.Unix(0, own[len(own)-1].Time+1)}, n}})
+			span := Span{time.Unix(0, own[0].Time), time.Unix(0, own[len(own)-1].Time+1)}
+			own, _ = removeDuplicates(own, []duplicateRange{{span, n}})
 		}
 		return own
 	})

@@ -31,7 +31,8 @@ const victoriaLogsQueryPath = "/select/logsql/query"
 
 // filter returns the LogsQL filter that matches sel.
 func (v *victoriaLogs) filter(sel Selection) string {
-	q := "_time:[" + sel.Span.From.UTC().Format(time.RFC3339Nano) + ", " + sel.Span.To.UTC().Format(time.RFC3339Nano) + ")"
+	from, to := sel.Span.From.UTC().Format(time.RFC3339Nano), sel.Span.To.UTC().Format(time.RFC3339Nano)
+	q := "_time:[" + from + ", " + to + ")"
 	if sel.Query != "" {
 		q += " (" + sel.Query + ")"
 	}
@@ -43,10 +44,19 @@ func (v *victoriaLogs) filter(sel Selection) string {
 
 // Histogram implements Store.
 func (v *victoriaLogs) Presence(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
-	q := fmt.Sprintf("%s | stats by (_time:%ds, %s) count() n, sum_len(_msg) b, min(_time) lo, max(_time) hi", v.filter(sel), max(1, int64(width/time.Second)), strconv.Quote(sel.Label))
+	q := fmt.Sprintf(
+		"%s | stats by (_time:%ds, %s) count() n, sum_len(_msg) b, min(_time) lo, max(_time) hi",
+		v.filter(sel),
+		max(1, int64(width/time.Second)),
+		strconv.Quote(sel.Label),
+	)
 	var out []Bucket
 	err := v.queryRows(ctx, q, func() { out = nil }, func(row gjson.Result) error {
-		b := Bucket{Node: row.Get(escapeGJSON(sel.Label)).String(), Count: row.Get("n").Int(), Bytes: row.Get("b").Int()}
+		b := Bucket{
+			Node:  row.Get(escapeGJSON(sel.Label)).String(),
+			Count: row.Get("n").Int(),
+			Bytes: row.Get("b").Int(),
+		}
 		var err1, err2 error
 		b.First, err1 = time.Parse(time.RFC3339Nano, row.Get("lo").String())
 		b.Last, err2 = time.Parse(time.RFC3339Nano, row.Get("hi").String())
@@ -60,7 +70,8 @@ func (v *victoriaLogs) Presence(ctx context.Context, sel Selection, width time.D
 // Lines implements Store.
 func (v *victoriaLogs) Lines(ctx context.Context, sel Selection) ([]Line, error) {
 	var out []Line
-	err := v.queryRows(ctx, v.filter(sel)+" | delete _stream, _stream_id", func() { out = nil }, func(row gjson.Result) error {
+	q := v.filter(sel) + " | delete _stream, _stream_id"
+	err := v.queryRows(ctx, q, func() { out = nil }, func(row gjson.Result) error {
 		l, err := v.parseRow(sel, row)
 		if err == nil {
 			out = append(out, l)
@@ -77,13 +88,18 @@ func (v *victoriaLogs) parseRow(sel Selection, row gjson.Result) (Line, error) {
 	if err != nil {
 		return Line{}, wrapIncomplete(err)
 	}
-	return Line{Node: internNodeName(row.Get(escapeGJSON(sel.Label)).String()), Time: t.UnixNano(), Text: originalLine(flatten(row, "", nil), []string{sel.Label}, at)}, nil
+	return Line{
+		Node: internNodeName(row.Get(escapeGJSON(sel.Label)).String()),
+		Time: t.UnixNano(),
+		Text: originalLine(flatten(row, "", nil), []string{sel.Label}, at),
+	}, nil
 }
 
 // Values implements Store.
 func (v *victoriaLogs) Values(ctx context.Context, sel Selection, label string) ([]string, error) {
 	var out []string
-	err := v.queryRows(ctx, v.filter(sel)+" "+strconv.Quote(label)+":* | stats by ("+strconv.Quote(label)+") count() n", func() { out = nil }, func(row gjson.Result) error {
+	q := v.filter(sel) + " " + strconv.Quote(label) + ":* | stats by (" + strconv.Quote(label) + ") count() n"
+	err := v.queryRows(ctx, q, func() { out = nil }, func(row gjson.Result) error {
 		out = append(out, row.Get(escapeGJSON(label)).String())
 		return nil
 	})

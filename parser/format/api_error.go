@@ -34,5 +34,6 @@ var Answer = Format{Name: "api-answer", Begins: "{", Cut: cutAPIError, Loud: []s
 func cutAPIError(line string) (h Head, ok bool) {
 	rest, ok := strings.CutPrefix(line, `{"error":`)
 	return h, ok && strings.HasPrefix(strings.TrimLeft(rest, " "), "{") && // scripts may add spaces
-		strings.Contains(line, `"code":`) && strings.Contains(line, `"message":`) && strings.Contains(line, `"requestId":`)
+		strings.Contains(line, `"code":`) && strings.Contains(line, `"message":`) &&
+		strings.Contains(line, `"requestId":`)
 }

@@ -35,7 +35,9 @@ func isClientLine(word, stamp, after string) bool {
 		return true
 	}
 	place, _, _ := strings.Cut(strings.TrimLeft(after, " "), " ")
-	return after != "" && after[0] == '\t' || len(stamp) == len("        0.000") || len(stamp) > 10 && stamp[10] == 'T' || IsPlace(place)
+	return after != "" && after[0] == '\t' || len(stamp) == len("        0.000") ||
+		len(stamp) > 10 && stamp[10] == 'T' ||
+		IsPlace(place)
 }
 
 // trimPID removes a leading process ID such as "(7181)".

@@ -44,7 +44,10 @@ type Head struct {
 
 // All lists the formats in order of precedence. A line belongs to the first format that accepts it. If a source has
 // equally many lines of two formats, the earlier one is reported.
-var All = []*Format{&SlogText, &Logrus, &Terminal, &Pfxlog, &Client, &Hclog, &Golog, &Logcat, &Winston, &WinstonEnd, &Answer}
+var All = []*Format{
+	&SlogText, &Logrus, &Terminal, &Pfxlog, &Client, &Hclog, &Golog, &Logcat, &Winston, &WinstonEnd,
+	&Answer,
+}
 
 // StartingWith returns the formats whose lines can start with b.
 func First(b byte) []*Format { return byFirstByte[b] }

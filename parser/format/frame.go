@@ -10,7 +10,8 @@ import "strings"
 func IsFrame(s string) bool {
 	if len(s) > 1 && s[0] == '\t' {
 		file, line, _ := strings.Cut(s[1:], ":")
-		return (strings.HasSuffix(file, ".go") || strings.HasSuffix(file, ".s")) && isNumeric(line, "") && !strings.ContainsAny(file, " \t=")
+		return (strings.HasSuffix(file, ".go") || strings.HasSuffix(file, ".s")) && isNumeric(line, "") &&
+			!strings.ContainsAny(file, " \t=")
 	}
 	slash := strings.LastIndexByte(s, '/')
 	if s == "" || !strings.HasPrefix(s, "main.") && !strings.HasPrefix(s, "runtime.") && slash < 1 || s[0] == '/' {

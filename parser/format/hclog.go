@@ -10,7 +10,13 @@ import (
 // Hclog is the format of HashiCorp's hclog, which the Raft library uses:
 //
 //	2026-11-22T19:22:42.208Z [INFO]  raft: election won: term=2 tally=1
-var Hclog = Format{Name: "hclog", Begins: digits + "[", Cut: cutHclog, Read: parseHclog, Loud: []string{"[WARN] ", "[ERROR] "}}
+var Hclog = Format{
+	Name:   "hclog",
+	Begins: digits + "[",
+	Cut:    cutHclog,
+	Read:   parseHclog,
+	Loud:   []string{"[WARN] ", "[ERROR] "},
+}
 
 // cutHclog reads the timestamp and the level. Without a timestamp, only the lines of Raft's own module are accepted.
 func cutHclog(line string) (h Head, ok bool) {

@@ -17,7 +17,13 @@ import (
 // The C SDK uses its source location as the tag. A line written to standard output is embedded with its own header:
 //
 //	11-22 19:32:09.476  7181  7205 I stdout  : [       10.220]   ERROR ziti-sdk:ziti.c:17 version_cb() text
-var Logcat = Format{Name: "logcat", Begins: digits, Cut: cutLogcat, Read: parseLogcat, Loud: []string{" W", " E", " F", " W/", " E/", " F/"}}
+var Logcat = Format{
+	Name:   "logcat",
+	Begins: digits,
+	Cut:    cutLogcat,
+	Read:   parseLogcat,
+	Loud:   []string{" W", " E", " F", " W/", " E/", " F/"},
+}
 
 func cutLogcat(line string) (h Head, ok bool) {
 	if len(line) < len("11-22 19:32:09.476") || line[2] != '-' && line[4] != '-' {

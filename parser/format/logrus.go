@@ -29,8 +29,11 @@ func cutLogrus(line string) (Head, bool) {
 var SlogText = Format{Name: "slog-text", Begins: "t", Read: parseLogfmt, Loud: logfmtWarningMarkers,
 	Cut: func(line string) (Head, bool) { return cutLogfmt(line, "time=", " level=") }}
 
-var logfmtWarningMarkers = []string{"level=warn", "level=err", "level=fatal", "level=panic", "level=WARN", "level=ERR", "level=FATAL", "level=PANIC",
-	"level=Warn", "level=Err", "level=Fatal", "level=Panic"}
+var logfmtWarningMarkers = []string{
+	"level=warn", "level=err", "level=fatal", "level=panic",
+	"level=WARN", "level=ERR", "level=FATAL", "level=PANIC",
+	"level=Warn", "level=Err", "level=Fatal", "level=Panic",
+}
 
 // cutLogfmt parses the header of a key=value line: a timestamp between before and after, followed by the level.
 func cutLogfmt(line, before, after string) (h Head, ok bool) {

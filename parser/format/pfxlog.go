@@ -12,11 +12,18 @@ import (
 //	[71611.203] WARNING ziti/controller/config.(*EdgeConfig).loadApiSection: [edge.api…] defaulted to 30m0s
 //	[   0.001]    INFO …            seconds since process start
 //	[2024-07-01 17:58:45.816]   ERROR …
-var Pfxlog = Format{Name: "pfxlog-text", Begins: "[" + untimedFirstBytes, Read: parsePfxlog, Midnight: true, Open: hasUnclosedFields, Loud: pfxlogWarningMarkers,
+var Pfxlog = Format{
+	Name:     "pfxlog-text",
+	Begins:   "[" + untimedFirstBytes,
+	Read:     parsePfxlog,
+	Midnight: true,
+	Open:     hasUnclosedFields,
+	Loud:     pfxlogWarningMarkers,
 	Cut: func(line string) (Head, bool) {
 		h, word, ok := cutBracketed(line)
 		return h, ok && !isClientLine(word, h.Time, line[h.End:])
-	}}
+	},
+}
 
 var pfxlogWarningMarkers = []string{" WARNING", " ERROR", " FATAL", " PANIC"}
 
@@ -55,7 +62,8 @@ func beginsWithLocation(s string) bool {
 		return isSourceFile(name[:strings.LastIndexByte(name, ':')])
 	}
 	rest := s[end:]
-	return isDotNetClass(name) || IsFrame(name) && (colon || strings.HasPrefix(rest, " [") || strings.HasPrefix(rest, " |"))
+	return isDotNetClass(name) ||
+		IsFrame(name) && (colon || strings.HasPrefix(rest, " [") || strings.HasPrefix(rest, " |"))
 }
 
 // isSourceFile reports whether name has a source file extension. This distinguishes file.c:12 from host.example:443.

@@ -65,7 +65,8 @@ func cutWinstonCrash(line string) (h Head, ok bool) {
 	}
 	rest := line[winstonTimeLen:]
 	h.Time, h.Level, h.End = line[:winstonTimeLen], event.LevelError, winstonTimeLen+len(" error")
-	return h, strings.HasPrefix(rest, " error: uncaughtException: ") || strings.HasPrefix(rest, " error: unhandledRejection: ")
+	return h, strings.HasPrefix(rest, " error: uncaughtException: ") ||
+		strings.HasPrefix(rest, " error: unhandledRejection: ")
 }
 
 func parseWinston(ev *event.Event, line, more string) string {

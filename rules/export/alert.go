@@ -13,7 +13,11 @@ func alertWriter(kind string, query func(*Options, *exportedRule) string) writer
 	return func(e *Options, ts []*exportedRule) ([]byte, error) { return e.writeAlerts(ts, kind, query) }
 }
 
-func (e *Options) writeAlerts(ts []*exportedRule, kind string, query func(*Options, *exportedRule) string) ([]byte, error) {
+func (e *Options) writeAlerts(
+	ts []*exportedRule,
+	kind string,
+	query func(*Options, *exportedRule) string,
+) ([]byte, error) {
 	var groups []*yaml.Node
 	var rules *yaml.Node
 	last := ""
@@ -35,11 +39,20 @@ func (e *Options) writeAlerts(ts []*exportedRule, kind string, query func(*Optio
 }
 
 func (e *Options) alert(t *exportedRule, query string) *yaml.Node {
-	labels := yamlMap("severity", yamlString(string(t.severity)), "kind", yamlString(t.kind), "category", yamlString(t.category))
+	labels := yamlMap(
+		"severity", yamlString(string(t.severity)),
+		"kind", yamlString(t.kind),
+		"category", yamlString(t.category),
+	)
 	if t.confidence != "" {
 		addPair(labels, "confidence", yamlString(string(t.confidence)))
 	}
-	notes := yamlMap("title", templateLiteral(oneLine(t.title)), "summary", e.summary(t), "cause", templateLiteral(t.cause), "remedy", templateLiteral(t.remedy))
+	notes := yamlMap(
+		"title", templateLiteral(oneLine(t.title)),
+		"summary", e.summary(t),
+		"cause", templateLiteral(t.cause),
+		"remedy", templateLiteral(t.remedy),
+	)
 	if t.harmlessWhen != "" {
 		addPair(notes, "harmless", templateLiteral(t.harmlessWhen))
 	}
@@ -49,7 +62,12 @@ func (e *Options) alert(t *exportedRule, query string) *yaml.Node {
 	if len(t.links) > 0 {
 		addPair(notes, "references", templateLiteral(strings.Join(t.links, "\n")))
 	}
-	a := yamlMap("alert", yamlString(strings.TrimPrefix(t.name(), t.kind+"-")), "expr", yamlString(query), "labels", labels, "annotations", notes)
+	a := yamlMap(
+		"alert", yamlString(strings.TrimPrefix(t.name(), t.kind+"-")),
+		"expr", yamlString(query),
+		"labels", labels,
+		"annotations", notes,
+	)
 	a.HeadComment = strings.Join(t.lossComments(), "\n")
 	return a
 }
@@ -57,7 +75,8 @@ func (e *Options) alert(t *exportedRule, query string) *yaml.Node {
 // summary returns the summary annotation of an alert, with template references to the node label and the count.
 func (e *Options) summary(t *exportedRule) *yaml.Node {
 	n := templateLiteral(t.summary)
-	n.Value = strings.NewReplacer("{node}", "{{ $labels."+logQLName(e.Node)+" }}", "{count}", "{{ $value }}").Replace(n.Value)
+	n.Value = strings.NewReplacer("{node}", "{{ $labels."+logQLName(e.Node)+" }}", "{count}", "{{ $value }}").
+		Replace(n.Value)
 	return n
 }
 

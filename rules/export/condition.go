@@ -36,6 +36,13 @@ type leaf struct {
 	description string // the condition as the rule states it, for messages
 }
 
+// The spellings of the numeric comparisons in the target languages.
+var (
+	comparisonNames   = map[rules.Op]string{rules.OpGreater: "gt", rules.OpLess: "lt"}
+	comparisonSymbols = map[rules.Op]string{rules.OpGreater: ">", rules.OpLess: "<"}
+	negatedSymbols    = map[rules.Op]string{rules.OpGreater: "<=", rules.OpLess: ">="}
+)
+
 // wholeLine is the field name of a leaf that tests the raw line.
 const wholeLine = ""
 

@@ -21,8 +21,18 @@ func fromDiagnosis(set *rules.Set, dg *rules.Diagnosis) []*exportedRule {
 	var out []*exportedRule
 	for i := range dg.When {
 		v := &dg.When[i]
-		t := &exportedRule{kind: "diagnosis", id: dg.ID, title: dg.Title, category: cmp.Or(v.Kind, dg.Kind), severity: cmp.Or(v.Severity, dg.Severity), confidence: v.Confidence,
-			summary: cmp.Or(v.Summary, dg.Summary), cause: oneLine(dg.Cause), remedy: formatSteps(set.Todos(dg.Remedy.Get())), links: dg.References}
+		t := &exportedRule{
+			kind:       "diagnosis",
+			id:         dg.ID,
+			title:      dg.Title,
+			category:   cmp.Or(v.Kind, dg.Kind),
+			severity:   cmp.Or(v.Severity, dg.Severity),
+			confidence: v.Confidence,
+			summary:    cmp.Or(v.Summary, dg.Summary),
+			cause:      oneLine(dg.Cause),
+			remedy:     formatSteps(set.Todos(dg.Remedy.Get())),
+			links:      dg.References,
+		}
 		if len(dg.When) > 1 {
 			t.variant = i + 1
 		}
@@ -47,7 +57,16 @@ func (t *exportedRule) addSteps(set *rules.Set, v *rules.Way) {
 			first = st
 			t.addStep(set, st)
 		case t.followedBy == nil && isSimpleSequence(first, st):
-			t.followedBy = &exportedRule{kind: t.kind, id: t.id, variant: t.variant, title: t.title, category: t.category, severity: t.severity, summary: st.String(), window: st.Within.To.Duration}
+			t.followedBy = &exportedRule{
+				kind:     t.kind,
+				id:       t.id,
+				variant:  t.variant,
+				title:    t.title,
+				category: t.category,
+				severity: t.severity,
+				summary:  st.String(),
+				window:   st.Within.To.Duration,
+			}
 			t.followedBy.addStep(set, st)
 			t.losses = append(t.losses, t.followedBy.losses...)
 		default:
@@ -61,8 +80,10 @@ func (t *exportedRule) addSteps(set *rules.Set, v *rules.Way) {
 
 // isSimpleSequence reports whether st requires only a single match on the same node within a time limit after first.
 func isSimpleSequence(first, st *rules.Step) bool {
-	return first.As != "" && first.Times <= 1 && first.Nodes <= 1 && len(first.Bind)+len(st.Bind) == 0 && st.Times <= 1 && st.Nodes <= 1 && first.On != "" && st.On == first.On &&
-		st.Within.Of == first.As && st.Within.From.Duration == 0 && st.Within.To.Duration > 0 && st.After == "" && st.Before == ""
+	single := func(s *rules.Step) bool { return s.Times <= 1 && s.Nodes <= 1 && len(s.Bind) == 0 }
+	sameNode := first.On != "" && st.On == first.On
+	follows := first.As != "" && st.Within.Of == first.As && st.Within.From.Duration == 0 && st.Within.To.Duration > 0
+	return single(first) && single(st) && sameNode && follows && st.After == "" && st.Before == ""
 }
 
 func (t *exportedRule) addLoss(condition, why string) {
@@ -112,7 +133,8 @@ func (t *exportedRule) groupByBindings(set *rules.Set, st *rules.Step) {
 		name, field := term.Name, ""
 		for _, id := range st.See {
 			from := captureSources(set.Signature(id), name)
-			if len(from) != 1 || from[0].Pattern() != "" || from[0].Text != "" || field != "" && field != from[0].Field {
+			if len(from) != 1 || from[0].Pattern() != "" || from[0].Text != "" ||
+				field != "" && field != from[0].Field {
 				t.addLoss("the same "+name+" every time", "the value is not in the same field of every line")
 				field = ""
 				break
@@ -214,7 +236,8 @@ func captureExistsCondition(from []rules.Extract, description string) (*conditio
 		case x.Text == "" && !groupIsNeverEmpty(x.Pattern()):
 			return nil, "its regular expression can capture an empty value"
 		default:
-			ways = append(ways, leafCondition(leaf{field: x.Field, op: rules.OpRegex, text: x.Pattern(), description: description}))
+			matches := leaf{field: x.Field, op: rules.OpRegex, text: x.Pattern(), description: description}
+			ways = append(ways, leafCondition(matches))
 		}
 	}
 	return anyOf(ways...), ""

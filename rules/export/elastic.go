@@ -52,12 +52,19 @@ func (e *Options) elasticSearchBody(t *exportedRule) jsonObject {
 		filter = append(filter, jsonObject{"query_string": jsonObject{"query": e.Selector}})
 	}
 	if t.needsCount() {
-		filter = append(filter, jsonObject{"range": jsonObject{"@timestamp": jsonObject{"gte": "now-" + e.timeWindow(t).String()}}})
+		since := jsonObject{"gte": "now-" + e.timeWindow(t).String()}
+		filter = append(filter, jsonObject{"range": jsonObject{"@timestamp": since}})
 	}
 	for _, f := range t.groupBy {
 		filter = append(filter, jsonObject{"exists": jsonObject{"field": f}})
 	}
-	about := jsonObject{"rule": t.name(), "title": oneLine(t.title), "severity": t.severity, "cause": t.cause, "remedy": t.remedy}
+	about := jsonObject{
+		"rule":     t.name(),
+		"title":    oneLine(t.title),
+		"severity": t.severity,
+		"cause":    t.cause,
+		"remedy":   t.remedy,
+	}
 	if t.confidence != "" {
 		about["confidence"] = t.confidence
 	}
@@ -74,7 +81,10 @@ func (e *Options) elasticSearchBody(t *exportedRule) jsonObject {
 // elasticAggregation returns an aggregation with a bucket for each group (cluster, node and bound fields) that has
 // enough matches. If there is nothing to group by, it has a single bucket.
 func (e *Options) elasticAggregation(t *exportedRule) jsonObject {
-	keys := mapSlice(e.groupKeys(t, func(f string) string { return f + e.Keyword }), func(f string) jsonObject { return jsonObject{"field": f} })
+	keys := mapSlice(
+		e.groupKeys(t, func(f string) string { return f + e.Keyword }),
+		func(f string) jsonObject { return jsonObject{"field": f} },
+	)
 	often := jsonObject{"min_doc_count": t.minMatches}
 	var group jsonObject
 	switch len(keys) {
@@ -90,8 +100,11 @@ func (e *Options) elasticAggregation(t *exportedRule) jsonObject {
 	if t.minNodes > 1 || len(keys) == 0 {
 		group["aggs"] = jsonObject{
 			"nodes": jsonObject{"cardinality": jsonObject{"field": e.Node + e.Keyword}},
-			"often": jsonObject{"bucket_selector": jsonObject{"buckets_path": jsonObject{"count": "_count", "nodes": "nodes"},
-				"script": fmt.Sprintf("params.count >= %d && params.nodes >= %d", t.minMatches, t.minNodes)}}}
+			"often": jsonObject{
+				"bucket_selector": jsonObject{"buckets_path": jsonObject{"count": "_count", "nodes": "nodes"},
+					"script": fmt.Sprintf("params.count >= %d && params.nodes >= %d", t.minMatches, t.minNodes)},
+			},
+		}
 	}
 	return group
 }
@@ -142,7 +155,7 @@ func (e *Options) elasticLeaf(l *leaf) jsonObject {
 	case rules.OpExists:
 		return jsonObject{"exists": jsonObject{"field": name}}
 	}
-	return jsonObject{"range": jsonObject{name: jsonObject{map[rules.Op]string{rules.OpGreater: "gt", rules.OpLess: "lt"}[l.op]: json.Number(l.text)}}}
+	return jsonObject{"range": jsonObject{name: jsonObject{comparisonNames[l.op]: json.Number(l.text)}}}
 }
 
 // escapeWildcard escapes the characters that are special in a wildcard query.

@@ -129,12 +129,33 @@ type language struct {
 type writer func(*Options, []*exportedRule) ([]byte, error)
 
 var languages = map[string]language{
-	"logsql":        {unsupported: unsupportedInLogsQL, write: queryWriter((*Options).logsQL, (*Options).logsQLCount)},
-	"logql":         {unsupported: unsupportedInLogQL, write: queryWriter((*Options).logQL, (*Options).logQLCount)},
-	"vmalert":       {unsupported: unsupportedInLogsQL, isAlert: true, write: alertWriter("vlogs", (*Options).logsQLCount)},
-	"loki-ruler":    {unsupported: unsupportedInLogQL, isAlert: true, write: alertWriter("", (*Options).logQLCount)},
-	"sigma":         {unsupported: unsupportedInSigma, hasOrdering: true, write: writeSigma},
-	"elasticsearch": {unsupported: unsupportedInElastic, write: writeElastic},
+	"logsql": {
+		unsupported: unsupportedInLogsQL,
+		write:       queryWriter((*Options).logsQL, (*Options).logsQLCount),
+	},
+	"logql": {
+		unsupported: unsupportedInLogQL,
+		write:       queryWriter((*Options).logQL, (*Options).logQLCount),
+	},
+	"vmalert": {
+		unsupported: unsupportedInLogsQL,
+		isAlert:     true,
+		write:       alertWriter("vlogs", (*Options).logsQLCount),
+	},
+	"loki-ruler": {
+		unsupported: unsupportedInLogQL,
+		isAlert:     true,
+		write:       alertWriter("", (*Options).logQLCount),
+	},
+	"sigma": {
+		unsupported: unsupportedInSigma,
+		hasOrdering: true,
+		write:       writeSigma,
+	},
+	"elasticsearch": {
+		unsupported: unsupportedInElastic,
+		write:       writeElastic,
+	},
 }
 
 // alwaysExported holds diagnoses that the first version of zlog could export exactly, and that have since gained
@@ -197,14 +218,31 @@ func selectRules(set *rules.Set, choose func(kind, id string) bool) []*exportedR
 		}
 	}
 	slices.SortStableFunc(out, func(a, b *exportedRule) int {
-		return cmp.Or(cmp.Compare(b.kind, a.kind), cmp.Compare(a.category, b.category), cmp.Compare(a.id, b.id), cmp.Compare(a.variant, b.variant))
+		return cmp.Or(
+			cmp.Compare(b.kind, a.kind),
+			cmp.Compare(a.category, b.category),
+			cmp.Compare(a.id, b.id),
+			cmp.Compare(a.variant, b.variant),
+		)
 	})
 	return out
 }
 
 func fromSignature(sig *rules.Signature) *exportedRule {
-	t := &exportedRule{kind: "signature", id: sig.ID, title: sig.Title, category: sig.Category, severity: sig.Severity, cause: oneLine(sig.Meaning.Get()),
-		remedy: oneLine(sig.Remedy.Get()), harmlessWhen: oneLine(sig.Normal), links: sig.References, formerIDs: sig.Was, minMatches: 1, perNode: true}
+	t := &exportedRule{
+		kind:         "signature",
+		id:           sig.ID,
+		title:        sig.Title,
+		category:     sig.Category,
+		severity:     sig.Severity,
+		cause:        oneLine(sig.Meaning.Get()),
+		remedy:       oneLine(sig.Remedy.Get()),
+		harmlessWhen: oneLine(sig.Normal),
+		links:        sig.References,
+		formerIDs:    sig.Was,
+		minMatches:   1,
+		perNode:      true,
+	}
 	t.summary = sig.Title + " ({node})"
 	t.remedy = cmp.Or(t.remedy, "Run zlog diagnose on the logs to see this message in context.")
 	t.addSignature(sig, nil)
@@ -253,7 +291,8 @@ func (t *exportedRule) adaptTo(e *Options, lang language) (lost Losses, left boo
 	for _, l := range [...][2]string{{"node", e.Node}, {"cluster", e.Cluster}} {
 		what, label := l[0], l[1]
 		if label != "" && e.To != "sigma" && slices.Contains(t.when.appendFields(nil), label) {
-			return append(lost, t.newLoss("field "+label, "it conflicts with the "+what+" label; change --"+what+"-label")), false
+			why := "it conflicts with the " + what + " label; change --" + what + "-label"
+			return append(lost, t.newLoss("field "+label, why)), false
 		}
 	}
 	if e.To == "sigma" && t.minNodes > 1 && t.minMatches > t.minNodes {

@@ -2,6 +2,7 @@ package export
 
 import (
 	"cmp"
+	"fmt"
 	"regexp"
 	"strconv"
 	"strings"
@@ -49,7 +50,8 @@ func (e *Options) logQLCount(t *exportedRule) string {
 	count := "(count_over_time(" + e.logQL(t) + " [" + e.timeWindow(t).String() + "]))"
 	q := "sum" + group + " " + count + " >= " + strconv.Itoa(t.minMatches)
 	if t.minNodes > 1 {
-		q = "(" + q + ") and (count" + group + " (sum by (" + strings.Join(append([]string{e.Node}, by...), ", ") + ") " + count + " > 0) >= " + strconv.Itoa(t.minNodes) + ")"
+		byNode := strings.Join(append([]string{e.Node}, by...), ", ")
+		q = fmt.Sprintf("(%s) and (count%s (sum by (%s) %s > 0) >= %d)", q, group, byNode, count, t.minNodes)
 	}
 	return q
 }
@@ -102,11 +104,11 @@ func (l *leaf) logQL(not bool) string {
 		}
 		return name + like + quoteLiteral(alternation(l.texts))
 	}
-	number := name + "=~" + quoteLiteral(strings.Trim(numberPattern, "^$"))
+	number := quoteLiteral(strings.Trim(numberPattern, "^$"))
 	if not {
-		return "(" + name + "!~" + quoteLiteral(strings.Trim(numberPattern, "^$")) + " or " + name + map[rules.Op]string{rules.OpGreater: "<=", rules.OpLess: ">="}[l.op] + l.text + ")"
+		return "(" + name + "!~" + number + " or " + name + negatedSymbols[l.op] + l.text + ")"
 	}
-	return "(" + number + " and " + name + map[rules.Op]string{rules.OpGreater: ">", rules.OpLess: "<"}[l.op] + l.text + ")"
+	return "(" + name + "=~" + number + " and " + name + comparisonSymbols[l.op] + l.text + ")"
 }
 
 var invalidLabelChar = regexp.MustCompile(`[^A-Za-z0-9_]`)

@@ -53,7 +53,10 @@ func (t *exportedRule) heading() string {
 
 // lossComments returns one line for each condition that was omitted from t.
 func (t *exportedRule) lossComments() []string {
-	return mapSlice(t.losses, func(l Loss) string { return "weakened: without [" + oneLine(l.Condition) + "]: " + l.Why })
+	return mapSlice(
+		t.losses,
+		func(l Loss) string { return "weakened: without [" + oneLine(l.Condition) + "]: " + l.Why },
+	)
 }
 
 // needsCount reports whether t requires more than one match or more than one node.
@@ -169,7 +172,7 @@ func (l *leaf) logsQL() string {
 		}
 		return "(" + number + a + ":lt_field(" + b + "))"
 	}
-	return "(" + number + name + ":" + map[rules.Op]string{rules.OpGreater: ">", rules.OpLess: "<"}[l.op] + l.text + ")"
+	return "(" + number + name + ":" + comparisonSymbols[l.op] + l.text + ")"
 }
 
 func logsQLPattern(p string) string { return "~" + quoteLiteral(p) }

@@ -67,7 +67,8 @@ func writeSigma(e *Options, ts []*exportedRule) ([]byte, error) {
 			}
 			if t.followedBy != nil && len(step) > 1 { // a step with several signatures needs one combined rule
 				b := fromSignature(r.parts[0].sig)
-				b.id, b.title, b.when = fmt.Sprintf("%s-%d-step-%d", t.id, t.variant, len(rules)+1), "A step of "+t.title, r.when
+				b.id = fmt.Sprintf("%s-%d-step-%d", t.id, t.variant, len(rules)+1)
+				b.title, b.when = "A step of "+t.title, r.when
 				docs = append(docs[:len(docs)-len(step)], sigmaDetection(b, false))
 				step = []string{b.name()}
 			}
@@ -85,13 +86,21 @@ func uuidFromName(name string) string {
 	return fmt.Sprintf("%x-%x-%x-%x-%x", h[:4], h[4:6], h[6:8], h[8:10], h[10:16])
 }
 
-var sigmaLevels = map[string]string{"info": "informational", "warning": "medium", "error": "high", "critical": "critical"}
+var sigmaLevels = map[string]string{
+	"info":     "informational",
+	"warning":  "medium",
+	"error":    "high",
+	"critical": "critical",
+}
 
 // sigmaMetadata returns the metadata that precedes a rule's conditions. full is false for a rule that only a
 // correlation uses, which has no description.
 func sigmaMetadata(t *exportedRule, named, full bool) *yaml.Node {
 	title := []rune(oneLine(t.title))
-	n := yamlMap("title", yamlString(string(title[:min(len(title), 256)])), "id", yamlString(uuidFromName(sigmaIDPrefix+t.name())))
+	n := yamlMap(
+		"title", yamlString(string(title[:min(len(title), 256)])),
+		"id", yamlString(uuidFromName(sigmaIDPrefix+t.name())),
+	)
 	if named {
 		addPair(n, "name", yamlString(t.name()))
 	}
@@ -134,7 +143,12 @@ func sigmaDetection(t *exportedRule, full bool) *yaml.Node {
 func (e *Options) sigmaCorrelation(t *exportedRule, rules []string) *yaml.Node {
 	n := sigmaMetadata(t, false, true)
 	group := e.groupKeys(t, func(f string) string { return f })
-	c := yamlMap("type", yamlString("event_count"), "rules", yamlStrings(rules), "group-by", yamlStrings(group), "timespan", yamlString(sigmaTimespan(e, t)))
+	c := yamlMap(
+		"type", yamlString("event_count"),
+		"rules", yamlStrings(rules),
+		"group-by", yamlStrings(group),
+		"timespan", yamlString(sigmaTimespan(e, t)),
+	)
 	switch {
 	case t.followedBy != nil:
 		c.Content[1].SetString("temporal_ordered")
@@ -265,7 +279,7 @@ func sigmaLeaf(l *leaf) (string, *yaml.Node) {
 	if _, err := strconv.Atoi(l.text); err == nil {
 		tag = "!!int"
 	}
-	return name + "|" + map[rules.Op]string{rules.OpGreater: "gt", rules.OpLess: "lt"}[l.op], &yaml.Node{Kind: yaml.ScalarNode, Tag: tag, Value: l.text}
+	return name + "|" + comparisonNames[l.op], &yaml.Node{Kind: yaml.ScalarNode, Tag: tag, Value: l.text}
 }
 
 // escapeSigma escapes the wildcards * and ?, and any backslash that could be read as an escape.

@@ -145,8 +145,13 @@ func (f *File) Add(e *event.Event, before int) {
 	x := f.index
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	r := record{at: f.lastTime, line: uint32(before + e.Line - 1), writer: x.writerID(f.source, e.Stream), level: e.Level,
-		lines: uint8(min(max(e.Lines, 1), 255))}
+	r := record{
+		at:     f.lastTime,
+		line:   uint32(before + e.Line - 1),
+		writer: x.writerID(f.source, e.Stream),
+		level:  e.Level,
+		lines:  uint8(min(max(e.Lines, 1), 255)),
+	}
 	if !e.Time.IsZero() {
 		r.at = e.Time.UnixMilli()
 	}
@@ -225,19 +230,27 @@ func (x *Index) Find(source string, line int) (uint32, bool) {
 		if f.source != source {
 			continue
 		}
-		i := -1
-		if f.sourceLines == nil {
-			i = f.findLine(uint32(line - 1))
-		} else if f.reversed {
-			if k := sort.Search(len(f.sourceLines), func(i int) bool { return f.sourceLines[i] <= uint32(line) }); k < f.count {
-				i = k
-			}
-		} else if k := sort.Search(len(f.sourceLines), func(i int) bool { return f.sourceLines[i] > uint32(line) }) - 1; k >= 0 && k < f.count {
-			i = k
-		}
-		if i >= 0 {
+		if i := f.findSourceLine(line); i >= 0 {
 			return f.id(i), true
 		}
 	}
 	return 0, false
+}
+
+// findSourceLine returns the ordinal of the record that contains the given line of the original source, or -1 if there
+// is none.
+func (f *File) findSourceLine(line int) int {
+	var i int
+	switch {
+	case f.sourceLines == nil:
+		return f.findLine(uint32(line - 1))
+	case f.reversed:
+		i = sort.Search(len(f.sourceLines), func(i int) bool { return f.sourceLines[i] <= uint32(line) })
+	default:
+		i = sort.Search(len(f.sourceLines), func(i int) bool { return f.sourceLines[i] > uint32(line) }) - 1
+	}
+	if i >= f.count {
+		return -1
+	}
+	return i
 }

@@ -23,10 +23,11 @@ func (x *Index) Events(ids []uint32) []event.Event {
 	}
 	x.mu.Unlock()
 	for f, positions := range missing {
-		sort.Slice(positions, func(a, b int) bool { return f.firstLineOf(ids[positions[a]]) < f.firstLineOf(ids[positions[b]]) })
+		line := func(i int) int { return f.firstLineOf(ids[positions[i]]) }
+		sort.Slice(positions, func(a, b int) bool { return line(a) < line(b) })
 		for len(positions) > 0 { // read and parse nearby records together
 			n := 1
-			for n < len(positions) && f.firstLineOf(ids[positions[n]])-f.firstLineOf(ids[positions[n-1]]) < 2*checkpointInterval {
+			for n < len(positions) && line(n)-line(n-1) < 2*checkpointInterval {
 				n++
 			}
 			f.loadEvents(ids, positions[:n], out)
