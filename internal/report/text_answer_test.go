@@ -41,7 +41,7 @@ func TestText_LongRecipeIsReferencedWithItsWarning(t *testing.T) {
 	}
 	r := &diagnosis.Result{Verdict: diagnosis.Problem, Diagnoses: []diagnosis.Diagnosis{d}}
 	short, long := render(t, r, TextOptions{}), render(t, r, TextOptions{Verbose: true})
-	if !strings.Contains(short, "zlog rules show recipe-reset\n     Warning: its data is lost.") ||
+	if !strings.Contains(short, "zlog rules show recipe-reset\n     Warning: this procedure replaces") ||
 		strings.Contains(short, "stop-it") {
 		t.Errorf("default answer:\n%s", short)
 	}

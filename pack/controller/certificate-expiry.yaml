@@ -136,6 +136,7 @@ diagnoses:
         command: sudo openssl x509 -noout -subject -dates -in "${CERT:?the identity.server_cert path}"
         run-on: '{refusal.address.name,refusal.address|the rejected controller}'
       - do: 'If that certificate has expired, reissue it:'
+        warning: keep the same CA, SANs and SPIFFE ID, or peers will reject the new certificate.
       - recipe: recipe-controller-certificate
         with: {node: '{refusal.address.name,refusal.address|the rejected controller}', id: '{refusal.address.id}'}
       - do: If the file was already renewed, restart the controller to load it.

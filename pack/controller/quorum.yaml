@@ -100,7 +100,7 @@ signatures:
         warning: >-
           do not remove members, reset their data or run `cluster init`. Any of these can prolong the outage or lose
           data.
-      - do: If the missing voters are permanently lost, recover the cluster as follows.
+      - do: "If the missing voters are permanently lost, recover the cluster:"
       - recipe: recipe-recover-without-quorum
     references: ["https://github.com/openziti/ziti/issues/2548"]
     samples:
@@ -180,12 +180,10 @@ diagnoses:
       {node} could not reach {loss.gone} of {loss.voters} voters for {loss.for}, and quorum requires {loss.need}.
     cause: Without quorum, the cluster cannot elect a leader or accept writes. Reads still work.
     remedy:
-      - do: >-
-          Check which controllers are down. If all are running and the cluster has recovered, find out why they
-          stopped.
+      - do: Check whether the controller is running.
         command: systemctl status ziti-controller
         run-on: each controller's host
-      - do: Start the stopped controllers, which catch up automatically.
+      - do: Start the service. The controller catches up automatically.
         command: sudo systemctl start ziti-controller
         run-on: each stopped controller
         warning: >-
@@ -200,6 +198,13 @@ diagnoses:
         command: zlog rules show recipe-recover-without-quorum
         warning: >-
           changes that had not reached that member will be lost. Never restart the lost members with their old data.
+    after-recovery:
+      - do: Check the system journal to find out what happened.
+        command: sudo journalctl -S '{incident-start|the start time}' -U '{incident-end|the end time}'
+        run-on: the controllers that were unreachable
+      - do: Confirm that all voters are connected.
+        command: ziti agent cluster list
+        run-on: the leader
     confirm:
       - command: ziti agent cluster list
         expect: no leader, and CONNECTED false for the missing members

@@ -113,6 +113,8 @@ func (w *weigher) row(e *diagnosis.Evidence) Line {
 	l.Count = max(e.Count, 1)
 	if e.Key {
 		l.Tells += keyWeight
+	} else if w.severity[e.Signature] >= diagnosis.Error.Rank() { // the error that the reader is likely to search for
+		l.Tells += keyWeight - 1
 	}
 	if slices.Contains(w.d.Nodes, e.Node) {
 		l.Tells++

@@ -12,8 +12,8 @@ import (
 const maxInlineSteps = 2
 
 // collapseProcedures replaces each long recipe with one step that refers to it, so that a summary never stops halfway
-// through a procedure. The reference keeps the recipe's most serious warning. A step that ends with a colon
-// introduces the recipe after it, and supplies the reference's text.
+// through a procedure. A step that ends with a colon introduces the recipe after it, and supplies the
+// reference's text and warning.
 func collapseProcedures(steps []diagnosis.Step) []diagnosis.Step {
 	var out []diagnosis.Step
 	for len(steps) > 0 {
@@ -27,7 +27,7 @@ func collapseProcedures(steps []diagnosis.Step) []diagnosis.Step {
 				reference, out = out[last], out[:last]
 			}
 			reference.Command = "zlog rules show " + recipe.ID
-			reference.Danger = cmp.Or(reference.Danger, mostSeriousWarning(steps[:n]))
+			reference.Danger = cmp.Or(reference.Danger, procedureWarning(steps[:n]))
 			out = append(out, reference)
 		} else {
 			out = append(out, steps[:n]...)
@@ -37,14 +37,18 @@ func collapseProcedures(steps []diagnosis.Step) []diagnosis.Step {
 	return out
 }
 
-// mostSeriousWarning returns the warning of the step that takes the most from the cluster, or else the first one.
-func mostSeriousWarning(steps []diagnosis.Step) string {
-	byImpact := []diagnosis.Taking{"", diagnosis.TakesProcess, diagnosis.TakesVote, diagnosis.TakesData}
-	warning, worst := "", -1
-	for _, s := range steps {
-		if impact := slices.Index(byImpact, s.Takes); s.Danger != "" && impact > worst {
-			warning, worst = s.Danger, impact
-		}
+// procedureWarning says what is at stake in a procedure. The steps' own warnings make sense only next to their steps.
+func procedureWarning(steps []diagnosis.Step) string {
+	has := func(impact diagnosis.Taking) bool {
+		return slices.ContainsFunc(steps, func(s diagnosis.Step) bool { return s.Takes == impact })
 	}
-	return warning
+	switch {
+	case has(diagnosis.TakesData):
+		return "this procedure replaces a controller's data. Read all of it before you start."
+	case has(diagnosis.TakesVote) || has(diagnosis.TakesProcess):
+		return "this procedure takes a controller offline. Read all of it before you start."
+	case slices.ContainsFunc(steps, func(s diagnosis.Step) bool { return s.Danger != "" }):
+		return "read the procedure's warnings before you start."
+	}
+	return ""
 }
