@@ -116,7 +116,7 @@ func (e *env) fleetOptions(ctx context.Context, ff *fleetFlags) (*fleet.Options,
 		return nil, err
 	}
 	if ff.input.store.explain {
-		q.Query = q.Store.Within(q.Query, ff.clusterLabel, "CLUSTER")
+		q.Query = q.Store.AddFilter(q.Query, ff.clusterLabel, "CLUSTER")
 		return nil, e.explainQuery(q)
 	}
 	return &fleet.Options{

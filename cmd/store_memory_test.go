@@ -71,7 +71,7 @@ func (h *memoryStore) selectLines(sel logstore.Selection) (out []logstore.Line) 
 }
 
 // Presence implements logstore.Store.
-func (h *memoryStore) Presence(_ context.Context, sel logstore.Selection, width time.Duration) ([]logstore.Bucket, error) {
+func (h *memoryStore) Histogram(_ context.Context, sel logstore.Selection, width time.Duration) ([]logstore.Bucket, error) {
 	var out []logstore.Bucket
 	open := map[string]int{}
 	for _, l := range h.selectLines(sel) {
@@ -104,7 +104,7 @@ func (h *memoryStore) Values(_ context.Context, sel logstore.Selection, label st
 }
 
 // Within implements logstore.Store.
-func (h *memoryStore) Within(query, _, _ string) string { return query }
+func (h *memoryStore) AddFilter(query, _, _ string) string { return query }
 
 // Explain implements logstore.Store.
 func (h *memoryStore) Explain(logstore.Selection) string { return "" }

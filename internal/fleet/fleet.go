@@ -90,14 +90,14 @@ func (opt *Options) discover(ctx context.Context) ([]string, map[string]*logstor
 	}
 	opt.Query.Label, q.Label = q.Label, opt.ClusterLabel
 	width := max(time.Minute, q.Span.To.Sub(q.Span.From)/activityBuckets).Truncate(time.Minute)
-	buckets, err := q.Store.Presence(ctx, q.Selection, width)
+	buckets, err := q.Store.Histogram(ctx, q.Selection, width)
 	return names, logstore.ActivityByNode(buckets), err
 }
 
 // analyze downloads and diagnoses the logs of c.
 func (opt *Options) analyze(ctx context.Context, c *Cluster) error {
 	q, load, a := opt.Query, opt.Load, *opt.Analysis
-	q.Query = q.Store.Within(q.Query, opt.ClusterLabel, c.Name)
+	q.Query = q.Store.AddFilter(q.Query, opt.ClusterLabel, c.Name)
 	q.Warn = nil // gaps are reported in c.Error
 	load.Temp = &fileio.TempFiles{}
 	defer load.Temp.RemoveAll()

@@ -222,7 +222,7 @@ func Some(names []string, limit int) string {
 }
 
 // Histogram implements Store.
-func (k *elastic) Presence(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
+func (k *elastic) Histogram(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
 	label, err := k.aggregationField(ctx, sel)
 	if err != nil {
 		return nil, err
@@ -356,7 +356,7 @@ func (k *elastic) Values(ctx context.Context, sel Selection, label string) ([]st
 }
 
 // AddFilter implements Store.
-func (k *elastic) Within(query, label, value string) string {
+func (k *elastic) AddFilter(query, label, value string) string {
 	is := fieldNameEscaper.Replace(label) + `:"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`).Replace(value) + `"`
 	if query == "" {
 		return is

@@ -223,7 +223,7 @@ func TestElasticLines_PagesAcrossEqualTimestamps(t *testing.T) {
 
 func TestElasticHistogram(t *testing.T) {
 	_, st, sel := newElasticFixture(t, "opensearch", 3000)
-	buckets, err := st.Presence(t.Context(), sel, 2*time.Second)
+	buckets, err := st.Histogram(t.Context(), sel, 2*time.Second)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -121,7 +121,7 @@ func (f *Fetch) Run(ctx context.Context) ([]Node, []Missing, error) {
 
 // histogram calls Store.Histogram, and splits the span at a bucket boundary if it is too large for the store.
 func (r *fetchRun) histogram(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
-	all, err := r.Store.Presence(ctx, sel, width)
+	all, err := r.Store.Histogram(ctx, sel, width)
 	mid := sel.Span.From.Add(sel.Span.To.Sub(sel.Span.From) / 2).Truncate(width)
 	if r.countTimeout(err) > 1 || !shouldSplit(err) || !mid.After(sel.Span.From) {
 		return all, err

@@ -31,7 +31,7 @@ func (m *memoryStore) selectLines(sel Selection) []Line {
 	return out
 }
 
-func (m *memoryStore) Presence(_ context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
+func (m *memoryStore) Histogram(_ context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
 	var out []Bucket
 	open := map[string]int{}
 	for _, l := range m.selectLines(sel) {
@@ -60,7 +60,7 @@ func (m *memoryStore) Lines(_ context.Context, sel Selection) ([]Line, error) {
 }
 
 func (m *memoryStore) Values(context.Context, Selection, string) ([]string, error) { return nil, nil }
-func (m *memoryStore) Within(query, _, _ string) string                            { return query }
+func (m *memoryStore) AddFilter(query, _, _ string) string                         { return query }
 func (m *memoryStore) Explain(Selection) string                                    { return "" }
 func lineAt(node string, after time.Duration, text string) Line {
 	return Line{node, testStart.Add(after).UnixNano(), text}
@@ -135,9 +135,9 @@ type timeoutStore struct {
 	requests atomic.Int32
 }
 
-func (s *timeoutStore) Presence(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
+func (s *timeoutStore) Histogram(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
 	if s.requests.Add(1); s.counts {
-		return s.memoryStore.Presence(ctx, sel, width)
+		return s.memoryStore.Histogram(ctx, sel, width)
 	}
 	return nil, timeoutError(time.Minute)
 }

@@ -94,7 +94,7 @@ func selectorEnd(q string) int {
 func (k *loki) Explain(sel Selection) string { return k.logQuery(sel) + streamPerTimestamp(sel) }
 
 // AddFilter implements Store.
-func (k *loki) Within(query, label, value string) string {
+func (k *loki) AddFilter(query, label, value string) string {
 	return addMatcher(cmp.Or(strings.TrimSpace(query), "{}"), label+"="+strconv.Quote(value))
 }
 
@@ -138,7 +138,7 @@ func (k *loki) metadataValues(ctx context.Context, sel Selection, label string) 
 	k.metadataLabels[label] = true
 	k.mu.Unlock()
 	sel.Label, sel.Node = label, ""
-	buckets, err := k.Presence(ctx, sel, min(sel.Span.To.Sub(sel.Span.From)/2, 12*time.Hour))
+	buckets, err := k.Histogram(ctx, sel, min(sel.Span.To.Sub(sel.Span.From)/2, 12*time.Hour))
 	seen := map[string]bool{}
 	for _, b := range buckets {
 		seen[b.Node] = true

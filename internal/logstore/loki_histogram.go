@@ -27,7 +27,7 @@ type bucketKey struct {
 
 // Histogram implements Store. A Loki data point at time T covers the range (T-width, T]. The times of the first and
 // last lines are returned as float64 values, which are accurate to a quarter of a microsecond.
-func (k *loki) Presence(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
+func (k *loki) Histogram(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
 	// Align the points to multiples of the step, as Loki does. The outermost buckets may include lines beyond the span.
 	step := max(1, int64(width/time.Second))
 	wide := step * int64(time.Second)

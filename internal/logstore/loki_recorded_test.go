@@ -58,7 +58,7 @@ var recordedSpan = Span{time.Date(2026, 11, 22, 19, 53, 14, 0, time.UTC), time.D
 func TestLokiHistogram(t *testing.T) {
 	k, requests := recordedLoki(t)
 	sel := Selection{Query: `{case="x"}`, Label: "node", Span: Span{recordedSpan.From, recordedSpan.To.Add(time.Second)}}
-	got, err := k.Presence(t.Context(), sel, 10*time.Second)
+	got, err := k.Histogram(t.Context(), sel, 10*time.Second)
 	if err != nil || len(got) != 9 {
 		t.Fatalf("%d buckets, %v", len(got), err)
 	}
@@ -79,7 +79,7 @@ func TestLokiHistogram(t *testing.T) {
 	}
 	// A bucket that crosses the end triggers a query for its last line within the span. Here there is none.
 	sel.Span = recordedSpan
-	within, err := k.Presence(t.Context(), sel, 10*time.Second)
+	within, err := k.Histogram(t.Context(), sel, 10*time.Second)
 	if last := (*requests)[len(*requests)-1]; err != nil || len(within) != 8 || !strings.HasPrefix(last, `{case="x", node="ctrl`) || !strings.HasSuffix(last, " 1795377219000000000") {
 		t.Errorf("%d buckets, requested %s, %v", len(within), last, err)
 	}

@@ -15,7 +15,7 @@ type halfAvailable struct {
 	first, second time.Time
 }
 
-func (s halfAvailable) Presence(context.Context, Selection, time.Duration) ([]Bucket, error) {
+func (s halfAvailable) Histogram(context.Context, Selection, time.Duration) ([]Bucket, error) {
 	return []Bucket{{"ctrl1", 9000, 1, s.first, s.first}, {"ctrl1", 9000, 1, s.second, s.second}}, nil
 }
 

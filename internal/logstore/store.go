@@ -23,14 +23,14 @@ import (
 type Store interface {
 	// Histogram counts the lines of each node in buckets of the given width. It returns the buckets that are not empty,
 	// in time order.
-	Presence(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error)
+	Histogram(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error)
 	// Lines returns the selected lines. The order is unspecified, except that lines with the same node and time keep
 	// the store's order. On error, it also returns the lines received so far.
 	Lines(ctx context.Context, sel Selection) ([]Line, error)
 	// Values returns the sorted values of label within the selection.
 	Values(ctx context.Context, sel Selection, label string) ([]string, error)
 	// AddFilter returns query restricted to the lines whose label has the given value.
-	Within(query, label, value string) string
+	AddFilter(query, label, value string) string
 	// Explain returns the query that Lines sends for sel.
 	Explain(sel Selection) string
 }

@@ -35,7 +35,7 @@ type NodePipe struct {
 func OpenStream(ctx context.Context, q *Query) (*Stream, error) {
 	var buckets []Bucket
 	err := q.Try(ctx, func(sel Selection) (n int, err error) {
-		buckets, err = q.Store.Presence(ctx, sel, max(2*time.Second, sel.Span.To.Sub(sel.Span.From)))
+		buckets, err = q.Store.Histogram(ctx, sel, max(2*time.Second, sel.Span.To.Sub(sel.Span.From)))
 		return len(buckets), err
 	})
 	if err != nil {

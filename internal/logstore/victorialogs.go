@@ -43,7 +43,7 @@ func (v *victoriaLogs) filter(sel Selection) string {
 }
 
 // Histogram implements Store.
-func (v *victoriaLogs) Presence(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
+func (v *victoriaLogs) Histogram(ctx context.Context, sel Selection, width time.Duration) ([]Bucket, error) {
 	q := fmt.Sprintf(
 		"%s | stats by (_time:%ds, %s) count() n, sum_len(_msg) b, min(_time) lo, max(_time) hi",
 		v.filter(sel),
@@ -108,7 +108,7 @@ func (v *victoriaLogs) Values(ctx context.Context, sel Selection, label string) 
 }
 
 // AddFilter implements Store.
-func (v *victoriaLogs) Within(query, label, value string) string {
+func (v *victoriaLogs) AddFilter(query, label, value string) string {
 	more := strconv.Quote(label) + ":=" + strconv.Quote(value)
 	if query == "" {
 		return more

@@ -43,7 +43,7 @@ func TestVictoriaLogsHistogram(t *testing.T) {
 	v, requests := replayVictoriaLogs(t, map[string]string{"stats by": "presence.ndjson"})
 	sel := firstHour()
 	sel.Query = `{case="x"}`
-	got, err := v.Presence(t.Context(), sel, 10*time.Second)
+	got, err := v.Histogram(t.Context(), sel, 10*time.Second)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -81,7 +81,7 @@ func TestVictoriaLogsLines(t *testing.T) {
 
 func TestVictoriaLogs_ReportsServerError(t *testing.T) {
 	v, _ := replayVictoriaLogs(t, nil)
-	_, err := v.Presence(t.Context(), firstHour(), time.Second)
+	_, err := v.Histogram(t.Context(), firstHour(), time.Second)
 	if err == nil || !strings.Contains(err.Error(), "status 400: cannot parse query") {
 		t.Errorf("%v", err)
 	}
