@@ -7,7 +7,7 @@ import (
 	"math/bits"
 )
 
-// Filter is a prefilter for a set of literals. It samples four bytes (a 4-gram) of the text every stride bytes. The
+// Filter is a prefilter for a set of literals. It samples four bytes (a 4-gram) of its input every stride bytes. The
 // stride is short enough that every occurrence of a literal contains a sample. A Filter is immutable and safe for
 // concurrent use.
 //

@@ -7,7 +7,7 @@ import (
 	"zlog/internal/fuzzseed"
 )
 
-// A literal that occurs in the text must be a candidate, at any offset.
+// A literal that occurs in the input must be a candidate, at any offset.
 func FuzzCandidates_NoFalseNegatives(f *testing.F) {
 	fuzzseed.Add(f, "broken pipe\n with id ", "write tcp 10.0.0.1: broken pipe")
 	fuzzseed.Add(f, "aaaa\naaaaaaaaaaaaaaaaaaaaa", strings.Repeat("a", 4))

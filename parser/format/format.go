@@ -98,7 +98,7 @@ func (f *Format) Sure(h *Head) bool { return f != nil && (!f.Vague || h.Level !=
 // hasValidTime reports whether h.Time is empty or looks like a timestamp.
 func (h *Head) hasValidTime() bool { return h.Time == "" || isNumeric(h.Time, " -:./,TZ+") }
 
-// Parse fills in ev from the text of a record, which may span several lines.
+// Parse fills in ev from a raw record, which may span several lines.
 func (f *Format) Parse(ev *event.Event, text string) {
 	line, more, _ := strings.Cut(text, "\n")
 	if more = f.Read(ev, strings.TrimRight(line, "\r"), more); more != "" {

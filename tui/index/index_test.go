@@ -247,13 +247,16 @@ func BenchmarkScan(b *testing.B) {
 
 // After Add and Merge, every record must be in the order, even if a slower Merge started before the Add.
 func TestMerge_ConcurrentCallsKeepLatestOrder(t *testing.T) {
+	if testing.Short() {
+		t.Skip("merges 60,000 records many times")
+	}
 	x, _ := newTestIndex(t, 3, 20_000)
 	for round := range 40 {
 		var others sync.WaitGroup
 		for range 3 {
 			others.Go(x.Order)
 		}
-		for range 100 * round { // let the other merges get partway
+		for range 100 * round { // while the other merges are running
 			runtime.Gosched()
 		}
 		x.files[round%3].Add(&event.Event{Line: 20_001 + round, Lines: 1, Time: time.Unix(int64(1e9+round), 0)}, 0)
