@@ -22,8 +22,8 @@ func (n *Network) Answer(service string) *diagnosis.Dial {
 	out := &diagnosis.Dial{
 		Schema: diagnosis.DialSchema, Service: d.Service, ServiceID: n.names.services.idOf[d.Service],
 		Unknown: !known, Suggestion: suggestion,
-		Dials: d.Dials, Failed: d.Failed, Trouble: countDials(d.failing), Among: d.among,
-		Step: d.Step, Why: d.Why, Whom: d.whom, Path: n.path(d),
+		Dials: d.Dials, Failed: d.Failed, Trouble: countDials(d.failing), Among: d.incidentDials,
+		Step: d.Step, Why: d.Why, Whom: d.scope, Path: n.path(d),
 		Missing: append([]string{}, d.Missing...), Evidence: []diagnosis.Evidence{}, Changed: []diagnosis.Evidence{},
 	}
 	for _, m := range d.evidence() {
@@ -31,7 +31,7 @@ func (n *Network) Answer(service string) *diagnosis.Dial {
 	}
 	for _, c := range d.changes[max(0, len(d.changes)-maxEvidence):] {
 		e := n.evidence(c.match)
-		e.Says = c.says
+		e.Says = c.description
 		out.Changed = append(out.Changed, e)
 	}
 	marks := d.failing
@@ -39,9 +39,9 @@ func (n *Network) Answer(service string) *diagnosis.Dial {
 		marks = d.all
 	}
 	for _, k := range marks {
-		out.First.Time = cmp.Or(out.First.Time, k.when())
-		if k.until().After(out.Last.Time) {
-			out.Last.Time = k.until()
+		out.First.Time = cmp.Or(out.First.Time, k.firstTime())
+		if k.lastTime().After(out.Last.Time) {
+			out.Last.Time = k.lastTime()
 		}
 	}
 	nodes := n.nodesByStep(d)
@@ -73,7 +73,7 @@ func (n *Network) checkName(d *Dial) (suggestion string, known bool) {
 		services = append(services[:maxListedServices], textutil.Thousands(more)+" more")
 	}
 	if len(services) > 0 {
-		d.whom = "The logs mention " + textutil.And(services) + "."
+		d.scope = "The logs mention " + textutil.And(services) + "."
 	}
 	return suggestion, false
 }
@@ -100,13 +100,13 @@ func (n *Network) evidence(m *event.Match) diagnosis.Evidence {
 // evidence returns the lines that show why dials fail: the origin, then the first failure in each log, starting with
 // the log that is closest to the server. A failure that another log only passes on is left out if there is an origin.
 func (d *Dial) evidence() []*event.Match {
-	out := slices.Clone(d.proof)
+	out := slices.Clone(d.originLines)
 	limit := maxEvidence
 	if len(out) > 0 {
 		limit = len(out) + 1
 	}
-	tells := slices.Clone(d.tells)
-	slices.SortStableFunc(tells, func(a, b *mark) int { return cmp.Compare(rank(b.at), rank(a.at)) })
+	tells := slices.Clone(d.decisive)
+	slices.SortStableFunc(tells, func(a, b *observation) int { return cmp.Compare(stepIndex(b.loggedBy), stepIndex(a.loggedBy)) })
 	seen := map[string]bool{}
 	for _, k := range tells {
 		if !seen[k.match.Source] && len(out) < limit {
@@ -119,22 +119,22 @@ func (d *Dial) evidence() []*event.Match {
 
 // state returns the outcome of the dials at a step.
 func (d *Dial) state(step string) diagnosis.StepState {
-	passed := rank(d.Step) - 1
+	passed := stepIndex(d.Step) - 1
 	switch {
 	case step == d.Step:
 		return diagnosis.StepFailed
-	case d.Step == none:
+	case d.Step == stepNone:
 		return diagnosis.StepOK
 	case d.Step == "":
-		passed = rank(map[string]string{
+		passed = stepIndex(map[string]string{
 			"unanswered": "client-session", "nobody-hosts": "controller", "route-error": "controller",
 			"route-timeout": "controller", "host-left": "path", "host-refused": "egress-router",
 			"host-silent": "egress-router",
 		}[d.Why])
-	case len(d.tells) > 0 && d.tells[0].why == "nobody-hosts": // without a terminator there is no path to try
-		passed = min(passed, rank("controller"))
+	case len(d.decisive) > 0 && d.decisive[0].reason == "nobody-hosts": // without a terminator there is no path to try
+		passed = min(passed, stepIndex("controller"))
 	}
-	if rank(step) <= passed {
+	if stepIndex(step) <= passed {
 		return diagnosis.StepOK
 	}
 	return diagnosis.StepNotSeen
@@ -146,12 +146,12 @@ func (n *Network) nodesByStep(d *Dial) map[string]string {
 	set := func(step, name string) { out[step] = cmp.Or(out[step], name) }
 	marks := d.failing
 	if len(marks) == 0 {
-		marks = d.works
+		marks = d.successes
 	}
 	if d.client != nil {
 		set("intercept", n.nameOf(d.client))
-		marks = slices.DeleteFunc(slices.Clone(marks), func(k *mark) bool {
-			return k.by != n.names.clients.find(d.client.self())
+		marks = slices.DeleteFunc(slices.Clone(marks), func(k *observation) bool {
+			return k.clientKey != n.names.clients.find(d.client.clientKey())
 		})
 	}
 	c := n.captures(d)
@@ -159,15 +159,15 @@ func (n *Network) nodesByStep(d *Dial) map[string]string {
 	set("host", c["host"])
 	set("server", c["server"])
 	for _, k := range slices.Backward(marks) {
-		switch k.at {
+		switch k.loggedBy {
 		case "client":
-			set("intercept", n.nameOf(k.in))
-			set("ingress-router", k.in.ingress)
+			set("intercept", n.nameOf(k.log))
+			set("ingress-router", k.log.ingress)
 		case "host", "server":
-			set("host", n.nameOf(k.in))
+			set("host", n.nameOf(k.log))
 			set("server", k.server)
 		default:
-			set(k.at, n.nameOf(k.in))
+			set(k.loggedBy, n.nameOf(k.log))
 		}
 	}
 	set("intercept", n.failingClient(d))

@@ -30,23 +30,23 @@ func Speaks(m *event.Match) bool {
 
 // Network holds what a set of logs says about dials. Use New to create one.
 type Network struct {
-	logs   map[logKey]*log
-	order  []*log
-	last   *log // the log that received the previous match
-	names  *names
-	texts  map[string]string // see intern
-	keeper event.Keeper
-	marks  int // in all logs
-	limit  int // number of marks that triggers compact
-	joined bool
-	failed bool // at least one dial failed
+	logs        map[logKey]*processLog
+	orderedLogs []*processLog
+	last        *processLog // the log that received the previous match
+	names       *names
+	interned    map[string]string // see intern
+	keeper      event.Keeper
+	markCount   int // number of marks in all logs
+	compactAt   int // number of marks that triggers compact
+	correlated  bool
+	failed      bool // at least one dial failed
 
-	changes     []*change
-	links       map[string]*link
-	pairs       map[[2]string][]*link
-	terminators map[string]map[string]bool // IDs of the routers that had a terminator, by service name or ID
-	year        time.Time                  // a time from a log whose timestamps include the year
-	about       map[string][]*mark         // by service, in time order; set by join
+	changes        []*change
+	links          map[string]*link
+	linksByRouters map[[2]string][]*link
+	terminators    map[string]map[string]bool // IDs of the routers that had a terminator, by service name or ID
+	year           time.Time                  // a time from a log whose timestamps include the year
+	marksByService map[string][]*observation  // by service, in time order; set by join
 
 	nodeOf    func(source, stream string) string // see SetNodes
 	incidents []incident                         // one for each dial-fails fact that was last returned
@@ -60,52 +60,52 @@ type incident struct {
 
 type logKey struct{ source, stream string }
 
-// log is the output of one process.
-type log struct {
+// processLog is the output of one process.
+type processLog struct {
 	source, stream string
 	order          int
-	marks          []*mark
-	latest         time.Time       // of its last match
+	marks          []*observation
+	latest         time.Time       // time of its last match
 	dated          bool            // its timestamps include the day
-	ahead          time.Duration   // its clock minus the common clock
-	compared       bool            // ahead is known
-	places         map[string]bool // the steps at which it saw dials
+	clockOffset    time.Duration   // its clock minus the common clock
+	aligned        bool            // ahead is known
+	steps          map[string]bool // the steps at which it saw dials
 	client         string          // a tunneler's identity
 	router         string          // a router's ID, or its name if only that is known
 	ingress        string          // the edge router that a tunneler last connected to
 	started        bool            // the log includes the startup, at which a tunneler lists all its services
 	intercepts     bool
-	release        string // the version at the last startup
+	version        string // the version at the last startup
 
-	// By service name.
-	sees      map[string]bool         // false once the service was removed
-	hosts     map[string]string       // the backend address, if logged
-	offered   map[string]*event.Match // the tunneler began to intercept the service
-	barred    map[string]*event.Match // a bind was rejected
-	withdrawn map[string]*event.Match // the service was removed from the identity
+	// These maps are keyed by service name.
+	hasAccess    map[string]bool         // false once the service was removed
+	hosts        map[string]string       // the backend address, if logged
+	intercepted  map[string]*event.Match // the tunneler began to intercept the service
+	bindRejected map[string]*event.Match // a bind was rejected
+	removed      map[string]*event.Match // the service was removed from the identity
 
-	refused *event.Match // authentication failed and has not succeeded since
-	ended   *event.Match // the process exited and has not restarted
+	authFailure *event.Match // authentication failed and has not succeeded since
+	exit        *event.Match // the process exited and has not restarted
 
 	connections map[connectionKey]*connection
 }
 
-// mark is one line about one dial. After compaction it may stand for many similar dials.
-type mark struct {
-	in    *log
-	line  int
-	time  time.Time // on the clock of its log
-	at    string    // the step that logged it
-	ok    bool
-	event bool   // it is a circuit event, not a log line
-	step  string // the step that failed; unsure if this line cannot tell
-	why   string
+// observation is one line about one dial. After compaction it may stand for many similar dials.
+type observation struct {
+	log      *processLog
+	line     int
+	time     time.Time // on the clock of its log
+	loggedBy string    // the step that logged it
+	ok       bool
+	event    bool   // it is a circuit event, not a log line
+	step     string // the step that failed; unsure if this line cannot tell
+	reason   string
 
 	service, circuit       string
 	peer, clientID, client string // the client's hostname or ID as its router logs it, its identity ID, and its name
 	server                 string
 	match                  *event.Match // nil for a success
-	by                     string       // the client, the same in all logs; see Network.meet
+	clientKey              string       // the client's canonical name across all logs; see Network.identifyClients
 
 	folded bool          // it summarizes several lines; see compact
 	dials  int           // number of dials that it stands for
@@ -118,16 +118,16 @@ const maxInterned = 100_000
 // New returns an empty Network.
 func New() *Network {
 	return &Network{
-		logs: map[logKey]*log{}, names: &names{newPairs(), newPairs(), sets{}}, texts: map[string]string{},
-		links: map[string]*link{}, pairs: map[[2]string][]*link{}, terminators: map[string]map[string]bool{},
-		limit: maxMarks,
+		logs: map[logKey]*processLog{}, names: &names{newNameTable(), newNameTable(), unionFind{}}, interned: map[string]string{},
+		links: map[string]*link{}, linksByRouters: map[[2]string][]*link{}, terminators: map[string]map[string]bool{},
+		compactAt: maxObservations,
 	}
 }
 
 // Add records a match for which Speaks is true, copying what it retains. The matches of one log must arrive in order.
 func (n *Network) Add(m *event.Match) {
-	l := n.log(m)
-	n.joined = false
+	l := n.ensureLog(m)
+	n.correlated = false
 	switch m.Effect {
 	case EffectDial:
 		n.addMark(l, m)
@@ -144,8 +144,8 @@ func (n *Network) Add(m *event.Match) {
 // AddTerminator records a row of a terminator list, which supplies the names that circuit events lack.
 func (n *Network) AddTerminator(serviceID, serviceName, routerID, routerName string) {
 	if n.names.services.name(serviceID) == serviceID && serviceName != serviceID {
-		n.names.services.join(serviceName, serviceID)
-		n.joined = false
+		n.names.services.add(serviceName, serviceID)
+		n.correlated = false
 	}
 	n.AddRouter(routerID, routerName)
 	n.addTerminator(serviceID, routerID)
@@ -154,7 +154,7 @@ func (n *Network) AddTerminator(serviceID, serviceName, routerID, routerName str
 // AddRouter records the name of a router.
 func (n *Network) AddRouter(id, name string) {
 	if name != id {
-		n.names.routers.join(name, id)
+		n.names.routers.add(name, id)
 	}
 }
 
@@ -168,22 +168,22 @@ func (n *Network) addTerminator(service, router string) {
 // secondDay separates timestamps without a date, which count from the epoch, from those that only lack the year.
 var secondDay = time.Unix(0, 0).AddDate(0, 0, 2)
 
-// log returns the log that m came from, creating it if necessary.
-func (n *Network) log(m *event.Match) *log {
+// ensureLog returns the log that m came from, creating it if necessary.
+func (n *Network) ensureLog(m *event.Match) *processLog {
 	l := n.last
 	if l == nil || l.source != m.Source || l.stream != m.Stream {
 		l = n.logs[logKey{m.Source, m.Stream}]
 	}
 	if l == nil {
 		key := logKey{strings.Clone(m.Source), strings.Clone(m.Stream)}
-		l = &log{
-			source: key.source, stream: key.stream, order: len(n.order),
-			places: map[string]bool{}, sees: map[string]bool{}, hosts: map[string]string{},
-			offered: map[string]*event.Match{}, barred: map[string]*event.Match{}, withdrawn: map[string]*event.Match{},
+		l = &processLog{
+			source: key.source, stream: key.stream, order: len(n.orderedLogs),
+			steps: map[string]bool{}, hasAccess: map[string]bool{}, hosts: map[string]string{},
+			intercepted: map[string]*event.Match{}, bindRejected: map[string]*event.Match{}, removed: map[string]*event.Match{},
 			connections: map[connectionKey]*connection{},
 		}
 		n.logs[key] = l
-		n.order = append(n.order, l)
+		n.orderedLogs = append(n.orderedLogs, l)
 	}
 	l.dated = l.dated || m.Clock >= event.ClockLocal || !m.Time.Before(secondDay)
 	n.last, l.latest = l, m.Time
@@ -191,14 +191,14 @@ func (n *Network) log(m *event.Match) *log {
 }
 
 // addMark records a line about a dial. Only failures keep their text.
-func (n *Network) addMark(l *log, m *event.Match) {
-	k := &mark{in: l, line: m.Line, time: m.Time, ok: m.Capture("went") == "ok", dials: 1}
+func (n *Network) addMark(l *processLog, m *event.Match) {
+	k := &observation{log: l, line: m.Line, time: m.Time, ok: m.Capture("went") == "ok", dials: 1}
 	for _, c := range m.Captures {
 		switch c.Key {
 		case "at":
-			k.at = n.intern(c.Value)
+			k.loggedBy = n.intern(c.Value)
 		case "why":
-			k.step, k.why, _ = strings.Cut(n.intern(c.Value), " ")
+			k.step, k.reason, _ = strings.Cut(n.intern(c.Value), " ")
 		case "service":
 			k.service = n.intern(c.Value)
 		case "service-id":
@@ -221,11 +221,11 @@ func (n *Network) addMark(l *log, m *event.Match) {
 		k.match, n.failed = cloneMatch(m), true
 	}
 	if k.ok || l.router == "" { // a router that is shutting down still logs failures
-		l.ended = nil
+		l.exit = nil
 	}
-	l.places[k.at] = true
+	l.steps[k.loggedBy] = true
 	l.marks = append(l.marks, k)
-	if n.marks++; n.marks > n.limit {
+	if n.markCount++; n.markCount > n.compactAt {
 		n.compact()
 	}
 }
@@ -242,7 +242,7 @@ func cloneMatch(m *event.Match) *event.Match {
 }
 
 // capture returns a capture of a failure's line.
-func (k *mark) capture(name string) string {
+func (k *observation) capture(name string) string {
 	if k.match == nil {
 		return ""
 	}
@@ -251,58 +251,58 @@ func (k *mark) capture(name string) string {
 
 // intern returns a copy of s that equal strings share.
 func (n *Network) intern(s string) string {
-	same, known := n.texts[s]
+	same, known := n.interned[s]
 	if !known {
-		if len(n.texts) > maxInterned {
-			clear(n.texts)
+		if len(n.interned) > maxInterned {
+			clear(n.interned)
 		}
 		same = strings.Clone(s)
-		n.texts[same] = same
+		n.interned[same] = same
 	}
 	return same
 }
 
 // addName records what a line says about names and about the state of its process.
-func (n *Network) addName(l *log, m *event.Match) {
+func (n *Network) addName(l *processLog, m *event.Match) {
 	get := func(name string) string { return n.intern(m.Capture(name)) }
 	service := get("service")
-	n.names.services.join(service, get("service-id"))
-	n.names.routers.join(get("router"), get("router-id"))
+	n.names.services.add(service, get("service-id"))
+	n.names.routers.add(get("router"), get("router-id"))
 	switch get("self") {
 	case "router":
-		l.router, l.ended = cmp.Or(get("router-id"), l.router), nil
+		l.router, l.exit = cmp.Or(get("router-id"), l.router), nil
 	case "client":
-		l.refused = nil
+		l.authFailure = nil
 		l.client = cmp.Or(l.client, get("client"))
 		l.ingress = cmp.Or(get("ingress"), l.ingress)
 	}
 	switch {
 	case get("ends") != "":
-		l.ended = n.keeper.Keep(m)
+		l.exit = n.keeper.Keep(m)
 		return
 	case get("starts") != "":
-		l.ended, l.started = nil, true
+		l.exit, l.started = nil, true
 		clear(l.connections)
 	case get("sees")+get("hosts") != "":
-		l.ended = nil
+		l.exit = nil
 	}
 	switch {
 	case get("login") != "":
-		l.refused = n.keeper.Keep(m)
+		l.authFailure = n.keeper.Keep(m)
 		l.client = cmp.Or(l.client, get("client"))
 	case get("barred") != "":
-		l.barred[service] = n.keeper.Keep(m)
+		l.bindRejected[service] = n.keeper.Keep(m)
 	case get("role") == "client":
-		l.intercepts, l.offered[service] = true, n.keeper.Keep(m)
+		l.intercepts, l.intercepted[service] = true, n.keeper.Keep(m)
 	case get("hosts") != "" && get("egress") != "": // a controller names the terminating router
 		n.addTerminator(service, get("egress"))
 	case get("hosts") != "":
 		l.hosts[service] = get("server")
-		delete(l.barred, service)
+		delete(l.bindRejected, service)
 	}
 	if sees := get("sees"); sees != "" {
-		if l.sees[service] = sees == "yes"; !l.sees[service] {
-			l.withdrawn[service] = n.keeper.Keep(m)
+		if l.hasAccess[service] = sees == "yes"; !l.hasAccess[service] {
+			l.removed[service] = n.keeper.Keep(m)
 		}
 	}
 }

@@ -14,21 +14,21 @@ import (
 // on the number of series, not on the number of dials.
 
 const (
-	maxMarks     = 10_000 // a failure takes about 1 kB
-	minPerSeries = 8
+	maxObservations = 10_000 // a failure takes about 1 kB
+	minPerSeries    = 8
 )
 
 // seriesKey identifies the marks of a log that differ only in time and circuit.
 type seriesKey struct {
-	in                              *log
+	in                              *processLog
 	at, step, why, signature        string
 	service, client, server, egress string
 	ok, event                       bool
 }
 
-func (k *mark) series() seriesKey {
+func (k *observation) series() seriesKey {
 	key := seriesKey{
-		in: k.in, at: k.at, step: k.step, why: k.why, service: k.service, server: k.server, ok: k.ok, event: k.event,
+		in: k.log, at: k.loggedBy, step: k.step, why: k.reason, service: k.service, server: k.server, ok: k.ok, event: k.event,
 		client: k.client + " " + k.clientID + " " + k.peer, egress: k.capture("egress"),
 	}
 	if k.match != nil {
@@ -39,23 +39,23 @@ func (k *mark) series() seriesKey {
 
 // compact reduces the number of marks to half of maxMarks, or as far as the number of series allows.
 func (n *Network) compact() {
-	all := map[seriesKey][]*mark{}
-	for _, l := range n.order {
+	all := map[seriesKey][]*observation{}
+	for _, l := range n.orderedLogs {
 		fillServices(l)
 		for _, k := range l.marks {
 			key := k.series()
 			all[key] = append(all[key], k)
 		}
 	}
-	allowance := minPerSeries + sort.Search(maxMarks, func(extra int) bool {
+	allowance := minPerSeries + sort.Search(maxObservations, func(extra int) bool {
 		total := 0
 		for _, series := range all {
 			total += min(len(series), minPerSeries+extra+1)
 		}
-		return total > maxMarks/2
+		return total > maxObservations/2
 	})
 
-	old := map[*mark]bool{}
+	old := map[*observation]bool{}
 	for key, series := range all {
 		if len(series) <= allowance {
 			delete(all, key)
@@ -66,33 +66,33 @@ func (n *Network) compact() {
 			old[k] = true
 		}
 	}
-	dropped := map[*mark]bool{}
-	for _, l := range n.order {
-		detach(l, old, dropped)
+	dropped := map[*observation]bool{}
+	for _, l := range n.orderedLogs {
+		detachCircuits(l, old, dropped)
 	}
 	for _, series := range all {
-		fold(slices.DeleteFunc(series, func(k *mark) bool { return dropped[k] }), allowance/2, dropped)
+		foldSeries(slices.DeleteFunc(series, func(k *observation) bool { return dropped[k] }), allowance/2, dropped)
 	}
 
-	n.marks = 0
-	for _, l := range n.order {
-		l.marks = slices.DeleteFunc(l.marks, func(k *mark) bool { return dropped[k] })
-		n.marks += len(l.marks)
+	n.markCount = 0
+	for _, l := range n.orderedLogs {
+		l.marks = slices.DeleteFunc(l.marks, func(k *observation) bool { return dropped[k] })
+		n.markCount += len(l.marks)
 	}
-	n.limit = max(maxMarks, 2*n.marks)
+	n.compactAt = max(maxObservations, 2*n.markCount)
 }
 
-// detach prepares the old marks of a log for folding, which discards their circuit IDs. It drops those that another
+// detachCircuits prepares the old marks of a log for folding, which discards their circuit IDs. It drops those that another
 // line overrules, and makes sure that each circuit is counted once.
-func detach(l *log, old, dropped map[*mark]bool) {
+func detachCircuits(l *processLog, old, dropped map[*observation]bool) {
 	type sighting struct {
 		place, circuit string
 		ok             bool
 	}
-	overruled, counted := overruled(l.marks), map[sighting]bool{}
+	overruled, counted := supersededObservations(l.marks), map[sighting]bool{}
 	for _, k := range l.marks {
 		if !old[k] && k.circuit != "" {
-			counted[sighting{k.place(), k.circuit, k.ok}] = true
+			counted[sighting{k.vantagePoint(), k.circuit, k.ok}] = true
 		}
 	}
 	for _, k := range l.marks {
@@ -101,7 +101,7 @@ func detach(l *log, old, dropped map[*mark]bool) {
 		}
 		if overruled[k] {
 			dropped[k] = true
-		} else if s := (sighting{k.place(), k.circuit, k.ok}); k.circuit != "" {
+		} else if s := (sighting{k.vantagePoint(), k.circuit, k.ok}); k.circuit != "" {
 			if counted[s] {
 				k.dials = 0
 			}
@@ -111,12 +111,12 @@ func detach(l *log, old, dropped map[*mark]bool) {
 	}
 }
 
-// fold merges the marks that fall in the same interval, using the shortest interval that leaves at most limit marks.
-func fold(series []*mark, limit int, dropped map[*mark]bool) {
-	slices.SortStableFunc(series, func(a, b *mark) int { return a.time.Compare(b.time) })
+// foldSeries merges the marks that fall in the same interval, using the shortest interval that leaves at most limit marks.
+func foldSeries(series []*observation, limit int, dropped map[*observation]bool) {
+	slices.SortStableFunc(series, func(a, b *observation) int { return a.time.Compare(b.time) })
 	const century = 100 * 365 * 24 * time.Hour
 	width := time.Second
-	sameInterval := func(a, b *mark) bool { return a.time.Truncate(width).Equal(b.time.Truncate(width)) }
+	sameInterval := func(a, b *observation) bool { return a.time.Truncate(width).Equal(b.time.Truncate(width)) }
 	for ; width < century; width *= 2 {
 		intervals := 1
 		for i := 1; i < len(series); i++ {
@@ -128,7 +128,7 @@ func fold(series []*mark, limit int, dropped map[*mark]bool) {
 			break
 		}
 	}
-	var first *mark
+	var first *observation
 	for _, k := range series {
 		if first == nil || !sameInterval(first, k) {
 			first = k

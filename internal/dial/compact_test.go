@@ -15,24 +15,24 @@ func TestCompact_KeepsTotalsAndStartTime(t *testing.T) {
 		for i := range successes + failures {
 			circuit := fmt.Sprint("circuit c", i)
 			if source == "router" {
-				n.Add(works(source, i, timeOf(i), "egress-router", "service billing", circuit))
+				n.Add(successfulDial(source, i, timeOf(i), "egress-router", "service billing", circuit))
 			}
 			switch {
 			case i < successes:
 			case source == "router":
-				n.Add(fails(source, i, timeOf(i), "egress-router", "server refused", "service billing", circuit))
+				n.Add(failedDial(source, i, timeOf(i), "egress-router", "server refused", "service billing", circuit))
 			default: // a failed attempt, then the response to the client, which does not name the service
-				n.Add(fails(source, i, timeOf(i), "controller", "server refused", "service billing", "egress rb", circuit))
-				n.Add(fails(source, i, timeOf(i), "controller", "server refused", circuit))
+				n.Add(failedDial(source, i, timeOf(i), "controller", "server refused", "service billing", "egress rb", circuit))
+				n.Add(failedDial(source, i, timeOf(i), "controller", "server refused", circuit))
 			}
 			if i == 7 {
-				n.Add(fails(source, i, timeOf(i), "controller", "path no-path", "service wiki", "circuit w"))
+				n.Add(failedDial(source, i, timeOf(i), "controller", "path no-path", "service wiki", "circuit w"))
 			}
-			peak = max(peak, n.marks)
+			peak = max(peak, n.markCount)
 		}
 	}
-	if peak > maxMarks {
-		t.Errorf("%d marks were kept, want at most %d", peak, maxMarks)
+	if peak > maxObservations {
+		t.Errorf("%d marks were kept, want at most %d", peak, maxObservations)
 	}
 	d := n.Answer("billing")
 	if d.Dials != successes+failures || d.Failed != failures || d.Trouble != failures {

@@ -12,12 +12,12 @@ func TestScope_NamesWhoIsAffected(t *testing.T) {
 	const path = "path no-path"
 	others := func(from, to int, more ...string) (out []*event.Match) {
 		for i := from; i < to; i++ {
-			out = append(out, works("host", i, at("08:00:00").Add(time.Duration(i)*time.Minute), "host", append([]string{"service billing", fmt.Sprint("client c", i)}, more...)...))
+			out = append(out, successfulDial("host", i, at("08:00:00").Add(time.Duration(i)*time.Minute), "host", append([]string{"service billing", fmt.Sprint("client c", i)}, more...)...))
 		}
 		return out
 	}
 	refused := func(line int, clock, client, server string) *event.Match {
-		return fails("host", line, at(clock), "host", "server refused", "service billing", "client "+client, "server "+server)
+		return failedDial("host", line, at(clock), "host", "server refused", "service billing", "client "+client, "server "+server)
 	}
 	for name, c := range map[string]struct {
 		lines []*event.Match
@@ -28,9 +28,9 @@ func TestScope_NamesWhoIsAffected(t *testing.T) {
 			"Only anna is affected; 29 other clients can dial the service."},
 		"one address": {append(others(1, 9, "server db2:1"), refused(90, "08:00:00", "anna", "db:1"), refused(91, "08:05:00", "ben", "db:1")),
 			"Only db:1 is affected; the service's other addresses work."},
-		"nobody knows whose they were": {append(others(1, 9), fails("ctrl", 1, at("08:00:00"), "controller", path, "service billing")), ""},
+		"nobody knows whose they were": {append(others(1, 9), failedDial("ctrl", 1, at("08:00:00"), "controller", path, "service billing")), ""},
 	} {
-		if got := joined(c.lines...).Dial("billing").whom; got != c.want {
+		if got := newNetwork(c.lines...).Dial("billing").scope; got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 	}
@@ -38,12 +38,12 @@ func TestScope_NamesWhoIsAffected(t *testing.T) {
 
 func TestChanges_NewVersion(t *testing.T) {
 	start := func(line int, clock, version string) *event.Match {
-		return changes("router", line, at(clock), "touches path", "version "+version)
+		return changeMatch("router", line, at(clock), "touches path", "version "+version)
 	}
-	n := joined(start(1, "06:00:00", "v2.0.2"), works("client", 1, at("07:00:00"), "client", "service billing"), start(2, "07:30:00", "v2.0.3"),
-		fails("client", 2, at("07:31:00"), "client", "path no-path", "service billing"))
+	n := newNetwork(start(1, "06:00:00", "v2.0.2"), successfulDial("client", 1, at("07:00:00"), "client", "service billing"), start(2, "07:30:00", "v2.0.3"),
+		failedDial("client", 2, at("07:31:00"), "client", "path no-path", "service billing"))
 	d := n.Dial("billing")
-	if len(d.changes) != 1 || d.changes[0].says != "Version changed from v2.0.2 to v2.0.3" {
+	if len(d.changes) != 1 || d.changes[0].description != "Version changed from v2.0.2 to v2.0.3" {
 		t.Errorf("%d changes: %+v", len(d.changes), d.changes)
 	}
 }
@@ -59,30 +59,30 @@ func TestChanges_OnlyPlausibleCausesAreNamed(t *testing.T) {
 		"another service":      {[]string{"touches no-policy", "kind The service", "service wiki", "did taken"}, " "},
 		"something on the way": {[]string{"touches ingress-router"}, " "},
 	} {
-		n := joined(works("client", 1, at("07:29:00"), "client", "service billing"), changes("ctrl", 1, at("07:30:00"), c.captures...),
-			fails("client", 2, at("07:31:00"), "client", "ingress-router no-policy", "service billing"))
+		n := newNetwork(successfulDial("client", 1, at("07:29:00"), "client", "service billing"), changeMatch("ctrl", 1, at("07:30:00"), c.captures...),
+			failedDial("client", 2, at("07:31:00"), "client", "ingress-router no-policy", "service billing"))
 		if got := n.Fact(n.Dial("billing"), logs).Capture("whom"); got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 	}
 }
 
-func changes(source string, number int, t time.Time, captures ...string) *event.Match {
-	return line(source, number, t, EffectChange, captures...)
+func changeMatch(source string, number int, t time.Time, captures ...string) *event.Match {
+	return newMatch(source, number, t, EffectChange, captures...)
 }
 
 func TestFacts_ClientLacksServiceThatOthersUse(t *testing.T) {
 	client := func(source string) []*event.Match {
-		return []*event.Match{line(source, 1, at("07:00:00"), EffectName, "starts yes"),
-			line(source, 2, at("07:00:01"), EffectName, "role client", "sees yes", "service wiki", "self client", "client "+source)}
+		return []*event.Match{newMatch(source, 1, at("07:00:00"), EffectName, "starts yes"),
+			newMatch(source, 2, at("07:00:01"), EffectName, "role client", "sees yes", "service wiki", "self client", "client "+source)}
 	}
-	used := works("host", 1, at("08:05:00"), "host", "service billing", "client ben")
+	used := successfulDial("host", 1, at("08:05:00"), "host", "service billing", "client ben")
 	logs := Logs{Node: func(source, _ string) string { return source }, End: func(string) time.Time { return at("09:00:00") }}
-	got := joined(append(client("anna"), used)...).Facts(logs)
+	got := newNetwork(append(client("anna"), used)...).Facts(logs)
 	if len(got) != 1 || got[0].Capture("service") != "billing" || got[0].Capture("client") != "anna" || got[0].Capture("gets") != "wiki" {
 		t.Errorf("%d facts: %+v", len(got), got)
 	}
-	if got := joined(append(append(client("anna"), client("carl")...), used)...).Facts(logs); len(got) != 0 {
+	if got := newNetwork(append(append(client("anna"), client("carl")...), used)...).Facts(logs); len(got) != 0 {
 		t.Errorf("of two clients nobody can say who lacks something: %d facts", len(got))
 	}
 }

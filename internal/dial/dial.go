@@ -16,13 +16,13 @@ var Steps = []string{
 }
 
 const (
-	none   = "none"   // no step fails
-	unsure = "unsure" // the line cannot tell which step failed
+	stepNone   = "none"   // no step fails
+	stepUnsure = "unsure" // the line cannot tell which step failed
 )
 
-// maxGap is the longest pause between the failures of one incident. Many clients log no successes, so a longer pause
+// maxIncidentGap is the longest pause between the failures of one incident. Many clients log no successes, so a longer pause
 // is the only sign that an incident ended.
-const maxGap = 2 * time.Hour
+const maxIncidentGap = 2 * time.Hour
 
 // Dial is the analysis of the dials of one service.
 type Dial struct {
@@ -33,50 +33,50 @@ type Dial struct {
 	Why     string
 	Missing []string // logs that would narrow down the cause
 
-	all     []*mark           // in time order
-	works   []*mark           // successes
-	failing []*mark           // failures in the current incident
-	tells   []*mark           // the failures that show Step and Why
-	proof   []*event.Match    // other lines that show them
-	changes []*change         // between the last success and the first failure
-	whom    string            // a sentence on who is affected, if not everyone is
-	among   int               // dials since the incident began, including successes
-	client  *log              // the client's log, if no dial reached the network
-	known   map[string]string // values for the diagnosis, in addition to the captures of tells
+	all           []*observation    // in time order
+	successes     []*observation    // successes
+	failing       []*observation    // failures in the current incident
+	decisive      []*observation    // the failures that show Step and Why
+	originLines   []*event.Match    // other lines that show them
+	changes       []*change         // between the last success and the first failure
+	scope         string            // a sentence on who is affected, if not everyone is
+	incidentDials int               // dials since the incident began, including successes
+	client        *processLog       // the client's log, if no dial reached the network
+	captures      map[string]string // values for the diagnosis, in addition to the captures of tells
 }
 
 // Dial analyzes the dials of a service, given by name or ID.
 func (n *Network) Dial(service string) *Dial {
-	n.join()
-	d := &Dial{Service: n.names.services.name(service), known: map[string]string{}}
-	d.all = n.about[d.Service]
-	var failures []*mark
-	overruled := overruled(d.all)
+	n.correlate()
+	d := &Dial{Service: n.names.services.name(service), captures: map[string]string{}}
+	d.all = n.marksByService[d.Service]
+	var failures []*observation
+	overruled := supersededObservations(d.all)
 	for _, k := range d.all {
 		switch {
 		case overruled[k]:
 		case k.ok:
-			d.works = append(d.works, k)
+			d.successes = append(d.successes, k)
 		default:
 			failures = append(failures, k)
 		}
 	}
 	d.Failed = countDials(failures)
-	d.Dials = d.Failed + countDials(d.works)
-	d.failing = currentFailures(failures, d.works)
+	d.Dials = d.Failed + countDials(d.successes)
+	d.failing = currentFailures(failures, d.successes)
 	if len(d.failing) == 0 {
-		n.judgeQuiet(d)
+		n.classifyWithoutFailures(d)
 		return d
 	}
-	n.judge(d)
+	n.classifyFailures(d)
 	return d
 }
 
 // Services analyzes every service that was dialed, in order of name.
 func (n *Network) Services() []*Dial {
-	n.join()
+	n.correlate()
 	var out []*Dial
-	for _, service := range slices.Sorted(maps.Keys(n.about)) {
+	for _, service := range slices.Sorted(maps.Keys(n.marksByService)) {
 		out = append(out, n.Dial(service))
 	}
 	return out
@@ -84,39 +84,39 @@ func (n *Network) Services() []*Dial {
 
 // knownServices returns the name of every service that the input mentions, or its ID if the name is unknown.
 func (n *Network) knownServices() []string {
-	n.join()
-	all := slices.Collect(maps.Keys(n.about))
+	n.correlate()
+	all := slices.Collect(maps.Keys(n.marksByService))
 	all = slices.AppendSeq(all, maps.Keys(n.names.services.idOf))
-	for _, l := range n.order {
-		all = slices.AppendSeq(all, maps.Keys(l.sees))
+	for _, l := range n.orderedLogs {
+		all = slices.AppendSeq(all, maps.Keys(l.hasAccess))
 		all = slices.AppendSeq(all, maps.Keys(l.hosts))
-		all = slices.AppendSeq(all, maps.Keys(l.barred))
+		all = slices.AppendSeq(all, maps.Keys(l.bindRejected))
 	}
 	slices.Sort(all)
 	return slices.DeleteFunc(slices.Compact(all), func(name string) bool { return name == "" })
 }
 
-// place is where a mark was observed. Circuit events repeat the controller's log, so they are a place of their own.
-func (k *mark) place() string {
+// vantagePoint is where a mark was observed. Circuit events repeat the controller's log, so they are a place of their own.
+func (k *observation) vantagePoint() string {
 	if k.event {
 		return "events"
 	}
-	return k.at
+	return k.loggedBy
 }
 
 // countDials returns the number of dials behind marks. Each place sees some or all of them, so the highest count is
 // the best. A host sees every retry, and is used only if no other place saw a dial.
-func countDials(marks []*mark) int {
+func countDials(marks []*observation) int {
 	counts, seen := map[string]int{}, map[[2]string]bool{}
 	for _, k := range marks {
 		if k.circuit != "" {
-			key := [2]string{k.place(), k.circuit}
+			key := [2]string{k.vantagePoint(), k.circuit}
 			if seen[key] {
 				continue
 			}
 			seen[key] = true
 		}
-		counts[k.place()] += k.dials
+		counts[k.vantagePoint()] += k.dials
 	}
 	n := max(counts["client"], counts["ingress-router"], counts["controller"], counts["events"],
 		counts["egress-router"])
@@ -126,31 +126,31 @@ func countDials(marks []*mark) int {
 	return n
 }
 
-// overruled returns the marks that do not show the final outcome of their dial: failed attempts whose retry succeeded,
+// supersededObservations returns the marks that do not show the final outcome of their dial: failed attempts whose retry succeeded,
 // and lines that report progress for a dial that then failed. The marks of each log must be in order.
-func overruled(marks []*mark) map[*mark]bool {
+func supersededObservations(marks []*observation) map[*observation]bool {
 	established, failed := map[string]bool{}, map[string]bool{}
 	for _, k := range marks {
 		switch {
 		case k.circuit == "":
 		case !k.ok:
 			failed[k.circuit] = true
-		case rank(k.at) <= rank("controller"): // these report success only for a complete circuit
+		case stepIndex(k.loggedBy) <= stepIndex("controller"): // these report success only for a complete circuit
 			established[k.circuit] = true
 		}
 	}
 	type caller struct {
-		in              *log
+		in              *processLog
 		service, client string
 	}
-	out, next := map[*mark]bool{}, map[caller]*mark{}
+	out, next := map[*observation]bool{}, map[caller]*observation{}
 	for _, k := range slices.Backward(marks) {
 		if failed[k.circuit] && k.ok != established[k.circuit] {
 			out[k] = true
 		}
-		if k.at == "host" && !k.folded { // a host logs no circuit IDs
-			c := caller{k.in, k.service, k.client}
-			if after := next[c]; k.ok && after != nil && !after.ok && after.time.Sub(k.time) < patience {
+		if k.loggedBy == "host" && !k.folded { // a host logs no circuit IDs
+			c := caller{k.log, k.service, k.client}
+			if after := next[c]; k.ok && after != nil && !after.ok && after.time.Sub(k.time) < routerWait {
 				out[k] = true
 			}
 			next[c] = k
@@ -160,48 +160,48 @@ func overruled(marks []*mark) map[*mark]bool {
 }
 
 // currentFailures returns the incident at the end of the logs: the failures after each client's last success.
-func currentFailures(failures, successes []*mark) []*mark {
+func currentFailures(failures, successes []*observation) []*observation {
 	lastSuccess := map[string]time.Time{} // by client; "" is any client
 	for _, k := range successes {
-		for _, client := range []string{k.by, ""} {
-			if t := k.until(); t.After(lastSuccess[client]) {
+		for _, client := range []string{k.clientKey, ""} {
+			if t := k.lastTime(); t.After(lastSuccess[client]) {
 				lastSuccess[client] = t
 			}
 		}
 	}
-	var current []*mark
+	var current []*observation
 	var latest time.Time
 	for _, k := range failures {
-		t := k.when()
-		if !t.IsZero() && t.Before(lastSuccess[k.by]) {
+		t := k.firstTime()
+		if !t.IsZero() && t.Before(lastSuccess[k.clientKey]) {
 			continue
 		}
 		// Circuit events include every success, so a pause between them does not end an incident.
-		if len(current) > 0 && t.Sub(latest) > maxGap && (!k.event || !current[0].event) {
+		if len(current) > 0 && t.Sub(latest) > maxIncidentGap && (!k.event || !current[0].event) {
 			current = nil
 		}
-		if k.until().After(latest) {
-			latest = k.until()
+		if k.lastTime().After(latest) {
+			latest = k.lastTime()
 		}
 		current = append(current, k)
 	}
 	return current
 }
 
-// until returns the time of the last dial that a mark stands for, on the common clock.
-func (k *mark) until() time.Time {
-	if k.when().IsZero() {
+// lastTime returns the time of the last dial that a mark stands for, on the common clock.
+func (k *observation) lastTime() time.Time {
+	if k.firstTime().IsZero() {
 		return time.Time{}
 	}
-	return k.when().Add(k.span)
+	return k.firstTime().Add(k.span)
 }
 
 // minFailedCircuits is how many circuits in a row must fail with one cause for circuit events to show an incident.
 const minFailedCircuits = 3
 
 // failedCircuits returns the last attempts of the latest circuits, newest first, if enough of them have one cause.
-func (d *Dial) failedCircuits() []*mark {
-	var run []*mark
+func (d *Dial) failedCircuits() []*observation {
+	var run []*observation
 	seen := map[string]bool{}
 	for _, k := range slices.Backward(d.failing) {
 		if !k.event || k.circuit != "" && seen[k.circuit] {
@@ -218,164 +218,164 @@ func (d *Dial) failedCircuits() []*mark {
 	return run
 }
 
-// judge determines the failing step and the reason.
-func (n *Network) judge(d *Dial) {
+// classifyFailures determines the failing step and the reason.
+func (n *Network) classifyFailures(d *Dial) {
 	recent := d.failing
 	if run := d.failedCircuits(); run != nil {
-		d.known["cause"] = run[0].capture("cause")
+		d.captures["cause"] = run[0].capture("cause")
 		first := run[len(run)-1]
-		recent = slices.DeleteFunc(slices.Clone(recent), func(k *mark) bool {
+		recent = slices.DeleteFunc(slices.Clone(recent), func(k *observation) bool {
 			if k.event {
-				return k.capture("cause") != d.known["cause"]
+				return k.capture("cause") != d.captures["cause"]
 			}
-			return k.until().Before(first.when().Add(-patience))
+			return k.lastTime().Before(first.firstTime().Add(-routerWait))
 		})
 	}
 	votes, best := map[string]int{}, ""
 	for _, k := range recent {
-		reason := k.step + " " + k.why
+		reason := k.step + " " + k.reason
 		votes[reason] += max(k.match.Count, 1)
-		tied := votes[reason] == votes[best] && rank(k.step) > rank(best)
-		if k.step != unsure && (best == "" || votes[reason] > votes[best] || tied) {
+		tied := votes[reason] == votes[best] && stepIndex(k.step) > stepIndex(best)
+		if k.step != stepUnsure && (best == "" || votes[reason] > votes[best] || tied) {
 			best = reason
 		}
 	}
 	if best == "" {
-		n.judgeUnsure(d, recent)
+		n.classifyUnsureFailures(d, recent)
 	} else {
 		d.Step, d.Why, _ = strings.Cut(best, " ")
-		d.tells = slices.DeleteFunc(slices.Clone(recent), func(k *mark) bool {
-			return k.step != d.Step || k.why != d.Why
+		d.decisive = slices.DeleteFunc(slices.Clone(recent), func(k *observation) bool {
+			return k.step != d.Step || k.reason != d.Why
 		})
 	}
 	n.traceOrigin(d)
-	n.changed(d)
+	n.findChanges(d)
 	n.describeScope(d)
 }
 
-// rank returns the position of a step in Steps. The step may be followed by a reason.
-func rank(step string) int {
+// stepIndex returns the position of a step in Steps. The step may be followed by a reason.
+func stepIndex(step string) int {
 	step, _, _ = strings.Cut(step, " ")
 	return slices.Index(Steps, step)
 }
 
-// judgeUnsure handles failures of which no line names the step.
-func (n *Network) judgeUnsure(d *Dial, failures []*mark) {
+// classifyUnsureFailures handles failures of which no line names the step.
+func (n *Network) classifyUnsureFailures(d *Dial, failures []*observation) {
 	vagueness := map[string]int{"unanswered": 3, "unknown": 2, "route-error": 1, "route-timeout": 1}
 	last := failures[0] // the latest of the most specific ones
 	for _, k := range failures {
-		if vagueness[k.why] <= vagueness[last.why] {
+		if vagueness[k.reason] <= vagueness[last.reason] {
 			last = k
 		}
 	}
-	d.Why = last.why
-	d.tells = slices.DeleteFunc(slices.Clone(failures), func(k *mark) bool { return k.why != d.Why })
-	host := n.hostOf(d.Service)
+	d.Why = last.reason
+	d.decisive = slices.DeleteFunc(slices.Clone(failures), func(k *observation) bool { return k.reason != d.Why })
+	host := n.firstHostLog(d.Service)
 	switch {
 	case d.Why == "host-refused" && host != nil:
 		d.Step = "host"
 	case d.Why == "host-silent" && host != nil:
 		d.Step = "host"
 		for _, k := range d.all {
-			if k.in == host && k.ok && !k.when().Before(d.Since().Add(-patience)) {
-				d.Step, d.Why, d.known["server"] = "server", "no-answer", k.server
+			if k.log == host && k.ok && !k.firstTime().Before(d.Since().Add(-routerWait)) {
+				d.Step, d.Why, d.captures["server"] = "server", "no-answer", k.server
 			}
 		}
 	case d.Why == "host-refused", d.Why == "host-silent":
-		d.Missing = append(d.Missing, hostLog(d))
+		d.Missing = append(d.Missing, describeHostLog(d))
 	case d.Why == "route-error", d.Why == "route-timeout":
-		d.Missing = append(d.Missing, routerLog(n.names.routers.name(last.capture("egress")), "the terminating router"))
+		d.Missing = append(d.Missing, describeRouterLog(n.names.routers.name(last.capture("egress")), "the terminating router"))
 	default:
-		router := routerLog(last.in.ingress, "the client's edge router")
+		router := describeRouterLog(last.log.ingress, "the client's edge router")
 		d.Missing = append(d.Missing, router+", at the time of the dial")
-		if !slices.ContainsFunc(n.order, func(l *log) bool { return l.places["controller"] }) {
+		if !slices.ContainsFunc(n.orderedLogs, func(l *processLog) bool { return l.steps["controller"] }) {
 			d.Missing = append(d.Missing, "the log from each controller")
 		}
 	}
 }
 
-func hostLog(d *Dial) string {
+func describeHostLog(d *Dial) string {
 	return "the log from the tunneler or application that hosts " + d.Service
 }
 
-func routerLog(name, role string) string {
+func describeRouterLog(name, role string) string {
 	if name == "" {
 		return "the log from " + role
 	}
 	return "the log from " + name + ", " + role
 }
 
-// hostsOf returns the logs of the processes that host a service.
-func (n *Network) hostsOf(service string) []*log {
-	var hosts []*log
-	for _, l := range n.order {
+// hostLogs returns the logs of the processes that host a service.
+func (n *Network) hostLogs(service string) []*processLog {
+	var hosts []*processLog
+	for _, l := range n.orderedLogs {
 		if _, ok := l.hosts[service]; ok {
 			hosts = append(hosts, l)
 		}
 	}
-	for _, k := range n.about[service] {
-		if rank(k.at) >= rank("host") && !slices.Contains(hosts, k.in) {
-			hosts = append(hosts, k.in)
+	for _, k := range n.marksByService[service] {
+		if stepIndex(k.loggedBy) >= stepIndex("host") && !slices.Contains(hosts, k.log) {
+			hosts = append(hosts, k.log)
 		}
 	}
 	return hosts
 }
 
-// hostOf returns the first of hostsOf, or nil.
-func (n *Network) hostOf(service string) *log {
-	if hosts := n.hostsOf(service); len(hosts) > 0 {
+// firstHostLog returns the log of the first process that hosts a service, or nil.
+func (n *Network) firstHostLog(service string) *processLog {
+	if hosts := n.hostLogs(service); len(hosts) > 0 {
 		return hosts[0]
 	}
 	return nil
 }
 
-// judgeQuiet handles a service without current failures. Either it works, or its dials never leave the client.
-func (n *Network) judgeQuiet(d *Dial) {
-	if n.judgeClient(d) {
+// classifyWithoutFailures handles a service without current failures. Either it works, or its dials never leave the client.
+func (n *Network) classifyWithoutFailures(d *Dial) {
+	if n.blameClientAccess(d) {
 		return
 	}
 	succeeded, attributed := map[string]bool{}, false // by client
-	for _, k := range d.works {
-		succeeded[k.by] = true
-		attributed = attributed || k.by != ""
+	for _, k := range d.successes {
+		succeeded[k.clientKey] = true
+		attributed = attributed || k.clientKey != ""
 	}
-	for _, l := range n.order {
-		if (l.intercepts || l.places["client"]) && (d.client == nil || !succeeded[n.names.clients.find(l.self())]) {
+	for _, l := range n.orderedLogs {
+		if (l.intercepts || l.steps["client"]) && (d.client == nil || !succeeded[n.names.clients.find(l.clientKey())]) {
 			d.client = l
 		}
 	}
 	switch {
-	case d.client == nil && len(d.works) > 0 && d.works[len(d.works)-1].event:
-		d.Step = none
+	case d.client == nil && len(d.successes) > 0 && d.successes[len(d.successes)-1].event:
+		d.Step = stepNone
 	case d.client == nil:
 		d.Missing = append(d.Missing, "the log from the client that cannot dial "+d.Service)
-	case len(d.works) == 0:
+	case len(d.successes) == 0:
 		d.Missing = append(d.Missing, "logs that cover a dial of "+d.Service)
-	case succeeded[n.names.clients.find(d.client.self())]:
-		d.Step = none
-	case attributed && d.client.offered[d.Service] != nil:
-		d.Step, d.Why, d.proof = "intercept", "not-caught", append(d.proof, d.client.offered[d.Service])
-		d.known["client"] = n.nameOf(d.client)
+	case succeeded[n.names.clients.find(d.client.clientKey())]:
+		d.Step = stepNone
+	case attributed && d.client.intercepted[d.Service] != nil:
+		d.Step, d.Why, d.originLines = "intercept", "not-caught", append(d.originLines, d.client.intercepted[d.Service])
+		d.captures["client"] = n.nameOf(d.client)
 	default:
-		d.Missing = append(d.Missing, hostLog(d)+" or from the client's edge router, to show whose dials succeeded")
+		d.Missing = append(d.Missing, describeHostLog(d)+" or from the client's edge router, to show whose dials succeeded")
 	}
 }
 
-// judgeClient reports whether a client cannot dial because it is not authenticated or has no access to the service.
-func (n *Network) judgeClient(d *Dial) bool {
-	for _, l := range n.order {
-		if _, hosts := l.hosts[d.Service]; l.refused != nil && !hosts {
-			d.Step, d.Why, d.client, d.proof = "client-login", "not-logged-in", l, append(d.proof, l.refused)
-			d.known["client"] = n.nameOf(l)
+// blameClientAccess reports whether a client cannot dial because it is not authenticated or has no access to the service.
+func (n *Network) blameClientAccess(d *Dial) bool {
+	for _, l := range n.orderedLogs {
+		if _, hosts := l.hosts[d.Service]; l.authFailure != nil && !hosts {
+			d.Step, d.Why, d.client, d.originLines = "client-login", "not-logged-in", l, append(d.originLines, l.authFailure)
+			d.captures["client"] = n.nameOf(l)
 			return true
 		}
 	}
-	for _, l := range n.order {
-		if sees, known := l.sees[d.Service]; l.intercepts && (l.started && !known || known && !sees) {
+	for _, l := range n.orderedLogs {
+		if sees, known := l.hasAccess[d.Service]; l.intercepts && (l.started && !known || known && !sees) {
 			d.Step, d.Why, d.client = "intercept", "not-offered", l
-			d.known["client"] = n.nameOf(l)
-			if m := l.withdrawn[d.Service]; m != nil && known {
-				d.proof, d.known["withdrawn"] = append(d.proof, m), n.timeOfDay(m)
+			d.captures["client"] = n.nameOf(l)
+			if m := l.removed[d.Service]; m != nil && known {
+				d.originLines, d.captures["withdrawn"] = append(d.originLines, m), n.timeOfDay(m)
 			}
 			return true
 		}
@@ -385,16 +385,16 @@ func (n *Network) judgeClient(d *Dial) bool {
 
 // timeOfDay formats the time of a line, on the common clock.
 func (n *Network) timeOfDay(m *event.Match) string {
-	if l := n.logOf(m); m.Time.IsZero() || !l.dated && !l.compared {
+	if l := n.logOf(m); m.Time.IsZero() || !l.dated && !l.aligned {
 		return ""
 	}
-	return n.at(n.logOf(m), m.Time).UTC().Format("15:04")
+	return n.commonTime(n.logOf(m), m.Time).UTC().Format("15:04")
 }
 
 // Since returns when the current incident began, or the zero time if that is unknown.
 func (d *Dial) Since() time.Time {
 	for _, k := range d.failing {
-		if t := k.when(); !t.IsZero() {
+		if t := k.firstTime(); !t.IsZero() {
 			return t
 		}
 	}
@@ -402,6 +402,6 @@ func (d *Dial) Since() time.Time {
 }
 
 // lastFailure returns the latest failure of the current incident, which must not be empty.
-func (d *Dial) lastFailure() *mark {
-	return slices.MaxFunc(d.failing, func(a, b *mark) int { return a.until().Compare(b.until()) })
+func (d *Dial) lastFailure() *observation {
+	return slices.MaxFunc(d.failing, func(a, b *observation) int { return a.lastTime().Compare(b.lastTime()) })
 }

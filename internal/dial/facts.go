@@ -19,15 +19,15 @@ var Facts = []string{"dial-fails", "link-unsteady", "link-lost", "service-not-of
 // A failed dial usually succeeds when it is retried. So unless the user asks about a service, its failures are reported
 // only if they persist and are recent.
 const (
-	minFailures = 2
-	aWhile      = 5 * time.Minute
-	longAgo     = time.Hour
-	maxBurst    = 2 * time.Minute
-	settleTime  = 15 * time.Minute // of silence, after which brief failures are over
+	minFailures         = 2
+	minIncidentDuration = 5 * time.Minute
+	maxIncidentAge      = time.Hour
+	maxBurst            = 2 * time.Minute
+	settleTime          = 15 * time.Minute // of silence, after which brief failures are over
 )
 
-// maxLacking is how many services a client may lack before its restricted access is taken to be intentional.
-const maxLacking = 3
+// maxInaccessibleServices is how many services a client may lack before its restricted access is taken to be intentional.
+const maxInaccessibleServices = 3
 
 // Logs provides what a Network does not know about its logs.
 type Logs struct {
@@ -37,26 +37,26 @@ type Logs struct {
 
 // persists reports whether the failures of a service are worth reporting unasked.
 func (d *Dial) persists(logs Logs) bool {
-	if d.known["cause"] != "" { // circuit events show every dial, so there is no need to wait
+	if d.captures["cause"] != "" { // circuit events show every dial, so there is no need to wait
 		return true
 	}
-	if countDials(d.failing) < minFailures || !slices.ContainsFunc(d.failing, func(k *mark) bool { return !k.event }) {
+	if countDials(d.failing) < minFailures || !slices.ContainsFunc(d.failing, func(k *observation) bool { return !k.event }) {
 		return false
 	}
 	last := d.lastFailure()
-	lasted := last.until().Sub(d.Since())
-	end := logs.End(logs.Node(last.in.source, last.in.stream))
-	if end.Sub(last.until()) >= settleTime && d.twoBriefBursts() {
+	lasted := last.lastTime().Sub(d.Since())
+	end := logs.End(logs.Node(last.log.source, last.log.stream))
+	if end.Sub(last.lastTime()) >= settleTime && d.twoBriefBursts() {
 		return false
 	}
-	return lasted >= aWhile && end.Sub(last.until()) <= max(longAgo, lasted)
+	return lasted >= minIncidentDuration && end.Sub(last.lastTime()) <= max(maxIncidentAge, lasted)
 }
 
 // twoBriefBursts reports whether all failures are close to either the first or the last one. Two short interruptions
 // explain that as well as one outage does.
 func (d *Dial) twoBriefBursts() bool {
-	from, to := d.Since().Add(maxBurst), d.lastFailure().until().Add(-maxBurst)
-	return !slices.ContainsFunc(d.failing, func(k *mark) bool { return k.until().After(from) && k.when().Before(to) })
+	from, to := d.Since().Add(maxBurst), d.lastFailure().lastTime().Add(-maxBurst)
+	return !slices.ContainsFunc(d.failing, func(k *observation) bool { return k.lastTime().After(from) && k.firstTime().Before(to) })
 }
 
 // Facts returns a fact for each service whose dials keep failing, and the facts about access and links. Services that
@@ -83,10 +83,10 @@ func (n *Network) Facts(logs Logs) []*event.Match {
 			groups[key] = append(groups[key], d)
 		}
 		for _, key := range order {
-			out = append(out, n.fact(groups[key], logs))
+			out = append(out, n.dialFailsFact(groups[key], logs))
 		}
 	}
-	return slices.Concat(out, n.notOffered(logs), n.LostLinks(logs))
+	return slices.Concat(out, n.notOfferedFacts(logs), n.LostLinks(logs))
 }
 
 // Fact returns the fact for one service, or nil if its dials succeed or the logs do not show why they fail.
@@ -95,29 +95,29 @@ func (n *Network) Fact(d *Dial, logs Logs) *event.Match {
 	if !d.explained() {
 		return nil
 	}
-	return n.fact([]*Dial{d}, logs)
+	return n.dialFailsFact([]*Dial{d}, logs)
 }
 
 // explained reports whether dials fail for a reason that can be named, even if the step is undetermined.
 func (d *Dial) explained() bool {
 	if d.Step != "" {
-		return d.Step != none
+		return d.Step != stepNone
 	}
-	fromEvents := len(d.tells) > 0 && d.tells[0].event || d.known["cause"] != ""
+	fromEvents := len(d.decisive) > 0 && d.decisive[0].event || d.captures["cause"] != ""
 	return d.Why == "nobody-hosts" || d.Why == "host-left" || fromEvents
 }
 
 // maxNamedServices is how many services a fact names before it counts the rest.
 const maxNamedServices = 5
 
-// fact returns the dial-fails fact for services that fail in the same way. Commands use the first of them.
-func (n *Network) fact(group []*Dial, logs Logs) *event.Match {
-	f := n.rest("dial-fails", logs, func(yield func(*event.Match)) {
+// dialFailsFact returns the dial-fails fact for services that fail in the same way. Commands use the first of them.
+func (n *Network) dialFailsFact(group []*Dial, logs Logs) *event.Match {
+	f := n.newFact("dial-fails", logs, func(yield func(*event.Match)) {
 		for _, d := range group {
-			for _, m := range d.proof {
+			for _, m := range d.originLines {
 				yield(m)
 			}
-			for _, k := range slices.Concat(d.tells, d.failing) {
+			for _, k := range slices.Concat(d.decisive, d.failing) {
 				yield(k.match)
 			}
 		}
@@ -129,7 +129,7 @@ func (n *Network) fact(group []*Dial, logs Logs) *event.Match {
 	for _, d := range group {
 		services = append(services, d.Service)
 		about.Failed += countDials(d.failing)
-		about.Dials += d.among
+		about.Dials += d.incidentDials
 		dials += d.Dials
 	}
 	if more := len(services) - maxNamedServices; more > 1 {
@@ -139,7 +139,7 @@ func (n *Network) fact(group []*Dial, logs Logs) *event.Match {
 	captures["services"], captures["service-count"] = textutil.And(services), strconv.Itoa(len(group))
 	captures["subject"] = textutil.Plural(len(group), "service ", "services ") + captures["services"]
 	captures["failed"], captures["dials"] = strconv.Itoa(about.Failed), strconv.Itoa(dials)
-	f.Captures = fields(captures)
+	f.Captures = sortedFields(captures)
 	n.incidents = append(n.incidents, incident{f, about})
 	return f
 }
@@ -170,11 +170,11 @@ func (n *Network) Incident(finding *diagnosis.Diagnosis) *diagnosis.DialIncident
 	return found
 }
 
-// notOffered returns a fact for the services that other identities use and a client has no access to. No line shows
+// notOfferedFacts returns a fact for the services that other identities use and a client has no access to. No line shows
 // that the client wants them, so this applies only if the logs include exactly one client.
-func (n *Network) notOffered(logs Logs) []*event.Match {
-	var client *log
-	for _, l := range n.order {
+func (n *Network) notOfferedFacts(logs Logs) []*event.Match {
+	var client *processLog
+	for _, l := range n.orderedLogs {
 		if l.intercepts && len(l.hosts) == 0 {
 			if client != nil {
 				return nil
@@ -185,34 +185,34 @@ func (n *Network) notOffered(logs Logs) []*event.Match {
 	if client == nil || !client.started {
 		return nil
 	}
-	n.join()
+	n.correlate()
 	var lacks []string
-	for _, service := range slices.Sorted(maps.Keys(n.about)) {
-		if client.sees[service] {
+	for _, service := range slices.Sorted(maps.Keys(n.marksByService)) {
+		if client.hasAccess[service] {
 			continue
 		}
-		if d := n.Dial(service); d.Why == "not-offered" && len(d.works) > 0 {
+		if d := n.Dial(service); d.Why == "not-offered" && len(d.successes) > 0 {
 			lacks = append(lacks, service)
 		}
 	}
-	if len(lacks) == 0 || len(lacks) > maxLacking {
+	if len(lacks) == 0 || len(lacks) > maxInaccessibleServices {
 		return nil
 	}
-	offered := slices.Sorted(maps.Keys(client.offered))
-	f := n.rest("service-not-offered", logs, func(yield func(*event.Match)) {
+	offered := slices.Sorted(maps.Keys(client.intercepted))
+	f := n.newFact("service-not-offered", logs, func(yield func(*event.Match)) {
 		for _, service := range offered {
-			yield(client.offered[service])
+			yield(client.intercepted[service])
 		}
 	})
-	f.Captures = fields(map[string]string{
+	f.Captures = sortedFields(map[string]string{
 		"client": n.nameOf(client), "service": strings.Join(lacks, ", "), "one": lacks[0],
 		"gets": strings.Join(offered, ", "),
 	})
 	return []*event.Match{f}
 }
 
-// rest returns a fact that rests on some lines. The first of them gives it its position.
-func (n *Network) rest(name string, logs Logs, on func(yield func(*event.Match))) *event.Match {
+// newFact returns a fact whose evidence is the lines that on yields. The fact takes its position from the first line.
+func (n *Network) newFact(name string, logs Logs, on func(yield func(*event.Match))) *event.Match {
 	f := &event.Match{Signature: "fact:" + name, Count: 1}
 	seen := map[*event.Match]bool{}
 	on(func(m *event.Match) {
@@ -220,7 +220,7 @@ func (n *Network) rest(name string, logs Logs, on func(yield func(*event.Match))
 			return
 		}
 		seen[m] = true
-		m.Node, m.At = logs.Node(m.Source, m.Stream), n.at(n.logOf(m), m.Time)
+		m.Node, m.At = logs.Node(m.Source, m.Stream), n.commonTime(n.logOf(m), m.Time)
 		m.LastAt = m.At.Add(m.Last.Sub(m.Time))
 		f.Because = append(f.Because, m)
 		if len(f.Because) == 1 {
@@ -241,23 +241,23 @@ func (n *Network) rest(name string, logs Logs, on func(yield func(*event.Match))
 func (n *Network) captures(d *Dial) map[string]string {
 	internal := []string{"at", "went", "circuit", "conn", "service-id", "client-id", "peer", "event"}
 	all := map[string]string{}
-	for _, k := range slices.Backward(d.tells) {
+	for _, k := range slices.Backward(d.decisive) {
 		for _, c := range k.match.Captures {
 			if all[c.Key] == "" && !slices.Contains(internal, c.Key) {
 				all[c.Key] = c.Value
 			}
 		}
 	}
-	maps.Copy(all, d.known)
+	maps.Copy(all, d.captures)
 	for _, key := range []string{"router", "egress", "from", "to"} {
 		all[key] = n.routerName(all[key])
 	}
 	for _, k := range d.failing {
 		switch {
-		case k.at == "client":
-			all["client"], all["ingress"] = cmp.Or(all["client"], k.in.client), cmp.Or(all["ingress"], k.in.ingress)
-		case k.at == "ingress-router" && all["router"] == "":
-			all["router"] = n.nameOf(k.in)
+		case k.loggedBy == "client":
+			all["client"], all["ingress"] = cmp.Or(all["client"], k.log.client), cmp.Or(all["ingress"], k.log.ingress)
+		case k.loggedBy == "ingress-router" && all["router"] == "":
+			all["router"] = n.nameOf(k.log)
 		}
 	}
 	all["host"] = cmp.Or(all["host"], n.hostName(d, all["egress"]))
@@ -270,19 +270,19 @@ func (n *Network) captures(d *Dial) map[string]string {
 		cause = "Circuit events report " + all["cause"] + "."
 	}
 	// A single space instead of "", so that a summary can end with this capture unconditionally.
-	all["whom"] = cmp.Or(strings.Join(strings.Fields(cause+" "+d.whom+" "+all["changed"]), " "), " ")
+	all["whom"] = cmp.Or(strings.Join(strings.Fields(cause+" "+d.scope+" "+all["changed"]), " "), " ")
 	return all
 }
 
 // hostName returns the name of the process that connects to the backend server. That is the terminating router if no
 // tunneler is known and the router logged the server's error.
 func (n *Network) hostName(d *Dial, egress string) string {
-	for _, k := range d.tells {
-		if k.at == "host" {
-			return n.nameOf(k.in)
+	for _, k := range d.decisive {
+		if k.loggedBy == "host" {
+			return n.nameOf(k.log)
 		}
 	}
-	if host := n.hostOf(d.Service); host != nil {
+	if host := n.firstHostLog(d.Service); host != nil {
 		return n.nameOf(host)
 	}
 	if d.Step == "server" {
@@ -291,8 +291,8 @@ func (n *Network) hostName(d *Dial, egress string) string {
 	return ""
 }
 
-// fields converts the values that are not empty to captures, in order of key.
-func fields(values map[string]string) []event.Field {
+// sortedFields converts the values that are not empty to captures, in order of key.
+func sortedFields(values map[string]string) []event.Field {
 	var out []event.Field
 	for _, key := range slices.Sorted(maps.Keys(values)) {
 		if values[key] != "" {

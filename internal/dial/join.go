@@ -7,39 +7,39 @@ import (
 	"time"
 )
 
-// join correlates the logs. It determines the service and client of each mark, and the offsets between clocks.
-func (n *Network) join() {
-	if n.joined {
+// correlate correlates the logs. It determines the service and client of each mark, and the offsets between clocks.
+func (n *Network) correlate() {
+	if n.correlated {
 		return
 	}
-	n.joined = true
-	for _, l := range n.order {
+	n.correlated = true
+	for _, l := range n.orderedLogs {
 		for _, k := range l.marks {
 			k.service = n.names.services.name(k.service)
 		}
 	}
-	fillServices(n.order...)
-	n.align()
+	fillServices(n.orderedLogs...)
+	n.alignClocks()
 	for range 2 { // from the client to its router, and from there to the controller
-		n.lend()
+		n.inferServicesByTime()
 	}
-	n.meet()
+	n.identifyClients()
 	n.identifyRouters()
-	n.about = map[string][]*mark{}
-	for _, l := range n.order {
+	n.marksByService = map[string][]*observation{}
+	for _, l := range n.orderedLogs {
 		for _, k := range l.marks {
 			if k.service != "" {
-				n.about[k.service] = append(n.about[k.service], k)
+				n.marksByService[k.service] = append(n.marksByService[k.service], k)
 			}
 		}
 	}
-	for _, ks := range n.about {
-		inOrder(ks)
+	for _, ks := range n.marksByService {
+		sortByTime(ks)
 	}
 }
 
 // fillServices sets the service of marks that lack it, from other marks with the same circuit.
-func fillServices(logs ...*log) {
+func fillServices(logs ...*processLog) {
 	services := map[string]string{}
 	for _, l := range logs {
 		for _, k := range l.marks {
@@ -55,13 +55,13 @@ func fillServices(logs ...*log) {
 	}
 }
 
-// lend sets the service of failures that lack it, from a matching failure in another log at the same time.
-func (n *Network) lend() {
-	var known, open []*mark
-	for _, l := range n.order {
+// inferServicesByTime sets the service of failures that lack it, from a matching failure in another log at the same time.
+func (n *Network) inferServicesByTime() {
+	var known, open []*observation
+	for _, l := range n.orderedLogs {
 		for _, k := range l.marks {
 			switch {
-			case k.ok || k.folded || k.when().IsZero():
+			case k.ok || k.folded || k.firstTime().IsZero():
 			case k.service != "":
 				known = append(known, k)
 			default:
@@ -69,50 +69,52 @@ func (n *Network) lend() {
 			}
 		}
 	}
-	byTime := func(a, b *mark) int { return a.when().Compare(b.when()) }
+	byTime := func(a, b *observation) int { return a.firstTime().Compare(b.firstTime()) }
 	slices.SortStableFunc(known, byTime)
 	for _, k := range open {
-		from, _ := slices.BinarySearchFunc(known, k.when().Add(-patience), func(x *mark, t time.Time) int {
-			return x.when().Compare(t)
+		from, _ := slices.BinarySearchFunc(known, k.firstTime().Add(-routerWait), func(x *observation, t time.Time) int {
+			return x.firstTime().Compare(t)
 		})
-		var best *mark
+		var best *observation
 		for _, x := range known[from:] {
-			if x.when().After(k.when().Add(sameTime)) {
+			if x.firstTime().After(k.firstTime().Add(maxLogDelay)) {
 				break
 			}
-			if x.in != k.in && x.same(k) && (best == nil || x.near(k) < best.near(k)) {
+			if x.log != k.log && x.maybeSameDial(k) && (best == nil || x.timeDistance(k) < best.timeDistance(k)) {
 				best = x
 			}
 		}
 		if best != nil {
-			if k.service = best.service; k.who() == "" {
-				k.by = best.who()
+			if k.service = best.service; k.clientAlias() == "" {
+				k.clientKey = best.clientAlias()
 			} else {
-				n.names.clients.join(best.who(), k.who())
+				n.names.clients.union(best.clientAlias(), k.clientAlias())
 			}
 		}
 	}
 }
 
-// same reports whether two failures may belong to one dial.
-func (k *mark) same(other *mark) bool {
+// maybeSameDial reports whether two failures may belong to one dial.
+func (k *observation) maybeSameDial(other *observation) bool {
 	conn, its := k.capture("conn"), other.capture("conn")
 	if conn != "" && its != "" && conn != its {
 		return false
 	}
-	if k.why == "unanswered" { // the client timed out first
-		return conn == its && other.at == "ingress-router"
+	if k.reason == "unanswered" { // the client timed out first
+		return conn == its && other.loggedBy == "ingress-router"
 	}
-	return k.near(other) <= sameTime && k.why == other.why
+	return k.timeDistance(other) <= maxLogDelay && k.reason == other.reason
 }
 
-func (k *mark) near(other *mark) time.Duration { return k.when().Sub(other.when()).Abs() }
+func (k *observation) timeDistance(other *observation) time.Duration {
+	return k.firstTime().Sub(other.firstTime()).Abs()
+}
 
-// who returns one of the names of the client that dialed, or "" if it is unknown; see names.clients.
-func (k *mark) who() string {
+// clientAlias returns one of the names of the client that dialed, or "" if it is unknown; see names.clients.
+func (k *observation) clientAlias() string {
 	switch {
-	case k.at == "client":
-		return k.in.self()
+	case k.loggedBy == "client":
+		return k.log.clientKey()
 	case k.client != "":
 		return "name " + k.client
 	case k.clientID != "":
@@ -120,51 +122,51 @@ func (k *mark) who() string {
 	case k.peer != "":
 		return "machine " + strings.ToLower(k.peer)
 	}
-	return k.by
+	return k.clientKey
 }
 
-// self returns the name of a client that is known only by its log.
-func (l *log) self() string { return "log " + l.source + " " + l.stream }
+// clientKey returns the name of a client that is known only by its log.
+func (l *processLog) clientKey() string { return "log " + l.source + " " + l.stream }
 
-// meet merges the names that refer to the same client, and sets the client of each mark.
-func (n *Network) meet() {
+// identifyClients merges the names that refer to the same client, and sets the client of each mark.
+func (n *Network) identifyClients() {
 	circuits := map[string]string{}
-	for _, l := range n.order {
+	for _, l := range n.orderedLogs {
 		if l.client != "" {
-			n.names.clients.join(l.self(), "name "+l.client)
-			n.names.clients.join(l.self(), "machine "+strings.ToLower(l.client)) // often its hostname too
+			n.names.clients.union(l.clientKey(), "name "+l.client)
+			n.names.clients.union(l.clientKey(), "machine "+strings.ToLower(l.client)) // often its hostname too
 		}
 		for _, k := range l.marks {
 			if k.peer != "" && k.clientID != "" {
-				n.names.clients.join("machine "+strings.ToLower(k.peer), "id "+k.clientID)
+				n.names.clients.union("machine "+strings.ToLower(k.peer), "id "+k.clientID)
 			}
-			if who := k.who(); who != "" && k.circuit != "" {
+			if who := k.clientAlias(); who != "" && k.circuit != "" {
 				if other := circuits[k.circuit]; other != "" {
-					n.names.clients.join(who, other)
+					n.names.clients.union(who, other)
 				}
 				circuits[k.circuit] = who
 			}
 		}
 	}
-	for _, l := range n.order {
+	for _, l := range n.orderedLogs {
 		for _, k := range l.marks {
-			if k.by = n.names.clients.find(k.who()); k.by == "" && k.circuit != "" {
-				k.by = n.names.clients.find(circuits[k.circuit])
+			if k.clientKey = n.names.clients.find(k.clientAlias()); k.clientKey == "" && k.circuit != "" {
+				k.clientKey = n.names.clients.find(circuits[k.circuit])
 			}
 		}
 	}
 }
 
-// inOrder sorts marks by the common clock. Those without a time come last, by log and line.
-func inOrder(ks []*mark) {
-	slices.SortStableFunc(ks, func(a, b *mark) int {
-		x, y := a.when(), b.when()
+// sortByTime sorts marks by the common clock. Those without a time come last, by log and line.
+func sortByTime(ks []*observation) {
+	slices.SortStableFunc(ks, func(a, b *observation) int {
+		x, y := a.firstTime(), b.firstTime()
 		switch {
 		case x.IsZero() && !y.IsZero():
 			return 1
 		case y.IsZero() && !x.IsZero():
 			return -1
 		}
-		return cmp.Or(x.Compare(y), cmp.Compare(a.in.order, b.in.order), cmp.Compare(a.line, b.line))
+		return cmp.Or(x.Compare(y), cmp.Compare(a.log.order, b.log.order), cmp.Compare(a.line, b.line))
 	})
 }

@@ -14,26 +14,26 @@ import (
 // link is the history of a link between two routers.
 type link struct {
 	from, to string
-	downs    []*down
+	outages  []*linkOutage
 }
 
-// down is an outage of a link, as one log reports it.
-type down struct {
-	at, until time.Time // until is zero if the log shows no recovery
-	match     *event.Match
-	cut       int // circuits that were dropped
+// linkOutage is an outage of a link, as one log reports it.
+type linkOutage struct {
+	at, until       time.Time // until is zero if the log shows no recovery
+	match           *event.Match
+	droppedCircuits int // circuits that were dropped
 }
 
 // Limits on the history of links, and the thresholds for reporting one.
 const (
-	maxLinks = 2_000
-	maxDowns = 50
-	oneDown  = 90 * time.Second // reports within this time are about the same outage
-	unsteady = 4                // outages within an hour
-	brief    = time.Minute      // shorter outages are not reported on their own
+	maxLinks           = 2_000
+	maxOutagesPerLink  = 50
+	sameOutageWindow   = 90 * time.Second // reports within this time are about the same outage
+	minFlappingOutages = 4                // outages within an hour
+	maxBriefOutage     = time.Minute      // shorter outages are not reported on their own
 )
 
-func (n *Network) addLink(l *log, m *event.Match) {
+func (n *Network) addLink(l *processLog, m *event.Match) {
 	id := m.Capture("link")
 	if id == "" {
 		return
@@ -46,34 +46,34 @@ func (n *Network) addLink(l *log, m *event.Match) {
 		k = &link{}
 		n.links[n.intern(id)] = k
 	}
-	last := k.last(m.Source)
+	last := k.lastOutage(m.Source)
 	switch {
 	case m.Capture("up") != "":
 		if k.to == "" {
 			k.from, k.to = cmp.Or(n.intern(m.Capture("router")), l.router), cmp.Or(n.intern(m.Capture("to")), l.router)
-			n.pairs[k.pair()] = append(n.pairs[k.pair()], k)
+			n.linksByRouters[k.pair()] = append(n.linksByRouters[k.pair()], k)
 		}
-		for _, other := range n.pairs[k.pair()] { // any link between the two routers ends the outage
-			if d := other.last(m.Source); d != nil && d.until.IsZero() {
+		for _, other := range n.linksByRouters[k.pair()] { // any link between the two routers ends the outage
+			if d := other.lastOutage(m.Source); d != nil && d.until.IsZero() {
 				d.until = m.Time
 			}
 		}
 	case m.Capture("cut") != "":
 		if last != nil {
-			last.cut++
+			last.droppedCircuits++
 		}
-	case last != nil && m.Time.Sub(last.at) <= oneDown:
+	case last != nil && m.Time.Sub(last.at) <= sameOutageWindow:
 	default:
-		k.downs = append(k.downs, &down{at: m.Time, match: n.keeper.Keep(m)})
-		if len(k.downs) > 2*maxDowns {
-			k.downs = slices.Clone(k.downs[maxDowns:])
+		k.outages = append(k.outages, &linkOutage{at: m.Time, match: n.keeper.Keep(m)})
+		if len(k.outages) > 2*maxOutagesPerLink {
+			k.outages = slices.Clone(k.outages[maxOutagesPerLink:])
 		}
 	}
 }
 
-// last returns the latest outage that a source reports, or nil.
-func (k *link) last(source string) *down {
-	for _, d := range slices.Backward(k.downs) {
+// lastOutage returns the latest outage that a source reports, or nil.
+func (k *link) lastOutage(source string) *linkOutage {
+	for _, d := range slices.Backward(k.outages) {
 		if d.match.Source == source {
 			return d
 		}
@@ -84,11 +84,11 @@ func (k *link) last(source string) *down {
 // pair returns the routers of a link, regardless of which one dialed it.
 func (k *link) pair() [2]string { return [2]string{min(k.from, k.to), max(k.from, k.to)} }
 
-// losses returns each outage once, using the source that reports the most.
-func (k *link) losses() []*down {
-	by := map[string][]*down{}
-	var best []*down
-	for _, d := range k.downs {
+// distinctOutages returns each outage once, using the source that reports the most.
+func (k *link) distinctOutages() []*linkOutage {
+	by := map[string][]*linkOutage{}
+	var best []*linkOutage
+	for _, d := range k.outages {
 		of := append(by[d.match.Source], d)
 		if by[d.match.Source] = of; len(of) > len(best) {
 			best = of
@@ -102,19 +102,19 @@ func (n *Network) LostLinks(logs Logs) []*event.Match {
 	var out []*event.Match
 	for _, id := range slices.Sorted(maps.Keys(n.links)) {
 		k := n.links[id]
-		all := k.losses()
-		if from := often(all); from >= 0 {
-			if f := n.lost("link-unsteady", logs, k, all[from:]); logs.End(f.Node).Sub(f.LastAt) <= longAgo {
+		all := k.distinctOutages()
+		if from := flappingStart(all); from >= 0 {
+			if f := n.linkFact("link-unsteady", logs, k, all[from:]); logs.End(f.Node).Sub(f.LastAt) <= maxIncidentAge {
 				out = append(out, f)
 				continue
 			}
 		}
 		for i, d := range all {
 			back := !d.until.IsZero()
-			if k.to == "" || back && d.until.Sub(d.at) <= brief || !back && i < len(all)-1 {
+			if k.to == "" || back && d.until.Sub(d.at) <= maxBriefOutage || !back && i < len(all)-1 {
 				continue
 			}
-			if f := n.lost("link-lost", logs, k, all[i:i+1]); back || logs.End(f.Node).Sub(f.LastAt) >= aWhile {
+			if f := n.linkFact("link-lost", logs, k, all[i:i+1]); back || logs.End(f.Node).Sub(f.LastAt) >= minIncidentDuration {
 				out = append(out, f)
 			}
 		}
@@ -122,9 +122,9 @@ func (n *Network) LostLinks(logs Logs) []*event.Match {
 	return out
 }
 
-// often returns the index of the outage at which a link began to flap, or -1 if it is not flapping.
-func often(all []*down) int {
-	first := len(all) - unsteady
+// flappingStart returns the index of the outage at which a link began to flap, or -1 if it is not flapping.
+func flappingStart(all []*linkOutage) int {
+	first := len(all) - minFlappingOutages
 	if first < 0 || all[len(all)-1].at.Sub(all[first].at) > time.Hour {
 		return -1
 	}
@@ -134,18 +134,18 @@ func often(all []*down) int {
 	return first
 }
 
-// lost returns a fact about some outages of a link: its routers, the times and the circuits that were dropped.
-func (n *Network) lost(name string, logs Logs, k *link, all []*down) *event.Match {
-	n.join()
+// linkFact returns a fact about some outages of a link: its routers, the times and the circuits that were dropped.
+func (n *Network) linkFact(name string, logs Logs, k *link, all []*linkOutage) *event.Match {
+	n.correlate()
 	first, last := all[0], all[len(all)-1]
-	from, to := n.at(n.logOf(first.match), first.at), n.at(n.logOf(last.match), last.at)
+	from, to := n.commonTime(n.logOf(first.match), first.at), n.commonTime(n.logOf(last.match), last.at)
 	by, cut := map[string]int{}, 0
-	f := n.rest(name, logs, func(yield func(*event.Match)) {
+	f := n.newFact(name, logs, func(yield func(*event.Match)) {
 		yield(first.match)
-		for _, d := range k.downs {
-			if t := n.at(n.logOf(d.match), d.at); !t.Before(from.Add(-oneDown)) && !t.After(to.Add(oneDown)) {
+		for _, d := range k.outages {
+			if t := n.commonTime(n.logOf(d.match), d.at); !t.Before(from.Add(-sameOutageWindow)) && !t.After(to.Add(sameOutageWindow)) {
 				yield(d.match)
-				by[d.match.Source] += d.cut
+				by[d.match.Source] += d.droppedCircuits
 				cut = max(cut, by[d.match.Source])
 			}
 		}
@@ -155,14 +155,14 @@ func (n *Network) lost(name string, logs Logs, k *link, all []*down) *event.Matc
 		"times": strconv.Itoa(len(all)), "since": from.UTC().Format("15:04"), "now": "yes",
 	}
 	if !last.until.IsZero() {
-		known["now"], known["until"] = "no", n.at(n.logOf(last.match), last.until).UTC().Format("15:04")
+		known["now"], known["until"] = "no", n.commonTime(n.logOf(last.match), last.until).UTC().Format("15:04")
 		known["for"] = last.until.Sub(last.at).Round(time.Second).String()
 	}
 	if cut > 0 {
 		known["cut"] = textutil.Count(cut, "circuit was", "circuits were") + " dropped."
 	}
-	f.Captures = fields(known)
+	f.Captures = sortedFields(known)
 	return f
 }
 
-func (n *Network) logOf(m *event.Match) *log { return n.logs[logKey{m.Source, m.Stream}] }
+func (n *Network) logOf(m *event.Match) *processLog { return n.logs[logKey{m.Source, m.Stream}] }

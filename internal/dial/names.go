@@ -9,47 +9,47 @@ import (
 
 // names resolves the different ways in which logs refer to services, routers and clients.
 type names struct {
-	services, routers pairs
-	clients           sets // see mark.who
+	services, routers nameTable
+	clients           unionFind // see mark.who
 }
 
-// pairs maps between names and IDs.
-type pairs struct{ nameOf, idOf map[string]string }
+// nameTable maps between names and IDs.
+type nameTable struct{ nameOf, idOf map[string]string }
 
-func newPairs() pairs { return pairs{map[string]string{}, map[string]string{}} }
+func newNameTable() nameTable { return nameTable{map[string]string{}, map[string]string{}} }
 
-func (p pairs) join(name, id string) {
+func (p nameTable) add(name, id string) {
 	if name != "" && id != "" {
 		p.nameOf[id], p.idOf[name] = name, id
 	}
 }
 
 // name returns the name for an ID. Any other argument is returned unchanged.
-func (p pairs) name(called string) string {
+func (p nameTable) name(called string) string {
 	if name, known := p.nameOf[called]; known {
 		return name
 	}
 	return called
 }
 
-// sets is a union-find structure over names.
-type sets map[string]string
+// unionFind is a union-find structure over names.
+type unionFind map[string]string
 
-func (s sets) find(x string) string {
+func (s unionFind) find(x string) string {
 	for s[x] != "" && s[x] != x {
 		x = s[x]
 	}
 	return x
 }
 
-func (s sets) join(a, b string) {
+func (s unionFind) union(a, b string) {
 	if a, b = s.find(a), s.find(b); a != b {
 		s[max(a, b)] = min(a, b)
 	}
 }
 
 // nameOf returns the name of the process that wrote a log: its router or identity name, or else the name of its node.
-func (n *Network) nameOf(l *log) string {
+func (n *Network) nameOf(l *processLog) string {
 	if name := n.zitiName(l); name != "" || n.nodeOf == nil {
 		return cmp.Or(name, l.stream)
 	}
@@ -60,7 +60,7 @@ func (n *Network) nameOf(l *log) string {
 }
 
 // zitiName returns the router or identity name of the process that wrote a log, or "" if it is unknown.
-func (n *Network) zitiName(l *log) string {
+func (n *Network) zitiName(l *processLog) string {
 	return cmp.Or(n.names.routers.nameOf[l.router], l.client)
 }
 
@@ -70,7 +70,7 @@ func (n *Network) routerName(id string) string {
 	if name := n.names.routers.name(id); name != id || id == "" {
 		return name
 	}
-	for _, l := range n.order {
+	for _, l := range n.orderedLogs {
 		if l.router == id {
 			return cmp.Or(n.nameOf(l), id)
 		}
@@ -82,11 +82,11 @@ func (n *Network) routerName(id string) string {
 // gets no name, because no other log refers to it.
 func (n *Network) LogName(source, stream string) string {
 	l := n.logs[logKey{source, stream}]
-	if l == nil || len(n.order) < 2 {
+	if l == nil || len(n.orderedLogs) < 2 {
 		return ""
 	}
 	if n.failed {
-		n.join() // identifies more routers
+		n.correlate() // identifies more routers
 	}
 	return n.zitiName(l)
 }
@@ -98,9 +98,9 @@ func (n *Network) SetNodes(nodeOf func(source, stream string) string) { n.nodeOf
 // circuit, or else the log of a client that has only one edge router.
 func (n *Network) identifyRouters() {
 	routers := map[[2]string]string{} // by step, and circuit or client
-	for _, l := range n.order {
+	for _, l := range n.orderedLogs {
 		for _, k := range l.marks {
-			if k.at == "controller" && k.circuit != "" {
+			if k.loggedBy == "controller" && k.circuit != "" {
 				for step, capture := range map[string]string{"ingress-router": "router", "egress-router": "egress"} {
 					key := [2]string{step, k.circuit}
 					routers[key] = cmp.Or(routers[key], k.capture(capture))
@@ -109,13 +109,13 @@ func (n *Network) identifyRouters() {
 		}
 		if l.ingress != "" && len(l.connections) <= 1 {
 			id := cmp.Or(n.names.routers.idOf[l.ingress], l.ingress)
-			routers[[2]string{"ingress-router", n.names.clients.find(l.self())}] = id
+			routers[[2]string{"ingress-router", n.names.clients.find(l.clientKey())}] = id
 		}
 	}
-	for _, l := range n.order {
+	for _, l := range n.orderedLogs {
 		for i := 0; i < len(l.marks) && l.router == ""; i++ {
 			if k := l.marks[i]; !k.ok { // after a retry, another router may have succeeded with the circuit
-				l.router = cmp.Or(routers[[2]string{k.at, k.circuit}], routers[[2]string{k.at, k.by}])
+				l.router = cmp.Or(routers[[2]string{k.loggedBy, k.circuit}], routers[[2]string{k.loggedBy, k.clientKey}])
 			}
 		}
 	}
@@ -126,10 +126,10 @@ func (n *Network) identifyRouters() {
 // identifyDisconnectedRouter identifies a router whose circuit requests get no response, provided that it is the only
 // such router and that the controllers have lost only one.
 func (n *Network) identifyDisconnectedRouter() {
-	var unanswered []*log
+	var unanswered []*processLog
 	offline := map[string]bool{}
-	for _, l := range n.order {
-		if slices.ContainsFunc(l.marks, func(k *mark) bool { return k.at == "ingress-router" && k.noController() }) {
+	for _, l := range n.orderedLogs {
+		if slices.ContainsFunc(l.marks, func(k *observation) bool { return k.loggedBy == "ingress-router" && k.controllerUnreachable() }) {
 			unanswered = append(unanswered, l)
 		}
 		for key, c := range l.connections {
@@ -148,27 +148,27 @@ func (n *Network) identifyDisconnectedRouter() {
 	}
 }
 
-func (k *mark) noController() bool {
-	return k.step == "controller" && (k.why == "no-answer" || k.why == "no-controller")
+func (k *observation) controllerUnreachable() bool {
+	return k.step == "controller" && (k.reason == "no-answer" || k.reason == "no-controller")
 }
 
 // nameRoutersByClients names the routers of which only the ID is known, using clients that have a single edge router.
 func (n *Network) nameRoutersByClients() {
-	for _, l := range n.order {
+	for _, l := range n.orderedLogs {
 		if l.ingress == "" || n.names.routers.idOf[l.ingress] != "" {
 			continue
 		}
-		for _, router := range n.order {
+		for _, router := range n.orderedLogs {
 			if n.names.routers.nameOf[router.router] == "" && len(l.connections) <= 1 && n.servesClient(router, l) {
-				n.names.routers.join(l.ingress, router.router)
+				n.names.routers.add(l.ingress, router.router)
 			}
 		}
 	}
 }
 
 // servesClient reports whether a router logged a dial by a client.
-func (n *Network) servesClient(router, client *log) bool {
-	id := n.names.clients.find(client.self())
-	return router.places["ingress-router"] &&
-		slices.ContainsFunc(router.marks, func(k *mark) bool { return k.at == "ingress-router" && k.by == id })
+func (n *Network) servesClient(router, client *processLog) bool {
+	id := n.names.clients.find(client.clientKey())
+	return router.steps["ingress-router"] &&
+		slices.ContainsFunc(router.marks, func(k *observation) bool { return k.loggedBy == "ingress-router" && k.clientKey == id })
 }

@@ -29,7 +29,7 @@ type connection struct {
 }
 
 // addConnection records a line that reports the state of a connection.
-func (n *Network) addConnection(l *log, m *event.Match) {
+func (n *Network) addConnection(l *processLog, m *event.Match) {
 	kind := m.Capture("connection")
 	if kind == "" {
 		return
@@ -60,7 +60,7 @@ func (n *Network) traceOrigin(d *Dial) {
 	switch d.Why {
 	case "nobody-hosts", "host-left":
 		if !n.blameHostingSide(d) && !n.blameBind(d) && !n.mayHaveHostLog(d) {
-			d.Step, d.Missing = "", append(d.Missing, hostLog(d))
+			d.Step, d.Missing = "", append(d.Missing, describeHostLog(d))
 		}
 	case "host-silent":
 		n.blameHostingSide(d)
@@ -69,12 +69,12 @@ func (n *Network) traceOrigin(d *Dial) {
 	case "router-gone":
 		n.blameRouters(d, false)
 	case "no-router":
-		if l := d.tells[0].in; l.refused != nil && l.places["client"] {
-			d.blame("client-login", "not-logged-in", l.refused)
+		if l := d.decisive[0].log; l.authFailure != nil && l.steps["client"] {
+			d.blame("client-login", "not-logged-in", l.authFailure)
 		}
 	case "no-answer", "no-controller":
-		if k := d.tells[0]; k.noController() && k.in.router != "" {
-			o := n.outageOf(d, n.names.routers.name(k.in.router), []*log{k.in})
+		if k := d.decisive[0]; k.controllerUnreachable() && k.log.router != "" {
+			o := n.outageOf(d, n.names.routers.name(k.log.router), []*processLog{k.log})
 			d.blame(d.Step, d.Why, o.disconnected, cmp.Or(o.retry, o.lost))
 		}
 	case "unanswered":
@@ -85,28 +85,28 @@ func (n *Network) traceOrigin(d *Dial) {
 // blame replaces the step and the reason, and adds the lines that show them.
 func (d *Dial) blame(step, why string, proof ...*event.Match) {
 	d.Step, d.Why, d.Missing = step, why, nil
-	d.proof = append(d.proof, slices.DeleteFunc(proof, func(m *event.Match) bool { return m == nil })...)
+	d.originLines = append(d.originLines, slices.DeleteFunc(proof, func(m *event.Match) bool { return m == nil })...)
 }
 
-// began reports whether a line precedes the last failure. It assumes so if the two clocks cannot be compared.
-func (n *Network) began(d *Dial, m *event.Match) bool {
+// precedesLastFailure reports whether a line precedes the last failure. It assumes so if the two clocks cannot be compared.
+func (n *Network) precedesLastFailure(d *Dial, m *event.Match) bool {
 	last, l := d.lastFailure(), n.logOf(m)
-	if last.when().IsZero() || l != last.in && !l.compared {
+	if last.firstTime().IsZero() || l != last.log && !l.aligned {
 		return true
 	}
-	return !n.at(l, m.Time).After(last.until().Add(sameTime))
+	return !n.commonTime(l, m.Time).After(last.lastTime().Add(maxLogDelay))
 }
 
 // downDuring reports whether a connection of l was down at the time of the last failure.
-func (n *Network) downDuring(d *Dial, l *log, c *connection) bool {
+func (n *Network) downDuring(d *Dial, l *processLog, c *connection) bool {
 	if c == nil || c.lost == nil {
 		return false
 	}
 	if c.restored.IsZero() {
-		return n.began(d, c.lost)
+		return n.precedesLastFailure(d, c.lost)
 	}
-	last := d.lastFailure().until()
-	return !last.IsZero() && !n.at(l, c.lost.Time).After(last) && n.at(l, c.restored).After(last)
+	last := d.lastFailure().lastTime()
+	return !last.IsZero() && !n.commonTime(l, c.lost.Time).After(last) && n.commonTime(l, c.restored).After(last)
 }
 
 // blameHostingSide reports whether the hosting tunneler or its routers are down. A host loses its router connection in
@@ -117,26 +117,26 @@ func (n *Network) blameHostingSide(d *Dial) bool {
 
 // blameHost reports whether a hosting tunneler is stopped or not authenticated.
 func (n *Network) blameHost(d *Dial) bool {
-	for _, host := range n.hostsOf(d.Service) {
+	for _, host := range n.hostLogs(d.Service) {
 		switch {
 		case host.router != "": // a router that hosts the service itself; see blameRouters
 			continue
-		case host.ended != nil && n.began(d, host.ended):
-			d.blame("host", "host-stopped", host.ended)
-			d.known["stopped"] = n.timeOfDay(host.ended)
-		case host.refused != nil:
-			d.blame("host", "host-not-logged-in", host.refused)
+		case host.exit != nil && n.precedesLastFailure(d, host.exit):
+			d.blame("host", "host-stopped", host.exit)
+			d.captures["stopped"] = n.timeOfDay(host.exit)
+		case host.authFailure != nil:
+			d.blame("host", "host-not-logged-in", host.authFailure)
 		default:
 			continue
 		}
-		d.known["host"] = n.nameOf(host)
+		d.captures["host"] = n.nameOf(host)
 		return true
 	}
 	return false
 }
 
 // lostRouter returns one of a tunneler's edge router connections if all of them are down, and nil otherwise.
-func (n *Network) lostRouter(d *Dial, l *log) *connection {
+func (n *Network) lostRouter(d *Dial, l *processLog) *connection {
 	var last *connection
 	for key, c := range l.connections {
 		if key.kind != toEdgeRouter {
@@ -154,15 +154,15 @@ func (n *Network) lostRouter(d *Dial, l *log) *connection {
 
 // blameHostConnection reports whether a hosting tunneler has lost all its edge routers.
 func (n *Network) blameHostConnection(d *Dial) bool {
-	for _, host := range n.hostsOf(d.Service) {
+	for _, host := range n.hostLogs(d.Service) {
 		c := n.lostRouter(d, host)
 		if c == nil {
 			continue
 		}
 		d.blame("egress-router", "host-lost-router", c.lost, c.retry)
-		d.known["host"], d.known["egress"], d.known["lost"] = n.nameOf(host), c.peer, n.timeOfDay(c.lost)
+		d.captures["host"], d.captures["egress"], d.captures["lost"] = n.nameOf(host), c.peer, n.timeOfDay(c.lost)
 		if len(n.logsOfRouter(c.peer)) == 0 {
-			d.Missing = append(d.Missing, routerLog(c.peer, "the terminating router"))
+			d.Missing = append(d.Missing, describeRouterLog(c.peer, "the terminating router"))
 		}
 		return true
 	}
@@ -171,25 +171,25 @@ func (n *Network) blameHostConnection(d *Dial) bool {
 
 // blameBind reports whether a tunneler is not allowed to host the service.
 func (n *Network) blameBind(d *Dial) bool {
-	hosts := n.hostsOf(d.Service)
-	for _, l := range n.order {
+	hosts := n.hostLogs(d.Service)
+	for _, l := range n.orderedLogs {
 		switch {
-		case l.barred[d.Service] != nil:
-			d.blame("host", "host-barred", l.barred[d.Service])
-		case slices.Contains(hosts, l) && l.withdrawn[d.Service] != nil && !l.sees[d.Service]:
-			d.blame("host", "host-barred", l.withdrawn[d.Service])
-		case l.refused != nil && !l.places["client"] && len(hosts) == 0:
-			d.blame("host", "host-not-logged-in", l.refused)
+		case l.bindRejected[d.Service] != nil:
+			d.blame("host", "host-barred", l.bindRejected[d.Service])
+		case slices.Contains(hosts, l) && l.removed[d.Service] != nil && !l.hasAccess[d.Service]:
+			d.blame("host", "host-barred", l.removed[d.Service])
+		case l.authFailure != nil && !l.steps["client"] && len(hosts) == 0:
+			d.blame("host", "host-not-logged-in", l.authFailure)
 		default:
 			continue
 		}
-		d.known["host"] = n.nameOf(l)
+		d.captures["host"] = n.nameOf(l)
 		return true
 	}
-	for _, l := range n.order { // a host of other services that intercepts this one instead
-		if (len(l.hosts) > 0 || l.places["host"]) && l.offered[d.Service] != nil && len(hosts) == 0 && !l.dialed(d) {
-			d.blame("host", "host-may-not", l.offered[d.Service])
-			d.known["host"] = n.nameOf(l)
+	for _, l := range n.orderedLogs { // a host of other services that intercepts this one instead
+		if (len(l.hosts) > 0 || l.steps["host"]) && l.intercepted[d.Service] != nil && len(hosts) == 0 && !l.dialed(d) {
+			d.blame("host", "host-may-not", l.intercepted[d.Service])
+			d.captures["host"] = n.nameOf(l)
 			return true
 		}
 	}
@@ -197,16 +197,16 @@ func (n *Network) blameBind(d *Dial) bool {
 }
 
 // dialed reports whether l is the log of a client that dialed the service.
-func (l *log) dialed(d *Dial) bool {
-	return slices.ContainsFunc(d.all, func(k *mark) bool { return k.in == l && k.at == "client" })
+func (l *processLog) dialed(d *Dial) bool {
+	return slices.ContainsFunc(d.all, func(k *observation) bool { return k.log == l && k.loggedBy == "client" })
 }
 
 // mayHaveHostLog reports whether one of the logs is, or could be, that of the tunneler that should host the service.
 func (n *Network) mayHaveHostLog(d *Dial) bool {
-	return n.hostOf(d.Service) != nil || slices.ContainsFunc(n.order, func(l *log) bool {
-		isTunneler := l.client != "" || l.started || len(l.sees) > 0
-		isClient := l.offered[d.Service] != nil || l.dialed(d)
-		return isTunneler && !isClient && (l.sees[d.Service] || len(l.hosts) == 0 && !l.intercepts)
+	return n.firstHostLog(d.Service) != nil || slices.ContainsFunc(n.orderedLogs, func(l *processLog) bool {
+		isTunneler := l.client != "" || l.started || len(l.hasAccess) > 0
+		isClient := l.intercepted[d.Service] != nil || l.dialed(d)
+		return isTunneler && !isClient && (l.hasAccess[d.Service] || len(l.hosts) == 0 && !l.intercepts)
 	})
 }
 
@@ -220,15 +220,15 @@ func (n *Network) terminatingRouters(d *Dial) []string {
 		}
 	}
 	for _, k := range d.all {
-		if add(k.capture("egress")); k.at == "egress-router" {
-			add(k.in.router)
+		if add(k.capture("egress")); k.loggedBy == "egress-router" {
+			add(k.log.router)
 		}
 	}
 	delete(all, "")
 	if len(all) > 0 {
 		return slices.Sorted(maps.Keys(all))
 	}
-	for _, host := range n.hostsOf(d.Service) {
+	for _, host := range n.hostLogs(d.Service) {
 		add(host.router)
 		for _, c := range host.connections {
 			add(c.peer)
@@ -239,8 +239,8 @@ func (n *Network) terminatingRouters(d *Dial) []string {
 }
 
 // logsOfRouter returns the logs that a router wrote.
-func (n *Network) logsOfRouter(name string) []*log {
-	return slices.DeleteFunc(slices.Clone(n.order), func(l *log) bool {
+func (n *Network) logsOfRouter(name string) []*processLog {
+	return slices.DeleteFunc(slices.Clone(n.orderedLogs), func(l *processLog) bool {
 		return l.router == "" || n.names.routers.name(l.router) != name
 	})
 }
@@ -258,9 +258,9 @@ func (o routerOutage) offline() bool { return cmp.Or(o.stopped, o.lost, o.discon
 
 // outageOf returns the state of a router at the time of the last failure. A router that any controller still has a
 // connection to is not disconnected.
-func (n *Network) outageOf(d *Dial, name string, logs []*log) routerOutage {
+func (n *Network) outageOf(d *Dial, name string, logs []*processLog) routerOutage {
 	o, connected := routerOutage{name: name, logged: len(logs) > 0}, false
-	for _, l := range n.order {
+	for _, l := range n.orderedLogs {
 		c := l.connections[connectionKey{fromRouter, cmp.Or(n.names.routers.idOf[name], name)}]
 		if n.downDuring(d, l, c) {
 			o.disconnected = c.lost
@@ -269,9 +269,9 @@ func (n *Network) outageOf(d *Dial, name string, logs []*log) routerOutage {
 		}
 	}
 	if len(logs) > 0 {
-		l := slices.MaxFunc(logs, func(a, b *log) int { return a.latest.Compare(b.latest) })
-		if l.ended != nil && n.began(d, l.ended) {
-			o.stopped = l.ended
+		l := slices.MaxFunc(logs, func(a, b *processLog) int { return a.latest.Compare(b.latest) })
+		if l.exit != nil && n.precedesLastFailure(d, l.exit) {
+			o.stopped = l.exit
 		} else if c := l.connections[connectionKey{kind: toController}]; n.downDuring(d, l, c) {
 			o.lost, o.retry = c.lost, c.retry
 		}
@@ -288,10 +288,10 @@ func (n *Network) blameRouters(d *Dial, requireAll bool) bool {
 	for _, name := range n.terminatingRouters(d) {
 		outages = append(outages, n.outageOf(d, name, n.logsOfRouter(name)))
 	}
-	for _, l := range n.order {
-		terminates := func(k *mark) bool { return k.in == l && k.at == "egress-router" }
+	for _, l := range n.orderedLogs {
+		terminates := func(k *observation) bool { return k.log == l && k.loggedBy == "egress-router" }
 		if l.router == "" && slices.ContainsFunc(d.all, terminates) { // a router whose ID is unknown
-			if o := n.outageOf(d, n.nameOf(l), []*log{l}); o.offline() {
+			if o := n.outageOf(d, n.nameOf(l), []*processLog{l}); o.offline() {
 				outages = append(outages, o)
 			}
 		}
@@ -303,14 +303,14 @@ func (n *Network) blameRouters(d *Dial, requireAll bool) bool {
 	o := outages[i]
 	if o.stopped != nil {
 		d.blame("egress-router", "router-stopped", o.stopped, o.disconnected)
-		d.known["stopped"] = n.timeOfDay(o.stopped)
+		d.captures["stopped"] = n.timeOfDay(o.stopped)
 	} else {
 		d.blame("egress-router", "router-gone", o.disconnected, cmp.Or(o.retry, o.lost))
-		d.known["lost"] = n.timeOfDay(cmp.Or(o.disconnected, o.lost))
+		d.captures["lost"] = n.timeOfDay(cmp.Or(o.disconnected, o.lost))
 	}
-	d.known["egress"] = o.name
+	d.captures["egress"] = o.name
 	if !o.logged {
-		d.Missing = append(d.Missing, routerLog(o.name, "the terminating router"))
+		d.Missing = append(d.Missing, describeRouterLog(o.name, "the terminating router"))
 	}
 	return true
 }
@@ -318,12 +318,12 @@ func (n *Network) blameRouters(d *Dial, requireAll bool) bool {
 // blameInitiatingRouter explains dials that got no response by an outage of the client's router. A controller's log is
 // not enough for that, because it cannot tell a stopped router from one that lost its control channel.
 func (n *Network) blameInitiatingRouter(d *Dial) {
-	name := d.tells[len(d.tells)-1].in.ingress
+	name := d.decisive[len(d.decisive)-1].log.ingress
 	switch o := n.outageOf(d, name, n.logsOfRouter(name)); {
 	case o.stopped != nil:
 		d.blame("ingress-router", "no-router", o.stopped)
 	case o.lost != nil:
 		d.blame("controller", "no-controller", o.disconnected, cmp.Or(o.retry, o.lost))
-		d.known["router"] = name
+		d.captures["router"] = name
 	}
 }

@@ -11,10 +11,10 @@ import (
 // describeScope records who is affected if some dials still succeed, because that narrows down the cause.
 func (n *Network) describeScope(d *Dial) {
 	since := d.Since()
-	successes := slices.DeleteFunc(slices.Clone(d.works), func(k *mark) bool { return k.when().Before(since) })
-	d.among = countDials(d.failing) + countDials(successes)
+	successes := slices.DeleteFunc(slices.Clone(d.successes), func(k *observation) bool { return k.firstTime().Before(since) })
+	d.incidentDials = countDials(d.failing) + countDials(successes)
 	if server := onlyFailingServer(d.failing, successes); server != "" {
-		d.whom = "Only " + server + " is affected; the service's other addresses work."
+		d.scope = "Only " + server + " is affected; the service's other addresses work."
 		return
 	}
 
@@ -26,59 +26,59 @@ func (n *Network) describeScope(d *Dial) {
 	if len(unaffected) == 0 || len(affected) == 0 {
 		return
 	}
-	working := slices.DeleteFunc(successes, func(k *mark) bool { return !unaffected[k.by] })
+	working := slices.DeleteFunc(successes, func(k *observation) bool { return !unaffected[k.clientKey] })
 	others := textutil.Count(countClients(working), "other client", "other clients")
 	if len(failingRouters) == 1 && len(affected) > 1 {
 		for l := range failingRouters {
 			if !workingRouters[l] {
 				router := cmp.Or(n.nameOf(l), "one router")
-				d.whom = fmt.Sprintf("Only clients of %s are affected; %s can dial the service.", router, others)
+				d.scope = fmt.Sprintf("Only clients of %s are affected; %s can dial the service.", router, others)
 				return
 			}
 		}
 	}
 	if d.Step == "controller" || d.Step == "path" { // these affect a whole router, whose other clients may not be known
-		d.whom = others + " can still dial the service."
+		d.scope = others + " can still dial the service."
 		return
 	}
 	if countClients(d.failing) == 1 {
 		client := cmp.Or(n.failingClient(d), "one client")
-		d.whom = fmt.Sprintf("Only %s is affected; %s can dial the service.", client, others)
+		d.scope = fmt.Sprintf("Only %s is affected; %s can dial the service.", client, others)
 		return
 	}
-	d.whom = fmt.Sprintf("%d clients are affected; %s can dial the service.", countClients(d.failing), others)
+	d.scope = fmt.Sprintf("%d clients are affected; %s can dial the service.", countClients(d.failing), others)
 }
 
 // countClients returns the number of clients behind some dials. Routers and hosts may know a client by different names,
 // so it counts at each step separately and returns the highest count.
-func countClients(marks []*mark) int {
+func countClients(marks []*observation) int {
 	seen, counts, most := map[[2]string]bool{}, map[string]int{}, 0
 	for _, k := range marks {
-		if key := [2]string{k.at, k.by}; k.by != "" && !seen[key] {
+		if key := [2]string{k.loggedBy, k.clientKey}; k.clientKey != "" && !seen[key] {
 			seen[key] = true
-			counts[k.at]++
-			most = max(most, counts[k.at])
+			counts[k.loggedBy]++
+			most = max(most, counts[k.loggedBy])
 		}
 	}
 	return most
 }
 
 // clientsAndRouters returns the clients and the initiating routers of some dials.
-func clientsAndRouters(marks []*mark) (clients map[string]bool, routers map[*log]bool) {
-	clients, routers = map[string]bool{}, map[*log]bool{}
+func clientsAndRouters(marks []*observation) (clients map[string]bool, routers map[*processLog]bool) {
+	clients, routers = map[string]bool{}, map[*processLog]bool{}
 	for _, k := range marks {
-		if k.by != "" {
-			clients[k.by] = true
+		if k.clientKey != "" {
+			clients[k.clientKey] = true
 		}
-		if k.at == "ingress-router" {
-			routers[k.in] = true
+		if k.loggedBy == "ingress-router" {
+			routers[k.log] = true
 		}
 	}
 	return clients, routers
 }
 
 // onlyFailingServer returns the backend address that all failures share, provided that another one works.
-func onlyFailingServer(failures, successes []*mark) string {
+func onlyFailingServer(failures, successes []*observation) string {
 	server := ""
 	for _, k := range failures {
 		if k.server != "" && server != "" && k.server != server {
@@ -86,7 +86,7 @@ func onlyFailingServer(failures, successes []*mark) string {
 		}
 		server = cmp.Or(k.server, server)
 	}
-	if slices.ContainsFunc(successes, func(k *mark) bool { return k.server != "" && k.server != server }) {
+	if slices.ContainsFunc(successes, func(k *observation) bool { return k.server != "" && k.server != server }) {
 		return server
 	}
 	return ""
@@ -96,8 +96,8 @@ func onlyFailingServer(failures, successes []*mark) string {
 func (n *Network) failingClient(d *Dial) string {
 	name := ""
 	for _, k := range d.failing {
-		if k.at == "client" && k.in.client != "" {
-			return k.in.client
+		if k.loggedBy == "client" && k.log.client != "" {
+			return k.log.client
 		}
 		name = cmp.Or(name, k.client, k.peer)
 	}
